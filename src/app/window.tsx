@@ -1,5 +1,5 @@
 /** The console's window: title bar, views, navigation, status bar. */
-import { useState } from 'react';
+import { useState, type FocusEvent } from 'react';
 import { hostWithoutPower } from '../domain/faults/power.ts';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { CompareRequest } from '../domain/comparison.ts';
@@ -30,6 +30,13 @@ const Present = later(async () => (await import('./present.tsx')).Present);
 const Announcer = later(async () => (await import('./announcer.tsx')).Announcer);
 
 const EVERYTHING: Extract<Opened, { kind: 'orders' }> = { kind: 'orders', what: 'everything', on: null };
+
+/** Tells the styles that a list has the keys. With `:has()`, the browser would search the whole window at every frame. */
+const markListFocus = ({ type, target, currentTarget }: FocusEvent) =>
+  currentTarget.toggleAttribute(
+    'data-list-focused',
+    type === 'focus' && target.matches('.ui-grid, .ui-tree, .ui-tree *'),
+  );
 
 export function Window({ apiMode, files }: { apiMode: () => string; files: FilesLater }) {
   const { place, go } = usePlace();
@@ -116,7 +123,13 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   );
   return (
     <AboutProvider value={writePlace(place)}>
-      <div className="app-window" data-paused={isPaused || undefined} data-past={isPast || undefined}>
+      <div
+        className="app-window"
+        data-paused={isPaused || undefined}
+        data-past={isPast || undefined}
+        onFocusCapture={markListFocus}
+        onBlurCapture={markListFocus}
+      >
         <header className="app-top">
           <Part name="The menu bar" look="line">
             <TopBar menus={menus} present={present} onSearch={() => open(EVERYTHING)} />

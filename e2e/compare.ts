@@ -10,7 +10,7 @@ export const compareIn = ({ page }: Lab) => {
     result,
     sentence: result.getByRole('heading'),
     other: dialog.getByRole('combobox', { name: 'Compare with' }),
-    time: dialog.getByRole('slider', { name: 'Time of both sides' }),
+    time: dialog.getByRole('slider', { name: 'Time on both sides' }),
     left: dialog.getByRole('region', { name: /^Left:/ }),
     right: dialog.getByRole('region', { name: /^Right:/ }),
     table: dialog.getByRole('table', { name: /^Virtual machines that differ/ }),

@@ -40,7 +40,7 @@ tour('stage: menu, amounts, free play and the desk', async ({ page, lab, look })
   await openOwn('datacenter', 'story');
   await stage.screen.getByRole('button', { name: 'The cost' }).press('Enter');
   await stage.choose('Change the amounts');
-  await page.getByLabel('Repair, in minutes').fill('480');
+  await page.getByLabel('Repair time (minutes)').fill('480');
   await look('stage-amounts');
   await stage.press('Enter');
   await expect(stage.sentence).toContainText('$74,400');

@@ -41,7 +41,7 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     id: 'a-whole-cluster-in-an-afternoon',
     title: 'A whole cluster in an afternoon',
     takes: '3 minutes',
-    audience: 'Heads of operations who pay for night work',
+    audience: 'Managers who pay for after-hours work',
     shows: 'How four servers are restarted during office hours',
   },
   {
@@ -62,14 +62,14 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     id: 'host-and-guest-clustering',
     title: 'Host and guest clustering',
     takes: '3 minutes',
-    audience: 'Administrators of databases and mail',
+    audience: 'Database and mail administrators',
     shows: 'One database that only the hosts protect, and one that a guest cluster protects as well',
   },
   {
     id: '2008-beside-2008-r2',
     title: '2008 beside 2008 R2',
     takes: '2 minutes',
-    audience: 'Everyone who asks whether to wait for R2, or what other products can do',
+    audience: 'Anyone wondering whether to wait for R2, or what other products can do',
     shows: 'The same move and the same failure on two generations of Windows Server',
   },
 ];

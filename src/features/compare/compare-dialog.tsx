@@ -76,7 +76,7 @@ export function CompareDialog({ request, start, map, onClose }: CompareDialogPro
           {'progress' in state && (
             <EmptyState icon="clock" title="Running both sides…">
               <div aria-live="off">
-                <ProgressBar fraction={state.progress} label="Progress of the comparison" />
+                <ProgressBar fraction={state.progress} label="Comparison progress" />
               </div>
             </EmptyState>
           )}

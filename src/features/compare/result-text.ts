@@ -46,7 +46,7 @@ export const caveatsOf = (comparison: Comparison, names: Pair<string>, clock: Cl
     shorter !== undefined &&
       `“${names[shorter]}” ends at ${clock(comparison[shorter].endsAt)} and continues here without new actions.`,
     !isFaithful &&
-      'The history was run again by the rules of this version, and differs from what the console showed.',
+      'The history was run again with this version, and the result differs from what the console showed.',
     left.downtimeMs + right.downtimeMs === 0 &&
       'No virtual machine has been down yet. Inject a fault, then compare again.',
   ].filter((text) => text !== false);

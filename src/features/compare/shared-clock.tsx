@@ -43,7 +43,7 @@ export function SharedClock({ comparison, player }: { comparison: Comparison; pl
     event.preventDefault();
   };
   return (
-    <div className="compare-clock" role="group" aria-label="Clock of both sides">
+    <div className="compare-clock" role="group" aria-label="Shared clock">
       <Button look="primary" icon={isPlaying ? 'pause' : 'play'} onClick={toggle}>
         {isPlaying ? 'Pause both' : 'Play both'}
       </Button>
@@ -66,7 +66,7 @@ export function SharedClock({ comparison, player }: { comparison: Comparison; pl
         <Lane down={right.down} most={most} />
         <input
           type="range"
-          aria-label="Time of both sides"
+          aria-label="Time on both sides"
           aria-valuetext={clock(at)}
           min={0}
           max={until}

@@ -24,7 +24,7 @@ const elapsed = ({ since, until }: Span, now: number): string =>
 
 const textOf = (cluster: Cluster, component: Component | undefined, now: number): string => {
   if (component === undefined)
-    return cluster.formWait ? `Waiting for the vote of the witness, ${elapsed(cluster.formWait, now)}` : '';
+    return cluster.formWait ? `Waiting for the witness vote, ${elapsed(cluster.formWait, now)}` : '';
   const { phase } = component;
   if (phase.kind === 'regrouping') return STAGES[phase.stage];
   return phase.kind === 'arbitrating'

@@ -137,7 +137,11 @@ function Tolerance({ cluster }: { cluster: ClusterHealth }) {
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (!up || forced)
     return (
-      <Figure name={`${name} is`} value={up ? 'Forced' : 'Down'} tone={up ? 'warning' : 'error'}>
+      <Figure
+        name={up ? `${name} quorum is` : `${name} is`}
+        value={up ? 'Forced' : 'Down'}
+        tone={up ? 'warning' : 'error'}
+      >
         {votes} of {total} votes; {quorum} needs {need}
       </Figure>
     );

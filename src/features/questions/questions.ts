@@ -61,7 +61,7 @@ export const QUESTIONS = [
     title: 'How many hosts may fail?',
     name: 'Four nodes, two failures',
     answer:
-      'More than half of the votes must remain, and enough memory. These four nodes without a witness survive one failure. The second leaves 2 of 4 votes, and everything stops.',
+      'The cluster needs more than half of its votes and enough memory. These four nodes without a witness survive one failure. The second leaves 2 of 4 votes, and everything stops.',
     remedy: 'With a fifth node, 3 of 5 votes remain, and the cluster survives both failures.',
     change: inCluster('oneMoreNode'),
     design: { nodes: 4, hasWitness: false },

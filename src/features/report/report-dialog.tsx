@@ -70,10 +70,7 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
           !page &&
           !fields.problem && (
             <EmptyState icon="clock" title="Creating the report…">
-              <ProgressBar
-                fraction={'progress' in state ? state.progress : 0}
-                label="Progress of the report"
-              />
+              <ProgressBar fraction={'progress' in state ? state.progress : 0} label="Report progress" />
             </EmptyState>
           )
         )}

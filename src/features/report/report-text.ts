@@ -96,9 +96,9 @@ const assumed = ({ hosts, clusters, timing, seed }: Report): string[] => [
   sentences(
     'All times are simulated, not measured.',
     timing.profile === 'calibrated'
-      ? 'Quick migrations are fitted to published figures; boot times are estimates.'
+      ? 'Quick migration times are based on published figures; boot times are estimates.'
       : 'Durations are round reference values.',
-    timing.jitter && `Durations vary randomly; this run has the seed ${seed}.`,
+    timing.jitter && `Durations vary randomly; this run uses seed ${seed}.`,
   ),
   'A virtual machine is available while its application is ready and its network is connected. The table counts only downtime inside the period, and its figures are rounded.',
 ];

@@ -48,7 +48,7 @@ export function AmountsDialog({ money, onChange, onClose }: AmountsProps) {
             Currency symbol <input name="currency" required maxLength={4} defaultValue={money.currency} />
           </label>
           <label>
-            Repair, in minutes{' '}
+            Repair time (minutes){' '}
             <input
               name="repair"
               type="number"

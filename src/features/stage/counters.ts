@@ -14,7 +14,7 @@ const usualFigures = ({ camera: { sides } }: Scene, hasMoney: boolean): Pick<Fig
   // The figures of a host are those of the machines that it had at the start, which may not be the ones in the picture.
   const scope = side && !side.hosts.includes(side.of[0]) ? ` of ${side.of[0]}` : '';
   const other = hasMoney
-    ? { label: 'Lost so far', of: `cost${scope}` }
+    ? { label: 'Cost so far', of: `cost${scope}` }
     : { label: 'Unavailable', of: `unavailable${scope}` };
   return [{ label: 'Longest downtime', of: `longest${scope}` }, other];
 };

@@ -37,7 +37,7 @@ const storyEntries = (show: Show): Entry[] => {
     ...entriesOf(
       {
         label: 'Play freely',
-        about: 'Cut the power to any host, on a copy. The story waits.',
+        about: 'Cut the power to any host in a copy. The story is paused.',
         run: () => attempt(() => talk.playFreely()),
       },
       talk.story.money && {

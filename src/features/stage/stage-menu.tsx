@@ -45,9 +45,9 @@ export function StageMenu({
         <p id="stage-about">{current.about}</p>
         {problem !== null && <p role="alert">{problem}</p>}
         <small className="ui-muted">
-          Next and Back move. Enter, or the black-screen button of a clicker, chooses.
+          Move with Next and Back. Select with Enter or the clicker’s black-screen button.
           <br />
-          Esc, or its start button, closes this menu, and opens it during a story for questions from the room.
+          Esc or the clicker’s start button closes this menu, or opens it for questions during a story.
         </small>
       </div>
     </div>

@@ -25,7 +25,7 @@ export function BranchesDialog({ onContinue, onCompare, onClose }: BranchesDialo
       open
       wide
       onClose={onClose}
-      description="Each branch is one history of this datacenter. The current branch runs, and the others wait where you left them."
+      description="Each branch is one history of this datacenter. Only the current branch runs; the others stay paused where you left them."
       buttons={
         <>
           <Button icon="branch" onClick={onContinue}>

@@ -23,7 +23,7 @@ export function ContinueDialog({ isForAction, onClose }: ContinueDialogProps) {
     if (isReplaying) orderClock({ kind: 'pause' });
   }, [isReplaying, orderClock]);
   const begins = isForAction
-    ? `The past cannot be changed, but your action can begin a new branch at ${time}.`
+    ? `The past cannot be changed, but your action can start a new branch at ${time}.`
     : `A new branch begins at ${time}.`;
   return (
     <Dialog

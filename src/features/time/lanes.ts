@@ -39,4 +39,4 @@ export const useLanes = (outline: Outline | undefined, isExact = true): BranchLa
 };
 
 export const resultText = ({ outageMs, listedFrom }: Lane): string =>
-  outageMs === 0 ? 'No failure' : `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} down`;
+  outageMs === 0 ? 'No unplanned outage' : `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} down`;

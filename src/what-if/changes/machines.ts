@@ -57,7 +57,8 @@ export const MACHINE_EDITS: Edits<'vms'> = {
     vm.startsWithHost = false;
   },
   allOwners: clustered((vm) => {
-    if (vm.possibleOwners.length === 0) return `${vm.name} already starts with all nodes as possible owners.`;
+    if (vm.possibleOwners.length === 0)
+      return `All nodes are already possible owners of ${vm.name} at the start.`;
     vm.possibleOwners = [];
   }),
   heartbeatMonitoring: clustered((vm, cluster) => {

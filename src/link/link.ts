@@ -76,8 +76,10 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
     pulse.sent();
   });
 
+  let vms = 0;
   const pulse = watchPulse({
     page,
+    vms: () => vms,
     ask: () => void hello(),
     lost: () => {
       if (welcome) lost('The simulation worker does not respond.');
@@ -122,6 +124,7 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
       return;
     }
     seq = frame.seq;
+    if (frame.full) vms = frame.changed.vms?.length ?? 0;
     for (const listener of frameListeners) listener(frame);
     if (status.kind === 'connecting' && welcome?.stored) live(welcome);
   };

@@ -18,6 +18,12 @@ const ANSWER_MS = 2_000;
 /** Time within which a healthy worker sends something after each request. */
 const REACTION_MS = 1_000;
 
+/**
+ * A checkpoint or a full frame of a large datacenter takes seconds. A check is answered with a full frame, so one that comes
+ * too early keeps the worker busy enough to cause the next.
+ */
+const PATIENCE_MS_PER_VM = 0.5;
+
 export type Pulse = {
   heard: (type: FromWorker['type']) => void;
   /** To be called after a request was sent to the worker, because the user may be waiting for the reply. */
@@ -31,15 +37,18 @@ type Options = {
   /** Sends a message that the worker must answer. */
   ask: () => void;
   lost: () => void;
+  /** The number of virtual machines in the open datacenter. */
+  vms: () => number;
 };
 
-export const watchPulse = ({ page, ask, lost }: Options): Pulse => {
+export const watchPulse = ({ page, ask, lost, vms }: Options): Pulse => {
   let heardAt = page.now();
   let isBusy = false;
   /** Number of messages from the worker. If it does not change after a check, the worker did not answer. */
   let count = 0;
   let isAsked = false;
 
+  const patienceMs = (leastMs: number) => Math.max(leastMs, vms() * PATIENCE_MS_PER_VM);
   const silentMs = () => page.now() - heardAt;
 
   /**
@@ -54,14 +63,14 @@ export const watchPulse = ({ page, ask, lost }: Options): Pulse => {
     page.after(() => {
       isAsked = false;
       if (count === before) lost();
-    }, ANSWER_MS);
+    }, patienceMs(ANSWER_MS));
   };
 
   page.every(() => {
-    if (page.isVisible() && silentMs() > SILENT_TOO_LONG_MS) check();
+    if (page.isVisible() && silentMs() > patienceMs(SILENT_TOO_LONG_MS)) check();
   }, WATCH_EVERY_MS);
   page.onVisibility((isVisible) => {
-    if (isVisible && silentMs() > ANSWER_MS) check();
+    if (isVisible && silentMs() > patienceMs(ANSWER_MS)) check();
   });
 
   return {
@@ -74,7 +83,7 @@ export const watchPulse = ({ page, ask, lost }: Options): Pulse => {
       const before = count;
       page.after(() => {
         if (count === before) check();
-      }, REACTION_MS);
+      }, patienceMs(REACTION_MS));
     },
     reset: () => {
       heardAt = page.now();

@@ -40,6 +40,16 @@ describe('a checkpoint after an order', () => {
     expect(taken()).toBe(2);
   });
 
+  it('given a large datacenter, when the simulation has just taken one, then the next waits', async () => {
+    const { keeper, pass, taken } = opened(1_000);
+    keeper.soon();
+    keeper.worked(1_000);
+    await pass(10_000);
+    expect(taken()).toBe(1);
+    await pass(11_000);
+    expect(taken()).toBe(2);
+  });
+
   it('given one whose copy costs a second, when orders keep coming, then copying takes a twentieth of the time at most', async () => {
     const { keeper, pass, taken } = opened(1_000);
     for (let i = 0; i < 30; i += 1) {

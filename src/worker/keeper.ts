@@ -58,6 +58,22 @@ export const createKeeper = ({ clock, recorder, checkpoint, mark: markNow }: Opt
     await stored;
   };
 
+  const untilAffordableMs = () => checkpointAt + cost * COST_FACTOR - clock.now();
+
+  const soon = () => {
+    if (settling) return;
+    settling = true;
+    clock.schedule(
+      () => {
+        settling = false;
+        // The running simulation may have taken one meanwhile.
+        if (untilAffordableMs() > SETTLE_MS) soon();
+        else void takeCheckpoint();
+      },
+      Math.max(SETTLE_MS, untilAffordableMs()),
+    );
+  };
+
   return {
     worked: (busyMs) => {
       work += busyMs;
@@ -66,18 +82,7 @@ export const createKeeper = ({ clock, recorder, checkpoint, mark: markNow }: Opt
       if (due && since >= cost * COST_FACTOR) void takeCheckpoint();
       if (clock.now() - markedAt >= MARK_EVERY_MS) void mark();
     },
-    soon: () => {
-      if (settling) return;
-      settling = true;
-      const affordable = checkpointAt + cost * COST_FACTOR - clock.now();
-      clock.schedule(
-        () => {
-          settling = false;
-          void takeCheckpoint();
-        },
-        Math.max(SETTLE_MS, affordable),
-      );
-    },
+    soon,
     mark,
     now: async () => {
       await Promise.all([mark(), takeCheckpoint()]);

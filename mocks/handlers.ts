@@ -130,7 +130,7 @@ const changed = (what: string): Problem =>
 
 // ---------------------------------------------------------------------------------------- datacenter and clock
 
-const stateOf = (link: Link, view: View) => link.ask('state', {}, view);
+const summaryOf = (link: Link, view: View) => link.ask('summary', {}, view);
 
 /** The ETag of the clock. The measured speed is left out, because it changes all the time. */
 export const transportTag = (transport: { mode: string; speed: string | number }): string =>
@@ -142,7 +142,7 @@ const stillThe = async (
   what: 'datacenter' | 'transport',
 ): Promise<Problem | null> => {
   if (ifMatch === null) return null;
-  const state = await stateOf(link, view);
+  const state = await summaryOf(link, view);
   if (!state.ok) return linkProblem(state, view);
   const tag = what === 'transport' ? transportTag(state.value.transport) : etagOf(state.value.datacenter);
   return matches(ifMatch, tag) ? null : changed(what === 'transport' ? 'The clock' : 'The datacenter');
@@ -150,11 +150,11 @@ const stillThe = async (
 
 const lab = {
   datacenter: async ({ link, view }) => {
-    const state = await stateOf(link, view);
+    const state = await summaryOf(link, view);
     return state.ok ? { body: state.value.datacenter } : linkProblem(state, view);
   },
   reproduction: async ({ link, view }) => {
-    const state = await stateOf(link, view);
+    const state = await link.ask('state', {}, view);
     return state.ok ? { body: state.value } : linkProblem(state, view);
   },
   savedDatacenter: async ({ link, query, view, savedFile }) => {
@@ -163,7 +163,7 @@ const lab = {
     return { body: await savedFile(saved.value.scenario, saved.value.past) };
   },
   transport: async ({ link, view }) => {
-    const state = await stateOf(link, view);
+    const state = await summaryOf(link, view);
     return state.ok ? { body: state.value.transport } : linkProblem(state, view);
   },
   orderTransport: async (call) => {
@@ -277,7 +277,7 @@ const reads = {
     const toMs = query.to ?? Number.MAX_SAFE_INTEGER;
     let fromMs = query.from;
     if (fromMs === undefined) {
-      const state = query.to === undefined ? await stateOf(link, view) : null;
+      const state = query.to === undefined ? await summaryOf(link, view) : null;
       if (state && !state.ok) return linkProblem(state, view);
       fromMs = Math.max(0, (state ? state.value.at : toMs) - HOUR);
     }

@@ -178,6 +178,11 @@ export type Queries = {
   outline: { args: { from?: SimMs; to?: SimMs }; answer: Outline };
   /** What there is to save of it; without its state, the actions alone. */
   saved: { args: { withState: boolean }; answer: { scenario: Scenario; past: Saved } };
+  /** The part of `state` that costs nothing. The hash reads every record, which takes seconds in a large datacenter. */
+  summary: {
+    args: Record<string, never>;
+    answer: { datacenter: DatacenterInfo; at: SimMs; transport: Transport };
+  };
   /** Everything needed to run this datacenter again, and the hash that proves it. */
   state: {
     args: Record<string, never>;
@@ -192,6 +197,6 @@ export type Queries = {
 };
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
-export type WorldQueryName = Exclude<QueryName, 'state' | 'saved' | 'branches' | 'outline'>;
+export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;
 export type QueryArgs<N extends QueryName> = Queries[N]['args'];
 export type Answer<N extends QueryName> = Queries[N]['answer'];

@@ -18,6 +18,7 @@ export const answerQuery = (
   if (!standing) return no('no-datacenter', 'No datacenter is open.');
   const { engine, info, entries, crash } = standing;
   if (!engine) return no('crashed', crash?.message ?? 'The simulation stopped.');
+  if (name === 'summary') return { ok: true, value: { datacenter: info, at: engine.world.now, transport } };
   try {
     if (name !== 'state') return { ok: true, value: parts.answer(engine, name, args) };
     return {

@@ -47,7 +47,7 @@ export const openConsole = (shape: Shape) => {
       return reply;
     },
     ask: async (name, args) => {
-      if (name === 'state') return unused();
+      if (name === 'state' || name === 'summary') return unused();
       // 'state' is gone from the names by now, which a generic name can't tell the compiler.
       return { ok: true, value: answer(engine, name as 'why', args as never) as never };
     },

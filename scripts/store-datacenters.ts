@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { Lab } from '../e2e/console.ts';
 import { scenarioIn } from '../src/lab/testing/case-file.ts';
 import type { JournalEntry } from '../src/protocol/commands.ts';
-import { toJson, type Released } from '../src/worker/testing/stored-database.ts';
+import { toJson, type Released, type Shown } from '../src/worker/testing/stored-database.ts';
 import { readOptions, serve } from './serve.mjs';
 import { dumpDatabase, readShown } from './storing/dump.ts';
 import { commandsIn, requestFor, type ApiRequest } from './storing/orders.ts';
@@ -73,9 +73,20 @@ const play = async (lab: Lab, fixture: Fixture): Promise<void> => {
   await advanceTo(lab, until);
 };
 
+const addBranch = async (lab: Lab, asOf: number): Promise<Shown> => {
+  await send(lab.page, { method: 'POST', path: '/branches', body: { name: 'What if', asOf } });
+  await turnClock(lab.page, { kind: 'pause' });
+  await advanceTo(lab, 2 * asOf);
+  const shown = await readShown((path) => lab.read(path));
+  await send(lab.page, { method: 'POST', path: '/branches/main/switch', body: {} });
+  await lab.page.waitForTimeout(CHECKPOINT_MS);
+  return shown;
+};
+
 const store = async (lab: Lab, fixture: Fixture): Promise<Released> => {
   const { page } = lab;
   await play(lab, fixture);
+  const waiting = fixture.branchAt === undefined ? undefined : await addBranch(lab, fixture.branchAt);
   if (fixture.playing) {
     await turnClock(page, { kind: 'play' });
     await page.waitForTimeout(CLOCK_MS);
@@ -83,7 +94,7 @@ const store = async (lab: Lab, fixture: Fixture): Promise<Released> => {
   const database = await dumpDatabase(page);
   await turnClock(page, { kind: 'pause' });
   const shown = await readShown((path) => lab.read(path));
-  return { database, shown, saved: await lab.read<object>('/datacenter/saved') };
+  return { database, shown, waiting, saved: await lab.read<object>('/datacenter/saved') };
 };
 
 const { values } = parseArgs({

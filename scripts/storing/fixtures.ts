@@ -22,6 +22,8 @@ export type Fixture = {
   reload?: true;
   /** The clock is running when it is copied. */
   playing?: true;
+  /** A second branch begins at this instant and waits; the first one stays current. */
+  branchAt?: SimMs;
 };
 
 const fileAt = (path: string): CaseFile =>
@@ -85,6 +87,7 @@ const SHIPPED: readonly Fixture[] = [
       { at: '21m', do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' },
     ]),
     until: 24 * MINUTE,
+    branchAt: 13 * MINUTE,
   },
   {
     name: 'live-migrations-and-redirected-io',

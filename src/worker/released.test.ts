@@ -107,3 +107,19 @@ describe.each(files.filter((file) => readReleased(file).saved))('%s', (file) => 
     expect(await listsOf(lab, shown)).toMatchObject(withoutTexts(shown.lists));
   });
 });
+
+describe.each(files.filter((file) => readReleased(file).waiting))('%s', (file) => {
+  it.each(['database', 'saved file'])(
+    'given its %s, when the user switches to the other branch, then that is as it was left',
+    async (from) => {
+      const { saved, waiting } = readReleased(file);
+      const lab = from === 'database' ? (await open(file)).lab : await openLab();
+      if (from !== 'database') await lab.json('PUT /datacenter', { body: { scenario: saved } });
+      const { items } = await lab.json<{ items: { id: string; name: string }[] }>('GET /branches');
+      expect(items.map(({ name }) => name)).toEqual(['Main', 'What if']);
+      await lab.json(`POST /branches/${items[1].id}/switch`, { body: {} });
+      expect(await lab.json('GET /datacenter/reproduction')).toMatchObject({ at: waiting!.at });
+      expect(await listsOf(lab, waiting!)).toMatchObject(withoutTexts(waiting!.lists));
+    },
+  );
+});

@@ -49,6 +49,8 @@ export const restoreDatabase = (factory: IDBFactory, { name, version, stores }: 
 export type Released = {
   database: StoredDatabase;
   shown: Shown;
+  /** What it showed of the second branch, if there is one. */
+  waiting?: Shown;
   /** What *Save* writes; 7ff4477 couldn't save. */
   saved?: object;
 };

@@ -75,6 +75,10 @@ tour('map: a failover', async (walk) => {
   await page.getByRole('button', { name: 'Full screen' }).click();
   await page.getByRole('button', { name: 'Layers' }).click();
   await look('map-full-screen');
+  await page.keyboard.press('Escape');
+  await page.getByRole('slider').click();
+  await page.getByRole('button', { name: /^Back to now/ }).hover();
+  await look('map-full-screen-past');
 });
 
 tour('map: other states', async (walk) => {

@@ -57,5 +57,5 @@ export const tour = (title: string, walk: (tour: Tour) => Promise<void>): void =
     const look = async (name: string) => void screens.push(await lookAt(page, name));
     await walk({ page, lab: await Lab.open(page), look });
     expect.soft(errors, 'errors on the page').toEqual([]);
-    if (THEMES.length > 1) await contactSheet(browser, title, screens);
+    if (THEMES.length > 1 && screens.length > 0) await contactSheet(browser, title, screens);
   });

@@ -29,7 +29,7 @@ export function TopBar({ menus, onSearch, present }: TopBarProps) {
         </span>
         <kbd aria-hidden="true">Ctrl+K</kbd>
       </button>
-      <h1 className="app-name">
+      <h1 className="app-name" data-may-cut>
         <MenuButton label={name} actions={menus[0].actions.filter(({ id }) => SWITCHES.has(id))} />
       </h1>
       <Button

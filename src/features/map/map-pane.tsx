@@ -43,6 +43,12 @@ export function MapPane({
   });
   return (
     <div className="map">
+      {isFull && (
+        <div className="ui-visually-hidden">
+          <h1>Map in full screen</h1>
+          <h2>Hosts and virtual machines</h2>
+        </div>
+      )}
       <div className="map-head">
         <PointingContext value={{ selected, stop: null, drag: null }}>
           {frames.length === 1 ? (

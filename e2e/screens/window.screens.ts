@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { expect, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { PROTOCOL_VERSION, type FromWorker } from '../../src/protocol/messages.ts';
 import { parseScenarioText } from '../../src/scenario/parse.ts';
 import { longestNames, powerLoss, sample, withOrders } from '../datacenters.ts';
@@ -53,26 +53,35 @@ const speakForWorker = async (page: Page) => {
   return (message: FromWorker) => page.evaluate((data) => postMessage(data, '/'), message);
 };
 
-tour('window: errors', async ({ page, lab, look }) => {
-  await lab.pause();
-  // A reload while the service worker is starting can be aborted.
-  await lab.hash();
-  await page.context().route(/map-view-.*js/, (route) => route.abort());
-  const say = await speakForWorker(page);
-  await page.getByRole('link', { name: 'Map', exact: true }).click();
-  await page.getByRole('button', { name: 'Copy report' }).waitFor();
-  await look('window-missing-view');
-  await lab.show('Hosts');
-  const readOnly = 'Another tab is running this datacenter.';
-  await say({ type: 'welcome', version: PROTOCOL_VERSION, stored: true, readOnly, notice: null });
-  await lab.statusBar.getByText(`Read-only: ${readOnly}`).waitFor();
-  await look('window-read-only');
-  const read = parseScenarioText(JSON.stringify(sample('reference')));
-  assert.ok(read.ok);
-  const reproduction = { scenario: read.scenario, commands: [] };
-  await say({ type: 'crashed', message: 'VM-SQL01 is running on two hosts', at: 12_000, reproduction });
-  await page.getByRole('heading', { name: /^The simulation stopped/ }).waitFor();
-  await look('window-simulation-stopped');
+test.describe(() => {
+  // Playwright can hang when it begins to intercept the requests of a running service worker.
+  test.use({ serviceWorkers: 'block' });
+
+  tour('window: errors', async ({ page, lab, look }) => {
+    await lab.pause();
+    await page.context().route(/map-view-.*js/, (route) => route.abort());
+    const say = await speakForWorker(page);
+    await page.getByRole('link', { name: 'Map', exact: true }).click();
+    await page.getByRole('button', { name: 'Copy report' }).waitFor();
+    await look('window-missing-view');
+    await lab.show('Hosts');
+    const notice = 'There is no disk space left for this page.';
+    await say({ type: 'welcome', version: PROTOCOL_VERSION, stored: true, readOnly: null, notice });
+    await lab.statusBar.getByText(notice).waitFor();
+    await look('window-storage-notice');
+    await lab.statusBar.getByRole('button', { name: 'Hide this message' }).click();
+    await lab.statusBar.getByText(notice).waitFor({ state: 'hidden' });
+    const readOnly = 'Another tab is running this datacenter.';
+    await say({ type: 'welcome', version: PROTOCOL_VERSION, stored: true, readOnly, notice: null });
+    await lab.statusBar.getByText(`Read-only: ${readOnly}`).waitFor();
+    await look('window-read-only');
+    const read = parseScenarioText(JSON.stringify(sample('reference')));
+    assert.ok(read.ok);
+    const reproduction = { scenario: read.scenario, commands: [] };
+    await say({ type: 'crashed', message: 'VM-SQL01 is running on two hosts', at: 12_000, reproduction });
+    await page.getByRole('heading', { name: /^The simulation stopped/ }).waitFor();
+    await look('window-simulation-stopped');
+  });
 });
 
 tour('window: starting', async ({ page, lab, look }) => {

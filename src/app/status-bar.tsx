@@ -124,10 +124,14 @@ function ConnectionNotice() {
     if (status.kind === 'connecting') return 'Connecting to the simulation';
     return status.kind === 'live' ? status.notice : null;
   });
+  const isLive = useDatacenter(({ status }) => status.kind === 'live');
+  const [hidden, hide] = useState<string | null>(null);
   return (
-    text !== null && (
+    text !== null &&
+    text !== hidden && (
       <p className="app-notice">
         <StatusBadge status="warning" text={text} />
+        {isLive && <LinkButton onClick={() => hide(text)}>Hide this message</LinkButton>}
       </p>
     )
   );

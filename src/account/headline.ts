@@ -17,7 +17,7 @@ export type Headline = {
 };
 
 /** How long good news is shown as such. */
-export const GOOD_NEWS_MS = 10_000;
+const GOOD_NEWS_MS = 10_000;
 
 /** Returns the cluster that is closest to going down. */
 export const weakestOf = (clusters: readonly ClusterHealth[]): ClusterHealth | undefined =>

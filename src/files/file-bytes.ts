@@ -5,7 +5,7 @@ import { readJsonFile, type JsonFile } from '../scenario/json-file.ts';
  * The maximum size of a file, and of its content if it is compressed. This is enough for 25,000 virtual machines with
  * their state.
  */
-export const MOST_BYTES = 256 * 1024 * 1024;
+const MOST_BYTES = 256 * 1024 * 1024;
 
 const refused = (reason: string, next: string): JsonFile => ({
   ok: false,

@@ -35,7 +35,7 @@ const votersOf = ({ tables }: DatacenterState): ClusterVoters[] =>
     return { id: cluster.id, voters: cluster.quorumModel === 'DO' ? outside : [...nodes, ...outside] };
   });
 
-export const voters = stableRows(votersOf);
+const voters = stableRows(votersOf);
 
 const nobody: readonly Voter[] = [];
 export const useVoters = (cluster: ClusterId): readonly Voter[] =>

@@ -13,7 +13,7 @@ export const errorText = (error: unknown): { message: string; trace: string } =>
 /** Tells what the window showed at that time. */
 export type Circumstances = () => Record<string, unknown>;
 
-export const reportOf = (error: unknown, circumstances: Circumstances): string => {
+const reportOf = (error: unknown, circumstances: Circumstances): string => {
   const { message, trace } = errorText(error);
   return JSON.stringify({ error: `${message}\n${trace}`, address: location.hash, ...circumstances() });
 };

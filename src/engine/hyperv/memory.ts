@@ -34,7 +34,7 @@ export const freeMemoryMB = ({ world }: Pick<Ctx, 'world'>, host: HostId, reserv
 };
 
 /** Of each machine on a host that has Dynamic Memory, at this instant. */
-export const dynamicMemoryOn = (world: ReadWorld, host: HostId): Map<VmId, MemoryState> =>
+const dynamicMemoryOn = (world: ReadWorld, host: HostId): Map<VmId, MemoryState> =>
   balanceMemory(
     freeMemoryMB({ world }, host, HOST_RESERVE_MB),
     world.hosts[host].vms.map((id) => world.vms[id]),

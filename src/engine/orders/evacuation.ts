@@ -126,8 +126,7 @@ const movesFor = (world: ReadWorld, vm: VmId, job: JobId): boolean => {
   return migration !== null && world.migrations[migration].job === job;
 };
 
-export const canSave = (world: ReadWorld, vm: VmId): Check =>
-  vmChecks(world, vm, () => isRunning(world, vm, true));
+const canSave = (world: ReadWorld, vm: VmId): Check => vmChecks(world, vm, () => isRunning(world, vm, true));
 
 /** All at once; they share the link of the host. */
 const saveRest = (ctx: Ctx, parts: readonly Part[]): boolean => {

@@ -6,21 +6,11 @@ import {
   isVisible,
   LINE_PATTERN,
   LINE_RULE,
-  NAME_PATTERN,
-  NAME_RULE,
 } from '../../domain/names.ts';
 import { SHARE_PATTERN, SHARE_RULE } from '../../domain/witness-share.ts';
 import { z } from './schema.ts';
 
 const VISIBLE_WORDS = 'a name without invisible characters';
-const nameWords = ({ input }: { input?: unknown }): string =>
-  isNameButInvisible(input) ? VISIBLE_WORDS : `a name of ${NAME_RULE}`;
-
-export const name = z
-  .string({ error: nameWords })
-  .overwrite(cleanName)
-  .regex(NAME_PATTERN, { error: nameWords })
-  .refine(isVisible, { error: nameWords });
 
 const LINE_WORDS = `a name: ${LINE_RULE}`;
 /** Free text on one line. */

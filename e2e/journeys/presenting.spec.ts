@@ -23,7 +23,7 @@ test('given a clicker, then it plays a story, answers a question and returns, an
 
   const second = await stage.secondWindow();
   await second.page.setViewportSize(page.viewportSize()!);
-  await expect(page.getByRole('region', { name: 'Notes' })).toContainText('4 of 5: All available');
+  await expect(page.getByRole('region', { name: 'Notes' })).toContainText('4 of 5: Recovery');
   expect(await second.picture()).toEqual(picture);
   const notCopied = await page.evaluate(() =>
     [...document.styleSheets]

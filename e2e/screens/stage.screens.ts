@@ -44,6 +44,7 @@ tour('stage: menu, amounts, free play and the desk', async ({ page, lab, look })
   await look('stage-amounts');
   await stage.press('Enter');
   await expect(stage.sentence).toContainText('$74,400');
+  await expect(stage.screen).toContainText(/a repair takes 8 h.* \$900 to \$4,800 per service/);
   await look('stage-cost');
 
   await stage.press('PageUp');
@@ -71,7 +72,7 @@ tour('stage: menu, amounts, free play and the desk', async ({ page, lab, look })
   await lab.setSpeed('5');
   await expect(second.badge).toHaveText('5×');
   await second.choose('Return to the story');
-  await expect(second.screen.locator('[aria-current]')).toHaveText('All available');
+  await expect(second.screen.locator('[aria-current]')).toHaveText('Recovery');
 });
 
 tour('stage: Film speed and replay', async ({ page, lab }) => {

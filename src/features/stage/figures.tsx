@@ -1,5 +1,6 @@
-import type { Figure } from '../../domain/story.ts';
+import type { Figure, Money } from '../../domain/story.ts';
 import { Bar } from '../../ui/bar.tsx';
+import { formatCount, formatDuration } from '../../ui/format.ts';
 import type { ShownFigure } from './use-caption.ts';
 
 /** So many characters fit at full size; a gap between two figures counts as one. */
@@ -24,8 +25,16 @@ export function Figures({ figures }: { figures: readonly ShownFigure[] }) {
   );
 }
 
+const assumedText = ({ perHour, currency, repairMs }: Money): string => {
+  const amounts = Object.values(perHour).toSorted((a, b) => a - b);
+  const range = [...new Set([amounts[0] ?? 0, amounts.at(-1) ?? 0])].map(
+    (one) => currency + formatCount(one),
+  );
+  return `Assumed: a repair takes ${formatDuration(repairMs)}, and an hour of downtime costs ${range.join(' to ')} per service.`;
+};
+
 /** Amounts as lengths, in place of the datacenter. */
-export function Bars({ figures }: { figures: readonly Figure[] }) {
+export function Bars({ figures, money }: { figures: readonly Figure[]; money?: Money | null }) {
   const most = Math.max(1, ...figures.map(({ amount }) => amount));
   return (
     <ul className="stage-bars">
@@ -40,6 +49,7 @@ export function Bars({ figures }: { figures: readonly Figure[] }) {
           />
         </li>
       ))}
+      {money && <li className="stage-assumed">{assumedText(money)}</li>}
     </ul>
   );
 }

@@ -62,6 +62,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
             <CommandButtons
               commands={[commands.menu, back, pause, next, power, fullScreen, commands.window, leave]}
             />
+            {!show.talk && <p>With a clicker, press Next for the stories.</p>}
           </div>
         </Stage>
       )}

@@ -53,7 +53,11 @@ export function Stage({ show, children }: { show: Show; children?: ReactNode }) 
         </h1>
         {!bars && <Figures figures={figures} />}
       </div>
-      {bars ? <Bars figures={bars} /> : <Picture camera={camera} selected={selected} onSelect={select} />}
+      {bars ? (
+        <Bars figures={bars} money={talk?.story.money} />
+      ) : (
+        <Picture camera={camera} selected={selected} onSelect={select} />
+      )}
       {talk && position ? (
         <StoryFoot talk={talk} position={position} />
       ) : (

@@ -54,7 +54,9 @@ function Missed({ missed, threshold, isShort }: Heartbeats & { isShort: boolean 
 
 export function ServerBox({ server, name, room, naming, selected, onSelect }: ServerProps) {
   const { id, look, links, heartbeats, services } = server;
-  const warning = look.tone === 'error' ? undefined : links.warnings.at(0);
+  // The cluster calls a node down that it cannot reach, while the audience still sees its services running.
+  const isDead = look.tone === 'error' && !services.some((one) => one.tone === 'ok');
+  const warning = isDead ? undefined : links.warnings.at(0);
   const status = warning ?? (look.tone === 'ok' ? '' : (look.word ?? look.text));
   const tone = warning ? 'warning' : look.tone;
   const lines =
@@ -103,7 +105,7 @@ export function ServerBox({ server, name, room, naming, selected, onSelect }: Se
         <div className="stage-rest">
           <Squares services={rest} pitch={pitch} />
           {(rest.length > 0 ? countsOf(rest) : ['Empty']).map((text) => (
-            <p key={text}>{text}</p>
+            <p key={text}>{named.length > 0 ? `+ ${text}` : text}</p>
           ))}
         </div>
       )}

@@ -19,8 +19,8 @@ const MOST_DISKS = 4;
 const MOST_LETTERS = 44;
 
 const verdictOf = ({ up, deciding, votes, total, need }: ClusterHealth): string => {
-  if (!up) return `Stopped: ${need} of ${total} votes needed`;
-  if (deciding) return deciding === 'regroup' ? `Voting: ${need} of ${total} needed` : 'Asking the witness';
+  if (!up) return `Stopped: ${need} votes needed`;
+  if (deciding) return deciding === 'regroup' ? `Voting: ${need} votes needed` : 'Asking the witness';
   return `${votes} of ${total} votes, ${need} needed`;
 };
 

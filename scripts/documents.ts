@@ -18,10 +18,10 @@ const schemaOf = (name: string, title: string, file: z.ZodType, reused: 'inline'
 
 const written = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
-/** The OpenAPI document and the schema of datacenter files, which every later version must stay compatible with. */
+/** The OpenAPI document and the schemas of datacenter and story files, which every later version must keep to. */
 export const promisedDocuments = () =>
   publishedDocuments()
-    .filter(({ path }) => /\/(openapi|scenario\.schema)\.json$/.test(path))
+    .filter(({ path }) => /\/(openapi|\w+\.schema)\.json$/.test(path))
     .map(({ text }) => JSON.parse(text));
 
 export type PublishedDocument = { path: string; file: URL; text: string };

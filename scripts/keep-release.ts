@@ -1,24 +1,61 @@
-/** `node scripts/keep-release.ts NAME` keeps copies of the present API, file format and datacenter files in `released/NAME`. */
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+/**
+ * `node scripts/keep-release.ts NAME` keeps in `released/NAME` what programs and files may rely on in the present version.
+ * Run `npm run released:store` first: one of its saved files is what `resume` is given.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { readPlace, VIEWS } from '../src/app/routing.ts';
+import { QUESTIONS } from '../src/features/questions/questions.ts';
+import { readReleased } from '../src/worker/testing/released.ts';
+import { COMMAND_LINES, outcomeOf } from './command-lines.ts';
 import { promisedDocuments } from './documents.ts';
 import { caseNames } from './golden-cases.ts';
-import { RELEASED, writeCopy } from './released.ts';
+import { writeCopy } from './released.ts';
 
 const [release] = process.argv.slice(2);
 if (release === undefined) throw new Error('Name the release: node scripts/keep-release.ts NAME');
 
 const root = new URL('../', import.meta.url);
-const datacenters = [
-  ...readdirSync(new URL('public/datacenters', root)).map((file) => `public/datacenters/${file}`),
-  ...caseNames().map((name) => `scenarios/${name}/case.json`),
-];
-const [openapi, schema] = promisedDocuments();
+const textOf = (path: string): string => readFileSync(new URL(path, root), 'utf8');
+const namesIn = (folder: string): string[] => readdirSync(new URL(folder, root));
+const storyOf = (id: string) => ({
+  story: textOf(`public/stories/${id}/story.json`),
+  datacenter: textOf(`public/stories/${id}/datacenter.json`),
+});
+const byKey = <T>(keys: readonly string[], valueOf: (key: string) => T): Record<string, T> =>
+  Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
-mkdirSync(new URL(release, RELEASED), { recursive: true });
+const [openapi, schema, storySchema] = promisedDocuments();
 writeCopy(release, 'openapi', openapi);
 writeCopy(release, 'scenario.schema', schema);
-writeCopy(
-  release,
-  'datacenters',
-  Object.fromEntries(datacenters.map((path) => [path, readFileSync(new URL(path, root), 'utf8')])),
-);
+writeCopy(release, 'story.schema', storySchema);
+writeCopy(release, 'stories', byKey(namesIn('public/stories'), storyOf));
+
+const datacenters = [
+  ...namesIn('public/datacenters').map((file) => `public/datacenters/${file}`),
+  ...caseNames().map((name) => `scenarios/${name}/case.json`),
+];
+writeCopy(release, 'datacenters', byKey(datacenters, textOf));
+
+const addresses = [
+  ...VIEWS.map(({ name }) => `/${name}`),
+  '/hosts?selected=host:2&tab=storage',
+  '/virtual-machines?in=cluster:1&selected=vm:3&q=sql',
+];
+writeCopy(release, 'addresses', {
+  places: byKey(addresses, readPlace),
+  questions: QUESTIONS.map(({ id }) => id),
+});
+
+const { story, datacenter } = storyOf('a-dead-node');
+const files = {
+  'two-node.json': textOf('public/datacenters/two-node.json'),
+  'node-dies.json': textOf('scenarios/node-dies/case.json'),
+  'broken.json': '{',
+  'saved.json': JSON.stringify(readReleased(`${release}/stored/quorum-is-forced.json.gz`).saved),
+  'story.json': story,
+  'datacenter.json': datacenter,
+};
+writeCopy(release, 'command-lines', {
+  files,
+  outcomes: byKey(COMMAND_LINES, (line) => outcomeOf(line, files)),
+});

@@ -1,20 +1,20 @@
-/**
- * What was released still works: the API, datacenter files and their format, and the command line of the headless
- * runner. What to do when a test fails here stands in ARCHITECTURE.md under "Adding things".
- */
+/** What was released still works: the API, files and their formats, addresses, and command lines. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runLab } from '../src/lab/testing/outside.ts';
+import { readPlace } from '../src/app/routing.ts';
+import { QUESTIONS } from '../src/features/questions/questions.ts';
 import { parseScenarioText } from '../src/scenario/parse.ts';
+import { readStory, withDatacenter } from '../src/story/read.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
+import { commandLineBreaks } from './command-lines.ts';
 import { promisedDocuments } from './documents.ts';
-import { readCopy, releaseNames } from './released.ts';
+import { readCopy, releasesWith } from './released.ts';
 import type { SchemaDocument } from './schema-alternatives.ts';
 import { schemaBreaks } from './schema-breaks.ts';
 
 // Written from the contract, so that a document that was not generated again hides nothing.
-const [openapi, schema] = promisedDocuments();
+const [openapi, schema, storySchema] = promisedDocuments();
 
 const refusedFiles = (files: Record<string, string>): string[] =>
   Object.entries(files).flatMap(([path, text]) => {
@@ -22,7 +22,7 @@ const refusedFiles = (files: Record<string, string>): string[] =>
     return read.ok ? [] : read.problems.map(({ field, reason }) => `${path}, ${field}: ${reason}`);
   });
 
-describe.each(releaseNames())('given programs and files made for %s', (release) => {
+describe.each(releasesWith('openapi'))('given programs and files made for %s', (release) => {
   it('when they send requests and read answers, then every route and field is as it was', () => {
     expect(apiBreaks(readCopy(release, 'openapi'), openapi as ApiDocument)).toEqual([]);
   });
@@ -53,51 +53,53 @@ it.each([
   },
 );
 
-/** Exit codes of released command lines. New lines are added; none is changed or removed. */
-const EXIT_CODES: Record<string, number> = {
-  'run two-node.json': 0,
-  'run two-node.json --seed 7b': 0,
-  'run two-node.json --until 90s': 0,
-  'run two-node.json --until=1h30m': 0,
-  'run two-node.json --format text': 0,
-  'run two-node.json --format ndjson': 0,
-  'run two-node.json --state state.json': 0,
-  'run two-node.json --set hosts[0].ramMB=65536 --set seed=7b': 0,
-  '--until 10s run two-node.json': 0,
-  'validate two-node.json': 0,
-  'validate two-node.json --until 1m --seed 7 --format ndjson --state state.json --set name=Mine': 0,
-  'run two-node.json --set expect=[{"at":"1s","host":"NODE1","node":"Down"}]': 1,
-  '': 2,
-  run: 2,
-  'run missing.json': 2,
-  'run broken.json': 2,
-  'validate broken.json': 2,
-  'run two-node.json --until soon': 2,
-  'run two-node.json --set hosts[9].name=A': 2,
-};
-
-const exitCode = (args: readonly string[]): number =>
-  runLab(args, { 'two-node.json': twoNodes, 'broken.json': '{' }).code;
-
-const changedExitCodes = (run: typeof exitCode): string[] =>
-  Object.entries(EXIT_CODES).flatMap(([line, before]) => {
-    const now = run(line.split(' ').filter((word) => word !== ''));
-    return now === before ? [] : [`npm run lab -- ${line}: the exit code was ${before}, is now ${now}`];
+describe.each(releasesWith('stories'))('given stories written for %s', (release) => {
+  it('when one is checked against the schema, then all that was valid still is', () => {
+    const [before, now] = [readCopy(release, 'story.schema'), storySchema as SchemaDocument];
+    expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
   });
+
+  it.each(Object.entries(readCopy(release, 'stories')))(
+    'when %s is opened, then it is accepted',
+    (_, files) => {
+      const read = readStory(JSON.parse(files.story));
+      expect(read.ok ? withDatacenter(read.story, JSON.parse(files.datacenter)) : read).toMatchObject({
+        ok: true,
+      });
+    },
+  );
+});
+
+describe.each(releasesWith('addresses'))('given addresses of %s', (release) => {
+  const { places, questions } = readCopy(release, 'addresses');
+
+  it.each(Object.entries(places))(
+    'when %s is followed, then it leads to the same place',
+    (address, place) => {
+      expect(readPlace(address)).toMatchObject(place);
+    },
+  );
+
+  it('when a link names a question, then that question still exists', () => {
+    expect(QUESTIONS.map(({ id }) => id)).toEqual(expect.arrayContaining(questions));
+  });
+});
 
 describe('given released command lines of the headless runner', () => {
-  it('when they are run, then each ends with its exit code', () => {
-    expect(changedExitCodes(exitCode)).toEqual([]);
-  });
+  it.each(releasesWith('command-lines'))(
+    'when those of %s are run, then each has its exit code, its files and its fields',
+    (release) => expect(commandLineBreaks(readCopy(release, 'command-lines'))).toEqual([]),
+  );
 
-  it('when a flag is refused or an exit code changes, then the command line is reported', () => {
-    const withoutSeed = (args: readonly string[]) => (args.includes('--seed') ? 2 : exitCode(args));
-    expect(changedExitCodes(withoutSeed)).toContain(
-      'npm run lab -- run two-node.json --seed 7b: the exit code was 0, is now 2',
-    );
-    expect(changedExitCodes((args) => Math.min(exitCode(args), 1))).toContain(
-      'npm run lab -- run missing.json: the exit code was 2, is now 1',
-    );
+  it('when an exit code changes, or a file or a field is missing, then the command line is reported', () => {
+    const { files } = readCopy('39d1654d', 'command-lines');
+    const line = 'run two-node.json --until 1s --format ndjson';
+    const outcomes = { [line]: { code: 1, written: ['state.json'], fields: ['weather'] } };
+    expect(commandLineBreaks({ files, outcomes })).toEqual([
+      `npm run lab -- ${line}: the exit code was 1, is now 0`,
+      `npm run lab -- ${line}: state.json is not written`,
+      `npm run lab -- ${line}: no line has the field weather`,
+    ]);
   });
 
   it('when npm starts the runner, then its script is still there', () => {

@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { Lab } from '../e2e/console.ts';
+import { openReport } from '../e2e/report.ts';
 import { scenarioIn } from '../src/lab/testing/case-file.ts';
 import type { JournalEntry } from '../src/protocol/commands.ts';
 import { toJson, type Released, type Shown } from '../src/worker/testing/stored-database.ts';
@@ -83,6 +84,20 @@ const addBranch = async (lab: Lab, asOf: number): Promise<Shown> => {
   return shown;
 };
 
+const copyLinks = async (lab: Lab): Promise<Released['links']> => {
+  const { page } = lab;
+  const hashOf = (link: string) => new URL(link).hash;
+  await lab.choose('File', /^Copy link/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
+  await page.getByText('Copied').waitFor();
+  const present = hashOf(await page.evaluate(() => navigator.clipboard.readText()));
+  await page.keyboard.press('Escape');
+  const report = await openReport(lab);
+  const incident = hashOf((await report.getByRole('link').getAttribute('href')) ?? '');
+  await page.keyboard.press('Escape');
+  return { present, incident };
+};
+
 const store = async (lab: Lab, fixture: Fixture): Promise<Released> => {
   const { page } = lab;
   await play(lab, fixture);
@@ -94,7 +109,8 @@ const store = async (lab: Lab, fixture: Fixture): Promise<Released> => {
   const database = await dumpDatabase(page);
   await turnClock(page, { kind: 'pause' });
   const shown = await readShown((path) => lab.read(path));
-  return { database, shown, waiting, saved: await lab.read<object>('/datacenter/saved') };
+  const saved = await lab.read<object>('/datacenter/saved');
+  return { database, shown, waiting, saved, links: fixture.links && (await copyLinks(lab)) };
 };
 
 const { values } = parseArgs({
@@ -113,7 +129,12 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
 });
 try {
-  const lab = await Lab.open(await browser.newPage({ baseURL: `http://127.0.0.1:${port}/` }));
+  const lab = await Lab.open(
+    await browser.newPage({
+      baseURL: `http://127.0.0.1:${port}/`,
+      permissions: ['clipboard-read', 'clipboard-write'],
+    }),
+  );
   await ready(lab);
   for (const fixture of FIXTURES.filter(({ name }) => new RegExp(values.only).test(name))) {
     const file = new URL(`${fixture.name}.json.gz`, folder);

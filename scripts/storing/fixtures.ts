@@ -24,6 +24,8 @@ export type Fixture = {
   playing?: true;
   /** A second branch begins at this instant and waits; the first one stays current. */
   branchAt?: SimMs;
+  /** Its links are kept, too. It must have an incident, and be small enough for a link. */
+  links?: true;
 };
 
 const fileAt = (path: string): CaseFile =>
@@ -50,6 +52,7 @@ const SHIPPED: readonly Fixture[] = [
     ]),
     checkpointAt: 16 * MINUTE + 40 * SECOND,
     until: 17 * MINUTE + 5 * SECOND,
+    links: true,
   },
   {
     name: 'machines-boot-after-a-failover',
@@ -65,6 +68,7 @@ const SHIPPED: readonly Fixture[] = [
     ]),
     until: 3 * MINUTE + 9 * SECOND,
     reload: true,
+    links: true,
   },
   {
     name: 'quorum-is-forced',
@@ -88,6 +92,7 @@ const SHIPPED: readonly Fixture[] = [
     ]),
     until: 24 * MINUTE,
     branchAt: 13 * MINUTE,
+    links: true,
   },
   {
     name: 'live-migrations-and-redirected-io',

@@ -1,25 +1,19 @@
 /** This version opens every datacenter that a released version stored in a browser, and nothing of it is lost. */
 import { IDBFactory } from 'fake-indexeddb';
-import { readdirSync, readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
 import { HOUR } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
+import { answer as askFiles } from '../files/answer.ts';
+import { savedFile } from '../files/saved-file.ts';
 import { createJournal } from './idb-journal.ts';
 import { parts } from './testing/parts.ts';
-import { fromJson, restoreDatabase, type Released } from './testing/stored-database.ts';
+import { readReleased, storedSamples } from './testing/released.ts';
+import { restoreDatabase, type Released } from './testing/stored-database.ts';
 
-const RELEASED = new URL('../../released/', import.meta.url);
-
-const files = readdirSync(RELEASED, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\/stored\/.*\.json\.gz$/.test(path))
-  .toSorted();
-
-const readReleased = (file: string): Released =>
-  fromJson(gunzipSync(readFileSync(new URL(file, RELEASED))).toString()) as Released;
+const files = storedSamples();
 
 /** The management API on a browser's database as the released version left it, and what that version showed. */
 const open = async (file: string) => {
@@ -120,6 +114,26 @@ describe.each(files.filter((file) => readReleased(file).waiting))('%s', (file) =
       await lab.json(`POST /branches/${items[1].id}/switch`, { body: {} });
       expect(await lab.json('GET /datacenter/reproduction')).toMatchObject({ at: waiting!.at });
       expect(await listsOf(lab, waiting!)).toMatchObject(withoutTexts(waiting!.lists));
+    },
+  );
+});
+
+describe.each(files.filter((file) => readReleased(file).links))('%s', (file) => {
+  const { links, shown } = readReleased(file);
+
+  it.each(Object.entries(links!))(
+    'given its link to the %s, when it is followed, then all of its actions are taken again',
+    async (to, hash) => {
+      const read = await askFiles({ type: 'link', hash });
+      if (!('ok' in read && read.ok && read.past)) throw new Error(JSON.stringify(read));
+      const lab = await openLab();
+      await lab.json('PUT /datacenter', { body: { scenario: savedFile(read.scenario, read.past) } });
+      const { at, actions } = await lab.json<{ at: number; actions: unknown[] }>('GET /datacenter/saved');
+      expect({ at, actions }).toEqual({
+        at: to === 'present' ? shown.at : read.past.at,
+        actions: read.past.actions,
+      });
+      expect(read.replayFrom === undefined).toBe(to === 'present');
     },
   );
 });

@@ -53,6 +53,8 @@ export type Released = {
   waiting?: Shown;
   /** What *Save* writes; 7ff4477 couldn't save. */
   saved?: object;
+  /** What follows the address of the app in *Copy link*, and in the replay link of its report. */
+  links?: { present: string; incident: string };
 };
 export type Shown = {
   /** The simulated clock, in milliseconds. */

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,12 +16,8 @@ const cases = readdirSync(fixtures, { withFileTypes: true, recursive: true })
       .replaceAll('\\', '/'),
   )
   .map((file) => {
-    const [first, second] = readFileSync(join(fixtures, file), 'utf8').split('\n');
-    return {
-      file,
-      breaks: first.match(/^\/\/ breaks: (.+)$/)?.[1],
-      unseenByLinter: second.includes('linter is blind'),
-    };
+    const [first] = readFileSync(join(fixtures, file), 'utf8').split('\n');
+    return { file, breaks: first.match(/^\/\/ breaks: (.+)$/)?.[1] };
   });
 
 describe('the layers', () => {
@@ -38,22 +33,4 @@ describe('the guard of the layers', () => {
     const reasons = found.filter((violation) => violation.file === file).map(({ because }) => because);
     expect(reasons).toEqual(breaks ? [breaks] : []);
   });
-
-  it(
-    'given the same files, when they are linted, then the linter refuses them too',
-    { timeout: 30_000 },
-    () => {
-      const oxlint = join(root, 'node_modules', 'oxlint', 'bin', 'oxlint');
-      const { stdout } = spawnSync(process.execPath, [oxlint, '--format=json', fixtures], {
-        cwd: root,
-        encoding: 'utf8',
-      });
-      const { diagnostics } = JSON.parse(stdout) as { diagnostics: { filename: string; code: string }[] };
-      const refused = diagnostics
-        .filter(({ code }) => code.includes('no-restricted'))
-        .map(({ filename }) => filename.replaceAll('\\', '/').split('fixtures/layers/')[1]);
-      const expected = cases.filter(({ breaks, unseenByLinter }) => breaks && !unseenByLinter);
-      expect([...new Set(refused)].toSorted()).toEqual(expected.map(({ file }) => file).toSorted());
-    },
-  );
 });

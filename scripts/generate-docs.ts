@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { WORLD_VERSION } from '../src/engine/kernel/world.ts';
-import { publishedDocuments } from './documents.ts';
-import { changes, KEPT, keptShape, namesSince, shapeOf } from './stored-shape.ts';
+import { publishedDocuments } from './docs/documents.ts';
+import { changes, KEPT, keptShape, namesSince, shapeOf } from './compatibility/stored-shape.ts';
 
 for (const { path, file, text } of publishedDocuments()) {
   if (process.argv.includes('--check')) {

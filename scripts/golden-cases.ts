@@ -1,7 +1,7 @@
 /** The cases under `scenarios/`: a folder each, with its datacenter file and the trace that it must print. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCase } from '../src/lab/run-case.ts';
+import { runCase } from '../src/runs/conditions/run-case.ts';
 import { parseScenarioText } from '../src/scenario/parse.ts';
 
 export const CASES = new URL('../scenarios', import.meta.url).pathname;

@@ -6,10 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { readPlace, VIEWS } from '../src/app/routing.ts';
 import { QUESTIONS } from '../src/features/questions/questions.ts';
 import { readReleased } from '../src/worker/testing/released.ts';
-import { COMMAND_LINES, outcomeOf } from './command-lines.ts';
-import { promisedDocuments } from './documents.ts';
+import { COMMAND_LINES, outcomeOf } from './compatibility/command-lines.ts';
+import { promisedDocuments } from './docs/documents.ts';
 import { caseNames } from './golden-cases.ts';
-import { writeCopy } from './released.ts';
+import { writeCopy } from './compatibility/released.ts';
 
 const [release] = process.argv.slice(2);
 if (release === undefined) throw new Error('Name the release: node scripts/keep-release.ts NAME');

@@ -1,7 +1,6 @@
 /**
- * Who may import whom, as a table, and a reading of the sources against it. The linter says the
- * same while one types, with patterns that list what is forbidden; this table lists what is allowed,
- * so that a folder nobody thought of is refused too.
+ * The only table of who may import whom, and a check of the sources against it. It lists what is allowed, so that a
+ * folder without a row is refused, too.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
@@ -25,16 +24,29 @@ const layers: Record<string, Layer> = {
   protocol: { folders: ['domain'], packages: [] },
   engine: { folders: ['domain', 'protocol'], packages: [] },
   scenario: { folders: ['domain'], packages: ['zod'] },
-  conditions: { folders: ['engine', 'scenario', 'domain'], packages: [] },
-  story: { folders: ['conditions', 'engine', 'scenario', 'protocol', 'domain'], packages: ['zod'] },
+  'runs/play': { folders: ['engine', 'protocol', 'domain'], packages: [] },
+  'runs/conditions': { folders: ['runs/play', 'engine', 'scenario', 'domain'], packages: [] },
+  'runs/story': {
+    folders: ['runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
+    packages: ['zod'],
+  },
+  'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
+  'runs/files': { folders: ['runs/timeline', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
+  'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   lab: {
-    folders: ['story', 'conditions', 'files', 'timeline', 'engine', 'scenario', 'protocol', 'domain'],
+    folders: [
+      'runs/story',
+      'runs/conditions',
+      'runs/files',
+      'runs/timeline',
+      'engine',
+      'scenario',
+      'protocol',
+      'domain',
+    ],
     packages: ['node:'],
   },
-  timeline: { folders: ['engine', 'protocol', 'domain'], packages: [] },
-  files: { folders: ['timeline', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
-  'what-if': { folders: ['scenario', 'engine', 'protocol', 'domain'], packages: [] },
-  worker: { folders: ['timeline', 'engine', 'protocol', 'domain'], packages: [] },
+  worker: { folders: ['runs/timeline', 'runs/play', 'engine', 'protocol', 'domain'], packages: [] },
   link: { folders: ['protocol', 'domain'], packages: [] },
   api: { folders: ['domain'], packages: ['zod'] },
   mocks: {
@@ -44,16 +56,16 @@ const layers: Record<string, Layer> = {
   client: { folders: ['api', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
   store: { folders: ['protocol', 'domain'], packages: ['react', 'zustand'] },
   ui: { folders: [], packages: components },
-  account: { folders: ['store', 'ui', 'domain'], packages: [] },
-  features: { folders: ['account', 'store', 'client', 'ui', 'domain'], packages: views },
+  explain: { folders: ['store', 'ui', 'domain'], packages: [] },
+  features: { folders: ['explain', 'store', 'client', 'ui', 'domain'], packages: views },
   app: {
     folders: [
       'domain',
       'protocol',
       'scenario',
-      'story',
-      'files',
-      'what-if',
+      'runs/story',
+      'runs/files',
+      'runs/what-if',
       'worker',
       'link',
       'api',
@@ -171,11 +183,12 @@ function refuseFeature(file: string, target: string): string | undefined {
   return `the feature ${partOf(file)} may not import the feature ${partOf(target)}`;
 }
 
-/** src/engine/kernel/queue.ts -> engine; mocks/browser.ts -> mocks; src/main.tsx wires the app. */
+/** src/engine/kernel/queue.ts -> engine; src/runs/story/take.ts -> runs/story; mocks/browser.ts -> mocks; src/main.tsx wires the app. */
 function layerOf(file: string): string {
   const [top, folder, ...rest] = file.split('/');
   if (top === 'mocks') return 'mocks';
   if (top !== 'src') return dirname(file);
+  if (folder === 'runs' && rest.length > 1) return `runs/${rest[0]}`;
   return rest.length === 0 ? 'app' : folder;
 }
 

@@ -9,13 +9,13 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { Lab } from '../e2e/console.ts';
 import { openReport } from '../e2e/report.ts';
-import { scenarioIn } from '../src/lab/testing/case-file.ts';
+import { scenarioIn } from '../src/testing/case-file.ts';
 import type { JournalEntry } from '../src/protocol/commands.ts';
 import { toJson, type Released, type Shown } from '../src/worker/testing/stored-database.ts';
 import { readOptions, serve } from './serve.mjs';
-import { dumpDatabase, readShown } from './storing/dump.ts';
-import { commandsIn, requestFor, type ApiRequest } from './storing/orders.ts';
-import { FIXTURES, type Fixture } from './storing/fixtures.ts';
+import { dumpDatabase, readShown } from './compatibility/storing/dump.ts';
+import { commandsIn, requestFor, type ApiRequest } from './compatibility/storing/orders.ts';
+import { FIXTURES, type Fixture } from './compatibility/storing/fixtures.ts';
 import { findChromium } from './toolchain.mjs';
 
 /** The app stores a checkpoint about two seconds after an order. */

@@ -8,14 +8,14 @@ import { availableParallelism } from 'node:os';
 import { PHASES } from '../src/engine/testing/phases.ts';
 import type { Size } from '../src/engine/testing/random-scenario.ts';
 import { sorted, type Column } from '../src/engine/testing/tally.ts';
-import { notReached } from '../src/lab/testing/must-reach.ts';
+import { notReached } from '../src/testing/must-reach.ts';
 import {
   addResult,
   newResult,
   type Failure,
   type Share,
   type ShareResult,
-} from '../src/lab/testing/swarm-share.ts';
+} from '../src/testing/swarm-share.ts';
 import { shareOut } from './workers.ts';
 
 const { values } = parseArgs({

@@ -3,7 +3,7 @@
  * faults at the rates of the field. Prints what broke, how long service was lost for, and any rule that did not hold.
  */
 import { parseArgs } from 'node:util';
-import { runYear } from '../src/lab/testing/years.ts';
+import { runYear } from '../src/testing/years.ts';
 
 const { values } = parseArgs({
   options: { years: { type: 'string', default: '10' }, seed: { type: 'string', default: 'year' } },

@@ -3,7 +3,7 @@ import type { ProblemDocument } from '../../src/api/contract/problem.ts';
 import { connectLink, type Link } from '../../src/link/link.ts';
 import { createPage } from '../../src/link/testing/fake-page.ts';
 import type { LinkError } from '../../src/protocol/messages.ts';
-import { readFile, savedFile } from '../../src/files/saved-file.ts';
+import { readFile, savedFile } from '../../src/runs/files/saved-file.ts';
 import { settled } from '../../src/worker/testing/hand-clock.ts';
 import { createLab } from '../../src/worker/testing/lab.ts';
 import { answerRequest, API_ROOT } from '../answer.ts';

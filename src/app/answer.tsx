@@ -4,7 +4,7 @@ import { QuestionBand } from '../features/questions/question-band.tsx';
 import { questionNamed } from '../features/questions/questions.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import type { Opened } from './dialogs.tsx';
-import type { FilesLater } from './files-later.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 
 export function Answer({ files, onOpen }: { files: FilesLater; onOpen: (dialog: Opened) => void }) {
   const run = useDatacenter(({ datacenter }) => datacenter?.run);

@@ -9,7 +9,7 @@ import {
 } from '../store/datacenter-store.ts';
 import { paced } from '../store/pace.ts';
 import { idle } from '../ui/idle.ts';
-import { filesLater, type FilesLater } from './files-later.ts';
+import { filesLater, type FilesLater } from './datacenters/files-later.ts';
 
 export type Lab = { store: DatacenterStore; api: Api; files: FilesLater };
 

@@ -55,7 +55,7 @@ function CopyReproduction({ reproduction: { scenario, commands }, at }: CopyRepr
   const [text, setText] = useState<string | null>(null);
   useEffect(() => {
     const past = { version: 0, build: '', exact: true, at, actions: commands, shown: '', state: null };
-    void import('../files/saved-file.ts').then(
+    void import('../runs/files/saved-file.ts').then(
       ({ savedFile }) => setText(JSON.stringify(savedFile(scenario, past))),
       // What writes files is missing, too: the parts of it are better than nothing.
       () => setText(JSON.stringify({ scenario, commands })),

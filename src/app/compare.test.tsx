@@ -10,8 +10,8 @@ import { openConsole } from '../features/faults/testing/console.tsx';
 import { WhyPane } from '../features/why/why-pane.tsx';
 import { LIVE } from '../protocol/frames.ts';
 import { toFile } from '../scenario/to-file.ts';
-import { startWhatIf } from '../what-if/start.ts';
-import { historyOf } from '../what-if/testing/histories.ts';
+import { startWhatIf } from '../runs/what-if/start.ts';
+import { historyOf } from '../runs/what-if/testing/histories.ts';
 import { ProvedAdvice } from './compare.tsx';
 
 afterEach(cleanup);

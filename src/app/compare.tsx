@@ -4,11 +4,11 @@ import { Proofs, type ProofsProps } from '../features/compare/proofs.tsx';
 import { SmallMap } from '../features/map/small-map.tsx';
 import { loadLater } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
-import { startWhatIf } from '../what-if/start.ts';
+import { startWhatIf } from '../runs/what-if/start.ts';
 
 // Without its server, the page cannot start a worker, and runs comparisons itself.
-loadLater(() => import('../what-if/serve.ts'));
-loadLater(() => import('../files/saved-file.ts'));
+loadLater(() => import('../runs/what-if/serve.ts'));
+loadLater(() => import('../runs/files/saved-file.ts'));
 
 const map = (
   <Part name="The Map">

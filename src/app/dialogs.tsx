@@ -8,8 +8,8 @@ import type { Action } from '../ui/action.ts';
 import type { ViewProps } from '../ui/view-props.ts';
 import { later } from '../ui/later.tsx';
 import { ContinueDialog } from './connected.tsx';
-import type { Incoming } from './datacenter-files.ts';
-import type { FilesLater } from './files-later.ts';
+import type { Incoming } from './datacenters/datacenter-files.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.tsx';
 import { DialogPart } from '../ui/part.tsx';
 
@@ -21,23 +21,25 @@ const BranchesDialog = later(
 );
 const HelpDialog = later(async () => (await import('./help-dialog.tsx')).HelpDialog);
 const StartAgainDialog = later(async () => (await import('./start-again-dialog.tsx')).StartAgainDialog);
-const DatacentersDialog = later(async () => (await import('./datacenters-dialog.tsx')).DatacentersDialog);
+const DatacentersDialog = later(
+  async () => (await import('./datacenters/datacenters-dialog.tsx')).DatacentersDialog,
+);
 
 const NewDatacenterDialog = later(
   async () => (await import('../features/new-datacenter/new-datacenter-dialog.tsx')).NewDatacenterDialog,
 );
-const ChangeDialog = later(async () => (await import('./change-dialog.tsx')).ChangeDialog);
+const ChangeDialog = later(async () => (await import('./datacenters/change-dialog.tsx')).ChangeDialog);
 /** Reads a file while it is edited. Its reader is larger than the dialog. */
 const readText = async (text: string) => (await import('../scenario/form-file.ts')).readFormText(text);
 const openFileOf =
   (files: FilesLater): OpenOther<Blob> =>
   async (...file) =>
     (await files()).openFile(...file);
-const KeptDialog = later(async () => (await import('./kept-dialog.tsx')).KeptDialog);
+const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.tsx')).KeptDialog);
 const Report = later(async () => (await import('./report.tsx')).Report);
 const Questions = later(async () => (await import('./questions.tsx')).Questions);
-const LinkDialog = later(async () => (await import('./link-dialog.tsx')).LinkDialog);
-const IncomingDialog = later(async () => (await import('./incoming-dialog.tsx')).IncomingDialog);
+const LinkDialog = later(async () => (await import('./datacenters/link-dialog.tsx')).LinkDialog);
+const IncomingDialog = later(async () => (await import('./datacenters/incoming-dialog.tsx')).IncomingDialog);
 
 export type Opened =
   /** `host`: the one that is to lose its power; null: the dialog asks which. */

@@ -4,7 +4,7 @@ import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { PropertyList } from '../ui/property-list.tsx';
 import { SHORTCUTS } from './shortcut-list.ts';
-import './datacenters.css';
+import './datacenters/datacenters.css';
 import './help-dialog.css';
 
 type HelpDialogProps = { open: 'keys' | 'about' | null; apiMode: () => string; onClose: () => void };

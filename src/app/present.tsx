@@ -3,9 +3,9 @@ import type { Scenario } from '../domain/scenario.ts';
 import { Presentation } from '../features/stage/presentation.tsx';
 import type { PresentationProps } from '../features/stage/use-show.ts';
 import type { Library } from '../features/stage/use-story.ts';
-import { STORIES } from '../story/catalog.ts';
+import { STORIES } from '../runs/story/catalog.ts';
 import { loadLater } from '../ui/later.tsx';
-import type { FilesLater } from './files-later.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 
 /** It brings the engine, which the stage does not need for the open datacenter. */
 const storyFiles = () => import('./story-files.ts');

@@ -1,9 +1,9 @@
 /** The list of questions, with the means to open their datacenters. */
 import { use } from 'react';
 import { QuestionsDialog } from '../features/questions/questions-dialog.tsx';
-import { QUESTION_START } from '../files/link-start.ts';
-import { scenarioOf } from './bundled.ts';
-import type { FilesLater } from './files-later.ts';
+import { QUESTION_START } from '../runs/files/link-start.ts';
+import { scenarioOf } from './datacenters/bundled.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 
 type QuestionsProps = { files: FilesLater; asked?: string; showMap: () => void; onClose: () => void };
 

@@ -1,9 +1,9 @@
 /** The report, with its worker, its link and its files. */
 import { use } from 'react';
 import { ReportDialog } from '../features/report/report-dialog.tsx';
-import { startWhatIf } from '../what-if/start.ts';
-import { download } from './download.ts';
-import type { FilesLater } from './files-later.ts';
+import { startWhatIf } from '../runs/what-if/start.ts';
+import { download } from './datacenters/download.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 
 export function Report({ files, ...props }: { files: FilesLater; at?: number; onClose: () => void }) {
   const { link } = use(files());

@@ -1,16 +1,17 @@
 /** The management API as the console has it. */
 import { startApi as startHandlers, type Api } from '../../mocks/browser.ts';
 import type { Link } from '../link/link.ts';
-import type { FilesLater } from './files-later.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 import { persistAfterFirstAction } from './persistent-storage.ts';
 
 export const startApi = async (link: Link, base: URL, files: FilesLater): Promise<Api> => {
   const api = await startHandlers({
     link,
     base,
-    readScenario: async (file) => (await import('../files/file-worker.ts')).askFiles({ type: 'check', file }),
+    readScenario: async (file) =>
+      (await import('../runs/files/file-worker.ts')).askFiles({ type: 'check', file }),
     keepOpen: async () => (await files()).keepOpen(),
-    savedFile: async (...saved) => (await import('../files/saved-file.ts')).savedFile(...saved),
+    savedFile: async (...saved) => (await import('../runs/files/saved-file.ts')).savedFile(...saved),
     openApi: async () =>
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
   });

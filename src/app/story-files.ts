@@ -1,8 +1,8 @@
 /** Loads and plays the two files of a story. Errors have a message for the presenter. */
 import type { Money } from '../domain/story.ts';
 import type { OpenedStory } from '../features/stage/use-story.ts';
-import { isStory, openStory } from '../story/open.ts';
-import { reelOf } from '../story/reel.ts';
+import { isStory, openStory } from '../runs/story/open.ts';
+import { reelOf } from '../runs/story/reel.ts';
 import { formatQuantity } from '../ui/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */

@@ -12,7 +12,7 @@ import { parseScenario } from '../scenario/parse.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
-import { runCase } from './run-case.ts';
+import { runCase } from '../runs/conditions/run-case.ts';
 import { runStory } from './run-story.ts';
 import { reportsOn } from './validate-case.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { storedForm } from '../engine/stored/form.ts';
-import { savedFile } from '../files/saved-file.ts';
+import { savedFile } from '../runs/files/saved-file.ts';
 import { parseScenarioText } from '../scenario/parse.ts';
-import type { StoredEntry } from '../timeline/timeline.ts';
-import { save } from '../timeline/saved.ts';
+import type { StoredEntry } from '../runs/timeline/timeline.ts';
+import { save } from '../runs/timeline/saved.ts';
 import { createEngine } from '../engine/engine.ts';
 import { runLab, smallCase } from './testing/outside.ts';
 

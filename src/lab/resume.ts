@@ -3,12 +3,12 @@ import type { Scenario } from '../domain/scenario.ts';
 import { createEngine, reopenEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
 import shape from '../engine/stored/shape.json' with { type: 'json' };
-import { isSavedFile, readSavedFile, type ReadFile } from '../files/saved-file.ts';
+import { isSavedFile, readSavedFile, type ReadFile } from '../runs/files/saved-file.ts';
 import type { Saved } from '../protocol/saved.ts';
-import { createMisfit } from '../timeline/misfit.ts';
-import { openTimeline } from '../timeline/open-timeline.ts';
-import { timelineOf } from '../timeline/saved.ts';
-import type { Start } from './run-case.ts';
+import { createMisfit } from '../runs/timeline/misfit.ts';
+import { openTimeline } from '../runs/timeline/open-timeline.ts';
+import { timelineOf } from '../runs/timeline/saved.ts';
+import type { Start } from '../runs/conditions/run-case.ts';
 
 const parts = { createEngine, reopenEngine, checkInvariants };
 

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import { traceTime } from '../domain/fact-text.ts';
 import { counted } from '../domain/listed.ts';
 import type { Beat, Scene } from '../domain/story.ts';
-import { playStory } from '../story/play.ts';
-import { readStory, withDatacenter } from '../story/read.ts';
+import { playStory } from '../runs/story/play.ts';
+import { readStory, withDatacenter } from '../runs/story/read.ts';
 import type { RunArguments } from './arguments.ts';
 import { contentOf, refusedFile, type Outside } from './input.ts';
 

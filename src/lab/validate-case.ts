@@ -2,7 +2,7 @@
 import { reportText } from '../domain/validation/report-text.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { validate } from '../engine/validation/report.ts';
-import type { Line } from './run-case.ts';
+import type { Line } from '../runs/conditions/run-case.ts';
 
 /** Returns the reports, and a line for each cluster that failed validation. */
 export const reportsOn = (world: World): { lines: Line[]; wrong: string[] } => {

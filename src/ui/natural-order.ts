@@ -1,4 +1,4 @@
-import type { GridValue } from './grid-types.ts';
+import type { GridValue } from './grid/grid-types.ts';
 
 /*
  * The order of the Windows shell: case and accents do not count, `VM2` comes before `VM10`.

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { GridEntry } from './grid-types.ts';
+import type { GridEntry } from './grid/grid-types.ts';
 
 export type HeldOrder = ReadonlyMap<string, number> | null;
 

@@ -2,8 +2,8 @@ import type { Scenario } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
-import type { RunRecord, StoredEntry } from '../timeline/timeline.ts';
-import { FIRST_TREE, type Tree } from '../timeline/tree.ts';
+import type { RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
+import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
 import type { Stored } from './journal.ts';
 

@@ -3,8 +3,8 @@ import type { Engine } from '../engine/core.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import type { DatacenterInfo, Transport } from '../protocol/frames.ts';
 import type { FromWorker } from '../protocol/messages.ts';
-import type { Checkpoint, RunRecord, StoredEntry } from '../timeline/timeline.ts';
-import type { Tree } from '../timeline/tree.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
+import type { Tree } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
 import type { ClockMark } from './journal.ts';
 

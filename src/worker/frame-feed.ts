@@ -2,7 +2,7 @@ import type { Engine } from '../engine/core.ts';
 import { factsSince } from '../engine/kernel/history.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
 import { FACTS_KEPT } from '../protocol/frames.ts';
-import { branchInfo, currentOf, type Tree } from '../timeline/tree.ts';
+import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import type { Windows } from './windows.ts';
 

@@ -9,7 +9,7 @@ import type {
 } from '../protocol/messages.ts';
 import { PROTOCOL_VERSION } from '../protocol/messages.ts';
 import { LIVE, type TransportOrder } from '../protocol/frames.ts';
-import { currentOf, FIRST_TREE } from '../timeline/tree.ts';
+import { currentOf, FIRST_TREE } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts, Locks, Port } from './environment.ts';
 import { createFrameFeed } from './frame-feed.ts';
 import { createHealthCheck } from './health.ts';

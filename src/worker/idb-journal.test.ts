@@ -1,7 +1,7 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { describe, expect, it } from 'vitest';
 import { storedForm } from '../engine/stored/form.ts';
-import type { Checkpoint, RunRecord, StoredEntry } from '../timeline/timeline.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { createJournal } from './idb-journal.ts';
 import { CHECKPOINTS_KEPT, LEASE_MS, NotTheOwner, type Stored } from './journal.ts';
 import { parts } from './testing/parts.ts';

@@ -1,5 +1,5 @@
 /** The journal in IndexedDB. Each function opens the database where it isn't open, so that a lost one comes back. */
-import type { Checkpoint, RunRecord, StoredEntry } from '../timeline/timeline.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { ClockMark, Journal, Whole } from './journal.ts';
 import { CHECKPOINTS_KEPT, LEASE_MS, NotTheOwner } from './journal.ts';
 import { openDatabase, readEach } from './database.ts';

@@ -1,5 +1,5 @@
 /** The branches in IndexedDB. The text of each snapshot has a key of its own, so that it is written only once. */
-import type { Snapshot, Tree } from '../timeline/tree.ts';
+import type { Snapshot, Tree } from '../runs/timeline/tree.ts';
 
 const SNAPSHOT = 'snapshot ';
 /** Stored twice, because all other branches would be lost with it. */

@@ -1,8 +1,8 @@
 /** The data that are stored so that no accepted action is lost when the page is reloaded or the browser crashes. */
 import type { SimMs } from '../domain/units.ts';
 import type { Transport } from '../protocol/frames.ts';
-import type { Checkpoint, RunRecord, StoredEntry, Timeline } from '../timeline/timeline.ts';
-import type { Tree } from '../timeline/tree.ts';
+import type { Checkpoint, RunRecord, StoredEntry, Timeline } from '../runs/timeline/timeline.ts';
+import type { Tree } from '../runs/timeline/tree.ts';
 
 /**
  * The latest position of the clock. It is small enough to store often, so a reload does not go back to the last

@@ -1,6 +1,6 @@
 /** Decides when to store: the position of the clock often, checkpoints only as often as a quick reload requires. */
 import type { Clock } from './environment.ts';
-import type { Checkpoint } from '../timeline/timeline.ts';
+import type { Checkpoint } from '../runs/timeline/timeline.ts';
 import type { ClockMark } from './journal.ts';
 import type { Recorder } from './recorder.ts';
 

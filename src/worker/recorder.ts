@@ -4,8 +4,8 @@
  */
 import { timeText } from '../domain/clock-text.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { Checkpoint, StoredEntry } from '../timeline/timeline.ts';
-import type { Tree } from '../timeline/tree.ts';
+import type { Checkpoint, StoredEntry } from '../runs/timeline/timeline.ts';
+import type { Tree } from '../runs/timeline/tree.ts';
 import type { Clock } from './environment.ts';
 import type { ClockMark, Journal, Whole } from './journal.ts';
 

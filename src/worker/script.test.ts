@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
-import { runCase } from '../lab/run-case.ts';
+import { runCase } from '../runs/conditions/run-case.ts';
 import { settled } from './testing/hand-clock.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
 import { twoNodes } from './testing/two-nodes.ts';

@@ -5,7 +5,7 @@
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { step, type Engine } from '../engine/core.ts';
 import type { JournalEntry, Reply } from '../protocol/commands.ts';
-import { orderKey } from '../timeline/order-key.ts';
+import { orderKey } from '../runs/timeline/order-key.ts';
 import type { EngineParts } from './environment.ts';
 
 type Timed = { order: ScenarioOrder; key: string };

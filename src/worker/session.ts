@@ -5,8 +5,8 @@ import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
 import type { CommandMessage, LinkError } from '../protocol/messages.ts';
 import type { Saved } from '../protocol/saved.ts';
-import type { Checkpoint, RunRecord, StoredEntry } from '../timeline/timeline.ts';
-import { FIRST_TREE, type Tree } from '../timeline/tree.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
+import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
 import { anew, resumeLater, type Running } from './begin.ts';
 import {
   checkpointOf,

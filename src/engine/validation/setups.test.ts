@@ -16,7 +16,7 @@ import { createEngine } from '../engine.ts';
 import { stateHash } from '../kernel/hash.ts';
 import { datacenter } from '../testing/datacenters.ts';
 import { accepted } from '../testing/run.ts';
-import { bundled, faultsIn, opened, reportOf, testIn, type Bundled } from '../../lab/testing/validated.ts';
+import { bundled, faultsIn, opened, reportOf, testIn, type Bundled } from '../../testing/validated.ts';
 
 type OrderRow = Parameters<ReturnType<typeof opened>['order']>;
 type Row = {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useHeadline } from '../../account/headline-band.tsx';
+import { useHeadline } from '../../explain/headline-band.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { allVmsIn } from '../../store/vm-rows.ts';
 import { formatCount } from '../../ui/format.ts';

@@ -1,11 +1,11 @@
 /** The columns of every list of events. */
-import { levelOf } from '../../account/event-parts.tsx';
-import type { Target } from '../../account/event-target.ts';
+import { levelOf } from '../../explain/event-parts.tsx';
+import type { Target } from '../../explain/event-target.ts';
 import { factSentence, traceTime, type NameOf } from '../../domain/fact-text.ts';
 import { eventNumbers, eventsOf, type Fact } from '../../domain/facts.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
-import type { GridColumn } from '../../ui/grid-types.ts';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
 type ColumnParts = {

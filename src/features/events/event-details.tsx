@@ -1,5 +1,5 @@
-import { levelOf } from '../../account/event-parts.tsx';
-import type { Target } from '../../account/event-target.ts';
+import { levelOf } from '../../explain/event-parts.tsx';
+import type { Target } from '../../explain/event-target.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import { factSentence } from '../../domain/fact-text.ts';
 import { eventsOf, type Fact } from '../../domain/facts.ts';

@@ -2,8 +2,8 @@ import { useId } from 'react';
 import { useNameOf } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { StatusShape, type Status } from '../../ui/status-badge.tsx';
-import { forecastSummary, memoryWarning } from '../../account/forecast-text.ts';
-import type { KillForecast, Quorum } from '../../account/kill-forecast.ts';
+import { forecastSummary, memoryWarning } from '../../explain/forecast-text.ts';
+import type { KillForecast, Quorum } from '../../explain/kill-forecast.ts';
 import { KillDowntime } from './kill-downtime.tsx';
 
 const SHAPES: Record<Exclude<Quorum, 'kept'>, { status: Status; title: string }> = {

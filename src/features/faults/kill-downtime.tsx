@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { useHostLoss } from '../../account/host-loss.ts';
+import { useHostLoss } from '../../explain/host-loss.ts';
 import { useRestarts } from '../../client/restarts.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useNameOf } from '../../store/hooks.tsx';

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { useStore } from '../../store/hooks.tsx';
 import { stableRows } from '../../store/stable-rows.ts';
-import { killForecast, type KillForecast } from '../../account/kill-forecast.ts';
+import { killForecast, type KillForecast } from '../../explain/kill-forecast.ts';
 
 const forecasts = stableRows(({ tables }) =>
   [...tables.hosts.values()].map((host) => killForecast(tables, host)),

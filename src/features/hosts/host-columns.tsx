@@ -5,8 +5,8 @@ import { useEntity } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { formatMB } from '../../ui/format.ts';
-import { BarCell } from '../../ui/grid-bar-cell.tsx';
-import type { GridColumn } from '../../ui/grid-types.ts';
+import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 
 export const HOST_STATUSES: Record<HostStatus, Status> = {

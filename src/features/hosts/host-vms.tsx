@@ -1,4 +1,4 @@
-import { VmStatusCell } from '../../account/vm-status-cell.tsx';
+import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import type { HostMemory } from '../../store/host-memory.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useVmRows } from '../../store/rows.ts';

@@ -1,7 +1,7 @@
 /** The columns of the Jobs grid. */
 import type { ClockText } from '../../store/clock.ts';
 import type { JobRow } from '../../store/job-rows.ts';
-import type { GridColumn } from '../../ui/grid-types.ts';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
 
 import type { ErrorText } from './error-text.ts';
 import { JobStatus, JOB_STATES } from './job-status.tsx';

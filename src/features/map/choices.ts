@@ -8,7 +8,7 @@ import type { Tables } from '../../store/datacenter-store.ts';
 import { shownState } from '../../store/node-state.ts';
 import { obstacles, obstacleText } from '../../store/vm-obstacles.ts';
 import { VM_ORDER_NAMES, type VmOrder } from '../../store/vm-orders.ts';
-import { lookUp } from '../../account/picture/topology.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
 
 type Target = {
   id: HostId;

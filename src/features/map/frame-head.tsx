@@ -7,8 +7,8 @@ import { useClusterHealth } from '../../store/rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Icon } from '../../ui/icons.tsx';
 import { decisionText } from './decisions.ts';
-import { Shape } from '../../account/picture/shape.tsx';
-import { shortName } from '../../account/picture/short-names.ts';
+import { Shape } from '../../explain/picture/shape.tsx';
+import { shortName } from '../../explain/picture/short-names.ts';
 import { classes, PointingContext } from './thing.tsx';
 
 const MOST_NODES = 6;

@@ -7,11 +7,11 @@ import { useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
 import { formatQuantity } from '../../ui/format.ts';
 import { FrameHead } from './frame-head.tsx';
-import { hostLook } from '../../account/picture/host-rows.ts';
+import { hostLook } from '../../explain/picture/host-rows.ts';
 import { widest, type Pane } from './layout.ts';
-import { Shape } from '../../account/picture/shape.tsx';
+import { Shape } from '../../explain/picture/shape.tsx';
 import { Thing, variables } from './thing.tsx';
-import type { Frame } from '../../account/picture/topology.ts';
+import type { Frame } from '../../explain/picture/topology.ts';
 import './heat-map.css';
 
 /** Without a time, so that hundreds of boxes are not made again with each frame; the text has no percentage. */

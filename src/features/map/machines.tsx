@@ -3,7 +3,7 @@ import { useContext } from 'react';
 import { clamp } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import type { NodeRow, TileRow } from './node-rows.ts';
-import { Shape } from '../../account/picture/shape.tsx';
+import { Shape } from '../../explain/picture/shape.tsx';
 import { PointingContext, Thing, variables } from './thing.tsx';
 import { Outline, Tile } from './tile.tsx';
 

@@ -1,5 +1,5 @@
 /** The Map below its band: the votes and tools, the picture, and the layers below it. */
-import { WhereTimeGoes } from '../../account/where-time-goes.tsx';
+import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import { formatQuantity } from '../../ui/format.ts';
 import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
@@ -11,7 +11,7 @@ import { Picture } from './picture.tsx';
 import type { Places } from './places.ts';
 import { Stage, type StageHandlers } from './stage.tsx';
 import { PointingContext } from './thing.tsx';
-import { countHosts } from '../../account/picture/topology.ts';
+import { countHosts } from '../../explain/picture/topology.ts';
 import { useFullScreen } from './use-full-screen.ts';
 import { useLayers } from './use-layers.ts';
 import { usePane } from './use-pane.ts';

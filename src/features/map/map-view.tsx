@@ -1,6 +1,6 @@
 /** The Map view: a picture of hosts, virtual machines and disks, with ownership, votes and movements. */
 import { useMemo } from 'react';
-import { HeadlineBand } from '../../account/headline-band.tsx';
+import { HeadlineBand } from '../../explain/headline-band.tsx';
 import { useOrder } from '../../client/order.tsx';
 import { useStore } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';

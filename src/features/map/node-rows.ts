@@ -6,12 +6,12 @@ import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf } from '../../store/vm-activity.ts';
 import { formatMB, formatQuantity } from '../../ui/format.ts';
-import { hostRowOf, type HostRow } from '../../account/picture/host-rows.ts';
+import { hostRowOf, type HostRow } from '../../explain/picture/host-rows.ts';
 import { lunRowOf, type LunRow } from './lun-rows.ts';
-import { whereIs, type Move } from '../../account/picture/moves.ts';
+import { whereIs, type Move } from '../../explain/picture/moves.ts';
 import type { Places } from './places.ts';
 import type { Slot } from './slots.ts';
-import { NEWS_MS, tileLook, type Look } from '../../account/picture/tile-look.ts';
+import { NEWS_MS, tileLook, type Look } from '../../explain/picture/tile-look.ts';
 
 export type TileRow = { kind: 'tile'; id: VmId; name: string; look: Look; label: string };
 /** `host`: the name of the host that has the virtual machine now. */

@@ -4,11 +4,11 @@ import { useClockText, type ClockText } from '../../store/clock.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { formatQuantity } from '../../ui/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
-import type { Heartbeats } from '../../account/picture/heartbeats.ts';
+import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
 import type { Layout } from './layout.ts';
 import { Squares, Tiles } from './machines.tsx';
 import type { NodeRow } from './node-rows.ts';
-import { Shape } from '../../account/picture/shape.tsx';
+import { Shape } from '../../explain/picture/shape.tsx';
 import { classes, PointingContext, Thing } from './thing.tsx';
 
 type Note = { tone: Status; text: string };

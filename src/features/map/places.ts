@@ -4,9 +4,9 @@ import type { Resource } from '../../domain/records/groups.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
-import { hostOf, movesOf, ownerOf, whereIs } from '../../account/picture/moves.ts';
+import { hostOf, movesOf, ownerOf, whereIs } from '../../explain/picture/moves.ts';
 import { slotsOf, type Slot } from './slots.ts';
-import type { Frame } from '../../account/picture/topology.ts';
+import type { Frame } from '../../explain/picture/topology.ts';
 
 /** `vms`, `disks` and `removedAt` have an entry for each host. */
 export type Places = Frame & {

@@ -7,13 +7,13 @@ import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { memoryOn } from '../../store/host-memory.ts';
 import { formatDuration, formatMB } from '../../ui/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
-import { hostLook } from '../../account/picture/host-rows.ts';
+import { hostLook } from '../../explain/picture/host-rows.ts';
 import { lunRowOf } from './lun-rows.ts';
 import { migrationRows, type MigrationRow } from './migrations.ts';
-import { whereIs } from '../../account/picture/moves.ts';
+import { whereIs } from '../../explain/picture/moves.ts';
 import { disksOf } from './places.ts';
-import { tileLook } from '../../account/picture/tile-look.ts';
-import { lookUp } from '../../account/picture/topology.ts';
+import { tileLook } from '../../explain/picture/tile-look.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
 
 export type Selection = {
   name: string;

@@ -1,6 +1,6 @@
 /** Gives virtual machines and disks their slots in a host by replaying their moves, so that only a move changes a place. */
 import type { HostId } from '../../domain/ids.ts';
-import type { Move } from '../../account/picture/moves.ts';
+import type { Move } from '../../explain/picture/moves.ts';
 
 export type Occupant<Id> = { id: Id; host: HostId; moves: readonly Move[] };
 

@@ -10,7 +10,7 @@ import { Icon } from '../../ui/icons.tsx';
 import type { Layout } from './layout.ts';
 import { diskOf, type DiskRow, type NodeRow } from './node-rows.ts';
 import type { Places } from './places.ts';
-import { Shape } from '../../account/picture/shape.tsx';
+import { Shape } from '../../explain/picture/shape.tsx';
 import { classes, PointingContext, Thing, variables } from './thing.tsx';
 
 /** `first`: of several rows of nodes, only the first has the disks without an owner. */

@@ -4,10 +4,10 @@ import { Icon } from '../../ui/icons.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
 import type { OutlineRow, TileRow } from './node-rows.ts';
-import { Shape } from '../../account/picture/shape.tsx';
-import { shortName } from '../../account/picture/short-names.ts';
+import { Shape } from '../../explain/picture/shape.tsx';
+import { shortName } from '../../explain/picture/short-names.ts';
 import { Thing, variables } from './thing.tsx';
-import { COLD_BOOT } from '../../account/picture/tile-look.ts';
+import { COLD_BOOT } from '../../explain/picture/tile-look.ts';
 
 type Room = { size: Size; layout: Layout };
 

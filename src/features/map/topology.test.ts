@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { pictured } from './testing/pictured.ts';
-import { topologyOf } from '../../account/picture/topology.ts';
+import { topologyOf } from '../../explain/picture/topology.ts';
 
 /** A cluster of three nodes, and hosts outside it. */
 const withHosts = (alone: number) => {

@@ -2,7 +2,7 @@
 import type { HostId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { part } from '../../account/picture/part.ts';
+import { part } from '../../explain/picture/part.ts';
 import type { Places } from './places.ts';
 
 export type Trip = { id: string; from: HostId; since: SimMs; until: SimMs };

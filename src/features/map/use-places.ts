@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { placesOf } from './places.ts';
-import { topologyOf } from '../../account/picture/topology.ts';
+import { topologyOf } from '../../explain/picture/topology.ts';
 
 /** The frames to show for a selection, and the places in them. A heat map has no places, so it reads no virtual machine. */
 export const usePlaces = (selected: string | null) =>

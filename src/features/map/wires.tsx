@@ -3,7 +3,7 @@ import type { NetworkId } from '../../domain/ids.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import type { Layout } from './layout.ts';
 import type { NodeRow } from './node-rows.ts';
-import { Shape } from '../../account/picture/shape.tsx';
+import { Shape } from '../../explain/picture/shape.tsx';
 
 const PORTS = {
   up: { tone: 'ok', text: 'connected' },

@@ -1,9 +1,9 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
-import { useOutageTime } from '../../account/headline-band.tsx';
-import { weakestOf } from '../../account/headline.ts';
-import { currentOutage } from '../../account/outage.ts';
-import { elapsedText } from '../../account/recovery.ts';
+import { useOutageTime } from '../../explain/headline-band.tsx';
+import { weakestOf } from '../../explain/headline.ts';
+import { currentOutage } from '../../explain/outage.ts';
+import { elapsedText } from '../../explain/recovery.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';

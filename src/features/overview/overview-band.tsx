@@ -1,7 +1,7 @@
 /** The headline, with the way to a failover while all is well. In an untouched datacenter that way is one click. */
 import { useRef } from 'react';
-import { Band, useHeadline } from '../../account/headline-band.tsx';
-import type { Headline } from '../../account/headline.ts';
+import { Band, useHeadline } from '../../explain/headline-band.tsx';
+import type { Headline } from '../../explain/headline.ts';
 import { useOrder } from '../../client/order.tsx';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';

@@ -1,6 +1,6 @@
 /** The first thing a person sees: how everything stands, what is wrong, what happens now, and the way to a first failover. */
 import type { ReactNode } from 'react';
-import { WhereTimeGoes } from '../../account/where-time-goes.tsx';
+import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import type { HostId } from '../../domain/ids.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { useMedia } from '../../ui/use-media.ts';

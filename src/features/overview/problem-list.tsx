@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
-import { currentOutage } from '../../account/outage.ts';
-import type { Remedy, Severity, Trouble } from '../../account/trouble.ts';
-import { troubles } from '../../account/troubles.ts';
+import { currentOutage } from '../../explain/outage.ts';
+import type { Remedy, Severity, Trouble } from '../../explain/trouble.ts';
+import { troubles } from '../../explain/troubles.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';

@@ -1,7 +1,7 @@
 /** How far the virtual machines of a listed problem are on their way back. */
-import type { Outage } from '../../account/outage.ts';
-import { leftText, recoveryOf, type Recovery } from '../../account/recovery.ts';
-import type { Trouble } from '../../account/trouble.ts';
+import type { Outage } from '../../explain/outage.ts';
+import { leftText, recoveryOf, type Recovery } from '../../explain/recovery.ts';
+import type { Trouble } from '../../explain/trouble.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { vmHost } from '../../domain/vm-status.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';

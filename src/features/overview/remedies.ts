@@ -1,5 +1,5 @@
 /** What the button of a problem says, and where its name leads. */
-import type { Remedy, Trouble } from '../../account/trouble.ts';
+import type { Remedy, Trouble } from '../../explain/trouble.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { placeOf } from '../../ui/place-of.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { changesToTry } from '../../account/changes-to-try.ts';
+import { changesToTry } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import { CHANGES, type Change } from '../../domain/changes.ts';

@@ -1,7 +1,7 @@
 /** What only the presenter sees while the stage is in a second window. */
-import { forecastSummary } from '../../account/forecast-text.ts';
-import { killForecast } from '../../account/kill-forecast.ts';
-import { lookUp } from '../../account/picture/topology.ts';
+import { forecastSummary } from '../../explain/forecast-text.ts';
+import { killForecast } from '../../explain/kill-forecast.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { CommandButtons } from './command-buttons.tsx';
 import { questionsOf } from './menu.ts';

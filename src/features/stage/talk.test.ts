@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { currentOutage } from '../../account/outage.ts';
-import { STORIES } from '../../story/catalog.ts';
-import { played } from '../../story/testing/files.ts';
-import { reelOf } from '../../story/reel.ts';
+import { currentOutage } from '../../explain/outage.ts';
+import { STORIES } from '../../runs/story/catalog.ts';
+import { played } from '../../runs/story/testing/files.ts';
+import { reelOf } from '../../runs/story/reel.ts';
 import { panelsOf } from './picture/panels.ts';
 import { Talk } from './talk.ts';
 

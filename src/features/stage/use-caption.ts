@@ -1,7 +1,7 @@
 /** The sentence and the figures for a datacenter that follows no story. */
-import { useHeadline, useOutageTime } from '../../account/headline-band.tsx';
-import { outageHeadline } from '../../account/outage-headline.ts';
-import { currentOutage } from '../../account/outage.ts';
+import { useHeadline, useOutageTime } from '../../explain/headline-band.tsx';
+import { outageHeadline } from '../../explain/outage-headline.ts';
+import { currentOutage } from '../../explain/outage.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';

@@ -1,7 +1,7 @@
 /** What a presenter can do, once for keys, buttons and the menu. A command that makes no sense now is missing. */
 import { useStore as useZustand } from 'zustand';
-import { currentOutage } from '../../account/outage.ts';
-import { lookUp } from '../../account/picture/topology.ts';
+import { currentOutage } from '../../explain/outage.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { useTransport } from '../../client/commands.ts';

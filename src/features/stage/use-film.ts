@@ -1,6 +1,6 @@
 /** Film speed for the open datacenter: it sets the ordinary speeds, so every window and the API see what the clock does. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import { filmSpeed } from '../../account/film-speed.ts';
+import { filmSpeed } from '../../explain/film-speed.ts';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { clockOf } from '../../client/commands.ts';

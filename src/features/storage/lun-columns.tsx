@@ -1,8 +1,8 @@
 /** The columns of the Storage grid. */
 import type { LunRow } from '../../store/lun-rows.ts';
 import { formatMB } from '../../ui/format.ts';
-import { BarCell } from '../../ui/grid-bar-cell.tsx';
-import type { GridColumn } from '../../ui/grid-types.ts';
+import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 
 export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string }> = {

@@ -1,8 +1,8 @@
 /** What would become of a virtual machine if its host lost power now. */
 import { useMemo } from 'react';
-import { useHostLoss } from '../../account/host-loss.ts';
-import { killForecast } from '../../account/kill-forecast.ts';
-import { nextStep } from '../../account/next-step.ts';
+import { useHostLoss } from '../../explain/host-loss.ts';
+import { killForecast } from '../../explain/kill-forecast.ts';
+import { nextStep } from '../../explain/next-step.ts';
 import { useRestarts } from '../../client/restarts.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';

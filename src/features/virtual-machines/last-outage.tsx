@@ -1,7 +1,7 @@
 /** Where the time of the present or the last outage went, and what caused it. */
 import { useMemo } from 'react';
-import { outagePhases } from '../../account/outage-phases.ts';
-import { elapsedText } from '../../account/recovery.ts';
+import { outagePhases } from '../../explain/outage-phases.ts';
+import { elapsedText } from '../../explain/recovery.ts';
 import { causeOf, chainOf } from '../../domain/causes.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';

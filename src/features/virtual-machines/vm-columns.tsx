@@ -1,10 +1,10 @@
 /** The columns of the grid, in the words of VMM 2008. The first six fit a window of 1280 pixels. */
-import { statusText, VmStatusCell } from '../../account/vm-status-cell.tsx';
+import { statusText, VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import type { ClockText } from '../../store/clock.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
 import { formatMB } from '../../ui/format.ts';
-import { BarCell } from '../../ui/grid-bar-cell.tsx';
-import type { GridColumn } from '../../ui/grid-types.ts';
+import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
 
 const memoryText = (vm: VmRow): string => `${vm.dynamicMemory ? '≥ ' : ''}${formatMB(vm.ramMB)}`;
 

@@ -1,4 +1,4 @@
-import { VmStatusCell } from '../../account/vm-status-cell.tsx';
+import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import { APPS, GUESTS } from '../../domain/guests.ts';
 import { integrationText } from '../../domain/integration.ts';
 import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';

@@ -1,4 +1,4 @@
-import { EventLink, EventShape } from '../../account/event-parts.tsx';
+import { EventLink, EventShape } from '../../explain/event-parts.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import { eventNumbers, type Fact } from '../../domain/facts.ts';
 import type { SimMs } from '../../domain/units.ts';

@@ -1,8 +1,8 @@
 /** Why a VM is or was down: the chain of causes in plain words, how it came back, and what to learn from it. */
 import type { ReactNode } from 'react';
-import { adviceFor } from '../../account/advice.ts';
-import { changesToTry, incidentOf } from '../../account/changes-to-try.ts';
-import { nextStep } from '../../account/next-step.ts';
+import { adviceFor } from '../../explain/advice.ts';
+import { changesToTry, incidentOf } from '../../explain/changes-to-try.ts';
+import { nextStep } from '../../explain/next-step.ts';
 import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/changes.ts';
 import type { Incident } from '../../domain/comparison.ts';

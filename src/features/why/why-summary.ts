@@ -1,5 +1,5 @@
 /** An outage in one sentence. */
-import { elapsedText } from '../../account/recovery.ts';
+import { elapsedText } from '../../explain/recovery.ts';
 import { causeTexts } from '../../domain/causes.ts';
 import type { NameOf } from '../../domain/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';

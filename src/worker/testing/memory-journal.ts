@@ -1,5 +1,5 @@
-import type { Checkpoint, RunRecord, StoredEntry } from '../../timeline/timeline.ts';
-import type { Tree } from '../../timeline/tree.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../../runs/timeline/timeline.ts';
+import type { Tree } from '../../runs/timeline/tree.ts';
 import type { ClockMark, Journal } from '../journal.ts';
 import { CHECKPOINTS_KEPT, LEASE_MS, NotTheOwner } from '../journal.ts';
 

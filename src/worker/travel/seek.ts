@@ -1,11 +1,11 @@
 /** Finds a branch and a position in it, and brings an engine there. */
 import type { SimMs } from '../../domain/units.ts';
 import { LIVE } from '../../protocol/frames.ts';
-import { packed } from '../../timeline/packing.ts';
-import { cursorBefore, positionAt, replaying, type Cursor, type Line } from '../../timeline/replay.ts';
-import { isWorthKeeping, snapshotOf, thinned, withSnapshot } from '../../timeline/snapshots.ts';
-import type { Position } from '../../timeline/timeline.ts';
-import { currentOf, withBranch } from '../../timeline/tree.ts';
+import { packed } from '../../runs/timeline/packing.ts';
+import { cursorBefore, positionAt, replaying, type Cursor, type Line } from '../../runs/timeline/replay.ts';
+import { isWorthKeeping, snapshotOf, thinned, withSnapshot } from '../../runs/timeline/snapshots.ts';
+import type { Position } from '../../runs/timeline/timeline.ts';
+import { currentOf, withBranch } from '../../runs/timeline/tree.ts';
 import { nextIndex } from '../datacenter.ts';
 import { runWithin } from '../run-within.ts';
 import { Refused, type Context } from './context.ts';

@@ -1,7 +1,7 @@
 /** The windows that show the past. Each has its own engine, clock and frames, and nothing of them is stored. */
-import { positionOf, replaying, type Cursor } from '../../timeline/replay.ts';
-import type { Position } from '../../timeline/timeline.ts';
-import { isAt, mayDiffer } from '../../timeline/tree.ts';
+import { positionOf, replaying, type Cursor } from '../../runs/timeline/replay.ts';
+import type { Position } from '../../runs/timeline/timeline.ts';
+import { isAt, mayDiffer } from '../../runs/timeline/tree.ts';
 import type { Tempo } from '../datacenter.ts';
 import type { Port } from '../environment.ts';
 import { createFrameFeed, type FrameFeed } from '../frame-feed.ts';

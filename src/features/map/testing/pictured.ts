@@ -7,7 +7,7 @@ import { LIVE } from '../../../protocol/frames.ts';
 import { applyFrame, createDatacenterStore } from '../../../store/datacenter-store.ts';
 import { nodeRowsOf } from '../node-rows.ts';
 import { placesOf } from '../places.ts';
-import { topologyOf } from '../../../account/picture/topology.ts';
+import { topologyOf } from '../../../explain/picture/topology.ts';
 
 /** The mirror of a window that opens now. */
 export const mirrorOf = ({ world }: Engine) => {

@@ -1,5 +1,5 @@
 /** Which hosts the stage shows, in which panels. */
-import { lookUp, topologyOf, type Frame } from '../../../account/picture/topology.ts';
+import { lookUp, topologyOf, type Frame } from '../../../explain/picture/topology.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side } from '../../../domain/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';

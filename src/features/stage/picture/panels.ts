@@ -1,7 +1,7 @@
 /** The picture as data: a function of the datacenter at one instant and of the camera, and of nothing before. */
-import { hostRowOf, type HostRow } from '../../../account/picture/host-rows.ts';
-import { movesOf, whereIs } from '../../../account/picture/moves.ts';
-import type { Outage } from '../../../account/outage.ts';
+import { hostRowOf, type HostRow } from '../../../explain/picture/host-rows.ts';
+import { movesOf, whereIs } from '../../../explain/picture/moves.ts';
+import type { Outage } from '../../../explain/outage.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Camera } from '../../../domain/story.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';

@@ -1,6 +1,6 @@
 /** The datacenter for the back row. */
-import { currentOutage } from '../../../account/outage.ts';
-import { shortName } from '../../../account/picture/short-names.ts';
+import { currentOutage } from '../../../explain/outage.ts';
+import { shortName } from '../../../explain/picture/short-names.ts';
 import type { Camera } from '../../../domain/story.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useDerived } from '../../../store/rows.ts';

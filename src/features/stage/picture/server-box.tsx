@@ -1,6 +1,6 @@
 /** A host: its name, what is wrong with it, a tile for each machine that matters now, and squares for the others. */
-import type { Heartbeats } from '../../../account/picture/heartbeats.ts';
-import { Shape } from '../../../account/picture/shape.tsx';
+import type { Heartbeats } from '../../../explain/picture/heartbeats.ts';
+import { Shape } from '../../../explain/picture/shape.tsx';
 import type { Server } from './panels.ts';
 import { LINE, pitchFor, tilingFor, type Size } from './room.ts';
 import { ServiceTile, Squares } from './service-tile.tsx';

@@ -1,5 +1,5 @@
 import { Bar } from '../../../ui/bar.tsx';
-import { Shape } from '../../../account/picture/shape.tsx';
+import { Shape } from '../../../explain/picture/shape.tsx';
 import type { Tiling } from './room.ts';
 import type { Service } from './services.ts';
 

@@ -1,5 +1,5 @@
 /** A virtual machine as an audience knows it: by its application, and by whether they can use it. */
-import { APP_WORDS, tileLook } from '../../../account/picture/tile-look.ts';
+import { APP_WORDS, tileLook } from '../../../explain/picture/tile-look.ts';
 import type { GuestCluster } from '../../../domain/guest-clusters.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';

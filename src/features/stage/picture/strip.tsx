@@ -1,6 +1,6 @@
 /** The line below the hosts: the storage, or the votes, disks or steps that explain the moment. */
-import { outagePhases } from '../../../account/outage-phases.ts';
-import { shortName } from '../../../account/picture/short-names.ts';
+import { outagePhases } from '../../../explain/outage-phases.ts';
+import { shortName } from '../../../explain/picture/short-names.ts';
 import type { Host, Lun } from '../../../domain/records/hardware.ts';
 import type { Camera } from '../../../domain/story.ts';
 import { arrayHealth } from '../../../store/array-health.ts';

@@ -1,0 +1,114 @@
+/** What was released still works: the API, files and their formats, addresses, and command lines. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { readPlace } from '../../src/app/routing.ts';
+import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { parseScenarioText } from '../../src/scenario/parse.ts';
+import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
+import { apiBreaks, type ApiDocument } from './api-breaks.ts';
+import { commandLineBreaks } from './command-lines.ts';
+import { promisedDocuments } from '../docs/documents.ts';
+import { readCopy, releasesWith } from './released.ts';
+import type { SchemaDocument } from './schema-alternatives.ts';
+import { schemaBreaks } from './schema-breaks.ts';
+
+// Written from the contract, so that a document that was not generated again hides nothing.
+const [openapi, schema, storySchema] = promisedDocuments();
+
+const refusedFiles = (files: Record<string, string>): string[] =>
+  Object.entries(files).flatMap(([path, text]) => {
+    const read = parseScenarioText(text);
+    return read.ok ? [] : read.problems.map(({ field, reason }) => `${path}, ${field}: ${reason}`);
+  });
+
+describe.each(releasesWith('openapi'))('given programs and files made for %s', (release) => {
+  it('when they send requests and read answers, then every route and field is as it was', () => {
+    expect(apiBreaks(readCopy(release, 'openapi'), openapi as ApiDocument)).toEqual([]);
+  });
+
+  it('when a datacenter file is checked against the schema, then all that was valid still is', () => {
+    const [before, now] = [readCopy(release, 'scenario.schema'), schema as SchemaDocument];
+    expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
+  });
+
+  it('when its datacenter files are opened, then none is refused', () => {
+    const files = readCopy(release, 'datacenters');
+    expect(Object.keys(files)).toContain('public/datacenters/reference.json');
+    expect(refusedFiles(files)).toEqual([]);
+  });
+});
+
+const twoNodes = readCopy('7ff4477', 'datacenters')['public/datacenters/two-node.json'];
+
+it.each([
+  ['a field', '"ramMB"', '"memoryMB"', 'hosts[0].memoryMB'],
+  ['a value', '"sas-3g"', '"sas-1g"', 'hosts[0].fabric'],
+  ['the format', 'failover-lab/1', 'failover-lab/0', 'format'],
+])(
+  'given a file with %s that the reader does not know, when it is opened, then its place is reported',
+  (_, known, unknown, field) => {
+    const files = { 'two-node.json': twoNodes.replace(known, unknown) };
+    expect(refusedFiles(files)).toContainEqual(expect.stringContaining(`two-node.json, ${field}: `));
+  },
+);
+
+describe.each(releasesWith('stories'))('given stories written for %s', (release) => {
+  it('when one is checked against the schema, then all that was valid still is', () => {
+    const [before, now] = [readCopy(release, 'story.schema'), storySchema as SchemaDocument];
+    expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
+  });
+
+  it.each(Object.entries(readCopy(release, 'stories')))(
+    'when %s is opened, then it is accepted',
+    (_, files) => {
+      const read = readStory(JSON.parse(files.story));
+      expect(read.ok ? withDatacenter(read.story, JSON.parse(files.datacenter)) : read).toMatchObject({
+        ok: true,
+      });
+    },
+  );
+});
+
+describe.each(releasesWith('addresses'))('given addresses of %s', (release) => {
+  const { places, questions } = readCopy(release, 'addresses');
+
+  it.each(Object.entries(places))(
+    'when %s is followed, then it leads to the same place',
+    (address, place) => {
+      expect(readPlace(address)).toMatchObject(place);
+    },
+  );
+
+  it('when a link names a question, then that question still exists', () => {
+    expect(QUESTIONS.map(({ id }) => id)).toEqual(expect.arrayContaining(questions));
+  });
+});
+
+describe('given released command lines of the headless runner', () => {
+  it.each(releasesWith('command-lines'))(
+    'when those of %s are run, then each has its exit code, its files and its fields',
+    (release) => expect(commandLineBreaks(readCopy(release, 'command-lines'))).toEqual([]),
+  );
+
+  it('when an exit code changes, or a file or a field is missing, then the command line is reported', () => {
+    const { files } = readCopy('39d1654d', 'command-lines');
+    const line = 'run two-node.json --until 1s --format ndjson';
+    const outcomes = { [line]: { code: 1, written: ['state.json'], fields: ['weather'] } };
+    expect(commandLineBreaks({ files, outcomes })).toEqual([
+      `npm run lab -- ${line}: the exit code was 1, is now 0`,
+      `npm run lab -- ${line}: state.json is not written`,
+      `npm run lab -- ${line}: no line has the field weather`,
+    ]);
+  });
+
+  it('when npm starts the runner, then its script is still there', () => {
+    const root = new URL('../..', import.meta.url);
+    const { scripts } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as {
+      scripts: { lab: string };
+    };
+    const [, ...script] = scripts.lab.split(' ');
+    const args = [...script, 'validate', 'public/datacenters/two-node.json'];
+    expect(spawnSync(process.execPath, args, { cwd: root }).status).toBe(0);
+  });
+});

@@ -1,0 +1,33 @@
+/** Copies of what was released. Every later version must work with them; `keep-release.ts` writes them. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Place } from '../../src/app/routing.ts';
+import { RELEASED } from '../../src/worker/testing/released.ts';
+import type { ApiDocument } from './api-breaks.ts';
+import type { CommandLines } from './command-lines.ts';
+import type { SchemaDocument } from './schema-alternatives.ts';
+
+type Copies = {
+  openapi: ApiDocument;
+  'scenario.schema': SchemaDocument;
+  /** The text of each datacenter file by its path: those in `public/datacenters`, and the cases in `scenarios`. */
+  datacenters: Record<string, string>;
+  'story.schema': SchemaDocument;
+  /** The texts of the two files of each story, by its id. */
+  stories: Record<string, { story: string; datacenter: string }>;
+  /** Where each address after the `#` led, and the ids that `#question=` accepted. */
+  addresses: { places: Record<string, Place>; questions: string[] };
+  'command-lines': CommandLines;
+};
+
+const fileOf = (release: string, name: keyof Copies): URL => new URL(`${release}/${name}.json.gz`, RELEASED);
+
+/** The releases that have this copy: an early one had no stories, for example. */
+export const releasesWith = (name: keyof Copies): string[] =>
+  readdirSync(RELEASED).filter((release) => existsSync(fileOf(release, name)));
+
+export const readCopy = <N extends keyof Copies>(release: string, name: N): Copies[N] =>
+  JSON.parse(gunzipSync(readFileSync(fileOf(release, name))).toString()) as Copies[N];
+
+export const writeCopy = <N extends keyof Copies>(release: string, name: N, content: Copies[N]): void =>
+  writeFileSync(fileOf(release, name), gzipSync(JSON.stringify(content), { level: 9 }));

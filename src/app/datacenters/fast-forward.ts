@@ -1,0 +1,28 @@
+/** Plays an incident in real time while the cluster decides, and then faster while guests boot. */
+import type { Period } from '../../domain/report.ts';
+import { SECOND } from '../../domain/units.ts';
+import type { Speed } from '../../protocol/frames.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+
+const DECIDING_MS = 12 * SECOND;
+const FAST = 20;
+
+/** Begins when the run plays at 1×. Ends with the period, or as soon as the user takes over the clock. */
+export const fastForward = (
+  store: DatacenterStore,
+  { run, from, to }: Period & { run: number },
+  setSpeed: (speed: Speed) => void,
+): void => {
+  let startedIn: number | undefined;
+  let wanted: Speed = 1;
+  const stop = store.subscribe(({ datacenter, transport: { mode, speed }, at, epoch }, before) => {
+    const isPlaying = datacenter?.run === run && mode === 'playing';
+    if (isPlaying && speed === 1) startedIn ??= epoch;
+    if (startedIn === undefined) return;
+    if (!isPlaying || epoch !== startedIn || (speed !== wanted && speed !== before.transport.speed))
+      return stop();
+    const next = at >= from + DECIDING_MS && at < to ? FAST : 1;
+    if (next !== wanted) setSpeed((wanted = next));
+    if (at >= to) stop();
+  });
+};

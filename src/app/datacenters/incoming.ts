@@ -1,0 +1,46 @@
+/** Datacenters that come from outside: a file that is dropped onto the window, and a link that was opened. */
+import { useEffect, useEffectEvent } from 'react';
+import { isLink, QUESTION_START } from '../../runs/files/link-start.ts';
+import type { Opened } from '../dialogs.tsx';
+
+const filesIn = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
+
+export const useDroppedFile = (take: (file: File) => void): void => {
+  const onDrag = useEffectEvent((event: DragEvent) => {
+    if (!filesIn(event)) return;
+    // Without this the browser leaves the page and shows the file.
+    event.preventDefault();
+    const [file] = event.dataTransfer!.files;
+    if (event.type === 'drop' && file) take(file);
+  });
+  useEffect(() => {
+    addEventListener('dragover', onDrag);
+    addEventListener('drop', onDrag);
+    return () => {
+      removeEventListener('dragover', onDrag);
+      removeEventListener('drop', onDrag);
+    };
+  }, []);
+};
+
+const dialogFor = (hash: string): Opened | null => {
+  if (isLink(hash)) return { kind: 'read', from: { type: 'link', hash } };
+  if (!hash.startsWith(QUESTION_START)) return null;
+  // Forums often include the punctuation after a link in its address.
+  return { kind: 'questions', asked: hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0] };
+};
+
+export const useOpenedLink = (take: (dialog: Opened) => void): void => {
+  const look = useEffectEvent(() => {
+    const dialog = dialogFor(location.hash);
+    if (dialog === null) return;
+    // A reload must not ask again, and the address is for the console's own places.
+    history.replaceState(null, '', dialog.kind === 'questions' ? '#/map' : '#/overview');
+    take(dialog);
+  });
+  useEffect(() => {
+    look();
+    addEventListener('hashchange', look);
+    return () => removeEventListener('hashchange', look);
+  }, []);
+};

@@ -1,0 +1,112 @@
+/** The present value of each field that a condition can ask for. A value is calculated only if it is asked for. */
+import type { Condition } from '../../domain/condition.ts';
+import { countVotes } from '../../domain/quorum.ts';
+import { groupState } from '../../domain/records/groups.ts';
+import { hasColdBootMark, isActive, isServing, vmHost, vmStatus } from '../../domain/vm-status.ts';
+import { shownState } from '../../engine/cluster/component.ts';
+import { guestVotes } from '../../engine/guests/member.ts';
+import { memoryState } from '../../engine/hyperv/memory.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { groupNamed, named } from '../../engine/names.ts';
+import { drawOf } from '../../engine/orders/power-plan.ts';
+import { validate } from '../../engine/validation/report.ts';
+import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
+
+export type Value = string | number | boolean | null;
+type About<Subject extends string> = Extract<Condition, Record<Subject, unknown>>;
+type Readings<Subject extends string> = Record<Exclude<keyof About<Subject>, Subject | 'test'>, () => Value>;
+
+const ofOutages = (world: World, tally: Tally, services: readonly Service[]) => ({
+  downtime: () => sumsOf(world, tally, services).downtime,
+  longest: () => sumsOf(world, tally, services).longest,
+  lostMemory: () => sumsOf(world, tally, services).lostMemory,
+});
+
+const ofService = (world: World, tally: Tally, service: Service) => ({
+  outageMs: () => lastOutageMs(world, service),
+  outage: () => lastOutageMs(world, service),
+  ...ofOutages(world, tally, [service]),
+});
+
+export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readings<'vm'> => {
+  const vm = named(world, 'vms', condition.vm)!;
+  const host = vmHost(vm.phase);
+  const placed = (other: string, together: boolean) =>
+    host !== null && (vmHost(named(world, 'vms', other)!.phase) === host) === together ? other : 'not true';
+  return {
+    state: () => vmStatus(vm.phase),
+    on: () => (host === null ? null : world.hosts[host].name),
+    guest: () => ('guest' in vm.phase ? vm.phase.guest.kind : 'none'),
+    ...ofService(world, tally, vm),
+    assignedMB: () => memoryState(world, vm.id).assignedMB,
+    memoryStatus: () => memoryState(world, vm.id).status,
+    coldBoot: () => hasColdBootMark(vm, world.now),
+    available: () => isServing(vm),
+    offlineAction: () => vm.offlineAction,
+    apartFrom: () => placed(condition.apartFrom!, false),
+    togetherWith: () => placed(condition.togetherWith!, true),
+  };
+};
+
+export const ofHost = (world: World, tally: Tally, name: string): Readings<'host'> => {
+  const { id, power, node, vms } = named(world, 'hosts', name)!;
+  return {
+    power: () => power.kind,
+    node: () => (node === null ? 'none' : shownState(world, node)),
+    parked: () => drawOf(world, id).parked,
+    watts: () => drawOf(world, id).watts,
+    machines: () => vms.filter((vm) => isActive(world.vms[vm].phase)).length,
+    restarted: () => tally.boots.get(id) ?? 0,
+  };
+};
+
+export const ofCluster = (world: World, { cluster, test }: About<'cluster'>): Readings<'cluster'> => {
+  const { id, component, witness, quorumModel, nodes } = named(world, 'clusters', cluster)!;
+  const members = component === null ? 0 : world.components[component].members.length;
+  const witnessVotes = witness !== null && world.resources[witness].state === 'Online';
+  const { votes, need } = countVotes(quorumModel, nodes.length, members, witnessVotes);
+  return {
+    result: () => {
+      const report = validate(world, id)!;
+      if (test === undefined) return report.result;
+      return (
+        report.tests.find(({ name }) => name === test)?.result ??
+        'not available, because this version of Windows Server does not have the test'
+      );
+    },
+    up: () => component !== null,
+    votes: () => votes,
+    spareVotes: () => votes - need,
+    nodes: () => nodes.length,
+  };
+};
+
+export const ofGroup = (world: World, name: string): Readings<'group'> => {
+  // A virtual machine that is not highly available has no group.
+  const group = groupNamed(world, name);
+  return {
+    state: () => (group ? groupState(group.resources.map((id) => world.resources[id].state)) : 'none'),
+    owner: () => (group?.owner ? world.nodes[group.owner].name : null),
+  };
+};
+
+export const ofGuestCluster = (world: World, tally: Tally, name: string): Readings<'guestCluster'> => {
+  const cluster = named(world, 'guestClusters', name)!;
+  const { id, application, members } = cluster;
+  const up = members.filter(({ state }) => state === 'up').length;
+  return {
+    application: () => application.kind,
+    active: () => ('on' in application ? world.vms[application.on].name : null),
+    votes: () => (up === 0 ? 0 : guestVotes(world, id, up).votes),
+    ...ofService(world, tally, cluster),
+  };
+};
+
+export const ofAll = (world: World, tally: Tally): Readings<'all'> => {
+  const vms = Object.values(world.vms);
+  return {
+    unavailable: () => vms.filter((vm) => !isServing(vm)).length,
+    hostsOn: () => Object.values(world.hosts).filter(({ power }) => power.kind === 'on').length,
+    ...ofOutages(world, tally, vms),
+  };
+};

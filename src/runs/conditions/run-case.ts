@@ -1,0 +1,120 @@
+/** Runs a scenario with its timed actions and expectations as fast as possible. */
+import { newTally, noteOrder, takeIn } from './tally.ts';
+import { watch } from './watch.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { factText, traceLine, traceTime } from '../../domain/fact-text.ts';
+import { refusalText, type Refusal } from '../../domain/refusals.ts';
+import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
+import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../../domain/scenario.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
+import { checkInvariants } from '../../engine/invariants.ts';
+import { stateHash } from '../../engine/kernel/hash.ts';
+import { invariant, InvariantError } from '../../engine/kernel/invariant.ts';
+import type { Wiring } from '../../engine/kernel/kernel.ts';
+import { nameIn } from '../../engine/names.ts';
+import { giveOrder } from '../../engine/orders/by-name.ts';
+import { ordersOf } from '../../engine/random-faults.ts';
+
+export type Line = { text: string; data: Record<string, unknown> };
+
+export type CaseResult = {
+  engine: Engine;
+  lines: Line[];
+  /** Expectations that were not met and rules that were broken. */
+  wrong: string[];
+  hash: string;
+};
+
+type Timed =
+  | { at: SimMs; order: ScenarioOrder; place: number }
+  | { at: SimMs; expectation: ScenarioExpectation; place: number };
+
+/** Sorts actions and expectations by time. At the same time, actions come first, each in the order of the file. */
+const agenda = (scenario: Scenario): Timed[] =>
+  [
+    ...ordersOf(scenario).map((order, place): Timed => ({ at: order.at, order, place })),
+    ...scenario.expect.map((expectation, place): Timed => ({ at: expectation.at, expectation, place })),
+  ]
+    .filter(({ at }) => at <= scenario.untilMs)
+    .toSorted((a, b) => a.at - b.at);
+
+const factLine = (fact: Fact, engine: Engine): Line => {
+  const nameOf = nameIn(engine.world);
+  return { text: traceLine(fact, nameOf), data: { ...fact, text: factText(fact, nameOf) } };
+};
+
+const refusedLine = (at: SimMs, order: ScenarioOrder, refusal: Refusal): Line => {
+  const text = refusalText(refusal);
+  const { reason, next } = text;
+  return {
+    text: `${traceTime(at)}  refused   ${order.do}: ${reasonAndNext(text)}`,
+    data: { at, refused: refusal.because, order: order.do, field: refusal.field, reason, next },
+  };
+};
+
+/** How many virtual machines are checked per instant on average, so that large datacenters do not become slow. */
+const CHECKED_PER_INSTANT = 500;
+
+/** Where a run continues, and which timed actions of the file have already been started. */
+export type Start = { engine: Engine; given: ReadonlySet<number> };
+
+/** Runs to the end and checks the invariants on the way. A broken invariant ends the run. */
+export const runCase = (scenario: Scenario, wires?: Wiring, start?: Start): CaseResult => {
+  const engine = start?.engine ?? createEngine(scenario, { wires });
+  const from = engine.world.now;
+  const isToCome = (item: Timed) =>
+    item.at >= from && !('order' in item && start?.given.has(item.place) === true);
+  const every = Math.ceil(scenario.vms.length / CHECKED_PER_INSTANT) || 1;
+  let instants = 0;
+  const lines: Line[] = [];
+  const wrong: string[] = [];
+  const tally = newTally(engine.world);
+  const expected = watch(engine.world, tally, scenario.expect);
+  const listen = () => {
+    for (const fact of takeIn(tally, engine)) lines.push(factLine(fact, engine));
+  };
+  const check = () => {
+    const broken = checkInvariants(engine.world);
+    invariant(broken.length === 0, broken.join('; '));
+  };
+  const look = () => {
+    listen();
+    expected.look();
+    instants += 1;
+    if (instants % every === 0) check();
+  };
+  const goTo = (at: SimMs) => {
+    for (let next = engine.nextAt(); next !== null && next < at; next = engine.nextAt()) {
+      engine.runUntil(next);
+      look();
+    }
+    engine.runUntil(at);
+    look();
+  };
+  const act = (item: Timed) => {
+    goTo(item.at);
+    if ('order' in item) {
+      const outcome = giveOrder(engine, item.order);
+      noteOrder(tally, item.order, item.place, outcome);
+      look();
+      if (!outcome.ok) lines.push(refusedLine(item.at, item.order, outcome));
+    } else {
+      for (const line of expected.verdict(item.expectation))
+        wrong.push(`${traceTime(item.at)}  expect[${item.place}] ${line}`);
+    }
+  };
+  try {
+    expected.look();
+    for (const item of agenda(scenario).filter(isToCome)) act(item);
+    goTo(Math.max(from, scenario.untilMs));
+    check();
+  } catch (broken) {
+    if (!(broken instanceof InvariantError)) throw broken;
+    listen();
+    wrong.push(
+      `${traceTime(engine.world.now)}  the simulation stopped because of an internal error: ${broken.message}`,
+    );
+  }
+  return { engine, lines, wrong, hash: stateHash(engine.world) };
+};

@@ -1,0 +1,89 @@
+/** Counts and sums over a whole run. The world cannot provide them, because it forgets old events and outages. */
+import type { Fact } from '../../domain/facts.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { Refusal } from '../../domain/refusals.ts';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { Engine } from '../../engine/engine.ts';
+import type { World } from '../../engine/kernel/world.ts';
+
+/** A virtual machine, or the application of a guest cluster. */
+export type Service = { id: string; outage: Outage | null; pastOutages: readonly Outage[] };
+
+type Sums = { downtime: SimMs; longest: SimMs; lostMemory: number };
+const NONE: Sums = { downtime: 0, longest: 0, lostMemory: 0 };
+
+export type Tally = {
+  facts: Map<string, number>;
+  /** By the id of the host. */
+  boots: Map<string, number>;
+  /** The outages that ended up to `to`, by the id of their service. */
+  ended: Map<string, Sums & { to: SimMs }>;
+  /** By the position of the action in the file. `refused` is the reason. */
+  orders: Map<number, { name: string; refused: string | null }>;
+};
+
+const plus = (a: Sums, b: Sums): Sums => ({
+  downtime: a.downtime + b.downtime,
+  longest: Math.max(a.longest, b.longest),
+  lostMemory: a.lostMemory + b.lostMemory,
+});
+
+const sumsUntil = ({ from, memory }: Outage, to: SimMs): Sums => ({
+  downtime: to - from,
+  longest: to - from,
+  lostMemory: Number(memory === 'lost'),
+});
+
+const noteOutage = ({ ended }: Tally, id: string, outage: Outage): void => {
+  const before = ended.get(id) ?? { ...NONE, to: 0 };
+  const { to } = outage;
+  if (to !== null && to > before.to) ended.set(id, { ...plus(before, sumsUntil(outage, to)), to });
+};
+
+const noteServices = (tally: Tally, services: readonly Service[] = []): void => {
+  for (const { id, pastOutages } of services)
+    for (const outage of pastOutages.toReversed()) noteOutage(tally, id, outage);
+};
+
+/** Begins with the outages that a saved datacenter remembers. */
+export const newTally = ({ outages, guestClusters }: World): Tally => {
+  const tally: Tally = { facts: new Map(), boots: new Map(), ended: new Map(), orders: new Map() };
+  for (const [id, dropped] of Object.entries(outages.dropped))
+    tally.ended.set(id, { ...NONE, downtime: dropped?.ms ?? 0, to: 0 });
+  for (const outage of outages.past) noteOutage(tally, outage.vm, outage);
+  noteServices(tally, Object.values(guestClusters));
+  return tally;
+};
+
+const countUp = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
+
+/** Adds the changes of the engine, and returns its new events. Call it after every instant. */
+export const takeIn = (tally: Tally, engine: Engine): Fact[] => {
+  const { changed, facts } = engine.takeChanges();
+  for (const { kind, ids } of facts) {
+    countUp(tally.facts, kind);
+    if (ids.host && (kind === 'hostStarted' || kind === 'hostBooted')) countUp(tally.boots, ids.host);
+  }
+  noteServices(tally, changed.vms);
+  noteServices(tally, changed.guestClusters);
+  return facts;
+};
+
+export const noteOrder = (
+  tally: Tally,
+  order: ScenarioOrder,
+  place: number,
+  outcome: { ok: true } | Refusal,
+): void => void tally.orders.set(place, { name: order.do, refused: outcome.ok ? null : outcome.because });
+
+/** The outages of services, including those in progress. */
+export const sumsOf = ({ now }: World, { ended }: Tally, services: readonly Service[]): Sums =>
+  services
+    .map(({ id, outage }) => plus(ended.get(id) ?? NONE, outage ? sumsUntil(outage, now) : NONE))
+    .reduce(plus, NONE);
+
+export const lastOutageMs = ({ now }: World, { outage, pastOutages }: Service): SimMs => {
+  const last = outage ?? pastOutages[0];
+  return last ? (last.to ?? now) - last.from : 0;
+};

@@ -1,0 +1,54 @@
+/** Reads, writes and checks files. This runs in a worker if the browser supports that, otherwise in the page. */
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Saved } from '../../protocol/saved.ts';
+import type { JsonFile } from '../../scenario/json-file.ts';
+import { readBlob, writeBytes } from './file-bytes.ts';
+import { REPLAY_MARK } from './link-start.ts';
+import { contentOfLink } from './link-text.ts';
+import { readFile, savedFile, type ReadFile } from './saved-file.ts';
+
+export type FileQuestion =
+  /** Read and check a file that the user chose. */
+  | { type: 'read'; bytes: Blob }
+  /** Check a value that `JSON.parse` returned. */
+  | { type: 'check'; file: unknown }
+  /** Read a datacenter from the part of an address after `#`. */
+  | { type: 'link'; hash: string }
+  | { type: 'write'; scenario: Scenario; past: Saved };
+
+export type FileAnswers = { read: ReadFile; check: ReadFile; link: ReadFile; write: Blob };
+
+const readContent = async (content: JsonFile): Promise<ReadFile> =>
+  content.ok ? readFile(content.file) : content;
+
+const NO_SUCH_TIME: ReadFile = {
+  ok: false,
+  problems: [
+    {
+      field: 'replay',
+      reason: 'This is not a time in the history that the link contains.',
+      next: 'Copy the whole link from the report again.',
+    },
+  ],
+};
+
+const readLink = async (hash: string): Promise<ReadFile> => {
+  const [datacenter, from] = hash.split(REPLAY_MARK);
+  const read = await readContent(await contentOfLink(datacenter));
+  if (!read.ok || from === undefined) return read;
+  const isInHistory = /^\d+$/.test(from) && read.past !== null && Number(from) <= read.past.at;
+  return isInHistory ? { ...read, replayFrom: Number(from) } : NO_SUCH_TIME;
+};
+
+export const answer = async (question: FileQuestion): Promise<FileAnswers[FileQuestion['type']]> => {
+  switch (question.type) {
+    case 'read':
+      return readContent(await readBlob(question.bytes));
+    case 'check':
+      return readFile(question.file);
+    case 'link':
+      return readLink(question.hash);
+    case 'write':
+      return writeBytes(savedFile(question.scenario, question.past));
+  }
+};

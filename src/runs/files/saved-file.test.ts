@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { createEngine } from '../../engine/engine.ts';
+import { storedForm } from '../../engine/stored/form.ts';
+import { datacenter } from '../../engine/testing/datacenters.ts';
+import type { Saved } from '../../protocol/saved.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { toFile } from '../../scenario/to-file.ts';
+import { save } from '../timeline/saved.ts';
+import { readFile, savedFile } from './saved-file.ts';
+
+const read = parseScenario(toFile(datacenter({ nodes: 3, vmsPerNode: 2 })));
+if (!read.ok) throw new Error('it is a datacenter');
+const { scenario } = read;
+
+const lived = (): Saved => {
+  const engine = createEngine(scenario);
+  engine.runUntil(60_000);
+  const record = { version: 12, build: 'a', run: 1, scenario, exact: true };
+  return save({ record, entries: [], engine }, storedForm);
+};
+
+type Plain = Record<string, unknown>;
+/** The file as it comes from a disk, changed at one place. */
+const fileWith = (path: string, value: unknown): Plain => {
+  const file = JSON.parse(JSON.stringify(savedFile(scenario, lived()))) as Plain;
+  const parts = path.split('.');
+  const last = parts.pop()!;
+  const place = parts.reduce<Plain>((at, part) => at[part] as Plain, file);
+  place[last] = value;
+  return file;
+};
+
+describe('a saved datacenter as a file', () => {
+  it('given one that was saved, when it is read, then it is the same', async () => {
+    const past = lived();
+    const text = JSON.stringify(savedFile(scenario, past));
+    expect(await readFile(JSON.parse(text))).toEqual({
+      ok: true,
+      scenario,
+      past: JSON.parse(JSON.stringify(past)),
+    });
+  });
+
+  it('given a plain datacenter file, when it is read, then nothing has happened to it', async () => {
+    expect(await readFile(toFile(scenario))).toEqual({ ok: true, scenario, past: null });
+  });
+
+  it.each<[string, unknown, string]>([
+    ['datacenter', null, 'datacenter'],
+    ['datacenter.hosts', 'three', 'datacenter.hosts'],
+    ['at', -1, 'at'],
+    ['at', 'noon', 'at'],
+    ['actions', {}, 'actions'],
+    ['actions', [null], 'actions[0]'],
+    ['state.now', null, 'state.now'],
+    ['state.pending', 'soon', 'state.pending'],
+    ['state.records', {}, 'state.records.clusters'],
+    ['state.records.vms.0.phase', { kind: 'asleep', since: 0 }, 'state.records.vms[0].phase.kind'],
+    ['state.records.hosts.0.ramMB', '<b>much</b>', 'state.records.hosts[0].ramMB'],
+    ['state.records.luns.0.id', '__proto__', 'state.records.luns[0].id'],
+  ])(
+    'given %s that is %j, when it is read, then it is refused and the place is named',
+    async (path, value, field) => {
+      expect(await readFile(fileWith(path, value))).toMatchObject({ ok: false, problems: [{ field }] });
+    },
+  );
+});

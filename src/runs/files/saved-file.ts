@@ -1,0 +1,72 @@
+/**
+ * Reads datacenter files and saved datacenters. A saved datacenter contains the datacenter file that it started with and
+ * everything that happened since.
+ */
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Saved } from '../../protocol/saved.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import type { ScenarioProblem } from '../../scenario/problems.ts';
+import { toFile } from '../../scenario/to-file.ts';
+import { createMisfit, type Misfit } from '../timeline/misfit.ts';
+import { misfitIn } from '../timeline/saved.ts';
+
+export const SAVED_FORMAT = 'failover-lab/saved-1';
+
+export type ReadFile =
+  /** `replayFrom`: where the link of a report begins to play. */
+  | { ok: true; scenario: Scenario; past: Saved | null; replayFrom?: number }
+  | { ok: false; problems: ScenarioProblem[] };
+
+type SavedFile = { format: typeof SAVED_FORMAT; datacenter: object } & Saved;
+
+export const savedFile = (scenario: Scenario, past: Saved): SavedFile => ({
+  format: SAVED_FORMAT,
+  datacenter: toFile(scenario),
+  ...past,
+});
+
+export const isSavedFile = (file: unknown): file is SavedFile =>
+  typeof file === 'object' && file !== null && 'format' in file && file.format === SAVED_FORMAT;
+
+let misfit: Misfit | null = null;
+/** Loaded only when a saved datacenter is opened, because the description of its fields is larger than the reader. */
+const shapes = async (): Promise<Misfit> =>
+  (misfit ??= createMisfit(
+    (await import('../../engine/stored/shape.json', { with: { type: 'json' } })).default.shape,
+  ));
+
+const DAMAGED = 'The saved datacenter is damaged or was changed by another program.';
+
+export const readSavedFile = (file: SavedFile, looked: Misfit): ReadFile => {
+  const { datacenter, version, build, exact, at, actions, shown, state, branches } = file;
+  const past: Saved = {
+    version,
+    build,
+    exact,
+    at,
+    actions,
+    shown,
+    state,
+    ...(branches !== undefined && { branches }),
+  };
+  const read = parseScenario(datacenter);
+  if (!read.ok)
+    return {
+      ok: false,
+      problems: read.problems.map((one) => ({ ...one, field: `datacenter.${one.field}`.replace(/\.$/, '') })),
+    };
+  const wrong = misfitIn(looked, past);
+  if (wrong !== null)
+    return {
+      ok: false,
+      problems: [{ field: wrong.replace(/^\./, ''), reason: DAMAGED, next: 'Save the datacenter again.' }],
+    };
+  return { ok: true, scenario: read.scenario, past };
+};
+
+/** Reads a datacenter or saved datacenter from a value that `JSON.parse` returned. */
+export const readFile = async (file: unknown): Promise<ReadFile> => {
+  if (isSavedFile(file)) return readSavedFile(file, await shapes());
+  const read = parseScenario(file);
+  return read.ok ? { ...read, past: null } : read;
+};

@@ -1,0 +1,101 @@
+/** Finds the mistakes of a story that show without playing it. */
+import { shown } from '../../domain/shown.ts';
+import { checkCondition } from '../../scenario/check-conditions.ts';
+import { known } from '../../scenario/check-names.ts';
+import { checkOrder } from '../../scenario/check-orders.ts';
+import type { Index, Tell } from '../../scenario/check.ts';
+import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
+import { FIGURE_NAMES, figuresIn, readFigure } from './figures.ts';
+import type { StoryFile, WrittenScene } from './schema.ts';
+
+type Context = { index: Index; parts: ReadonlyMap<string, unknown>; hasMoney: boolean; tell: Tell };
+
+const PART = 'cluster, host, guest cluster or virtual machine';
+const ADD_MONEY = 'Add "money" to the story.';
+
+const checkFigure = (written: string, path: Path, { index, parts, hasMoney, tell }: Context): void => {
+  const { name, of } = readFigure(written);
+  if (!FIGURE_NAMES.includes(name))
+    tell(path, `There is no figure ${shown(name)}.`, `Use one of: ${FIGURE_NAMES.join(', ')}.`);
+  else if (/^(cost|repair)/.test(name) && !hasMoney)
+    tell(path, `The figure "${name}" needs amounts.`, ADD_MONEY);
+  else if (name === 'votes' && !index.clusters.has(of ?? ''))
+    tell(path, 'The figure "votes" needs a cluster.', 'Write "votes of" and the name of a cluster.');
+  else if (of !== null) known(of, parts, PART, path, tell);
+};
+
+const checkActions = (
+  { orders, repair, until }: WrittenScene,
+  path: Path,
+  { index, hasMoney, tell }: Context,
+): void => {
+  orders.forEach((order, i) => {
+    checkOrder(order, [...path, 'orders', i], index, tell);
+    if (order.at === 0)
+      tell(
+        [...path, 'orders', i, 'at'],
+        'An action at 0s would change the last picture of the beat before.',
+        'Choose a later time, such as "1s".',
+      );
+  });
+  if (repair && !hasMoney) tell([...path, 'repair'], 'The story has no repair time.', ADD_MONEY);
+  if ((repair || orders.length > 0) && until.length === 0)
+    tell(
+      [...path, 'until'],
+      'A beat with actions needs a condition that ends it.',
+      'Add "until", such as [{ "all": true, "unavailable": 0 }].',
+    );
+};
+
+const checkInStory = (
+  condition: WrittenScene['expect'][number],
+  path: Path,
+  { index, tell }: Context,
+): void => {
+  checkCondition(condition, path, index, tell);
+  const { when: _, fact, used, steps, refused, ...rest } = condition;
+  if (refused !== undefined)
+    tell([...path, 'refused'], 'In a story, every action must be accepted.', 'Remove this condition.');
+  else if ((fact ?? used ?? steps) === undefined && Object.keys(rest).length === 1)
+    tell(
+      path,
+      'The condition names no value, so it is always true.',
+      'Give a subject and a value, such as { "vm": "SQL01", "available": true }.',
+    );
+};
+
+const checkScene = (
+  scene: WrittenScene & { say?: string; answer?: string },
+  path: Path,
+  context: Context,
+): void => {
+  const { parts, tell } = context;
+  checkActions(scene, path, context);
+  for (const field of ['until', 'expect'] as const)
+    scene[field].forEach((condition, i) => checkInStory(condition, [...path, field, i], context));
+  for (const field of ['screen', 'result', 'say', 'answer'] as const)
+    for (const figure of figuresIn(scene[field] ?? '')) checkFigure(figure, [...path, field], context);
+  scene.figures.forEach(({ value }, i) => checkFigure(value, [...path, 'figures', i, 'value'], context));
+  scene.camera?.sides.forEach(({ of }, i) => {
+    for (const name of of) known(name, parts, PART, [...path, 'camera', 'sides', i, 'of'], tell);
+  });
+};
+
+export const checkStory = ({ beats, money }: StoryFile, index: Index): ScenarioProblem[] => {
+  const problems: ScenarioProblem[] = [];
+  const tell: Tell = (path, reason, next) => problems.push({ field: fieldOf(path), reason, next });
+  const parts = new Map<string, unknown>([
+    ...index.clusters,
+    ...index.hosts,
+    ...index.guestClusters,
+    ...index.vms,
+  ]);
+  const context = { index, parts, hasMoney: money !== undefined, tell };
+  for (const vm of Object.keys(money?.perHour ?? {}))
+    known(vm, index.vms, 'virtual machine', ['money', 'perHour'], tell);
+  beats.forEach((beat, i) => {
+    checkScene(beat, ['beats', i], context);
+    beat.whatIfs.forEach((whatIf, key) => checkScene(whatIf, ['beats', i, 'whatIfs', key], context));
+  });
+  return problems;
+};

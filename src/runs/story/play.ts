@@ -1,0 +1,86 @@
+/** Plays a checked story on the engine, to find where each beat ends and which figures its texts have. */
+import { watch } from '../conditions/watch.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Beat, Money, PlayedStory, Scene, WhatIf } from '../../domain/story.ts';
+import { SECOND } from '../../domain/units.ts';
+import type { Tell } from '../../scenario/check.ts';
+import { toCondition } from '../../scenario/parse.ts';
+import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
+import { filled, measured } from './figures.ts';
+import { cameraOf, placesIn } from './parts.ts';
+import type { StoryFile, WrittenCamera, WrittenScene } from './schema.ts';
+import { advance, branchOf, newTake, scenarioOf, type Take } from './take.ts';
+
+/** `mistakes` keep a scene from ending. `untrue` are claims that do not hold and sentences that do not fit. */
+type Findings = { mistakes: ScenarioProblem[]; untrue: ScenarioProblem[] };
+
+/** One line on a projector that can be read from the back row. */
+const MOST_CHARACTERS = 60;
+
+const into =
+  (problems: ScenarioProblem[], scene: Path): Tell =>
+  (path, reason, next) =>
+    problems.push({ field: fieldOf([...scene, ...path]), reason, next });
+
+const playScene = (
+  take: Take,
+  written: WrittenScene & { camera: WrittenCamera },
+  path: Path,
+  findings: Findings,
+): Scene | null => {
+  const { world } = take.engine;
+  const doubt = into(findings.untrue, path);
+  const sentence = (field: string, text: string): string => {
+    const said = filled(text, take);
+    if (said.length > MOST_CHARACTERS)
+      doubt([field], `"${said}" has ${said.length} characters.`, `Shorten it to ${MOST_CHARACTERS}.`);
+    return said;
+  };
+  const [from, before, firstOrder] = [world.now, placesIn(world), take.given.length];
+  const screen = sentence('screen', written.screen);
+  const claims = written.expect.map(toCondition);
+  const { look, verdict } = watch(world, take.tally, claims);
+  if (!advance(take, written, look, into(findings.mistakes, path))) return null;
+  claims.forEach((claim, i) => {
+    for (const line of verdict(claim))
+      doubt(['expect', i], `${line}.`, 'Correct the claim and the text that makes it.');
+  });
+  return {
+    from,
+    playsFrom: Math.max(from, (take.given[firstOrder]?.at ?? from) - SECOND),
+    to: world.now,
+    pace: written.pace,
+    camera: cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]),
+    screen,
+    result: written.result === undefined ? filled(written.screen, take) : sentence('result', written.result),
+    figures: written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) })),
+  };
+};
+
+const moneyOf = ({ money }: StoryFile): Money | null =>
+  money ? { currency: money.currency, perHour: money.perHour, repairMs: money.repair } : null;
+
+/** The story has only the beats in front of the first one that does not end. */
+export const playStory = (
+  file: StoryFile,
+  scenario: Scenario,
+  money = moneyOf(file),
+): { story: PlayedStory } & Findings => {
+  const take = newTake(scenario, money);
+  const findings: Findings = { mistakes: [], untrue: [] };
+  const beats: Beat[] = [];
+  let camera: WrittenCamera = { sides: [], detail: null };
+  for (const [i, beat] of file.beats.entries()) {
+    camera = beat.camera ?? camera;
+    const played = playScene(take, { ...beat, camera }, ['beats', i], findings);
+    if (played === null) break;
+    const whatIfs = beat.whatIfs.flatMap(({ question, answer, ...written }, key): WhatIf[] => {
+      const branch = branchOf(take);
+      const scene = playScene(branch, { camera, ...written }, ['beats', i, 'whatIfs', key], findings);
+      return scene ? [{ question, answer: filled(answer, branch), scene, scenario: scenarioOf(branch) }] : [];
+    });
+    beats.push({ title: beat.title, ...played, say: filled(beat.say ?? '', take), whatIfs });
+  }
+  const { title, takes = '', audience = '', shows = '' } = file;
+  return { story: { title, takes, audience, shows, scenario: scenarioOf(take), money, beats }, ...findings };
+};

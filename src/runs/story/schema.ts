@@ -1,0 +1,89 @@
+/** Schema of a story file. Actions and conditions are those of datacenter files. */
+import { z } from 'zod';
+import { DETAILS } from '../../domain/story.ts';
+import { condition, expectation } from '../../scenario/condition-schema.ts';
+import { duration, list, measure, name, oneOf, text, whole } from '../../scenario/fields.ts';
+import { STORY_FORMAT } from '../../scenario/file-kind.ts';
+import { order } from '../../scenario/order-schema.ts';
+
+const words = (most: number, description: string) =>
+  text(most)
+    .regex(/^(?=.*\S)\P{Cc}*$/u, { error: 'text on one line is needed' })
+    .meta({ description });
+
+const side = z.strictObject({
+  label: words(30, 'The heading of this side; default: its first name').optional(),
+  of: list(name, 16, 1).meta({ description: 'Clusters, hosts, guest clusters or virtual machines' }),
+});
+
+const camera = z.strictObject({
+  sides: list(side, 2).default([]).meta({ description: 'None: the whole datacenter; two: side by side' }),
+  detail: oneOf(DETAILS).nullable().default(null),
+});
+
+const figure = z.strictObject({
+  label: words(20, 'What the figure means'),
+  value: words(100, 'A figure without braces, such as: downtime of SQL01'),
+});
+
+const scene = z.strictObject({
+  screen: words(200, 'The sentence while it plays: at most 60 characters with its figures filled in'),
+  orders: list(order, 100)
+    .default([])
+    .meta({ description: 'Actions; "at" counts from the start of the beat' }),
+  repair: z
+    .boolean()
+    .default(false)
+    .meta({ description: 'Heals all faults when the repair time has passed since the last one' }),
+  until: list(condition, 20)
+    .default([])
+    .meta({ description: 'The beat ends when all of these hold; none: a still picture' }),
+  result: words(200, 'The sentence at the end; default: "screen"').optional(),
+  pace: z
+    .union([z.literal('film'), whole(1, 100)], { error: '"film" or a speed from 1 to 100 is needed' })
+    .default('film'),
+  camera: camera.optional().meta({ description: 'Default: as in the beat before' }),
+  figures: list(figure, 3).default([]),
+  expect: list(expectation.omit({ at: true }), 50)
+    .default([])
+    .meta({ description: 'What the texts claim; checked at the end of the beat' }),
+});
+
+const whatIf = z.strictObject({
+  question: words(80, 'A likely question from the room'),
+  answer: words(1_000, 'Notes for the presenter'),
+  ...scene.shape,
+});
+
+const beat = z.strictObject({
+  title: words(30, 'The name of the beat in the list of beats'),
+  say: words(1_000, 'Notes for the presenter').optional(),
+  ...scene.shape,
+  whatIfs: list(whatIf, 3).default([]).meta({ description: 'Branches on the keys 1 to 3' }),
+});
+
+const money = z.strictObject({
+  currency: words(4, 'Written in front of amounts, such as $ or €').default('$'),
+  perHour: z
+    .record(name, measure(0, 1_000_000_000))
+    .meta({ description: 'What an hour of downtime costs, by the name of the virtual machine' }),
+  repair: duration.prefault('4h').meta({ description: 'How long the repair of a host takes' }),
+});
+
+export const storyFile = z.strictObject({
+  $schema: text(500).optional(),
+  format: z.literal(STORY_FORMAT, { error: `it must be "${STORY_FORMAT}"` }),
+  title: words(60, 'The name of the story'),
+  takes: words(40, 'How long it takes to tell').optional(),
+  audience: words(120, 'Who it is for').optional(),
+  shows: words(200, 'What the audience learns').optional(),
+  datacenter: text(100)
+    .regex(/^[^/\\\p{Cc}]+$/u, { error: 'the name of a file in the folder of the story is needed' })
+    .default('datacenter.json'),
+  money: money.optional(),
+  beats: list(beat, 20, 1),
+});
+
+export type StoryFile = z.output<typeof storyFile>;
+export type WrittenScene = z.output<typeof scene>;
+export type WrittenCamera = z.output<typeof camera>;

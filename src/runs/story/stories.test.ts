@@ -1,0 +1,85 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../domain/scenario.ts';
+import { HOUR } from '../../domain/units.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { stateHash } from '../../engine/kernel/hash.ts';
+import { giveOrder } from '../../engine/orders/by-name.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { toFile } from '../../scenario/to-file.ts';
+import { STORIES } from './catalog.ts';
+import { storyFile, type WrittenScene } from './schema.ts';
+import { advance, branchOf, newTake, type Take } from './take.ts';
+import { fileOf, FOLDER, played } from './testing/files.ts';
+
+const ignore = () => {};
+
+const endOf = (take: Take, scene: WrittenScene) => {
+  advance(take, scene, ignore, ignore);
+  return stateHash(take.engine.world);
+};
+
+const replayed = (scenario: Scenario, to: number) => {
+  const engine = createEngine(scenario);
+  for (const order of scenario.orders.filter(({ at }) => at <= to)) {
+    engine.runUntil(order.at);
+    giveOrder(engine, order);
+  }
+  engine.runUntil(to);
+  return stateHash(engine.world);
+};
+
+it('the catalog lists every story', () => {
+  expect(STORIES.map(({ id }) => id).toSorted()).toEqual(readdirSync(FOLDER).toSorted());
+});
+
+describe.each(STORIES)('given the story $title', ({ id, ...card }) => {
+  const { beats } = storyFile.parse(fileOf(id, 'story'));
+
+  it('when it is played, then every beat and every branch that plays has claims, and all are true', () => {
+    const branches = beats.flatMap(({ whatIfs }) => whatIfs).filter(({ until }) => until.length > 0);
+    expect([...beats, ...branches].filter((scene) => scene.expect.length === 0)).toEqual([]);
+    const story = played(id);
+    expect(story).toMatchObject(card);
+    expect(story.beats.map(({ from, to }) => to > from)).toEqual(beats.map(({ until }) => until.length > 0));
+    expect(parseScenario(toFile(story.scenario))).toEqual({ ok: true, scenario: story.scenario });
+  });
+
+  it('when its scenario runs to the time of a beat or branch, then the state is the one at which that ended', () => {
+    const story = played(id);
+    const take = newTake(story.scenario, story.money);
+    story.beats.forEach(({ to, whatIfs }, i) => {
+      expect(replayed(story.scenario, to)).toEqual(endOf(take, beats[i]));
+      for (const [key, { scenario, scene }] of whatIfs.entries())
+        expect(replayed(scenario, scene.to)).toEqual(endOf(branchOf(take), beats[i].whatIfs[key]));
+    });
+  }, 60_000);
+});
+
+it('takes times from the run and money from the amounts, whatever happens in a branch', () => {
+  const { beats } = played('a-dead-node');
+  expect(beats[1]).toMatchObject({ from: 0, playsFrom: 3_000, to: 11_000 });
+  expect(beats[3].result).toBe('Everything is available again after 1 min 37 s.');
+  expect(beats[4].screen).toBe('The cluster cut the cost from $37,200 to $237.');
+  expect(beats[4].figures[1].amount).toBe(
+    Math.round((4_800 * 96.9 + 2_400 * 93.9 + 1_200 * 74.1 + 900 * 83.1) / 3_600),
+  );
+});
+
+it("given a presenter's own amounts, then the repair takes that long and the texts follow", () => {
+  const { beats, scenario } = played('ten-workloads-on-one-server', {
+    currency: '€',
+    perHour: { 'HA-SQL01': 3_600 },
+    repairMs: 48 * HOUR,
+  });
+  expect(scenario.orders.at(-1)).toEqual({ at: 48 * HOUR + 10_000, do: 'healEverything' });
+  expect(beats[4].result).toBe('After 48 h 10 min, its ten services are back.');
+  expect(beats[5].screen).toBe('One server lost €0. The cluster lost €101.');
+});
+
+it('keeps the camera of the beat before, and shows a machine that moves with both hosts', () => {
+  expect(played('quick-migration').beats[2].camera).toMatchObject({
+    detail: 'disks',
+    sides: [{ vms: ['VM-SQL01'], hosts: ['HVNODE02', 'HVNODE04'] }],
+  });
+});

@@ -1,0 +1,104 @@
+/** A take is one way through a story: its beats, or its beats up to a question and then the answer. */
+import { newTally, noteOrder, takeIn, type Tally } from '../conditions/tally.ts';
+import { unmet } from '../conditions/unmet.ts';
+import { refusalText } from '../../domain/refusals.ts';
+import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
+import type { Money } from '../../domain/story.ts';
+import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
+import { createEngine, fork, type Engine } from '../../engine/engine.ts';
+import { giveOrder } from '../../engine/orders/by-name.ts';
+import type { Tell } from '../../scenario/check.ts';
+import { toCondition, toOrder } from '../../scenario/parse.ts';
+import type { Path } from '../../scenario/problems.ts';
+import type { WrittenScene } from './schema.ts';
+
+/** `given`: the actions so far, with times that count from the start of the story. */
+export type Take = {
+  scenario: Scenario;
+  money: Money | null;
+  engine: Engine;
+  tally: Tally;
+  given: ScenarioOrder[];
+};
+
+export const newTake = (scenario: Scenario, money: Money | null): Take => {
+  const engine = createEngine(scenario);
+  return { scenario, money, engine, tally: newTally(engine.world), given: [] };
+};
+
+export const branchOf = (take: Take): Take => ({
+  ...take,
+  engine: fork(take.engine),
+  tally: structuredClone(take.tally),
+  given: [...take.given],
+});
+
+/** A scenario that repeats the take so far. */
+export const scenarioOf = ({ scenario, given, engine }: Take): Scenario => ({
+  ...scenario,
+  orders: [...given],
+  expect: [],
+  untilMs: engine.world.now,
+});
+
+const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair }: WrittenScene) => {
+  const agenda: { order: ScenarioOrder; path: Path }[] = orders.map((order, i) => ({
+    order: { ...toOrder(order), at: world.now + order.at },
+    path: ['orders', i],
+  }));
+  if (repair) {
+    const faults = [...given, ...agenda.map(({ order }) => order)].filter(
+      (order) => order.do === 'injectFault',
+    );
+    const at = Math.max(world.now + SECOND, ...faults.map((fault) => fault.at + money!.repairMs));
+    agenda.push({ order: { at, do: 'healEverything' }, path: ['repair'] });
+  }
+  return agenda.toSorted((a, b) => a.order.at - b.order.at);
+};
+
+/** Limits the work for one scene, so that a fault that repeats forever is reported quickly. */
+const MOST_INSTANTS = 20_000;
+
+/** Plays a scene to its end and calls `look` after every instant. Returns false after reporting why it has no end. */
+export const advance = (take: Take, scene: WrittenScene, look: () => void, tell: Tell): boolean => {
+  const { engine, tally, given } = take;
+  const agenda = agendaOf(take, scene);
+  const latest: SimMs = (agenda.at(-1)?.order.at ?? engine.world.now) + DAY;
+  const until = scene.until.map(toCondition);
+  const missing = () => until.flatMap((condition) => unmet(engine.world, tally, condition));
+  for (let instants = 0; instants < MOST_INSTANTS; instants += 1) {
+    takeIn(tally, engine);
+    look();
+    if (agenda.length === 0 && missing().length === 0) return true;
+    const next = Math.min(engine.nextAt() ?? Infinity, agenda[0]?.order.at ?? Infinity);
+    if (next > latest) {
+      tell(
+        ['until'],
+        `The beat does not end within a day: ${missing().join('; ')}.`,
+        'Change the condition, or add the action that makes it true.',
+      );
+      return false;
+    }
+    engine.runUntil(next);
+    while (agenda[0]?.order.at === next) {
+      const { order, path } = agenda.shift()!;
+      const outcome = giveOrder(engine, order);
+      if (!outcome.ok) {
+        tell(
+          path,
+          `The action was refused: ${refusalText(outcome).reason}`,
+          'Change the action or its time.',
+        );
+        return false;
+      }
+      noteOrder(tally, order, given.length, outcome);
+      given.push(order);
+    }
+  }
+  tell(
+    ['until'],
+    'Too much happens before the beat ends.',
+    'Check the condition, or split the beat into shorter ones.',
+  );
+  return false;
+};

@@ -1,0 +1,83 @@
+/** Returns the engine at a position of a timeline, or as close to it as the stored data allow. */
+import type { Engine } from '../../engine/core.ts';
+import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
+
+type Start = { entries: number; engine: () => Engine };
+
+/** An engine, the number of entries that it has carried out, and whether it reached the requested position. */
+type Reached = { engine: Engine; entries: number; isThere: boolean };
+
+const sound = (parts: TimelineParts, engine: Engine): Engine => {
+  const [wrong] = parts.checkInvariants(engine.world);
+  if (wrong !== undefined) throw new Error(wrong);
+  return engine;
+};
+
+export const fromCheckpoints = (
+  parts: TimelineParts,
+  { record, checkpoints }: Timeline,
+  to: Position,
+): Start[] =>
+  checkpoints
+    .filter(({ entries, state }) => entries <= to.entries && state.now <= to.at)
+    .map(({ entries, state }) => ({
+      entries,
+      engine: () => sound(parts, parts.reopenEngine(state, record.scenario)),
+    }));
+
+export const fromTheStart = (parts: TimelineParts, { record }: Timeline): Start => ({
+  entries: 0,
+  engine: () => parts.createEngine(record.scenario),
+});
+
+const carryOut = (engine: Engine, { entry: { at, name, args } }: StoredEntry): boolean => {
+  engine.runUntil(at);
+  return engine.order(name, args).ok;
+};
+
+/**
+ * Repeats the stored entries from a start. Stops before an entry that is missing or is now refused, because the later
+ * ones would change a different datacenter. Throws if the start cannot be used.
+ */
+const play = (start: Start, entries: readonly StoredEntry[], to: Position): Reached => {
+  const engine = start.engine();
+  let done = start.entries;
+  const given = entries.filter(({ index }) => index >= start.entries && index < to.entries);
+  for (const stored of given) {
+    if (stored.index !== done || !carryOut(engine, stored)) break;
+    done += 1;
+  }
+  const isThere = done === to.entries;
+  if (isThere && to.at > engine.world.now) engine.runUntil(to.at);
+  return { engine, entries: done, isThere };
+};
+
+/**
+ * Returns the result of the first start that reaches the position, or else the one that came closest; null if none can
+ * be used.
+ */
+export const best = (
+  starts: readonly Start[],
+  entries: readonly StoredEntry[],
+  to: Position,
+): (Reached & { skipped: number }) | null => {
+  let furthest: (Reached & { skipped: number }) | null = null;
+  for (const [skipped, start] of starts.entries()) {
+    try {
+      const reached = { ...play(start, entries, to), skipped };
+      if (reached.isThere) return reached;
+      if (furthest === null || reached.entries > furthest.entries) furthest = reached;
+    } catch {
+      // Damaged, or of a version that can't be read: another start may do.
+    }
+  }
+  return furthest;
+};
+
+/** Returns the engine exactly at a position, or null if the stored data do not lead there. */
+export const engineAt = (parts: TimelineParts, timeline: Timeline, to: Position): Engine | null => {
+  const starts = fromCheckpoints(parts, timeline, to);
+  if (timeline.record.exact) starts.push(fromTheStart(parts, timeline));
+  const reached = best(starts, timeline.entries, to);
+  return reached?.isThere ? reached.engine : null;
+};

@@ -1,0 +1,51 @@
+import type { Scenario, ScenarioCluster, ScenarioHost } from '../../../domain/scenario.ts';
+import { LIMITS } from '../../../scenario/limits.ts';
+import { addNetwork, freeName, type Edits } from './edit.ts';
+
+const hostsOf = ({ nodes }: ScenarioCluster, { hosts }: Scenario): ScenarioHost[] =>
+  nodes.map((node) => hosts.find(({ name }) => name === node)!);
+
+export const CLUSTER_EDITS: Edits<'clusters'> = {
+  oneMoreNode: (cluster, scenario) => {
+    if (cluster.nodes.length >= LIMITS.nodes)
+      return `${cluster.name} already has ${LIMITS.nodes} nodes, the most that a cluster can have.`;
+    const last = hostsOf(cluster, scenario).at(-1)!;
+    const name = freeName(last.name, scenario.hosts);
+    scenario.hosts.push({ ...last, name, power: 'on' });
+    cluster.nodes.push(name);
+  },
+  noWitness: (cluster) => {
+    if (cluster.quorumModel === 'NM') return `${cluster.name} already starts without a witness.`;
+    cluster.quorumModel = 'NM';
+    cluster.witness = null;
+    cluster.share = null;
+  },
+  witness: (cluster) => {
+    if (cluster.quorumModel === 'DO') cluster.quorumModel = 'NDM';
+    else if (cluster.quorumModel === 'NM') {
+      cluster.quorumModel = 'NFSM';
+      cluster.share ??= String.raw`\\FS1\Witness`;
+    } else return `${cluster.name} already starts with votes for its nodes and a witness.`;
+  },
+  r2: (cluster) => {
+    if (cluster.os === '2008R2') return `${cluster.name} already runs Windows Server 2008 R2.`;
+    cluster.os = '2008R2';
+  },
+  liveMigration: (cluster) => {
+    cluster.os = '2008R2';
+  },
+  secondNetwork: (cluster, scenario) => {
+    const network = addNetwork(scenario, 'Heartbeat', 'heartbeat');
+    for (const { nics } of hostsOf(cluster, scenario))
+      nics.push({ name: freeName(network, nics), purpose: 'heartbeat', network });
+  },
+  moreMemory: (cluster, scenario) => {
+    for (const host of hostsOf(cluster, scenario)) host.ramMB *= 2;
+  },
+  sameProcessors: (cluster, scenario) => {
+    const [{ cpu }, ...others] = hostsOf(cluster, scenario);
+    if (others.every((host) => host.cpu.vendor === cpu.vendor && host.cpu.family === cpu.family))
+      return `All nodes of ${cluster.name} already start with the same processors.`;
+    for (const host of others) host.cpu = cpu;
+  },
+};

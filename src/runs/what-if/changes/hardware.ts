@@ -1,0 +1,95 @@
+/** Changes of all hosts, and of an array. */
+import { pathsOf, usualPolicy } from '../../../domain/fabrics.ts';
+import { couldRunServerCore } from '../../../domain/guests.ts';
+import type { FabricKey } from '../../../domain/records/hardware.ts';
+import type { ScenarioHost, ScenarioNic } from '../../../domain/scenario.ts';
+import { addNetwork, freeName, type Edits } from './edit.ts';
+
+const pathCount = ({ fabric, nics }: ScenarioHost): number =>
+  pathsOf({
+    fabric,
+    mpio: usualPolicy(fabric),
+    nics: nics.map(({ purpose }) => ({ purpose, link: 'up' })),
+    pathsLost: 0,
+  }).of;
+
+const addStoragePort = ({ nics }: ScenarioHost, network: string | null): void =>
+  void nics.push({ name: freeName('Storage 1', nics), purpose: 'storage', network });
+
+/** A host without storage ports in its file has the paths of its fabric. As ports, they survive a change. */
+const listPaths = (host: ScenarioHost): void => {
+  if (host.nics.some(({ purpose }) => purpose === 'storage')) return;
+  for (let left = pathCount(host); left > 0; left -= 1) addStoragePort(host, null);
+};
+
+const fastest = (fabric: FabricKey): FabricKey =>
+  fabric.startsWith('iscsi') ? 'iscsi-10g' : fabric.startsWith('fc') ? 'fc-8g' : fabric;
+
+const singleGuestAdapters = ({ nics }: ScenarioHost): ScenarioNic[] =>
+  nics.filter(
+    ({ purpose, network }) =>
+      purpose === 'guest' && network !== null && nics.filter((nic) => nic.network === network).length === 1,
+  );
+
+export const DATACENTER_EDITS: Edits<null> = {
+  serverCore: ({ hosts, vms, guestClusters = [] }) => {
+    const needFull = new Set(
+      guestClusters.flatMap(({ kind, members }) => (kind === 'file-server' ? [] : members)),
+    );
+    const guests = vms.filter((vm) => couldRunServerCore(vm) && !needFull.has(vm.name));
+    if (guests.length === 0 && hosts.every(({ install }) => install === 'Core'))
+      return 'All hosts already run Server Core, and so do all guests that support it. To see what Server Core saves, compare with Full installation.';
+    for (const host of hosts) host.install = 'Core';
+    for (const vm of guests) vm.guest = 'windows-2008-core';
+  },
+  fullInstallation: ({ hosts, vms }) => {
+    const guests = vms.filter(({ guest }) => guest === 'windows-2008-core');
+    if (guests.length === 0 && hosts.every(({ install }) => install === 'Full'))
+      return 'No host or guest runs Server Core.';
+    for (const host of hosts) host.install = 'Full';
+    for (const vm of guests) vm.guest = 'windows-2008-full';
+  },
+  secondPath: (scenario) => {
+    const hosts = scenario.hosts.filter((host) => pathCount(host) === 1);
+    if (hosts.length === 0) return 'Every host already has at least two storage paths.';
+    let network: string | undefined;
+    for (const host of hosts) {
+      listPaths(host);
+      const isOnNetwork = host.nics.some((nic) => nic.purpose === 'storage' && nic.network !== null);
+      addStoragePort(host, isOnNetwork ? (network ??= addNetwork(scenario, 'Storage B', 'storage')) : null);
+    }
+  },
+  fasterStorage: ({ hosts }) => {
+    const slow = hosts.filter(({ fabric }) => fabric !== fastest(fabric));
+    if (slow.length === 0) return 'Every host already has the fastest storage link of its type.';
+    for (const host of slow) {
+      listPaths(host);
+      host.mpio ??= usualPolicy(host.fabric);
+      host.fabric = fastest(host.fabric);
+    }
+  },
+  teamedAdapters: ({ hosts }) => {
+    if (hosts.flatMap(singleGuestAdapters).length === 0)
+      return 'No host has a single adapter on a network for virtual machines.';
+    for (const host of hosts)
+      for (const nic of singleGuestAdapters(host)) {
+        nic.team ??= nic.name;
+        host.nics.push({ ...nic, name: freeName(nic.name, host.nics) });
+      }
+  },
+  evacuation: ({ clusters }) => (clusters.length === 0 ? 'This datacenter has no cluster.' : undefined),
+  secondDomainController: ({ servers = [] }) => {
+    servers.push({ name: freeName('DC2', servers), roles: ['directory', 'dns'], vm: null, reachableAtMs: 0 });
+  },
+};
+
+export const ARRAY_EDITS: Edits<'arrays'> = {
+  secondController: (array) => {
+    if (array.controllers !== 1) return `${array.name} already has two controllers.`;
+    array.controllers = 2;
+  },
+  raid6: (array) => {
+    if (array.raid === 'RAID-6') return `${array.name} already uses RAID-6.`;
+    array.raid = 'RAID-6';
+  },
+};

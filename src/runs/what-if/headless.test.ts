@@ -1,0 +1,23 @@
+/** A fixed sample of `npm run what-if`. */
+import { describe, expect, it } from 'vitest';
+import { CHANGE_KINDS } from '../../domain/changes.ts';
+import { comparisonTrial, incidentTrials, type Trial } from './testing/trials.ts';
+
+const SAMPLES: Record<string, () => Trial[]> = {
+  'a random history for each change': () =>
+    CHANGE_KINDS.map((_, number) => comparisonTrial('what-if', number)),
+  'the advice for random incidents': () =>
+    Array.from({ length: 12 }, (_, number) => incidentTrials('what-if', number)).flat(),
+};
+
+describe('Compare and Why?', { timeout: 60_000 }, () => {
+  it.each(Object.keys(SAMPLES))(
+    'given %s, then the results equal headless runs of edited files',
+    (sample) => {
+      const trials = SAMPLES[sample]();
+      for (const { seed, change, got, expected } of trials)
+        expect(got, `${seed} ${change.kind}`).toEqual(expected);
+      expect(trials.filter(({ differs }) => differs).length).toBeGreaterThan(3);
+    },
+  );
+});

@@ -1,0 +1,57 @@
+/** Measures how much of an outage a change would have saved, by running the history with it. */
+import type { Change } from '../../domain/changes.ts';
+import type { Incident, Measured, Proof } from '../../domain/comparison.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { plansOf, type History } from './history.ts';
+import { part, Replay, type Run, type VmOutage, type Work } from './replay.ts';
+
+/** The runs continue after the outage, because a change can also make it longer or later. */
+export const AFTERWARDS_MS = 10 * MINUTE;
+
+const NOT_REPEATED = 'This version does not come to the same outage when it runs the history again.';
+
+type Period = { from: SimMs; until: SimMs };
+
+const outagesOf = ({ world, outages }: Run, name: string): VmOutage[] =>
+  outages.filter(({ vm }) => world.vms[vm].name === name);
+
+export const measure = (outages: readonly VmOutage[], { from, until }: Period): Measured => {
+  const within = outages.filter((outage) => outage.from < until && (outage.to ?? Infinity) > from);
+  return {
+    downtimeMs: within.reduce(
+      (sum, it) => sum + Math.min(it.to ?? until, until) - Math.max(it.from, from),
+      0,
+    ),
+    isStillDown: within.some(({ to }) => to === null || to > until),
+  };
+};
+
+export function* prove(history: History, incident: Incident, changes: readonly Change[]): Work<Proof[]> {
+  const plans = plansOf(history);
+  const parts = changes.length + 1;
+  const horizon = (incident.to ?? history.at) + AFTERWARDS_MS;
+  const outages = outagesOf(yield* part(new Replay(plans.original).run(horizon), 0, parts), incident.vm);
+  const place = outages.findIndex(({ from, to }) => from === incident.from && to === (incident.to ?? to));
+  if (place === -1) return changes.map((change) => ({ change, reason: NOT_REPEATED }));
+  // The period holds no other outage of the original, so nothing is credited that belongs to another incident.
+  const period: Period = {
+    from: Math.max(Math.min(incident.causedAt, incident.from), outages[place - 1]?.to ?? 0),
+    until: outages[place + 1]?.from ?? horizon,
+  };
+  const proofs: Proof[] = [];
+  for (const [i, change] of changes.entries()) {
+    const plan = plans.changed(change);
+    if ('reason' in plan) {
+      proofs.push({ change, ...plan });
+      continue;
+    }
+    const run = yield* part(new Replay(plan).run(period.until), i + 1, parts);
+    const right = measure(outagesOf(run, incident.vm), period);
+    // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
+    if (change.kind === 'evacuation' && right.downtimeMs === 0)
+      proofs.push({ change, reason: `${incident.vm} was not migrated within the time that was run.` });
+    else
+      proofs.push({ change, ...period, left: measure(outages, period), right, refused: run.refused.length });
+  }
+  return proofs;
+}

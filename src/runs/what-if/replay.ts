@@ -1,0 +1,134 @@
+/** Runs a history from its start, and afterwards goes to any instant of it. */
+import type { RefusedAction } from '../../domain/comparison.ts';
+import type { VmId } from '../../domain/ids.ts';
+import type { PastOutage } from '../../domain/records/outages.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { buildWorld } from '../../engine/build.ts';
+import { commandRules } from '../../engine/commands.ts';
+import { engineOn, type Engine } from '../../engine/core.ts';
+import { copy } from '../../engine/kernel/copy.ts';
+import type { Chance } from '../../engine/kernel/kernel.ts';
+import { optimizeWorld } from '../../engine/kernel/optimize-world.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { wiring } from '../../engine/wiring.ts';
+import type { Transport } from '../../protocol/frames.ts';
+import type { SideFrame } from '../../protocol/what-if.ts';
+import { createFrames } from '../play/frames.ts';
+
+export type Plan = {
+  scenario: Scenario;
+  chance?: Chance;
+  /** In the order of their times. */
+  steps: readonly { at: SimMs; take: (engine: Engine) => RefusedAction[] | undefined }[];
+};
+
+/** Work that can be interrupted. It yields its progress, from 0 to 1. */
+export type Work<T> = Generator<number, T>;
+
+/** Does work as one of several equal parts of a larger one. */
+export function* part<T>(work: Work<T>, place: number, parts: number): Work<T> {
+  for (;;) {
+    const next = work.next();
+    if (next.done) return next.value;
+    yield (place + next.value) / parts;
+  }
+}
+
+export type VmOutage = Outage & { vm: VmId };
+export type Run = { world: World; outages: VmOutage[]; refused: RefusedAction[] };
+
+/** Changes that no frame takes are dropped after so many instants, or the engine would keep all of their events. */
+const INSTANTS_PER_FRAME = 1_000;
+const FIRST_CHECKPOINT_AFTER = 2_000;
+/** A checkpoint takes about 4 kB for each virtual machine. */
+const mostCheckpoints = ({ vms }: Scenario): number => (vms.length > 1_000 ? 2 : 12);
+
+export class Replay {
+  readonly #plan: Plan;
+  #engine: Engine;
+  #stepsTaken = 0;
+  #checkpoints: { world: World; stepsTaken: number }[] = [];
+  #checkpointEvery = FIRST_CHECKPOINT_AFTER;
+  #needsFullFrame = true;
+  readonly #frameOf = createFrames();
+
+  constructor(plan: Plan) {
+    this.#plan = plan;
+    this.#engine = this.#engineOn();
+  }
+
+  get world(): World {
+    return this.#engine.world;
+  }
+
+  /** The first run. Its result is valid until the replay goes to another instant. */
+  *run(until: SimMs, { checkpoints } = { checkpoints: false }): Work<Run> {
+    const { world } = this.#engine;
+    const refused: RefusedAction[] = [];
+    // The engine drops old outages from its list, so they are collected as they end.
+    const ended: PastOutage[] = [];
+    let instants = 0;
+    for (const progress of this.#advance(until, refused)) {
+      const { past } = world.outages;
+      for (let i = past.lastIndexOf(ended.at(-1)!) + 1; i < past.length; i += 1) ended.push(past[i]);
+      instants += 1;
+      if (checkpoints && instants % this.#checkpointEvery === 0) this.#keepCheckpoint();
+      yield progress;
+    }
+    const open = Object.values(world.vms).flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
+    return { world, outages: [...ended, ...open], refused };
+  }
+
+  /** Goes to an instant, and returns what differs from the frame before. */
+  *frameAt(at: SimMs, transport: Transport): Work<SideFrame> {
+    const { now } = this.#engine.world;
+    const checkpoint = this.#checkpoints.findLast(({ world }) => world.now <= at);
+    if (at < now || (checkpoint && checkpoint.world.now > now)) {
+      this.#engine = this.#engineOn(checkpoint && optimizeWorld(copy(checkpoint.world)));
+      this.#stepsTaken = checkpoint?.stepsTaken ?? 0;
+      this.#needsFullFrame = true;
+    }
+    yield* this.#advance(at, []);
+    const frame = this.#frameOf(this.#engine, this.#needsFullFrame, transport);
+    this.#needsFullFrame = false;
+    return frame;
+  }
+
+  #engineOn(world?: World): Engine {
+    const { scenario, chance } = this.#plan;
+    return engineOn(world ?? buildWorld(scenario, scenario.seed), wiring, () => commandRules, chance);
+  }
+
+  /** Yields after each instant at which something happens. */
+  *#advance(until: SimMs, refused: RefusedAction[]): Work<void> {
+    const engine = this.#engine;
+    const from = engine.world.now;
+    for (let instants = 1; ; instants += 1) {
+      const step = this.#plan.steps.at(this.#stepsTaken);
+      const at = Math.min(until, step?.at ?? Infinity, engine.nextAt() ?? Infinity);
+      engine.runUntil(at);
+      if (step?.at === at) {
+        refused.push(...(step.take(engine) ?? []));
+        this.#stepsTaken += 1;
+      }
+      if (instants % INSTANTS_PER_FRAME === 0) {
+        engine.takeChanges();
+        this.#needsFullFrame = true;
+      }
+      yield (at - from) / Math.max(1, until - from);
+      if (at === until && step?.at !== at) return;
+    }
+  }
+
+  /** Checkpoints have equal amounts of work between them. When there are too many, every second one is dropped. */
+  #keepCheckpoint(): void {
+    if (this.#checkpoints.length < mostCheckpoints(this.#plan.scenario)) {
+      this.#checkpoints.push({ world: this.#engine.snapshot(), stepsTaken: this.#stepsTaken });
+      return;
+    }
+    this.#checkpoints = this.#checkpoints.filter((_, place) => place % 2 === 1);
+    this.#checkpointEvery *= 2;
+  }
+}

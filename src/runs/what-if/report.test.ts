@@ -1,0 +1,73 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import type { Period } from '../../domain/report.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+import { scenarioIn } from '../../testing/case-file.ts';
+import { report, savings } from './report.ts';
+import { finished, historyOf, randomHistory } from './testing/histories.ts';
+import { downtimeInTrace } from './testing/trace-downtime.ts';
+
+const byName = <T extends { name: string }>(rows: T[]) => rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+
+it('given 50 random incidents and random periods, then the figures of each virtual machine equal the trace', () => {
+  for (let number = 0, incidents = 0; incidents < 50; number += 1) {
+    const seed = `report/${number}`;
+    const { history, file } = randomHistory(seed);
+    const dice = diceOf(seed);
+    const partOfHalf = () => Math.floor((dice.roll() * history.at) / 2);
+    const period = { from: partOfHalf(), to: history.at - partOfHalf() };
+    const expected = downtimeInTrace(file, period);
+    expect.soft(byName(finished(report(history, period)).machines), seed).toMatchObject(byName(expected));
+    if (expected.length > 0) incidents += 1;
+  }
+});
+
+const caseOf = (name: string) => {
+  const text = readFileSync(new URL(`../../../scenarios/${name}/case.json`, import.meta.url), 'utf8');
+  const file = { ...scenarioIn(JSON.parse(text)), expect: [] };
+  return { file, history: historyOf({ ...file, orders: [] }, file.orders) };
+};
+
+it('given a period that begins after a node was lost, then the cause is named and only the period counts', () => {
+  expect(finished(report(caseOf('node-dies').history, { from: 2 * SECOND, to: 10 * MINUTE }))).toMatchObject({
+    beganAt: 0,
+    isFaithful: true,
+    machines: [{ downtimeMs: 100_500, plannedMs: 0, lostMemory: true, causes: ['NODE2 lost power'] }],
+    moments: [
+      { at: 0, text: 'NODE2 lost power' },
+      { at: 6_000, text: 'NODE2 was removed from the active failover cluster membership' },
+      { at: 6_000, text: 'Quorum was kept: 2 of 3 votes, 2 needed' },
+      { at: 102_500, text: 'SQL01 was available again' },
+    ],
+  });
+});
+
+it('given a quick migration, then its downtime is planned and memory is kept', () => {
+  const [machine] = finished(
+    report(caseOf('quick-migration').history, { from: 0, to: 10 * MINUTE }),
+  ).machines;
+  expect(machine).toMatchObject({ plannedMs: machine.downtimeMs, lostMemory: false });
+});
+
+const totalIn = (file: Scenario, period: Period) =>
+  downtimeInTrace(file, period).reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
+
+it('given changes, then those that apply are measured as in the trace of the edited file, without later actions', () => {
+  const { file, history } = caseOf('two-nodes-without-a-witness');
+  const changes = (['noWitness', 'witness'] as const).map((kind) => ({ kind, name: 'CLUSTER1' }));
+  const unhealed = { ...file, orders: file.orders.slice(0, 1) };
+  const edited: Scenario = {
+    ...unhealed,
+    clusters: [{ ...file.clusters[0], quorumModel: 'NFSM', share: String.raw`\\FS1\W` }],
+  };
+  const counted = { from: 0, to: 11 * MINUTE };
+  expect(finished(savings(history, { from: 0, to: MINUTE }, changes))).toMatchObject([
+    {
+      change: changes[1],
+      left: { downtimeMs: totalIn(unhealed, counted), isStillDown: true },
+      right: { downtimeMs: totalIn(edited, counted), isStillDown: false },
+    },
+  ]);
+});

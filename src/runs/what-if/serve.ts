@@ -1,0 +1,54 @@
+/** Answers the questions of one window, in slices of time, so that it can report progress and be stopped. */
+import type { Pair, SavedHistory } from '../../domain/comparison.ts';
+import type { WhatIfMessage, WhatIfQuestion } from '../../protocol/what-if.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { compare } from './compare.ts';
+import type { History } from './history.ts';
+import { prove } from './prove.ts';
+import { part, type Replay, type Work } from './replay.ts';
+import { report, savings } from './report.ts';
+
+const SLICE_MS = 40;
+
+const historyOf = ({ datacenter, actions, at, shown }: SavedHistory): History => {
+  const read = parseScenario(datacenter);
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  // The simulation has accepted these actions.
+  return { scenario: read.scenario, actions: actions as History['actions'], at, shown };
+};
+
+/** Returns a function that takes one question at a time. */
+export const serve = (post: (message: WhatIfMessage) => void, signal?: AbortSignal) => {
+  let replays: Pair<Replay> | null = null;
+
+  function* answer({ name, args }: WhatIfQuestion): Work<unknown> {
+    if (name === 'prove') return yield* prove(historyOf(args.history), args.incident, args.changes);
+    if (name === 'report') return yield* report(historyOf(args.history), args.period);
+    if (name === 'savings') return yield* savings(historyOf(args.history), args.period, args.changes);
+    if (name === 'show') {
+      if (!replays) throw new Error('Nothing has been compared yet.');
+      const left = yield* part(replays.left.frameAt(args.at, args.transport), 0, 2);
+      return { left, right: yield* part(replays.right.frameAt(args.at, args.transport), 1, 2) };
+    }
+    const { left, right, until } = args;
+    const compared = yield* compare(historyOf(left), 'kind' in right ? right : historyOf(right), until);
+    if ('reason' in compared) return compared;
+    replays = compared.replays;
+    return compared.comparison;
+  }
+
+  const slice = (work: Work<unknown>): void => {
+    if (signal?.aborted) return;
+    try {
+      const end = performance.now() + SLICE_MS;
+      let next = work.next();
+      while (!next.done && performance.now() < end) next = work.next();
+      post(next.done ? { answer: next.value } : { progress: next.value });
+      if (!next.done) setTimeout(() => slice(work));
+    } catch (error) {
+      post({ error: error instanceof Error ? error.message : String(error) });
+    }
+  };
+
+  return (question: WhatIfQuestion): void => slice(answer(question));
+};

@@ -1,0 +1,69 @@
+/** A window's connection to its own worker for comparisons. */
+import type { WhatIf, WhatIfMessage, WhatIfQuestion } from '../../protocol/what-if.ts';
+
+type Send = (question: WhatIfQuestion) => void;
+type Receive = (message: WhatIfMessage) => void;
+
+const inThePage = (receive: Receive, signal: AbortSignal): Send => {
+  // Frames refer to the records of an engine, which a worker would copy.
+  const served = import('./serve.ts').then(({ serve }) =>
+    serve((it) => receive(structuredClone(it)), signal),
+  );
+  return (question) =>
+    void served.then(
+      (take) => take(question),
+      () =>
+        receive({ error: 'A part of Failover Lab could not be loaded. Check that its server is running.' }),
+    );
+};
+
+/** Uses the page instead if no worker can be started. */
+const inAWorker = (receive: Receive, signal: AbortSignal): Send => {
+  if (typeof Worker === 'undefined') return inThePage(receive, signal);
+  const worker = new Worker(new URL('./what-if.worker.ts', import.meta.url), { type: 'module' });
+  let send: Send = (question) => worker.postMessage(question);
+  let last: WhatIfQuestion;
+  signal.addEventListener('abort', () => worker.terminate());
+  worker.onmessage = ({ data }: MessageEvent<WhatIfMessage>) => receive(data);
+  worker.onerror = () => {
+    worker.terminate();
+    send = inThePage(receive, signal);
+    send(last);
+  };
+  return (question) => send((last = question));
+};
+
+export const startWhatIf = (): WhatIf => {
+  const closing = new AbortController();
+  const waiting: { question: WhatIfQuestion; receive: Receive }[] = [];
+  let send: Send | undefined;
+
+  const sendNext = () => {
+    if (waiting.length > 0 && !closing.signal.aborted)
+      (send ??= inAWorker(receive, closing.signal))(waiting[0].question);
+  };
+  const receive: Receive = (message) => {
+    if (closing.signal.aborted) return;
+    waiting[0].receive(message);
+    if ('progress' in message) return;
+    waiting.shift();
+    sendNext();
+  };
+
+  return {
+    close: () => closing.abort(),
+    ask: (name, args, onProgress) =>
+      new Promise((resolve, reject) => {
+        // The name decides the types of arguments and answer, which a message between threads cannot express.
+        waiting.push({
+          question: { name, args } as WhatIfQuestion,
+          receive: (message) => {
+            if ('progress' in message) onProgress?.(message.progress);
+            else if ('error' in message) reject(new Error(message.error));
+            else resolve(message.answer as never);
+          },
+        });
+        if (waiting.length === 1) sendNext();
+      }),
+  };
+};

@@ -1,0 +1,64 @@
+/** What the headless runner makes of a datacenter file, with and without a change. It uses no code of Compare. */
+import type { Change } from '../../../domain/changes.ts';
+import type { Outcome } from '../../../domain/comparison.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { isServing, vmStatus } from '../../../domain/vm-status.ts';
+import { buildWorld } from '../../../engine/build.ts';
+import { commandRules } from '../../../engine/commands.ts';
+import { engineOn, type Engine } from '../../../engine/core.ts';
+import { assignedMB } from '../../../engine/hyperv/memory.ts';
+import type { Chance } from '../../../engine/kernel/kernel.ts';
+import { keyed } from '../../../engine/kernel/random.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { groupNamed } from '../../../engine/names.ts';
+import { outages } from '../../../engine/outage-list.ts';
+import { wiring } from '../../../engine/wiring.ts';
+import { runCase } from '../../conditions/run-case.ts';
+import { editedFile } from './edited-file.ts';
+
+export const headless = (file: Scenario, engine?: Engine): World => {
+  const result = runCase(file, undefined, engine && { engine, given: new Set() });
+  if (result.wrong.length > 0) throw new Error(`${file.seed}: ${result.wrong[0]}`);
+  return result.engine.world;
+};
+
+/** Adds what a file cannot say: which job a number meant, "live if possible", and that groups keep their draws. */
+export const headlessWith = (file: Scenario, change: Change, original: World): World => {
+  const edited = editedFile(file, change);
+  const world = buildWorld(edited, edited.seed);
+  const byGroupName: Chance = (seed, concern, id, ordinal) => {
+    const name =
+      concern === 'owner' ? world.groups[id].name : concern.startsWith('chkdsk') ? world.luns[id].name : id;
+    const known = concern === 'owner' ? groupNamed(original, name) : original.luns[id];
+    return keyed(seed, concern, known?.id ?? name, ordinal);
+  };
+  const addsGroup = change.kind === 'separateLun' || change.kind === 'highlyAvailable';
+  const engine = engineOn(world, wiring, () => commandRules, addsGroup ? byGroupName : keyed);
+  const order: Engine['order'] = (name, args) => {
+    if (name === 'quickMigrate' && change.kind === 'liveMigration') {
+      const live = engine.order('liveMigrate' as typeof name, args);
+      if (live.ok) return live;
+    }
+    if (!('job' in args)) return engine.order(name, args);
+    const { startedAt, kind, vm } = original.jobs[args.job as string];
+    const job = Object.values(world.jobs).find(
+      (it) => it.startedAt === startedAt && it.kind === kind && it.vm === vm,
+    );
+    return engine.order(name, { ...args, job: job?.id ?? 'job:0' });
+  };
+  return headless(edited, { ...engine, order });
+};
+
+export const outcomeIn = (world: World, name: string): Outcome => {
+  const vm = Object.values(world.vms).find((it) => it.name === name)!;
+  const host = Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
+  const listed = outages(world, { vm: vm.id });
+  return {
+    host: host?.name ?? null,
+    status: vmStatus(vm.phase),
+    isAvailable: isServing(vm),
+    downtimeMs: listed.downtime.ms,
+    memoryMB: host ? assignedMB(world, vm.id) : 0,
+    memoryLosses: listed.outages.filter(({ memory }) => memory === 'lost').length,
+  };
+};

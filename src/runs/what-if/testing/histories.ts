@@ -1,0 +1,71 @@
+/** Histories for tests, in two forms: as the journal of a console, and as a datacenter file with timed actions. */
+import type { Scenario, ScenarioOrder } from '../../../domain/scenario.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { createEngine, type Engine } from '../../../engine/engine.ts';
+import { shownSum } from '../../../engine/kernel/shown-sum.ts';
+import { giveOrder } from '../../../engine/orders/by-name.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { mixOf, nextWait, ORDERS } from '../../../engine/testing/random-orders.ts';
+import { randomScenario } from '../../../engine/testing/random-scenario.ts';
+import { fileOf, named, scenarioIn } from '../../../testing/case-file.ts';
+import type { JournalEntry } from '../../../protocol/commands.ts';
+import type { History } from '../history.ts';
+import type { Work } from '../replay.ts';
+
+export const finished = <T>(work: Work<T>): T => {
+  for (;;) {
+    const next = work.next();
+    if (next.done) return next.value;
+  }
+};
+
+const recorded = (datacenter: Scenario, until: SimMs, act: (engine: Engine) => void) => {
+  const scenario = scenarioIn(fileOf(datacenter));
+  const engine = createEngine(scenario);
+  const actions: JournalEntry[] = [];
+  const orders: ScenarioOrder[] = [];
+  act({
+    ...engine,
+    order: (name, args) => {
+      const entry = { at: engine.world.now, name, args } as JournalEntry;
+      const order = named(engine, entry);
+      const reply = engine.order(name, args);
+      if (reply.ok) {
+        actions.push(entry);
+        orders.push(order);
+      }
+      return reply;
+    },
+  });
+  engine.runUntil(until);
+  const history: History = { scenario, actions, at: until, shown: shownSum(engine.world) };
+  return { history, engine, file: { ...scenario, orders, untilMs: until } };
+};
+
+/** The history in which a user started these actions. */
+export const historyOf = (scenario: Scenario, orders: ScenarioOrder[], until = 10 * MINUTE): History =>
+  recorded(scenario, until, (engine) => {
+    for (const order of orders) {
+      engine.runUntil(order.at);
+      const reply = giveOrder(engine, order);
+      if (!reply.ok) throw new Error(`${order.do} was refused: ${reply.because}`);
+    }
+  }).history;
+
+const RANDOM_MS = 45 * MINUTE;
+
+export const randomHistory = (seed: string) => {
+  const scenario = randomScenario(seed);
+  const dice = diceOf(`${seed}/history`);
+  if (dice.roll() < 0.5)
+    for (const host of scenario.hosts) host.nics = host.nics.filter(({ name }) => name !== 'VM 2');
+  const mix = mixOf(dice);
+  return recorded(scenario, RANDOM_MS, (engine) => {
+    for (let at = nextWait(engine, dice); at < RANDOM_MS; at += nextWait(engine, dice)) {
+      engine.runUntil(at);
+      const name = dice.roll() < 0.4 ? dice.pick(['injectFault', 'healFault'] as const) : dice.pick(mix);
+      const order = ORDERS[name](engine, dice);
+      if (order) engine.order(order.name, order.args as never);
+    }
+  });
+};

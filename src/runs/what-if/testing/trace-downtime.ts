@@ -1,0 +1,84 @@
+/** Downtime as a reader of the trace would add it up: from events alone, without the engine's records of outages. */
+import type { Fact, FactName } from '../../../domain/facts.ts';
+import type { Period } from '../../../domain/report.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import { runCase } from '../../conditions/run-case.ts';
+
+type State = { executes: boolean; isReady: boolean; isConnected: boolean };
+
+const EFFECTS: [Partial<State>, FactName[]][] = [
+  [
+    { executes: false },
+    [
+      'vmSaving',
+      'vmPaused',
+      'vmPausedCritical',
+      'livePaused',
+      'vmDied',
+      'vmVolumeLost',
+      'vmTurnedOff',
+      'vmWorkerCrashed',
+      'vmTerminated',
+      'vmFoundRunning',
+      'vmShutDown',
+      'vmShutDownInside',
+    ],
+  ],
+  [
+    { executes: true },
+    ['vmStarted', 'vmReset', 'vmRestored', 'vmResumed', 'liveMigrationCompleted', 'liveRestored'],
+  ],
+  [
+    { isReady: false },
+    [
+      'vmStarted',
+      'vmReset',
+      'vmShuttingDown',
+      'guestShuttingDown',
+      'guestStopError',
+      'guestStopped',
+      'guestHung',
+      'applicationCrashed',
+    ],
+  ],
+  [{ isReady: true }, ['applicationReady']],
+  [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink']],
+  [{ isConnected: true }, ['vmConnected', 'vmStarting', 'vmRestoring', 'liveMigrationCompleted']],
+];
+
+const isUp = ({ executes, isReady, isConnected }: State) => executes && isReady && isConnected;
+
+const gapsIn = (facts: readonly Fact[], state: State) => {
+  const gaps: { from: number; to: number | null }[] = [];
+  for (const { kind, at } of facts) {
+    const wasUp = isUp(state);
+    for (const [effect, kinds] of EFFECTS) if (kinds.includes(kind)) Object.assign(state, effect);
+    if (wasUp && !isUp(state)) gaps.push({ from: at, to: null });
+    if (!wasUp && isUp(state) && gaps.length > 0) gaps.at(-1)!.to = at;
+  }
+  return gaps;
+};
+
+export const downtimeInTrace = (file: Scenario, { from, to }: Period) => {
+  const trace = runCase({ ...file, untilMs: to }).lines.flatMap(({ data }) =>
+    'kind' in data ? (data as Fact) : [],
+  );
+  return Object.values(createEngine(file).world.vms).flatMap(({ id, name, phase, connected }) => {
+    const start = { executes: phase.kind === 'running', isReady: true, isConnected: connected };
+    const gaps = gapsIn(
+      trace.filter(({ ids }) => ids.vm === id),
+      start,
+    )
+      .map((gap) => ({ ...gap, from: Math.max(gap.from, from) }))
+      .filter((gap) => gap.to === null || gap.to > gap.from);
+    if (gaps.length === 0) return [];
+    return {
+      name,
+      firstDownAt: gaps[0].from,
+      lastBackAt: gaps.at(-1)!.to,
+      outages: gaps.length,
+      downtimeMs: gaps.reduce((sum, gap) => sum + (gap.to ?? to) - gap.from, 0),
+    };
+  });
+};

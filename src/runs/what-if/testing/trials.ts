@@ -1,0 +1,78 @@
+/** Random comparisons and proofs, each with what headless runs say that it must be. */
+import { isDeepStrictEqual } from 'node:util';
+import { changesToTry, incidentOf } from '../../../explain/changes-to-try.ts';
+import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/changes.ts';
+import { KINDS } from '../../../domain/records.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { outages, why } from '../../../engine/outage-list.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
+import { applyChange } from '../changes/apply.ts';
+import { compare, type Compared } from '../compare.ts';
+import { prove } from '../prove.ts';
+import { headless, headlessWith, outcomeIn } from './headless.ts';
+import { finished, randomHistory } from './histories.ts';
+
+export type Trial = { seed: string; change: Change; got: unknown; expected: unknown; differs: boolean };
+
+/** Tries one seed after another until a datacenter fits. */
+const firstOf = <T>(seed: string, attempt: (seed: string, tried: number) => T | null): T => {
+  for (let i = 0; i < 500; i += 1) {
+    const found = attempt(`${seed}/${i}`, i);
+    if (found) return found;
+  }
+  throw new Error(`No random datacenter fits ${seed}.`);
+};
+
+const applicable = (scenario: Scenario, kind: ChangeKind): Change | undefined => {
+  const { of } = CHANGES[kind];
+  const changes = of === null ? [{ kind }] : scenario[of].map(({ name }) => ({ kind, name }));
+  return diceOf(scenario.seed).pick(changes.filter((change) => !('reason' in applyChange(scenario, change))));
+};
+
+/** The changes take turns, so that rare ones are tried as often as the others. */
+export const comparisonTrial = (series: string, number: number): Trial =>
+  firstOf(`${series}-${number}`, (seed, tried) => {
+    const { history, file } = randomHistory(seed);
+    const change = applicable(history.scenario, CHANGE_KINDS[number % CHANGE_KINDS.length]);
+    if (!change) return null;
+    const { comparison } = finished(compare(history, change, history.at)) as Compared;
+    const original = headless(file);
+    const changed = headlessWith(file, change, original);
+    const expected = file.vms
+      .map(({ name }) => ({ name, left: outcomeIn(original, name), right: outcomeIn(changed, name) }))
+      .filter(({ left, right }) => !isDeepStrictEqual(left, right));
+    const got = comparison.differences.toSorted((a, b) => a.name.localeCompare(b.name));
+    // Most changes have no effect on a random history, so every second trial looks a little further for one that has.
+    if (number % 2 === 0 && tried < 4 && got.length + expected.length === 0) return null;
+    return { seed, change, got, expected, differs: expected.length > 0 };
+  });
+
+const tablesOf = (world: World) =>
+  Object.fromEntries(KINDS.map((kind) => [kind, new Map(Object.entries(world[kind]))])) as Tables;
+
+/** Everything that Why? proves about one random outage. */
+export const incidentTrials = (series: string, number: number): Trial[] =>
+  firstOf(`${series}-incident-${number}`, (seed) => {
+    const { history, file, engine } = randomHistory(seed);
+    const { world } = engine;
+    const all = outages(world, {}).outages;
+    if (all.length === 0) return null;
+    const outage = diceOf(seed).pick(all);
+    const answer = why(world, outage)!;
+    const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[outage.vm]];
+    const proofs = finished(prove(history, incidentOf(told, vm), changesToTry(told, vm, tablesOf(world))));
+    const trials = proofs.flatMap((proof): Trial[] => {
+      if ('reason' in proof) return [];
+      const { change, from, until } = proof;
+      const between = (run: (file: Scenario) => World) =>
+        outcomeIn(run({ ...file, untilMs: until }), vm.name).downtimeMs -
+        outcomeIn(run({ ...file, untilMs: from }), vm.name).downtimeMs;
+      const left = outage.to === null ? between(headless) : outage.ms;
+      const right = between((it) => headlessWith(it, change, world));
+      const got = [proof.left.downtimeMs, proof.right.downtimeMs];
+      return [{ seed, change, got, expected: [left, right], differs: left !== right }];
+    });
+    return trials.length > 0 ? trials : null;
+  });

@@ -1,0 +1,66 @@
+/** What a slip in one function of the engine is made of, and what is done to a datacenter until it shows. */
+import type { Fault } from '../../domain/faults.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import type { afterHealing } from '../../engine/testing/after-healing.ts';
+import type { Shape } from '../../engine/testing/datacenters.ts';
+import type { goesOneWay } from '../../engine/testing/same-way.ts';
+import type { Watched } from '../../engine/testing/watched.ts';
+import type { Args, CommandName } from '../../protocol/commands.ts';
+import type { Fn, Replaced } from '../replaced.ts';
+
+/** Of the engine as it is at the moment, with some of its functions replaced. */
+export type Tools = { afterHealing: typeof afterHealing; goesOneWay: typeof goesOneWay };
+
+type Play = (run: Watched, tools: Tools) => void;
+
+/** Three nodes with a machine each, unless it is said otherwise. */
+type In = Partial<Shape> & { but?: (scenario: Scenario) => void };
+
+export type Breach = Replaced & {
+  /** The one rule of "What always holds" that is broken. */
+  rule: string;
+  /** What the slip does. */
+  slip: string;
+  in: In;
+  play: Play;
+};
+
+export const breach = (
+  rule: string,
+  slip: string,
+  [file, name]: readonly [file: string, name: string],
+  by: (real: Fn) => Fn,
+  play: Play,
+  shape: In = {},
+): Breach => ({ rule, slip, file, name, by, play, in: shape });
+
+/** Plays one thing after the other. */
+export const first =
+  (...plays: Play[]): Play =>
+  (run, tools) => {
+    for (const play of plays) play(run, tools);
+  };
+
+export const order =
+  <N extends CommandName>(name: N, args: Args<N>): Play =>
+  (run) =>
+    void run.order(name, (engine) => engine.order(name, args));
+
+export const inject = (fault: Fault): Play => order('injectFault', { fault });
+
+export const lose = (...hosts: number[]): Play =>
+  first(...hosts.map((n) => inject({ kind: 'nodePowerLoss', host: `host:${n}` })));
+
+export const after =
+  (ms: SimMs): Play =>
+  (run) =>
+    void run.reach(run.engine.world.now + ms);
+
+export const aMinute = after(MINUTE);
+
+/** Heals every fault, starts what has to be started, and looks after 75 minutes. */
+export const healed: Play = (run, tools) =>
+  void tools.afterHealing(run, ({ name, args }) =>
+    run.order(name, (engine) => engine.order(name, args as never)),
+  );

@@ -1,0 +1,131 @@
+/** Storage, time, and the cluster's database. */
+import type { Due } from '../../engine/kernel/world.ts';
+import type { Ctx } from '../../engine/kernel/context.ts';
+import { always, idle } from '../switches/off.ts';
+import { aMinute, after, breach, type Breach, first, inject, lose, order } from './breach.ts';
+
+const apart = () => (vms: unknown) => new Map((vms as { name: string }[]).map(({ name }) => [name, name]));
+
+export const STORAGE_BREACHES: readonly Breach[] = [
+  breach(
+    'I-02',
+    'a reservation is taken only from nobody',
+    ['hardware/lun.ts', 'reserve'],
+    (real) => (ctx, id, host) => {
+      if ((ctx as Ctx).world.luns[id as string]!.reservedBy === null) real(ctx, id, host);
+    },
+    first(lose(1), aMinute),
+    { quorumModel: 'NM' },
+  ),
+  breach(
+    'I-03',
+    'a machine of a host alone runs on without its disk',
+    ['hyperv/power.ts', 'loseDisk'],
+    idle,
+    first(inject({ kind: 'hostStorageLoss', host: 'host:1' }), aMinute, aMinute),
+    { vm: () => ({ highlyAvailable: false }) },
+  ),
+  breach(
+    'I-25',
+    'something is put down twice',
+    ['kernel/queue.ts', 'push'],
+    (real) => (heap, due, place) => {
+      real(heap, due, place);
+      if ((due as Due).rule === 'cluster.heartbeatLost') real(heap, due, place);
+    },
+    first(after(500), lose(1), aMinute),
+  ),
+  breach(
+    'I-27',
+    'a machine starts without room for its memory',
+    ['hardware/lun-space.ts', 'freeSpaceMB'],
+    always(1_000_000),
+    first(
+      inject({ kind: 'lunFill', lun: 'lun:2', freeMB: 1_000 }),
+      order('startVm', { vm: 'vm:1' }),
+      aMinute,
+    ),
+    { vm: () => ({ state: 'off' }) },
+  ),
+  breach(
+    'I-27',
+    'a disk is added without room for it',
+    ['orders/disks.ts', 'hasRoom'],
+    always(null),
+    first(
+      order('addDisk', {
+        vm: 'vm:1',
+        disk: 'Data',
+        type: 'fixed',
+        sizeMB: 100_000,
+        place: null,
+        lun: null,
+      }),
+    ),
+    { vm: () => ({ state: 'off' }) },
+  ),
+  breach(
+    'I-27',
+    'a place is given twice',
+    ['../domain/disk-places.ts', 'takenBy'],
+    always(undefined),
+    first(
+      ...['Data', 'Logs'].flatMap((disk) => [
+        order('addDisk', { vm: 'vm:1', disk, type: 'dynamic', sizeMB: 64, place: 'SCSI 0:0', lun: null }),
+        aMinute,
+      ]),
+    ),
+    { vm: () => ({ state: 'off' }) },
+  ),
+  breach(
+    'I-28',
+    'every machine has a group of its own',
+    ['../domain/lun-sharing.ts', 'groupLeaders'],
+    apart,
+    aMinute,
+    { vm: () => ({ luns: ['LUN01'], on: 'NODE1', diskMB: 10_240 }) },
+  ),
+  breach(
+    'I-29',
+    'every machine has a group of its own',
+    ['../domain/lun-sharing.ts', 'groupLeaders'],
+    apart,
+    aMinute,
+    {
+      vm: () => ({ on: 'NODE1' }),
+      but: ({ arrays }) => {
+        arrays[0]!.luns.at(-1)!.mountedUnder = 'LUN01';
+      },
+    },
+  ),
+  breach(
+    'I-33',
+    'draws depend on what was drawn before in this process',
+    ['kernel/random.ts', 'keyed'],
+    (real) => {
+      let drawn = 0;
+      return (seed, concern, id) => real(seed, concern, id, drawn++);
+    },
+    first(lose(1), (run, { goesOneWay }) => void run.note(...goesOneWay(run.engine))),
+    { randomizeOwners: true, vmsPerNode: 3 },
+  ),
+  breach(
+    'I-36',
+    'nobody asks the witness share for the newest database',
+    ['cluster/database.ts', 'isStale'],
+    always(false),
+    first(
+      order('shutDownHost', { host: 'host:2' }),
+      aMinute,
+      order('pauseNode', { host: 'host:1' }),
+      order('shutDownHost', { host: 'host:1' }),
+      aMinute,
+      order('startHost', { host: 'host:2' }),
+      aMinute,
+      aMinute,
+      aMinute,
+      aMinute,
+    ),
+    { nodes: 2, vmsPerNode: 0, quorumModel: 'NFSM' },
+  ),
+];

@@ -1,0 +1,77 @@
+/**
+ * A rule that is switched off must be missed: for each line the engine is taken with one of its functions replaced, and
+ * the scenario that shows the rule must not come out as it is kept.
+ */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { putSwitches, replacing, takeSwitches } from './replaced.ts';
+import { RULES } from './rules.ts';
+import { SWITCHED_OFF } from './switches.ts';
+import { CHECKED_OFF, type Lab } from './switches/checks.ts';
+
+const SCENARIOS = new URL('../../scenarios/', import.meta.url);
+
+let run: (scenario: string) => string;
+let lab: Lab;
+
+beforeAll(async () => {
+  putSwitches([...SWITCHED_OFF, ...CHECKED_OFF].map(({ file }) => file));
+  const { runCase } = await import('../runs/conditions/run-case.ts');
+  const { parseScenarioText } = await import('../scenario/parse.ts');
+  lab = {
+    ...(await import('../engine/engine.ts')),
+    ...(await import('../engine/invariants.ts')),
+    ...(await import('../engine/queries.ts')),
+    ...(await import('../engine/testing/datacenters.ts')),
+    ...(await import('../scenario/parse.ts')),
+    ...(await import('../engine/validation/report.ts')),
+  };
+  run = (scenario) => {
+    const parsed = parseScenarioText(readFileSync(new URL(`${scenario}/case.json`, SCENARIOS), 'utf8'));
+    if (!parsed.ok) throw new Error(`${scenario}: ${parsed.problems.map(({ reason }) => reason).join(' ')}`);
+    const { lines, wrong } = runCase(parsed.scenario);
+    return [...lines.map(({ text }) => `${text}\n`), ...wrong].join('');
+  };
+}, 60_000);
+
+afterAll(takeSwitches);
+
+const kept = (scenario: string) => readFileSync(new URL(`${scenario}/trace.txt`, SCENARIOS), 'utf8');
+
+const seen = (check: () => unknown): unknown => {
+  try {
+    return check();
+  } catch (broken) {
+    return String(broken);
+  }
+};
+
+/** A rule that is broken badly enough ends the run: that is missed, too. */
+const outcome = (scenario: string): unknown => seen(() => run(scenario));
+
+describe('a rule that is switched off', () => {
+  it('given the rules as they are told, every one is switched off by a line of the tables', () => {
+    const all = [...SWITCHED_OFF, ...CHECKED_OFF];
+    const missing = RULES.filter(
+      ({ number, named }) => !all.some(({ rule, shownBy }) => rule === number && named.includes(shownBy)),
+    ).map(({ number }) => number);
+    expect(missing).toEqual([]);
+  });
+
+  it.each(CHECKED_OFF.map((one) => [`${one.rule} ${one.without}`, one] as const))('%s', (_, off) => {
+    const { check, sees } = off;
+    expect(check(lab)).toEqual(sees);
+    expect(replacing(off, () => seen(() => check(lab)))).not.toEqual(sees);
+  });
+
+  it('given no switch, every scenario of the table comes out as it is kept', () => {
+    const scenarios = [...new Set(SWITCHED_OFF.map(({ shownBy }) => shownBy))];
+    expect(scenarios.filter((scenario) => run(scenario) !== kept(scenario))).toEqual([]);
+  }, 60_000);
+
+  it.each(SWITCHED_OFF.map((off) => [`${off.rule} ${off.without}`, off] as const))('%s', (_, off) => {
+    const { shownBy } = off;
+    const got = replacing(off, () => outcome(shownBy));
+    expect(got === kept(shownBy) ? `${shownBy} does not notice` : 'missed').toBe('missed');
+  });
+});

@@ -1,0 +1,140 @@
+/** Groups that fail, that lose their node, and that wait: how often, where to, and at what cost. */
+import type { GroupId, NodeId, ResourceId } from '../../domain/ids.ts';
+import type { policiesOf } from '../../domain/policies.ts';
+import type { Ctx, ReadWorld } from '../../engine/kernel/context.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+/** How often something about a group was told so far. */
+const toldOf = (ctx: unknown, id: unknown, kind: string): number =>
+  allFacts((ctx as Ctx).world.history).filter((fact) => fact.kind === kind && fact.ids.group === id).length;
+
+export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
+  off('R-04', 'every draw comes out alike', 'random-owners', ['kernel/random.ts', 'keyed'], always(0)),
+  off('R-79', 'nobody takes over', 'node-dies', ['cluster/takeover.ts', 'takeOver'], idle),
+  off(
+    'R-79',
+    'one group is taken over, and no other beside it',
+    'random-owners',
+    ['cluster/group.ts', 'changeOwner'],
+    (real) => {
+      let busy = false;
+      return (...args) => {
+        if (!busy) real(...args);
+        busy = true;
+      };
+    },
+  ),
+  off(
+    'R-70',
+    'nobody tries a second time',
+    'two-tries-on-each-node',
+    ['cluster/failure.ts', 'restartResource'],
+    idle,
+  ),
+  off(
+    'R-71',
+    'every move counts',
+    'only-failures-are-counted',
+    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    () => (ctx, id) => toldOf(ctx, id, 'groupOwnerChanged') > 0,
+  ),
+  off(
+    'R-72',
+    'a failover counts for ever',
+    'one-failover-in-six-hours',
+    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    () => (ctx, id) => toldOf(ctx, id, 'groupFailingOver') > 0,
+  ),
+  off(
+    'R-73',
+    'what was tried once is never tried again',
+    'back-where-it-failed-before',
+    ['cluster/failover-policy.ts', 'targetAfterFailure'],
+    (real) => {
+      const tried = new Set<unknown>();
+      return (world, id, from) => {
+        tried.add(from);
+        const to = real(world, id, from);
+        return tried.has(to) ? null : to;
+      };
+    },
+  ),
+  off(
+    'R-74',
+    'a Failed group is not tried again',
+    'failed-until-the-hour',
+    ['cluster/failure.ts', 'retryGroup'],
+    idle,
+  ),
+  off(
+    'R-74',
+    'a try that its owner cannot give costs nothing',
+    'a-try-that-a-paused-node-cannot-give',
+    ['cluster/failover-budget.ts', 'budgetIsSpent'],
+    always(false),
+  ),
+  off(
+    'R-409',
+    'what is left Failed stays so',
+    'left-failed-by-policy',
+    ['cluster/failure.ts', 'retryResource'],
+    idle,
+  ),
+  off(
+    'R-75',
+    'one that stays Failed takes its group along',
+    'one-stays-failed-the-other-runs',
+    ['../domain/policies.ts', 'policiesOf'],
+    (real) => (resource) => ({ ...(real(resource) as ReturnType<typeof policiesOf>), restartAction: 2 }),
+  ),
+  off(
+    'R-76',
+    'a machine that can not start is not missed',
+    'a-group-online-in-part',
+    ['cluster/failure.ts', 'resourceHasFailed'],
+    idle,
+  ),
+  off(
+    'R-77',
+    'a machine that is restoring goes on',
+    'what-leaves-with-a-failure',
+    ['hyperv/saved-state.ts', 'abandonRestore'],
+    idle,
+  ),
+  off(
+    'R-78',
+    'a stranded group is forgotten',
+    'one-waits-for-its-node',
+    ['cluster/group.ts', 'placeStranded'],
+    idle,
+  ),
+  off(
+    'R-85',
+    'a Paused node restarts what fails',
+    'a-failure-on-a-paused-node',
+    ['cluster/failure.ts', 'resourceHasFailed'],
+    (real) => (ctx, id, reason, cause) => {
+      const { world } = ctx as { world: ReadWorld };
+      const { owner } = world.groups[world.resources[id as ResourceId].group];
+      const node = (ctx as Ctx).edit('nodes', owner as NodeId);
+      node.paused = false;
+      real(ctx, id, reason, cause);
+      node.paused = true;
+    },
+  ),
+  off(
+    'R-87',
+    'nobody is kept apart',
+    'anti-affinity',
+    ['cluster/failover-policy.ts', 'targetAfterNodeLoss'],
+    (real) => (ctx, id) => {
+      const group = (ctx as Ctx).edit('groups', id as GroupId);
+      const { antiAffinity } = group;
+      group.antiAffinity = [];
+      const to = real(ctx, id);
+      group.antiAffinity = antiAffinity;
+      return to;
+    },
+  ),
+];

@@ -1,0 +1,401 @@
+/** Membership, networks, quorum and how nodes come and go. */
+import type { NodeId } from '../../domain/ids.ts';
+import type { ReadWorld } from '../../engine/kernel/context.ts';
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
+  off(
+    'R-304',
+    'a host that is restarted stays off',
+    'a-host-restarts',
+    ['hardware/host.ts', 'restartGoesOn'],
+    idle,
+  ),
+  off(
+    'R-102',
+    'an adapter at another site is reported as one at hand',
+    'an-adapter-at-another-site',
+    ['cluster/routes.ts', 'subnetsOn'],
+    always(['10.0.0.0/24']),
+  ),
+  off(
+    'R-104',
+    'with one adapter its whole team fails',
+    'a-team-of-adapters',
+    ['hardware/network.ts', 'setAdapters'],
+    (real) => (ctx, host, network, _, cause) => real(ctx, host, network, () => true, cause),
+  ),
+  off(
+    'R-102',
+    'all heartbeats are of one subnet',
+    'cross-subnet-heartbeat',
+    ['cluster/routes.ts', 'routesOf'],
+    (real) =>
+      (...args) =>
+        [real(...args)].flat().map((it) => ({ ...(it as object), delayMs: 1_000, threshold: 5 })),
+  ),
+  off(
+    'R-30',
+    'a second silence is forgotten',
+    'death-and-isolation-in-one-regroup',
+    ['cluster/membership.ts', 'peerDown'],
+    (real) => {
+      let told = false;
+      return (...args) => {
+        if (told) return undefined;
+        told = true;
+        return real(...args);
+      };
+    },
+  ),
+  off(
+    'R-33',
+    'nothing goes on after the decision',
+    'a-move-waits-for-the-regroup',
+    ['cluster/failure.ts', 'resumeHeld'],
+    idle,
+  ),
+  off(
+    'R-34',
+    'a connection that is down is not looked at again',
+    'healed-while-opening',
+    ['cluster/silence.ts', 'connectionDown'],
+    always(1),
+  ),
+  off(
+    'R-202',
+    'whoever is left has the votes',
+    'a-leave-too-many',
+    ['cluster/quorum.ts', 'votesOf'],
+    (real) =>
+      (...args) => ({ ...(real(...args) as object), need: 1 }),
+  ),
+  off(
+    'R-40',
+    'votes are not counted when the witness fails',
+    'the-witness-was-in-use',
+    ['cluster/witness-failure.ts', 'countAgain'],
+    idle,
+  ),
+  off(
+    'F-15',
+    'an arbitration of R2 has all the time of the world',
+    'r2-arbitrates-for-twenty-seconds',
+    ['cluster/witness.ts', 'arbitrationMs'],
+    always(7_000),
+  ),
+  off(
+    'F-15',
+    'an arbitration has all the time of the world',
+    'the-witness-answers-too-late',
+    ['cluster/witness.ts', 'arbitrationMs'],
+    always(7_000),
+  ),
+  off(
+    'R-210',
+    'a waiting set does not form',
+    'the-witness-was-in-use',
+    ['cluster/service.ts', 'tryForm'],
+    idle,
+  ),
+  off('F-01', 'nobody removes the dead', 'node-dies', ['cluster/membership.ts', 'peerDown'], idle),
+  off('F-02', 'no dump is written', 'blue-screen', ['hardware/host.ts', 'dumpWritten'], idle),
+  off(
+    'F-04',
+    'machines outlive their cluster service',
+    'cluster-service-killed',
+    ['hyperv/power.ts', 'dieWithService'],
+    idle,
+  ),
+  off(
+    'F-05',
+    'a service may hang for ever',
+    'cluster-service-hangs',
+    ['cluster/hang.ts', 'hangNoticed'],
+    idle,
+  ),
+  off(
+    'R-16',
+    'whoever comes at the same instant comes too late',
+    'healed-one-by-one',
+    ['cluster/come-in-time.ts', 'comeInTime'],
+    always(false),
+  ),
+  off(
+    'R-301',
+    'a service that has stopped does not start',
+    'started-while-it-stops',
+    ['cluster/service.ts', 'startService'],
+    idle,
+  ),
+  off(
+    'R-302',
+    'a shutdown waits for ever',
+    'shutdown-is-forced',
+    ['hyperv/host-shutdown.ts', 'graceEnds'],
+    idle,
+  ),
+  off(
+    'R-332',
+    'nobody watches the interface of an address',
+    'the-address-loses-its-link',
+    ['cluster/address-health.ts', 'addressAlive'],
+    idle,
+  ),
+  off(
+    'R-333',
+    'nobody watches the interface of an address',
+    'route-lost-in-silence',
+    ['cluster/address-health.ts', 'addressAlive'],
+    idle,
+  ),
+  off(
+    'R-331',
+    'an address comes Online without an adapter',
+    'an-address-needs-its-network',
+    ['cluster/address.ts', 'obstacleOf'],
+    always(null),
+  ),
+  off(
+    'F-45',
+    'an address may be used twice',
+    'duplicate-address',
+    ['cluster/address.ts', 'obstacleOf'],
+    always(null),
+  ),
+  off(
+    'R-201',
+    'a witness counts for nothing',
+    'the-share-witness-is-challenged',
+    ['../domain/quorum.ts', 'judge'],
+    (real) =>
+      (_, ...rest) =>
+        real('NM', ...rest),
+  ),
+  off(
+    'R-41',
+    'a defence is worth nothing',
+    'disk-only',
+    ['../domain/quorum.ts', 'judge'],
+    (real) =>
+      (...args) => {
+        const verdict = real(...args);
+        return verdict === 'defended' ? 'challenge' : verdict;
+      },
+  ),
+  off(
+    'F-47',
+    'the second silence is forgotten',
+    'second-fault-while-regrouping',
+    ['cluster/membership.ts', 'peerDown'],
+    (real) => {
+      let told = false;
+      return (...args) => {
+        if (told) return undefined;
+        told = true;
+        return real(...args);
+      };
+    },
+  ),
+  off(
+    'R-89',
+    'a node that leaves is as good as another',
+    'nowhere-to-go',
+    ['cluster/failover-policy.ts', 'bestTarget'],
+    always('node:1'),
+  ),
+  off(
+    'F-38',
+    'memory is never short',
+    'a-site-loses-its-power',
+    ['hyperv/memory.ts', 'freeMemoryMB'],
+    always(1_000_000),
+  ),
+  off(
+    'R-61',
+    'nobody is asked before a force',
+    'forced-beside-a-cluster-that-runs',
+    ['orders/quorum.ts', 'forceQuorum'],
+    always({ ok: true, value: {} }),
+  ),
+  off(
+    'F-40',
+    'who is forced does not form',
+    'forced-beside-a-cluster-that-runs',
+    ['cluster/force.ts', 'forcedForms'],
+    idle,
+  ),
+  off(
+    'F-41',
+    'nobody is evicted',
+    'evicting-the-dead-saves-the-quorum',
+    ['orders/evict.ts', 'evictNode'],
+    always({ ok: true, value: {} }),
+  ),
+  off(
+    'F-44',
+    'one Windows Server is as good as another',
+    'another-windows-server',
+    ['cluster/start-failure.ts', 'isUnfit'],
+    always(false),
+  ),
+  off('R-306', 'nobody says what suits', 'a-node-is-added', ['cluster/advice.ts', 'adviseQuorum'], idle),
+  off('R-209', 'a share may lie anywhere', 'two-halves-form', ['cluster/advice.ts', 'adviseShare'], idle),
+  off(
+    'R-44',
+    'nobody waits for the witness of others',
+    'two-halves-form',
+    ['cluster/service.ts', 'formWaitEnds'],
+    idle,
+  ),
+  off('R-101', 'nobody counts heartbeats', 'node-dies', ['cluster/silence.ts', 'heartbeatLost'], idle),
+  off(
+    'R-103',
+    'every network carries heartbeats',
+    'storage-network-carries-no-heartbeat',
+    ['hardware/network.ts', 'carries'],
+    always(true),
+  ),
+  off(
+    'R-10',
+    'a node without links goes on',
+    'no-link-left',
+    ['cluster/connectivity.ts', 'connectivityGone'],
+    idle,
+  ),
+  off(
+    'R-12',
+    'troubles of networks are not told',
+    'network-down',
+    ['cluster/network-troubles.ts', 'troubleLasts'],
+    idle,
+  ),
+  off(
+    'R-35',
+    'what another membership took over is started twice',
+    'the-winner-dies-before-it-fences',
+    ['cluster/stray.ts', 'comesHome'],
+    always(false),
+  ),
+  off(
+    'R-15',
+    'a node joins whoever it hears',
+    'join-waits-for-the-silent',
+    ['cluster/routes.ts', 'hears'],
+    always(true),
+  ),
+  off(
+    'R-20',
+    'a service that ended stays so',
+    'cluster-service-killed',
+    ['cluster/service.ts', 'serviceStarts'],
+    idle,
+  ),
+  off(
+    'R-31',
+    'whoever is left out stays in',
+    'pruned-node',
+    ['cluster/routes.ts', 'fullyConnected'],
+    () =>
+      (...args) =>
+        args.find((it) => Array.isArray(it)),
+  ),
+  off(
+    'R-32',
+    'nobody is out of reach',
+    'halves-fight-for-the-witness',
+    ['cluster/routes.ts', 'connectedParts'],
+    () =>
+      (...args) => [args.find((it) => Array.isArray(it))],
+  ),
+  off(
+    'R-49',
+    'a fenced machine runs on',
+    'halves-fight-for-the-witness',
+    ['hyperv/power.ts', 'dieFenced'],
+    idle,
+  ),
+
+  off(
+    'R-50',
+    'machines outlive the quorum of their node',
+    'isolated-node-loses',
+    ['hyperv/power.ts', 'dieWithService'],
+    idle,
+  ),
+  off(
+    'R-10',
+    'a node without links goes on',
+    'no-link-left',
+    ['cluster/connectivity.ts', 'connectivityGone'],
+    idle,
+  ),
+  off(
+    'R-103',
+    'nobody asks whether another network would do',
+    'only-the-storage-network-is-left',
+    ['cluster/connectivity.ts', 'nodeUnheard'],
+    idle,
+  ),
+  off(
+    'R-101',
+    'who is heard again is missed all the same',
+    'short-silence',
+    ['cluster/routes.ts', 'hears'],
+    always(false),
+  ),
+  off(
+    'R-31',
+    'whoever is left out stays in',
+    'pruned-node',
+    ['cluster/routes.ts', 'fullyConnected'],
+    () =>
+      (...args) =>
+        args.find((it) => Array.isArray(it)),
+  ),
+  off(
+    'R-12',
+    'an adapter that fails is told to nobody',
+    'adapter-fails',
+    ['cluster/network-troubles.ts', 'troubleLasts'],
+    idle,
+  ),
+  off(
+    'R-12',
+    'a network that is down is told to nobody',
+    'network-down',
+    ['cluster/network-troubles.ts', 'troubleLasts'],
+    idle,
+  ),
+  off(
+    'R-12',
+    'what is well again is told to nobody',
+    'adapter-fails',
+    ['cluster/network-troubles.ts', 'troubleEnds'],
+    idle,
+  ),
+  off(
+    'R-16',
+    'joining takes no time',
+    'join-waits-for-the-silent',
+    ['kernel/timing.ts', 'timingOf'],
+    (real) => (world) => ({ ...(real(world) as object), join: 0 }),
+  ),
+  off(
+    'R-301',
+    'a host that is empty stays on',
+    'graceful-shutdown',
+    ['hyperv/host-shutdown.ts', 'shutDownGoesOn'],
+    idle,
+  ),
+  off('R-301', 'a service never stops', 'nowhere-to-go', ['cluster/leave.ts', 'beginLeave'], idle),
+
+  off(
+    'R-106',
+    'the console knows of a death before the cluster does',
+    'node-dies',
+    ['cluster/component.ts', 'shownState'],
+    (real) => (world, id) =>
+      (world as ReadWorld).nodes[id as NodeId].phase.kind === 'active' ? real(world, id) : 'Down',
+  ),
+];

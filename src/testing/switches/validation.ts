@@ -1,0 +1,210 @@
+/** What a validation of a cluster looks at. */
+import type { Fault } from '../../domain/faults.ts';
+import type { ClusterLoad } from '../../domain/reserve.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { ValidationReport, ValidationTestName } from '../../domain/validation.ts';
+import type { Site } from '../../engine/validation/site.ts';
+import type { Checked, Lab } from './checks.ts';
+import { always, off, type SwitchedOff } from './off.ts';
+
+/** Every test is content. */
+const content =
+  (real: (...args: unknown[]) => unknown) =>
+  (...args: unknown[]) => {
+    const report = real(...args) as ValidationReport;
+    return { ...report, tests: report.tests.map((test) => ({ ...test, result: 'Success' })) };
+  };
+
+export const VALIDATION_SWITCHES: readonly SwitchedOff[] = [
+  off(
+    'R-802',
+    'nobody is missed by a validation',
+    'a-validation-finds-a-lost-route',
+    ['validation/site.ts', 'bundled'],
+    always([]),
+  ),
+  off(
+    'R-803',
+    'a validation finds every disk on every node',
+    'only-idle-disks-are-tested',
+    ['validation/disks.ts', 'byHosts'],
+    always([]),
+  ),
+  off(
+    'BP-15',
+    'machines that are off need no room',
+    'stopped-machines-need-room',
+    ['validation/load.ts', 'clusterLoad'],
+    (real) =>
+      (...args) => ({ ...(real(...args) as ClusterLoad), stopped: [] }),
+  ),
+  off(
+    'BP-06',
+    'nobody compares updates',
+    'updates-on-one-host',
+    ['validation/report.ts', 'validate'],
+    content,
+  ),
+];
+
+const SETUPS = 'src/engine/validation/setups.test.ts';
+
+type Given = {
+  change?: (scenario: Scenario) => void;
+  fault?: Fault;
+};
+
+const reportOn = (lab: Lab, { change, fault }: Given): ValidationReport => {
+  const scenario = lab.datacenter({ nodes: 2, vmsPerNode: 2, install: 'Core' });
+  change?.(scenario);
+  const engine = lab.createEngine(scenario);
+  if (fault) engine.order('injectFault', { fault });
+  return lab.validate(engine.world, 'cluster:1')!;
+};
+
+/** A best practice that nobody looks at, and how many findings it has in a datacenter that is not kept to it. */
+const practice = (
+  rule: string,
+  test: ValidationTestName,
+  look: readonly [file: string, name: string],
+  given: Given,
+): Checked => ({
+  ...off(rule, `nobody looks at: ${test}`, SETUPS, look, always({ says: '', findings: [], applies: true })),
+  check: (lab) => reportOn(lab, given).tests.find(({ name }) => name === test)!.findings.length,
+  sees: 1,
+});
+
+/** What the simulation cannot look at is said, or, where it is always so, what is there. */
+const told = (
+  rule: string,
+  test: ValidationTestName,
+  name: 'seen' | 'notApplicable',
+  sees: string,
+): Checked => ({
+  ...off(
+    rule,
+    `nobody says a word of: ${test}`,
+    SETUPS,
+    ['validation/site.ts', name],
+    always({ says: '', findings: [], applies: true }),
+  ),
+  check: (lab) => reportOn(lab, {}).tests.find((one) => one.name === test)!.says,
+  sees,
+});
+
+const [hosts, disks] = ['validation/host-practices.ts', 'validation/storage-practices.ts'];
+
+export const VALIDATION_CHECKS: readonly Checked[] = [
+  {
+    ...off(
+      'R-801',
+      'a report is as good as its best test',
+      SETUPS,
+      ['../domain/validation.ts', 'worstOf'],
+      always('Success'),
+    ),
+    check: (lab) => reportOn(lab, { fault: { kind: 'virtualNetworkMissing', host: 'host:2' } }).result,
+    sees: 'Failed',
+  },
+  {
+    ...off('R-804', 'nodes that are off are looked at', SETUPS, ['validation/site.ts', 'siteOf'], (real) => {
+      return (...args) => {
+        const site = real(...args) as Site;
+        return { ...site, hosts: Object.values(site.world.hosts) };
+      };
+    }),
+    check: (lab) =>
+      reportOn(lab, { fault: { kind: 'nodePowerLoss', host: 'host:2' } })
+        .tests.find(({ name }) => name === 'Validate Required Services')!
+        .findings.map(({ level }) => level),
+    sees: ['Warning'],
+  },
+  practice('BP-01', 'Number of nodes', [hosts, 'nodeCount'], {
+    change: ({ clusters, vms }) => {
+      clusters[0].nodes.length = 1;
+      for (const vm of vms) vm.on = 'NODE1';
+    },
+  }),
+  practice('BP-02', 'Edition of Windows Server', [hosts, 'edition'], {
+    change: (it) => void (it.hosts[0].edition = 'Standard'),
+  }),
+  told(
+    'BP-03',
+    'Certified servers',
+    'notApplicable',
+    'The simulation has no certification data: look up the server model in the Windows Server Catalog.',
+  ),
+  told(
+    'BP-04',
+    'Management by one console',
+    'seen',
+    'This console manages CLUSTER1 and all of its virtual machines.',
+  ),
+  told(
+    'BP-05',
+    'Baseline of performance',
+    'notApplicable',
+    'The simulation has no performance records of physical servers.',
+  ),
+  practice('BP-07', 'Storage made for clusters', [disks, 'clusterStorage'], {
+    change: ({ arrays }) => void (arrays[0].persistentReservations = false),
+  }),
+  practice('BP-08', 'Quorum configuration', ['validation/quorum.ts', 'quorum'], {
+    change: ({ clusters }) => void Object.assign(clusters[0], { quorumModel: 'NM', witness: null }),
+  }),
+  practice('BP-09', 'Server Core', [hosts, 'serverCore'], {}),
+  practice('BP-10', 'A LUN for each virtual machine', [disks, 'ownLuns'], {
+    change: ({ vms }) => void (vms[2].luns = vms[0].luns),
+  }),
+  practice('BP-11', 'Drive letters and mount points', [disks, 'driveLetters'], {
+    change: ({ arrays }) => void (arrays[0].luns[1].letter = arrays[0].luns[2].letter = 'E'),
+  }),
+  practice('BP-12', 'Fixed virtual hard disks', [disks, 'fixedDisks'], {
+    change: ({ vms }) => void (vms[0].disks = [{ type: 'dynamic' }]),
+  }),
+  practice('BP-13', 'Ports for virtual machines', [hosts, 'guestPorts'], {
+    change: (it) => void it.hosts[0].nics.push({ name: 'VM 1', purpose: 'guest', network: null }),
+  }),
+  practice('BP-14', 'Separate ports', [hosts, 'separatePorts'], {}),
+  practice('BP-15', 'Room for the loss of a node', [hosts, 'roomForLoss'], {
+    fault: { kind: 'hostMemoryPressure', host: 'host:2', megabytes: 25_000 },
+  }),
+  practice('BP-16', 'Same processors', [hosts, 'sameProcessors'], {
+    fault: { kind: 'cpuMismatch', host: 'host:2' },
+  }),
+  {
+    ...off(
+      'BP-17',
+      'nobody knows which machine is a domain controller',
+      SETUPS,
+      ['hardware/directory.ts', 'isController'],
+      always(false),
+    ),
+    check: (lab) =>
+      reportOn(lab, {
+        change: (it) =>
+          void (it.servers = [
+            { name: 'DC1', roles: ['directory', 'dns'], vm: null, reachableAtMs: 0 },
+            { name: 'DC2', roles: ['directory'], vm: 'VM01', reachableAtMs: 0 },
+          ]),
+      }).tests.find(({ name }) => name === 'Directory and DNS outside of the cluster')!.result,
+    sees: 'Warning',
+  },
+  practice('R-527', 'Clusters of virtual machines', ['validation/guest-clusters.ts', 'clustersOfGuests'], {
+    change: (it) =>
+      void (it.guestClusters = [
+        {
+          name: 'GUESTS',
+          kind: 'file-server',
+          quorumModel: 'NM',
+          members: ['VM01', 'VM02'],
+          active: 'VM01',
+          lun: null,
+          keepApart: false,
+        },
+      ]),
+  }),
+  practice('BP-18', 'Virtual networks on all nodes', [hosts, 'virtualNetworks'], {
+    fault: { kind: 'virtualNetworkMissing', host: 'host:2' },
+  }),
+];

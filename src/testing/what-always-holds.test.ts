@@ -1,0 +1,46 @@
+/**
+ * A check that never fails checks nothing. For each rule of `docs/rules/what-always-holds.md` one function of the engine is replaced by
+ * a slip that breaks this rule and no other, and the watch over the run must say so by its number.
+ */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Breach, Tools } from './breaches/breach.ts';
+import { BREACHES } from './breaches.ts';
+import { putSwitches, replacing, takeSwitches } from './replaced.ts';
+import { ALWAYS } from './rules.ts';
+
+/** What is false in the end: numbers of rules, or the words of what has none. */
+let play: (breach: Breach) => string[];
+
+beforeAll(async () => {
+  putSwitches(BREACHES.map(({ file }) => file));
+  const { watched } = await import('../engine/testing/watched.ts');
+  const { datacenter } = await import('../engine/testing/datacenters.ts');
+  const tools: Tools = {
+    ...(await import('../engine/testing/after-healing.ts')),
+    ...(await import('../engine/testing/same-way.ts')),
+  };
+  play = ({ in: { but, ...shape }, play: act }) => {
+    const scenario = datacenter({ nodes: 3, vmsPerNode: 1, ...shape });
+    but?.(scenario);
+    const run = watched(scenario, { hashed: 1 });
+    if (run.sound()) act(run, tools);
+    return run.wrong;
+  };
+}, 60_000);
+
+afterAll(takeSwitches);
+
+describe('what always holds', () => {
+  it.each(BREACHES.map((one) => [`${one.rule} ${one.slip}`, one] as const))('%s', (_, breach) => {
+    expect(play(breach)).toEqual([]);
+    const wrong = replacing(breach, () => play(breach));
+    const numbers = wrong.map((text) => /\b[A-Z]-\d\d\b/.exec(text)?.[0] ?? text);
+    expect([...new Set(numbers)]).toEqual([breach.rule]);
+  });
+
+  const rows = ALWAYS.map(({ number }) => number).filter((number) => /^[IL]/.test(number));
+
+  it('every row of the table is broken by a slip', () => {
+    expect(rows.filter((id) => !BREACHES.some(({ rule }) => rule === id))).toEqual([]);
+  });
+});

@@ -1,0 +1,12 @@
+import type { ComponentProps } from 'react';
+import { Bar } from '../bar.tsx';
+
+/** A figure with its bar. The figures of a column have one width, so that the bars can be compared. */
+export function BarCell({ text, ...bar }: ComponentProps<typeof Bar> & { text: string }) {
+  return (
+    <>
+      <Bar {...bar} />
+      <span className="ui-grid-figure">{text}</span>
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+import { useState } from 'react';
+import type { Action } from '../action.ts';
+import type { GridColumn, GridSizing, GridSort } from './grid-types.ts';
+import { useStored } from '../stored.ts';
+
+type Kept = {
+  hidden: readonly string[];
+  /** The columns that were ticked when the user added one: they stay even without room. */
+  pinned?: readonly string[];
+  sort: GridSort | null;
+  sizing: GridSizing;
+  groupBy: string | null;
+};
+
+export type GridMemory<Row> = Kept & {
+  columns: readonly GridColumn<Row>[];
+  setSort: (sort: GridSort | null) => void;
+  setSizing: (sizing: GridSizing) => void;
+  /** The grid reports which columns it has room for. */
+  setShown: (ids: readonly string[]) => void;
+  columnActions: readonly Action[];
+  groupActions: readonly Action[];
+};
+
+/**
+ * Remembers how the user arranged a grid (columns, order, widths, groups) under `name`. The first column contains the name
+ * of the row and cannot be hidden.
+ */
+export function useGridMemory<Row>(
+  name: string,
+  columns: readonly GridColumn<Row>[],
+  { hidden = [], groupBy = null }: { hidden?: readonly string[]; groupBy?: string | null } = {},
+): GridMemory<Row> {
+  const untouched: Kept = { hidden, sort: null, sizing: {}, groupBy };
+  const [kept, keep] = useStored(`failover-lab.grid.${name}`, untouched, isKept);
+  const [shown, setShown] = useState<readonly string[]>([]);
+  const toggle = (id: string) =>
+    keep(
+      shown.includes(id)
+        ? { ...kept, hidden: [...kept.hidden, id] }
+        : {
+            ...kept,
+            hidden: kept.hidden.filter((other) => other !== id),
+            pinned: [...new Set([...(kept.pinned ?? []), ...shown, id])],
+          },
+    );
+  const columnAction = ({ id, title }: GridColumn<Row>, index: number): Action => ({
+    id: `column-${id}`,
+    label: title,
+    checked: shown.includes(id),
+    disabled: index === 0 ? 'This column is always shown.' : undefined,
+    run: () => toggle(id),
+  });
+  const groupAction = ({ id, title }: { id: string | null; title: string }): Action => ({
+    id: `group-${id}`,
+    label: title,
+    checked: kept.groupBy === id,
+    oneOf: true,
+    run: () => keep({ ...kept, groupBy: id }),
+  });
+  return {
+    ...kept,
+    columns,
+    setSort: (sort) => keep({ ...kept, sort }),
+    setSizing: (sizing) => keep({ ...kept, sizing }),
+    setShown,
+    columnActions: [
+      ...shortened(columns.map(columnAction)),
+      {
+        id: 'reset',
+        label: 'Reset columns',
+        icon: 'refresh',
+        separatorBefore: true,
+        run: () => keep(untouched),
+      },
+    ],
+    groupActions: shortened([{ id: null, title: 'No groups' }, ...columns.slice(1)].map(groupAction)),
+  };
+}
+
+/** A menu has at most 12 entries, and the header's menu needs two for other things. */
+const MOST_COLUMNS = 10;
+
+const shortened = (actions: Action[]): Action[] =>
+  actions.length <= MOST_COLUMNS
+    ? actions
+    : [
+        ...actions.slice(0, MOST_COLUMNS - 1),
+        { id: 'more', label: 'More columns', items: actions.slice(MOST_COLUMNS - 1) },
+      ];
+
+const isIds = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((id) => typeof id === 'string');
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const isSort = (value: unknown): boolean =>
+  value === null ||
+  (isObject(value) && typeof value.column === 'string' && typeof value.descending === 'boolean');
+
+function isKept(value: unknown): value is Kept {
+  return (
+    isObject(value) &&
+    isIds(value.hidden) &&
+    isIds(value.pinned ?? []) &&
+    isSort(value.sort) &&
+    isObject(value.sizing) &&
+    Object.values(value.sizing).every((width) => typeof width === 'number' && Number.isFinite(width)) &&
+    (value.groupBy === null || typeof value.groupBy === 'string')
+  );
+}

@@ -5,6 +5,8 @@ import { findChromium } from './scripts/toolchain.mjs';
 const port = Number(process.env.E2E_PORT ?? 4321);
 const base = '/deep/lab/';
 const baseURL = `http://127.0.0.1:${port}${base}`;
+// E2E_CHUNK_DELAY=500 delivers every chunk 500 ms late.
+const server = process.env.E2E_CHUNK_DELAY ? 'e2e/slow-server.ts' : 'scripts/serve.mjs';
 
 export default defineConfig({
   testDir: 'e2e/journeys',
@@ -36,7 +38,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node scripts/serve.mjs --port ${port} --base ${base}`,
+    command: `node ${server} --port ${port} --base ${base}`,
     cwd: import.meta.dirname,
     url: baseURL,
     reuseExistingServer: false,

@@ -4,7 +4,6 @@ import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
 import type { World } from '../engine/kernel/world.ts';
-import type { Changed } from '../protocol/frames.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
 
@@ -33,7 +32,6 @@ export type EngineParts = {
   ordersOf: (scenario: Scenario) => ScenarioOrder[];
   giveOrder: (engine: Pick<Engine, 'world' | 'order'>, order: ScenarioOrder) => { ok: true } | Refusal;
   refusedText: (at: SimMs, order: ScenarioOrder, refusal: Refusal) => string;
-  everything: (world: World) => Changed;
   checkInvariants: (world: World) => string[];
   stateHash: (world: World) => string;
 };

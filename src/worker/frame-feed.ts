@@ -1,9 +1,8 @@
 import type { Engine } from '../engine/core.ts';
-import { factsSince } from '../engine/kernel/history.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
-import { FACTS_KEPT } from '../protocol/frames.ts';
+import { fullContent } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
-import type { Clock, EngineParts } from './environment.ts';
+import type { Clock } from './environment.ts';
 import type { Windows } from './windows.ts';
 
 /** Ten frames per second. Views calculate movement between frames from the times in the objects. */
@@ -33,11 +32,10 @@ const sameTransport = (a: Transport, b: Transport) =>
 type Options = {
   clock: Clock;
   windows: Pick<Windows, 'awake'>;
-  parts: Pick<EngineParts, 'everything' | 'answer'>;
   source: () => FrameSource | null;
 };
 
-export const createFrameFeed = ({ clock, windows, parts, source }: Options): FrameFeed => {
+export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed => {
   let seq = 0;
   let postedAt = Number.NEGATIVE_INFINITY;
   let posted: { at: number; now?: number; transport: Transport } | null = null;
@@ -69,23 +67,18 @@ export const createFrameFeed = ({ clock, windows, parts, source }: Options): Fra
     };
   };
 
-  const full = ({ engine, info, transport, tree, epoch, past }: FrameSource): Frame => {
-    const changed = parts.everything(engine.world);
-    return {
-      branch: currentOf(tree).id,
-      epoch,
-      past,
-      seq,
-      full: true,
-      at: engine.world.now,
-      transport,
-      changed,
-      removed: {},
-      facts: factsSince(engine.world.history, engine.world.nextFact - FACTS_KEPT),
-      datacenter: info,
-      branches: tree.branches.map(branchInfo),
-    };
-  };
+  const full = ({ engine, info, transport, tree, epoch, past }: FrameSource): Frame => ({
+    branch: currentOf(tree).id,
+    epoch,
+    past,
+    seq,
+    full: true,
+    at: engine.world.now,
+    transport,
+    ...fullContent(engine.world),
+    datacenter: info,
+    branches: tree.branches.map(branchInfo),
+  });
 
   const flush = () => {
     const from = source();

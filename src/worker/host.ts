@@ -104,7 +104,6 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const feed = createFrameFeed({
     clock,
     windows: { awake: () => windows.awake().filter(({ port }) => !travel?.isInPast(port)) },
-    parts,
     source: () => {
       const standing = session.current();
       return standing?.engine

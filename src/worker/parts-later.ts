@@ -3,7 +3,7 @@
  * the first action.
  */
 import { buildWorld } from '../engine/build.ts';
-import { engineOn, everything } from '../engine/core.ts';
+import { engineOn } from '../engine/core.ts';
 import type * as Desk from '../engine/desk.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
 import { storedForm } from '../engine/stored/form.ts';
@@ -39,7 +39,6 @@ export const partsLater: EngineParts = {
   reopenEngine: (state, scenario) =>
     engineOn(there().optimizeWorld(there().readWorld(state, scenario)), wiring, orders),
   storedForm,
-  everything,
   stateHash,
   ordersOf: (scenario) => there().ordersOf(scenario),
   giveOrder: (engine, order) => there().giveOrder(engine, order),

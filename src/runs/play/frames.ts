@@ -1,11 +1,30 @@
-/** The frames of one side of a comparison. */
+/** The frames that show an engine: in the console, on one side of a comparison, and on the stage. */
 import { KINDS } from '../../domain/records.ts';
-import type { Engine } from '../../engine/core.ts';
+import { everything, type Engine } from '../../engine/core.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
-import { FACTS_KEPT, type Transport } from '../../protocol/frames.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { FACTS_KEPT, type DatacenterInfo, type Frame, type Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
 
-/** After a jump, only records that differ are sent: all of them stall the page for a second with 8,000 virtual machines. */
+/** Returns the records and events of a full frame. They are the engine's own, not copies. */
+export const fullContent = (world: World): Pick<Frame, 'changed' | 'removed' | 'facts'> => ({
+  changed: everything(world),
+  removed: {},
+  facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
+});
+
+/** Describes a datacenter that is only replayed. A new `run` makes the store forget what it derived from another instant. */
+export const replayedInfo = ({ datacenter, seed, timing }: World, run: number): DatacenterInfo => ({
+  ...datacenter,
+  seed,
+  timing,
+  run,
+});
+
+/**
+ * Makes the frames of one side of a comparison. After a jump, only records that differ are sent: all of them stall the page
+ * for a second with 8,000 virtual machines.
+ */
 export const createFrames = () => {
   const sent = new Map<string, string>();
   let seq = 0;
@@ -29,17 +48,8 @@ export const createFrames = () => {
     const ids = Object.fromEntries(KINDS.map((kind) => [kind, Object.keys(world[kind])]));
     const present = new Set(Object.values(ids).flat());
     for (const id of sent.keys()) if (!present.has(id)) sent.delete(id);
-    return {
-      ...head,
-      epoch: seq,
-      ids,
-      changed: Object.fromEntries(
-        KINDS.map((kind) => [kind, Object.values<{ id: string }>(world[kind]).filter(isNew)]),
-      ),
-      removed: {},
-      facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
-      // A new run makes the store forget everything that it derived from another instant.
-      datacenter: { ...world.datacenter, seed: world.seed, timing: world.timing, run: seq },
-    };
+    const content = fullContent(world);
+    const changed = Object.fromEntries(KINDS.map((kind) => [kind, content.changed[kind]?.filter(isNew)]));
+    return { ...head, ...content, changed, ids, epoch: seq, datacenter: replayedInfo(world, seq) };
   };
 };

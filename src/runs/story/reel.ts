@@ -1,11 +1,10 @@
 /** Turns the scenario of a played story into frames. Going back runs it again from the start, which gives the same state. */
 import { takeIn } from '../conditions/tally.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { everything } from '../../engine/engine.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
-import { FACTS_KEPT, type Frame } from '../../protocol/frames.ts';
+import type { Frame } from '../../protocol/frames.ts';
 import type { ReelOf } from '../../protocol/reel.ts';
+import { fullContent, replayedInfo } from '../play/frames.ts';
 import { measured } from './figures.ts';
 import { newTake, type Take } from './take.ts';
 
@@ -45,10 +44,8 @@ export const reelOf: ReelOf = (scenario, money) => {
       full,
       at,
       transport: { mode: 'paused', speed: 1, reached: 0 },
-      changed: full ? everything(world) : {},
-      removed: {},
-      facts: full ? factsSince(world.history, world.nextFact - FACTS_KEPT) : [],
-      datacenter: full ? { ...world.datacenter, seed: world.seed, timing: world.timing, run: seq } : null,
+      ...(full ? fullContent(world) : { changed: {}, removed: {}, facts: [] }),
+      datacenter: full ? replayedInfo(world, seq) : null,
     });
   };
   return { frameAt, measure: (figure) => measured(figure, take), marks: runTo(take, scenario.untilMs) };

@@ -1,4 +1,4 @@
-import { createEngine, everything, reopenEngine } from '../../engine/engine.ts';
+import { createEngine, reopenEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
 import { giveOrder, refusedText } from '../../engine/orders/by-name.ts';
@@ -14,7 +14,6 @@ export const parts: EngineParts = {
   reopenEngine,
   storedForm,
   answer,
-  everything,
   ordersOf,
   giveOrder,
   refusedText,

@@ -87,7 +87,7 @@ export class Visits {
 
   #visit(port: Port, cursor: Cursor, tempo: Tempo): Visit {
     const context = this.#context;
-    const { clock, parts, windows } = context;
+    const { clock, windows } = context;
     const { branch, entries, end } = presentOf(context);
     const epoch = (this.#epoch -= 1);
     // A replay that may differ ends where the stored state takes over.
@@ -96,7 +96,6 @@ export class Visits {
     const engine = replaying(cursor, entries, () => limit);
     const feed = createFrameFeed({
       clock,
-      parts,
       windows: { awake: () => windows.awake().filter((window) => window.port === port) },
       source: () => {
         if (this.of(port)?.cursor !== cursor) return null;

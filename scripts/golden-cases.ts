@@ -1,6 +1,7 @@
 /** The cases under `scenarios/`: a folder each, with its datacenter file and the trace that it must print. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Scenario } from '../src/domain/scenario.ts';
 import { runCase } from '../src/runs/conditions/run-case.ts';
 import { parseScenarioText } from '../src/scenario/parse.ts';
 
@@ -16,6 +17,8 @@ export type Golden = {
   kept: string | null;
   /** What the file expects and did not get, rules that were broken, a trace without end, or what is wrong with the file. */
   wrong: string[];
+  /** The scenario and the hash of its last state; null if the file is refused. */
+  played: { scenario: Scenario; hash: string } | null;
 };
 
 export const caseNames = (): string[] =>
@@ -32,14 +35,16 @@ export const runGolden = (name: string): Golden => {
   const parsed = parseScenarioText(readFileSync(join(CASES, name, 'case.json'), 'utf8'));
   if (!parsed.ok) {
     const wrong = parsed.problems.map(({ field, reason, next }) => `${field}: ${reason} ${next}`);
-    return { name, trace: '', kept, wrong };
+    return { name, trace: '', kept, wrong, played: null };
   }
-  const { lines, wrong } = runCase(parsed.scenario);
+  const { scenario } = parsed;
+  const { lines, wrong, hash } = runCase(scenario);
   if (lines.length > MOST_LINES)
     wrong.push(
       `its trace has ${lines.length} lines, and ${MOST_LINES} can be read: tell less, or make two of it`,
     );
-  return { name, trace: lines.map(({ text }) => `${text}\n`).join(''), kept, wrong };
+  const trace = lines.map(({ text }) => `${text}\n`).join('');
+  return { name, trace, kept, wrong, played: { scenario, hash } };
 };
 
 export const keep = ({ name, trace }: Golden): void => writeFileSync(traceFile(name), trace);

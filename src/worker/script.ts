@@ -3,8 +3,9 @@
  * action of a user: it is recorded if it is accepted, and reported if it is refused.
  */
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
-import { step, type Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/core.ts';
 import type { JournalEntry, Reply } from '../protocol/commands.ts';
+import { createPlayer } from '../runs/play/player.ts';
 import { orderKey } from '../runs/timeline/order-key.ts';
 import type { EngineParts } from './environment.ts';
 
@@ -59,19 +60,7 @@ export const withScript = (engine: Engine, options: Options): Engine => {
     if (outcome.ok) return;
     refused(parts.refusedText(at, order, outcome));
   };
-  const nextAt = (): number | null => {
-    const pending = engine.nextAt();
-    const timed = script[0]?.order.at ?? null;
-    if (pending === null || timed === null) return pending ?? timed;
-    return Math.min(pending, timed);
-  };
-  const runUntil = (at: number) => {
-    while (script.length > 0 && script[0].order.at <= at) {
-      const next = script.shift()!;
-      engine.runUntil(next.order.at);
-      give(next);
-    }
-    engine.runUntil(at);
-  };
-  return { ...engine, nextAt, runUntil, step: () => step(engine.world, nextAt, runUntil) };
+  const steps = script.map((timed) => ({ at: timed.order.at, take: () => give(timed) }));
+  const { nextAt, runUntil, step } = createPlayer(engine, steps);
+  return { ...engine, nextAt, runUntil, step };
 };

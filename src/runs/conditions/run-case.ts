@@ -15,6 +15,7 @@ import type { Wiring } from '../../engine/kernel/kernel.ts';
 import { nameIn } from '../../engine/names.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
+import { createPlayer } from '../play/player.ts';
 
 export type Line = { text: string; data: Record<string, unknown> };
 
@@ -84,30 +85,26 @@ export const runCase = (scenario: Scenario, wires?: Wiring, start?: Start): Case
     instants += 1;
     if (instants % every === 0) check();
   };
-  const goTo = (at: SimMs) => {
-    for (let next = engine.nextAt(); next !== null && next < at; next = engine.nextAt()) {
-      engine.runUntil(next);
-      look();
-    }
-    engine.runUntil(at);
-    look();
-  };
   const act = (item: Timed) => {
-    goTo(item.at);
+    // A condition can hold, or be broken, only between two actions of one instant.
+    look();
     if ('order' in item) {
       const outcome = giveOrder(engine, item.order);
       noteOrder(tally, item.order, item.place, outcome);
-      look();
+      listen();
       if (!outcome.ok) lines.push(refusedLine(item.at, item.order, outcome));
     } else {
       for (const line of expected.verdict(item.expectation))
         wrong.push(`${traceTime(item.at)}  expect[${item.place}] ${line}`);
     }
   };
+  const steps = agenda(scenario)
+    .filter(isToCome)
+    .map((item) => ({ at: item.at, take: () => act(item) }));
   try {
     expected.look();
-    for (const item of agenda(scenario).filter(isToCome)) act(item);
-    goTo(Math.max(from, scenario.untilMs));
+    createPlayer(engine, steps, { afterInstant: look }).runUntil(Math.max(from, scenario.untilMs));
+    listen();
     check();
   } catch (broken) {
     if (!(broken instanceof InvariantError)) throw broken;

@@ -1,42 +1,42 @@
 /** Turns the scenario of a played story into frames. Going back runs it again from the start, which gives the same state. */
 import { takeIn } from '../conditions/tally.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Money } from '../../domain/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import type { ReelOf } from '../../protocol/reel.ts';
 import { fullContent, replayedInfo } from '../play/frames.ts';
+import { createPlayer, type Step } from '../play/player.ts';
 import { measured } from './figures.ts';
-import { newTake, type Take } from './take.ts';
+import { newTake } from './take.ts';
 
-const nextOrder = ({ scenario, given }: Take) => scenario.orders.at(given.length);
-const nextInstant = (take: Take): SimMs =>
-  Math.min(take.engine.nextAt() ?? Infinity, nextOrder(take)?.at ?? Infinity);
-
-/** Returns the instants on the way that had events. */
-const runTo = (take: Take, end: SimMs): SimMs[] => {
+/** A run from the start. `marks` are the instants so far that had events. */
+const newRun = (scenario: Scenario, money: Money | null) => {
+  const take = newTake(scenario, money);
+  const { engine, tally } = take;
   const marks: SimMs[] = [];
-  for (let at = nextInstant(take); at <= end; at = nextInstant(take)) {
-    take.engine.runUntil(at);
-    for (let order = nextOrder(take); order?.at === at; order = nextOrder(take)) {
-      giveOrder(take.engine, order);
-      take.given.push(order);
-    }
-    if (takeIn(take.tally, take.engine).length > 0) marks.push(at);
-  }
-  take.engine.runUntil(end);
-  return marks;
+  const steps = scenario.orders.map((order): Step => ({
+    at: order.at,
+    take: () => void giveOrder(engine, order),
+  }));
+  const afterInstant = () => {
+    if (takeIn(tally, engine).length > 0) marks.push(engine.world.now);
+  };
+  return { take, marks, player: createPlayer(engine, steps, { afterInstant }) };
 };
 
 export const reelOf: ReelOf = (scenario, money) => {
-  let take = newTake(scenario, money);
+  let run = newRun(scenario, money);
+  run.player.runUntil(scenario.untilMs);
   let seq = 0;
   const frameAt = (at: SimMs): Frame => {
-    const isBack = at < take.engine.world.now;
-    if (isBack) take = newTake(scenario, money);
-    const full = seq === 0 || isBack || nextInstant(take) <= at;
-    runTo(take, at);
+    const isBack = at < run.take.engine.world.now;
+    if (isBack) run = newRun(scenario, money);
+    const full = seq === 0 || isBack || (run.player.nextAt() ?? Infinity) <= at;
+    run.player.runUntil(at);
     seq += 1;
-    const { world } = take.engine;
+    const { world } = run.take.engine;
     // The engine changes its records in place, so the store gets copies.
     return structuredClone<Frame>({
       branch: 'main',
@@ -48,5 +48,5 @@ export const reelOf: ReelOf = (scenario, money) => {
       datacenter: full ? replayedInfo(world, seq) : null,
     });
   };
-  return { frameAt, measure: (figure) => measured(figure, take), marks: runTo(take, scenario.untilMs) };
+  return { frameAt, measure: (figure) => measured(figure, run.take), marks: [...run.marks] };
 };

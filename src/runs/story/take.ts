@@ -10,6 +10,7 @@ import { giveOrder } from '../../engine/orders/by-name.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition, toOrder } from '../../scenario/parse.ts';
 import type { Path } from '../../scenario/problems.ts';
+import { createPlayer, type Step } from '../play/player.ts';
 import type { WrittenScene } from './schema.ts';
 
 /** `given`: the actions so far, with times that count from the start of the story. */
@@ -41,8 +42,10 @@ export const scenarioOf = ({ scenario, given, engine }: Take): Scenario => ({
   untilMs: engine.world.now,
 });
 
+type Planned = { order: ScenarioOrder; path: Path };
+
 const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair }: WrittenScene) => {
-  const agenda: { order: ScenarioOrder; path: Path }[] = orders.map((order, i) => ({
+  const agenda: Planned[] = orders.map((order, i) => ({
     order: { ...toOrder(order), at: world.now + order.at },
     path: ['orders', i],
   }));
@@ -56,21 +59,37 @@ const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair }:
   return agenda.toSorted((a, b) => a.order.at - b.order.at);
 };
 
+/** A refused action is a mistake in the story, and stops it. */
+const stepOf = ({ tally, given }: Take, { order, path }: Planned, tell: Tell): Step => ({
+  at: order.at,
+  take: (engine) => {
+    const outcome = giveOrder(engine, order);
+    if (!outcome.ok) {
+      tell(path, `The action was refused: ${refusalText(outcome).reason}`, 'Change the action or its time.');
+      return 'stop';
+    }
+    noteOrder(tally, order, given.length, outcome);
+    given.push(order);
+    return undefined;
+  },
+});
+
 /** Limits the work for one scene, so that a fault that repeats forever is reported quickly. */
 const MOST_INSTANTS = 20_000;
 
 /** Plays a scene to its end and calls `look` after every instant. Returns false after reporting why it has no end. */
 export const advance = (take: Take, scene: WrittenScene, look: () => void, tell: Tell): boolean => {
-  const { engine, tally, given } = take;
-  const agenda = agendaOf(take, scene);
-  const latest: SimMs = (agenda.at(-1)?.order.at ?? engine.world.now) + DAY;
+  const { engine, tally } = take;
+  const steps = agendaOf(take, scene).map((planned) => stepOf(take, planned, tell));
+  const player = createPlayer(engine, steps);
+  const latest: SimMs = (steps.at(-1)?.at ?? engine.world.now) + DAY;
   const until = scene.until.map(toCondition);
   const missing = () => until.flatMap((condition) => unmet(engine.world, tally, condition));
   for (let instants = 0; instants < MOST_INSTANTS; instants += 1) {
     takeIn(tally, engine);
     look();
-    if (agenda.length === 0 && missing().length === 0) return true;
-    const next = Math.min(engine.nextAt() ?? Infinity, agenda[0]?.order.at ?? Infinity);
+    if (player.taken === steps.length && missing().length === 0) return true;
+    const next = player.nextAt() ?? Infinity;
     if (next > latest) {
       tell(
         ['until'],
@@ -79,21 +98,7 @@ export const advance = (take: Take, scene: WrittenScene, look: () => void, tell:
       );
       return false;
     }
-    engine.runUntil(next);
-    while (agenda[0]?.order.at === next) {
-      const { order, path } = agenda.shift()!;
-      const outcome = giveOrder(engine, order);
-      if (!outcome.ok) {
-        tell(
-          path,
-          `The action was refused: ${refusalText(outcome).reason}`,
-          'Change the action or its time.',
-        );
-        return false;
-      }
-      noteOrder(tally, order, given.length, outcome);
-      given.push(order);
-    }
+    if (!player.runUntil(next)) return false;
   }
   tell(
     ['until'],

@@ -1,5 +1,6 @@
 /** Returns the engine at a position of a timeline, or as close to it as the stored data allow. */
 import type { Engine } from '../../engine/core.ts';
+import { createPlayer, type Step } from '../play/player.ts';
 import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 
 type Start = { entries: number; engine: () => Engine };
@@ -30,10 +31,10 @@ export const fromTheStart = (parts: TimelineParts, { record }: Timeline): Start 
   engine: () => parts.createEngine(record.scenario),
 });
 
-const carryOut = (engine: Engine, { entry: { at, name, args } }: StoredEntry): boolean => {
-  engine.runUntil(at);
-  return engine.order(name, args).ok;
-};
+const stepOf = ({ entry: { at, name, args } }: StoredEntry): Step => ({
+  at,
+  take: (engine) => (engine.order(name, args).ok ? undefined : 'stop'),
+});
 
 /**
  * Repeats the stored entries from a start. Stops before an entry that is missing or is now refused, because the later
@@ -41,12 +42,12 @@ const carryOut = (engine: Engine, { entry: { at, name, args } }: StoredEntry): b
  */
 const play = (start: Start, entries: readonly StoredEntry[], to: Position): Reached => {
   const engine = start.engine();
-  let done = start.entries;
   const given = entries.filter(({ index }) => index >= start.entries && index < to.entries);
-  for (const stored of given) {
-    if (stored.index !== done || !carryOut(engine, stored)) break;
-    done += 1;
-  }
+  const gap = given.findIndex(({ index }, place) => index !== start.entries + place);
+  const steps = (gap < 0 ? given : given.slice(0, gap)).map(stepOf);
+  const player = createPlayer(engine, steps);
+  const isRefused = !player.runUntil(steps.at(-1)?.at ?? engine.world.now);
+  const done = start.entries + player.taken - Number(isRefused);
   const isThere = done === to.entries;
   if (isThere && to.at > engine.world.now) engine.runUntil(to.at);
   return { engine, entries: done, isThere };
@@ -72,12 +73,4 @@ export const best = (
     }
   }
   return furthest;
-};
-
-/** Returns the engine exactly at a position, or null if the stored data do not lead there. */
-export const engineAt = (parts: TimelineParts, timeline: Timeline, to: Position): Engine | null => {
-  const starts = fromCheckpoints(parts, timeline, to);
-  if (timeline.record.exact) starts.push(fromTheStart(parts, timeline));
-  const reached = best(starts, timeline.entries, to);
-  return reached?.isThere ? reached.engine : null;
 };

@@ -2,6 +2,7 @@
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { step, type Engine } from '../../engine/core.ts';
+import { createPlayer, type Step } from '../play/player.ts';
 import { unpacked } from './packing.ts';
 import { snapshotsUntil } from './snapshots.ts';
 import type { Checkpoint, Position, StoredEntry, TimelineParts } from './timeline.ts';
@@ -40,29 +41,39 @@ export const cursorBefore = async (
   return { engine: parts.createEngine(scenario), entries: 0 };
 };
 
+const stepOf = (cursor: Cursor, { index, entry }: StoredEntry): Step => ({
+  at: entry.at,
+  take: (engine) => {
+    engine.order(entry.name, entry.args);
+    cursor.entries = index + 1;
+  },
+});
+
 /**
  * Returns an engine that moves the cursor: it repeats the entries as their time comes, and never passes `limit`. An action
  * that is refused now is left out, which can happen only where the branch says that a replay may differ.
  */
 export const replaying = (cursor: Cursor, entries: readonly StoredEntry[], limit: () => Position): Engine => {
   const { engine } = cursor;
-  let place = entries.findLastIndex(({ index }) => index < cursor.entries) + 1;
-  const nextEntryAt = (): SimMs =>
-    place < entries.length && entries[place].index < limit().entries ? entries[place].entry.at : Infinity;
+  const steps: Step[] = [];
+  const player = createPlayer(engine, steps);
+  const first = entries.findLastIndex(({ index }) => index < cursor.entries) + 1;
+  /** Hands the player the entries before the limit, which moves on while the present runs. Returns the limit. */
+  const extend = (): Position => {
+    const end = limit();
+    for (let i = first + steps.length; i < entries.length && entries[i].index < end.entries; i += 1)
+      steps.push(stepOf(cursor, entries[i]));
+    return end;
+  };
   const nextAt = () => {
-    const at = Math.min(engine.nextAt() ?? Infinity, nextEntryAt());
-    return at > limit().at ? null : at;
+    const end = extend();
+    const at = player.nextAt();
+    return at === null || at > end.at ? null : at;
   };
   const runUntil = (wanted: SimMs) => {
-    const end = limit();
+    const end = extend();
     const at = Math.min(wanted, end.at);
-    for (; nextEntryAt() <= at; place += 1) {
-      const { index, entry } = entries[place];
-      engine.runUntil(entry.at);
-      engine.order(entry.name, entry.args);
-      cursor.entries = index + 1;
-    }
-    engine.runUntil(at);
+    player.runUntil(at);
     // Entries that were lost count, too.
     if (at === end.at) cursor.entries = end.entries;
   };

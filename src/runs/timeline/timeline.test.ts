@@ -5,7 +5,7 @@ import { stateHash } from '../../engine/kernel/hash.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { engineAt } from './engine-at.ts';
+import { best, fromCheckpoints, fromTheStart } from './engine-at.ts';
 import { openTimeline } from './open-timeline.ts';
 import type { Checkpoint, Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 
@@ -43,25 +43,40 @@ const lived = () => {
 
 /** What was stored is used up by whoever opens it. */
 const copyOf = (timeline: Timeline): Timeline => structuredClone(timeline);
-const hashOf = (engine: Engine | null) => engine && stateHash(engine.world);
+const hashOf = (engine: Engine) => stateHash(engine.world);
+
+const reach = (stored: Timeline, to: Position) => {
+  const timeline = copyOf(stored);
+  const starts = [...fromCheckpoints(parts, timeline, to), fromTheStart(parts, timeline)];
+  const { engine, ...reached } = best(starts, timeline.entries, to)!;
+  return { ...reached, at: engine.world.now, hash: hashOf(engine) };
+};
 
 describe('the engine at a position', () => {
   it('given any position of the past, when it is asked for, then the datacenter is as it was there', () => {
     const { timeline, past } = lived();
     for (const { position, hash } of past)
-      expect(hashOf(engineAt(parts, copyOf(timeline), position))).toBe(hash);
+      expect(reach(timeline, position)).toEqual({ ...position, hash, isThere: true, skipped: 0 });
   });
 
   it('given no checkpoints, when one is asked for, then it is reached from the beginning', () => {
     const { timeline, past } = lived();
     const { position, hash } = past.at(-1)!;
-    expect(hashOf(engineAt(parts, { ...copyOf(timeline), checkpoints: [] }, position))).toBe(hash);
+    expect(reach({ ...timeline, checkpoints: [] }, position)).toMatchObject({ hash, isThere: true });
   });
 
-  it('given a position whose orders are lost, when it is asked for, then there is none', () => {
+  it('given a lost action, when a later position is asked for, then the engine stays at the action before', () => {
     const { timeline, past } = lived();
-    const left = { ...copyOf(timeline), checkpoints: [], entries: timeline.entries.slice(0, 4) };
-    expect(engineAt(parts, left, past.at(-1)!.position)).toBeNull();
+    const left = { ...timeline, checkpoints: [], entries: timeline.entries.toSpliced(4, 1) };
+    expect(reach(left, past.at(-1)!.position)).toMatchObject({ isThere: false, entries: 4, at: 8_000 });
+  });
+
+  it('given an action that is now refused, when a later position is asked for, then the engine stays before it', () => {
+    const { timeline, past } = lived();
+    const entry: JournalEntry = { at: 10_000, name: 'pauseVm', args: { vm: VMS[0] } };
+    const entries = timeline.entries.with(4, { ...timeline.entries[4], entry });
+    const reached = reach({ ...timeline, checkpoints: [], entries }, past.at(-1)!.position);
+    expect(reached).toMatchObject({ isThere: false, entries: 4, at: 10_000 });
   });
 });
 

@@ -16,6 +16,7 @@ import { wiring } from '../../engine/wiring.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
 import { createFrames } from '../play/frames.ts';
+import { createPlayer, type Player, type Step } from '../play/player.ts';
 
 export type Plan = {
   scenario: Scenario;
@@ -47,8 +48,10 @@ const mostCheckpoints = ({ vms }: Scenario): number => (vms.length > 1_000 ? 2 :
 
 export class Replay {
   readonly #plan: Plan;
+  readonly #steps: Step[];
   #engine: Engine;
-  #stepsTaken = 0;
+  #player: Player;
+  #refused: RefusedAction[] = [];
   #checkpoints: { world: World; stepsTaken: number }[] = [];
   #checkpointEvery = FIRST_CHECKPOINT_AFTER;
   #needsFullFrame = true;
@@ -56,7 +59,16 @@ export class Replay {
 
   constructor(plan: Plan) {
     this.#plan = plan;
+    this.#steps = plan.steps.map(({ at, take }) => ({
+      at,
+      take: (engine) => {
+        this.#refused.push(...(take(engine) ?? []));
+        // One instant can have thousands of actions, so the work can be interrupted after each.
+        return 'stop';
+      },
+    }));
     this.#engine = this.#engineOn();
+    this.#player = createPlayer(this.#engine, this.#steps);
   }
 
   get world(): World {
@@ -66,11 +78,10 @@ export class Replay {
   /** The first run. Its result is valid until the replay goes to another instant. */
   *run(until: SimMs, { checkpoints } = { checkpoints: false }): Work<Run> {
     const { world } = this.#engine;
-    const refused: RefusedAction[] = [];
     // The engine drops old outages from its list, so they are collected as they end.
     const ended: PastOutage[] = [];
     let instants = 0;
-    for (const progress of this.#advance(until, refused)) {
+    for (const progress of this.#advance(until)) {
       const { past } = world.outages;
       for (let i = past.lastIndexOf(ended.at(-1)!) + 1; i < past.length; i += 1) ended.push(past[i]);
       instants += 1;
@@ -78,7 +89,7 @@ export class Replay {
       yield progress;
     }
     const open = Object.values(world.vms).flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
-    return { world, outages: [...ended, ...open], refused };
+    return { world, outages: [...ended, ...open], refused: this.#refused.splice(0) };
   }
 
   /** Goes to an instant, and returns what differs from the frame before. */
@@ -87,10 +98,11 @@ export class Replay {
     const checkpoint = this.#checkpoints.findLast(({ world }) => world.now <= at);
     if (at < now || (checkpoint && checkpoint.world.now > now)) {
       this.#engine = this.#engineOn(checkpoint && optimizeWorld(copy(checkpoint.world)));
-      this.#stepsTaken = checkpoint?.stepsTaken ?? 0;
+      this.#player = createPlayer(this.#engine, this.#steps, { taken: checkpoint?.stepsTaken });
       this.#needsFullFrame = true;
     }
-    yield* this.#advance(at, []);
+    yield* this.#advance(at);
+    this.#refused = [];
     const frame = this.#frameOf(this.#engine, this.#needsFullFrame, transport);
     this.#needsFullFrame = false;
     return frame;
@@ -102,30 +114,25 @@ export class Replay {
   }
 
   /** Yields after each instant at which something happens. */
-  *#advance(until: SimMs, refused: RefusedAction[]): Work<void> {
+  *#advance(until: SimMs): Work<void> {
     const engine = this.#engine;
     const from = engine.world.now;
     for (let instants = 1; ; instants += 1) {
-      const step = this.#plan.steps.at(this.#stepsTaken);
-      const at = Math.min(until, step?.at ?? Infinity, engine.nextAt() ?? Infinity);
-      engine.runUntil(at);
-      if (step?.at === at) {
-        refused.push(...(step.take(engine) ?? []));
-        this.#stepsTaken += 1;
-      }
+      const at = Math.min(until, this.#player.nextAt() ?? Infinity);
+      const isComplete = this.#player.runUntil(at);
       if (instants % INSTANTS_PER_FRAME === 0) {
         engine.takeChanges();
         this.#needsFullFrame = true;
       }
       yield (at - from) / Math.max(1, until - from);
-      if (at === until && step?.at !== at) return;
+      if (at === until && isComplete) return;
     }
   }
 
   /** Checkpoints have equal amounts of work between them. When there are too many, every second one is dropped. */
   #keepCheckpoint(): void {
     if (this.#checkpoints.length < mostCheckpoints(this.#plan.scenario)) {
-      this.#checkpoints.push({ world: this.#engine.snapshot(), stepsTaken: this.#stepsTaken });
+      this.#checkpoints.push({ world: this.#engine.snapshot(), stepsTaken: this.#player.taken });
       return;
     }
     this.#checkpoints = this.#checkpoints.filter((_, place) => place % 2 === 1);

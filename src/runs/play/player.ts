@@ -1,0 +1,68 @@
+/**
+ * Runs an engine and takes timed steps on the way. A step is taken once everything else at its time has happened, like an
+ * action of a user. The worker, the headless runner, replays, Compare and stories all play through it, so they agree.
+ */
+import type { SimMs } from '../../domain/units.ts';
+import { step, type Engine } from '../../engine/core.ts';
+
+/** A step that returns `'stop'` counts as taken, and interrupts the run at its instant. */
+export type Step = { at: SimMs; take: (engine: Engine) => 'stop' | void };
+
+export type Player = {
+  /** The next instant at which a step or the engine has something to do. */
+  nextAt: () => SimMs | null;
+  /** Runs up to and including `at`. Returns false if a step stopped the run; the next call continues after that step. */
+  runUntil: (at: SimMs) => boolean;
+  /** Runs to the next instant with an event. Returns false if nothing is left to do. */
+  step: () => boolean;
+  /** The number of steps that have been taken. */
+  readonly taken: number;
+};
+
+type Options = {
+  /** How many of the steps the engine has behind it, as when it continues from a snapshot. */
+  taken?: number;
+  /** Called after each instant at which something was due, once all steps of that instant are taken. */
+  afterInstant?: () => void;
+};
+
+/** `steps` are in the order of their times. More can be appended while the player runs. */
+export const createPlayer = (
+  engine: Engine,
+  steps: readonly Step[],
+  { taken = 0, afterInstant }: Options = {},
+): Player => {
+  const nextAt = () => {
+    const pending = engine.nextAt();
+    return taken < steps.length ? Math.min(steps[taken].at, pending ?? Infinity) : pending;
+  };
+
+  const runStraight = (end: SimMs): boolean => {
+    while (taken < steps.length && steps[taken].at <= end) {
+      const { at, take } = steps[taken];
+      engine.runUntil(at);
+      taken += 1;
+      if (take(engine) === 'stop') return false;
+    }
+    engine.runUntil(end);
+    return true;
+  };
+
+  const runUntil = (end: SimMs): boolean => {
+    if (afterInstant)
+      for (let at = nextAt(); at !== null && at <= end; at = nextAt()) {
+        if (!runStraight(at)) return false;
+        afterInstant();
+      }
+    return runStraight(end);
+  };
+
+  return {
+    nextAt,
+    runUntil,
+    step: () => step(engine.world, nextAt, runUntil),
+    get taken() {
+      return taken;
+    },
+  };
+};

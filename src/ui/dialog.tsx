@@ -1,6 +1,7 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
-import { useState, type ReactNode } from 'react';
+import { useState, type FormEventHandler, type ReactNode } from 'react';
 import type { ExplainedWord } from './explained.tsx';
+import { DiscardQuestion, useUnsavedInput } from './unsaved-input.tsx';
 import './dialog.css';
 
 type DialogProps = {
@@ -15,28 +16,40 @@ type DialogProps = {
   wide?: boolean;
   /** What the dialog is about: F1 explains it, wherever the focus is. */
   word?: ExplainedWord;
+  /** The user has changed something that is not in a text field on screen, and closing would lose it. */
+  hasDraft?: boolean;
 };
 
-/** Modal: focus stays inside, Escape closes, the focus returns to where it came from. */
-export function Dialog({ open, onClose, ...content }: DialogProps) {
+/**
+ * Modal: focus stays inside, and returns to where it came from. Escape and a click beside the dialog close it, but ask
+ * first if something was entered.
+ */
+export function Dialog({ open, ...props }: DialogProps) {
+  return open && <OpenDialog {...props} />;
+}
+
+function OpenDialog({ onClose, hasDraft = false, ...content }: Omit<DialogProps, 'open'>) {
+  const { isUnsaved, isAsking, setAsking, onChange } = useUnsavedInput(hasDraft);
+  // Escape also answers the question, with the answer that loses nothing.
+  const dismiss = (byKey: boolean) => (isUnsaved() ? setAsking(!(isAsking && byKey)) : onClose());
+  const question = isAsking && <DiscardQuestion onKeep={() => setAsking(false)} onDiscard={onClose} />;
   return (
-    <BaseDialog.Root open={open} onOpenChange={(next) => !next && onClose()}>
+    <BaseDialog.Root open onOpenChange={(next, { reason }) => !next && dismiss(reason === 'escape-key')}>
       <BaseDialog.Portal>
         <BaseDialog.Backdrop className="ui-backdrop" />
-        <Content {...content} />
+        <Content {...content} question={question} onChange={onChange} />
       </BaseDialog.Portal>
     </BaseDialog.Root>
   );
 }
 
-function Content({
-  title,
-  description,
-  children,
-  buttons,
-  wide,
-  word,
-}: Omit<DialogProps, 'open' | 'onClose'>) {
+type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
+  /** Shown in place of the buttons, which keep their state meanwhile. */
+  question: ReactNode;
+  onChange: FormEventHandler;
+};
+
+function Content({ title, description, children, buttons, wide, word, question, onChange }: ContentProps) {
   // Before anything inside takes the focus: what does so by itself would be taken for where it came from.
   const [opener] = useState(() => document.activeElement);
   const isThere = () => opener instanceof HTMLElement && opener !== document.body && opener.isConnected;
@@ -44,6 +57,7 @@ function Content({
     <BaseDialog.Popup
       className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
       finalFocus={() => (isThere() ? (opener as HTMLElement) : true)}
+      onChange={onChange}
     >
       <BaseDialog.Title className="ui-dialog-title">
         <span data-word={word}>{title}</span>
@@ -54,7 +68,12 @@ function Content({
         )}
         {children}
       </div>
-      {buttons !== undefined && <div className="ui-dialog-buttons">{buttons}</div>}
+      {buttons !== undefined && (
+        <div className="ui-dialog-buttons" style={question ? { display: 'none' } : undefined}>
+          {buttons}
+        </div>
+      )}
+      {question}
     </BaseDialog.Popup>
   );
 }

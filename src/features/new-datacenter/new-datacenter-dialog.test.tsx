@@ -35,6 +35,14 @@ describe('the dialog for a new datacenter', () => {
     expect(preview.getAllByRole('listitem')).toHaveLength(5);
   });
 
+  it('given only a choice that is changed, when Escape is pressed on another tab, then the dialog asks first', async () => {
+    opened();
+    fireEvent.change(await choice('Number'), { target: { value: '5' } });
+    openTab('File');
+    fireEvent.keyDown(editor(), { key: 'Escape' });
+    expect(screen.getByRole('group', { name: 'Discard what you entered?' })).toBeTruthy();
+  });
+
   it('given a datacenter that the form made, when it is changed, then the form has its answers', async () => {
     const values = changed(changed(FIRST_VALUES, { name: 'Branch', hosts: 4 }), {
       os: '2008R2',

@@ -34,6 +34,7 @@ export function NewDatacenterDialog({ onClose, readText, openFile, file }: NewDa
       title={file === undefined ? 'New datacenter' : 'Change datacenter'}
       open
       wide
+      hasDraft={draft.isChanged}
       onClose={onClose}
       buttons={<Buttons draft={draft} openFile={openFile} onClose={onClose} />}
     >

@@ -35,6 +35,8 @@ export type Draft = {
   values: FormValues | null;
   text: string;
   read: ReadText | null;
+  /** Whether the file differs from the one that the dialog began with. */
+  isChanged: boolean;
   change: (change: Partial<FormValues>) => void;
   edit: (text: string) => void;
   /** Back to the last answers of the form. */
@@ -50,6 +52,7 @@ export const useDraft = (reader: TextReader, file: object | undefined): Draft =>
     edited: file === undefined ? null : jsonText(file),
   }));
   const text = edited ?? jsonText(fileOf(answers));
+  const [firstText] = useState(text);
   const read = useReadText(text, reader);
   const inFile = read?.ok ? read.values : null;
   const values = edited === null ? answers : inFile;
@@ -57,6 +60,7 @@ export const useDraft = (reader: TextReader, file: object | undefined): Draft =>
     values,
     text,
     read,
+    isChanged: text !== firstText,
     change: (change) => setSource({ answers: changed(values ?? answers, change), edited: null }),
     // Files of some editors on Windows begin with a mark that is not JSON.
     edit: (next) => setSource({ answers: values ?? answers, edited: next.replace(/^\uFEFF/, '') }),

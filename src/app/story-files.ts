@@ -3,6 +3,7 @@ import type { Money } from '../domain/story.ts';
 import type { OpenedStory } from '../features/stage/use-story.ts';
 import { isStory, openStory } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';
+import { readJsonFile } from '../scenario/json-file.ts';
 import { formatQuantity } from '../ui/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
@@ -23,14 +24,10 @@ const fetched = async (path: string): Promise<unknown> => {
 const jsonOf = async (file: File): Promise<unknown> => {
   if (file.size > LARGEST_BYTES)
     throw new Error(`${file.name}: The file is larger than 1 MB. Use a smaller datacenter or story.`);
-  try {
-    return JSON.parse(await file.text());
-  } catch (cause) {
-    throw new Error(
-      `${file.name}: The file is not valid JSON (${(cause as Error).message}). Correct it and try again.`,
-      { cause },
-    );
-  }
+  const read = readJsonFile(new Uint8Array(await file.arrayBuffer()));
+  if (read.ok) return read.file;
+  const [{ reason, next }] = read.problems;
+  throw new Error(`${file.name}: ${reason} ${next}`);
 };
 
 const played = (story: unknown, datacenter: unknown, money?: Money): OpenedStory => {

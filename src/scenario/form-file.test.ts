@@ -118,7 +118,7 @@ describe('a file that was edited', () => {
 
   it.each([
     ['a missing comma', '{\n  "a": 1\n  "b": 2\n}', 3, /comma/],
-    ['a comma too many', '{\n  "a": [1, 2],\n}', 2, /Remove the comma/],
+    ['a comma too many', '{\n  "a": [1, 2],,\n}', 2, /Remove the comma/],
     ['a missing colon', '{\n\n  "a" 1\n}', 3, /Write :/],
     ['a missing end', '{\n  "a": [1', 2, /Complete the text/],
     ['a missing quote', '{\n  "a": "b\n}', 2, /closing double quote/],

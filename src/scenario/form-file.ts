@@ -1,5 +1,6 @@
 /** Reads a datacenter file for the New datacenter form: returns its problems with line numbers, or values for the form. */
 import { lineOfMistake } from '../domain/json/mistake.ts';
+import { plainJson } from '../domain/json/plain.ts';
 import type { Place, ReadText } from '../domain/new-datacenter/reading.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
 import {
@@ -16,7 +17,7 @@ import {
 import type { Scenario } from '../domain/scenario.ts';
 import { readJsonText } from './json-file.ts';
 import { linesIn } from './json-lines.ts';
-import { parseScenario } from './parse.ts';
+import { datacenterAsMeant, parseScenario } from './parse.ts';
 import { fieldOf } from './problems.ts';
 
 const among = <T>(options: readonly T[], value: unknown, otherwise: T): T =>
@@ -82,14 +83,15 @@ const placed = (text: string, fields: readonly string[]): Place[] => {
   return fields.map((field) => ({ field, line: lineOf(field) }));
 };
 
-export const readFormText = (text: string): ReadText => {
-  const json = readJsonText(text);
+export const readFormText = (typed: string): ReadText => {
+  const json = readJsonText(typed);
+  const text = plainJson(typed);
   if (!json.ok)
     return {
       ok: false,
       problems: json.problems.map((problem) => ({ ...problem, line: lineOfMistake(text) })),
     };
-  const parsed = parseScenario(json.file);
+  const parsed = parseScenario(datacenterAsMeant(json.file));
   if (!parsed.ok) {
     const lineOf = linesIn(
       text,

@@ -1,6 +1,7 @@
 /** Reads the JSON of a datacenter file; `parse.ts` checks its values. */
 import { isNestedDeeper } from '../domain/json/depth.ts';
 import { jsonMistake } from '../domain/json/mistake.ts';
+import { plainJson } from '../domain/json/plain.ts';
 import { readText } from './encoding.ts';
 import { kindProblem, textKind } from './file-kind.ts';
 import { LIMITS } from './limits.ts';
@@ -12,9 +13,31 @@ export const ONE_OBJECT = 'Use one JSON object, { … }, with the fields of a da
 
 const refused = (problem: ScenarioProblem): JsonFile => ({ ok: false, problems: [problem] });
 
-const notJson = (text: string): ScenarioProblem => {
+const TOO_DEEP = refused({
+  field: '',
+  reason: `The file is nested more than ${LIMITS.levels} levels deep.`,
+  next: ONE_OBJECT,
+});
+
+/** Returns null if the text is not JSON. */
+const parsed = (text: string): JsonFile | null => {
+  if (isNestedDeeper(text, LIMITS.levels)) return TOO_DEEP;
+  try {
+    return { ok: true, file: JSON.parse(text) as unknown };
+  } catch {
+    return null;
+  }
+};
+
+/** Reads JSON with comments, or with a comma after a last entry. */
+const readTyped = (typed: string): JsonFile => {
+  const text = plainJson(typed);
+  const read = parsed(text);
+  if (read !== null) return read;
+  if (text.trim() === '')
+    return refused({ field: '', reason: 'The file has only comments.', next: ONE_OBJECT });
   const kind = textKind(text);
-  return kind === null ? { field: '', ...jsonMistake(text) } : kindProblem(kind);
+  return refused(kind === null ? { field: '', ...jsonMistake(text, typed) } : kindProblem(kind));
 };
 
 /** Reads the text of a file with up to `most` characters. Saved datacenters include their state and can be longer. */
@@ -23,17 +46,9 @@ export const readJsonText = (text: string, most: number = LIMITS.characters): Js
   // Programs that join files leave the byte-order mark of each.
   const content = text.replace(/^\uFEFF+/, '');
   if (content.trim() === '') return refused({ field: '', reason: 'The file is empty.', next: ONE_OBJECT });
-  if (isNestedDeeper(content, LIMITS.levels))
-    return refused({
-      field: '',
-      reason: `The file is nested more than ${LIMITS.levels} levels deep.`,
-      next: ONE_OBJECT,
-    });
-  try {
-    return { ok: true, file: JSON.parse(content) as unknown };
-  } catch {
-    return refused(notJson(content));
-  }
+  // Large files come from programs, and do not pay for the search for comments.
+  const read = parsed(content);
+  return read?.ok ? read : readTyped(content);
 };
 
 /** Reads the bytes of a file in any encoding that can be detected reliably. */

@@ -2,6 +2,7 @@
 import type { Condition } from '../domain/condition.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/shown.ts';
+import { asMeant } from './as-meant.ts';
 import { usualModel } from './check-guest-clusters.ts';
 import { checkFile } from './check.ts';
 import { parseDuration } from './duration.ts';
@@ -99,6 +100,9 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   untilMs: file.until,
 });
 
+/** Returns a datacenter file with the spellings of its schema. For files that people give; the API stays strict. */
+export const datacenterAsMeant = (file: unknown): unknown => asMeant(datacenterFile, file);
+
 /** Reads a datacenter from a value that `JSON.parse` returned. */
 export const parseScenario = (file: unknown): Parsed => {
   if (typeof file !== 'object' || file === null || Array.isArray(file))
@@ -117,7 +121,7 @@ export const parseScenario = (file: unknown): Parsed => {
   return { ok: true, scenario: toScenario(read.data!) };
 };
 
-/** Reads a datacenter from the text of a file. */
+/** Reads one of the project's own datacenter files, whose values must be spelled as in the schema. */
 export const parseScenarioText = (text: string): Parsed => {
   const read = readJsonText(text);
   return read.ok ? parseScenario(read.file) : read;

@@ -1,7 +1,8 @@
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 
-const endOfText = (text: string, from: number): number => {
+/** Returns the position of the quote that ends the text which begins at `from`. */
+export const endOfText = (text: string, from: number): number => {
   let at = from + 1;
   while (at < text.length && text.charCodeAt(at) !== QUOTE) at += text.charCodeAt(at) === BACKSLASH ? 2 : 1;
   return at;

@@ -110,14 +110,17 @@ export const lineOfMistake = (text: string): number => {
 
 export type JsonMistake = { reason: string; next: string };
 
-/** Explains why `JSON.parse` refused a text. */
-export const jsonMistake = (text: string): JsonMistake => {
+const OPEN_COMMENT = ['this comment has no end', 'End the comment with */.'] as const;
+
+/** Explains why `JSON.parse` refused a text. `typed` is the original, if `plainJson` made the text from it. */
+export const jsonMistake = (text: string, typed?: string): JsonMistake => {
   const found = firstMistake(text);
   // Nothing is wrong with the text: its reader ran out of memory.
   if (found === null)
     return { reason: 'There is not enough memory to read this text.', next: 'Make the text smaller.' };
-  const [at, why, next] = explained(found);
-  const { line, column, near } = placeIn(text, at);
+  const [at, ...words] = explained(found);
+  const [why, next] = typed !== undefined && text.startsWith('/*', at) ? OPEN_COMMENT : words;
+  const { line, column, near } = placeIn(typed ?? text, at);
   const place = `Line ${line}, column ${column}${near === '' ? '' : ` (${near})`}`;
   return { reason: `${place} is not valid JSON: ${why}.`, next };
 };

@@ -2,6 +2,7 @@
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { JsonFile } from '../../scenario/json-file.ts';
+import { datacenterAsMeant } from '../../scenario/parse.ts';
 import { readBlob, writeBytes } from './file-bytes.ts';
 import { REPLAY_MARK } from './link-start.ts';
 import { contentOfLink } from './link-text.ts';
@@ -10,7 +11,7 @@ import { readFile, savedFile, type ReadFile } from './saved-file.ts';
 export type FileQuestion =
   /** Read and check a file that the user chose. */
   | { type: 'read'; bytes: Blob }
-  /** Check a value that `JSON.parse` returned. */
+  /** Check the value in a request to the API, strictly. */
   | { type: 'check'; file: unknown }
   /** Read a datacenter from the part of an address after `#`. */
   | { type: 'link'; hash: string }
@@ -19,7 +20,7 @@ export type FileQuestion =
 export type FileAnswers = { read: ReadFile; check: ReadFile; link: ReadFile; write: Blob };
 
 const readContent = async (content: JsonFile): Promise<ReadFile> =>
-  content.ok ? readFile(content.file) : content;
+  content.ok ? readFile(datacenterAsMeant(content.file)) : content;
 
 const NO_SUCH_TIME: ReadFile = {
   ok: false,

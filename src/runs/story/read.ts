@@ -1,10 +1,11 @@
 /** Reads a story in two steps, because the story names the datacenter file that it needs. */
 import type { Scenario } from '../../domain/scenario.ts';
+import { asMeant } from '../../scenario/as-meant.ts';
 import { indexOf } from '../../scenario/check.ts';
 import { kindProblem, STORY_FORMAT } from '../../scenario/file-kind.ts';
 import { datacenterFile } from '../../scenario/file-schema.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';
-import { parseScenario, type Parsed } from '../../scenario/parse.ts';
+import { datacenterAsMeant, parseScenario, type Parsed } from '../../scenario/parse.ts';
 import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
 import { checkStory } from './check.ts';
 import { storyFile, type StoryFile } from './schema.ts';
@@ -22,7 +23,8 @@ export const isStory = (file: unknown): boolean =>
   file !== null &&
   ('beats' in file || ('format' in file && file.format === STORY_FORMAT));
 
-export const readStory = (file: unknown): { ok: true; story: StoryFile } | Refused => {
+export const readStory = (typed: unknown): { ok: true; story: StoryFile } | Refused => {
+  const file = asMeant(storyFile, typed);
   if (!isStory(file))
     return refused([
       kindProblem({ is: 'not a story', next: `Choose a JSON file whose "format" is "${STORY_FORMAT}".` }),
@@ -43,7 +45,8 @@ const ownActions = (scenario: Scenario): ScenarioProblem[] =>
     }));
 
 /** Reads the datacenter of a story, and checks the story against it. */
-export const withDatacenter = (story: StoryFile, datacenter: unknown): Parsed => {
+export const withDatacenter = (story: StoryFile, typed: unknown): Parsed => {
+  const datacenter = datacenterAsMeant(typed);
   const read = parseScenario(datacenter);
   const ofDatacenter = read.ok ? ownActions(read.scenario) : read.problems;
   if (ofDatacenter.length > 0)

@@ -96,14 +96,12 @@ const invalid = (place: string, why: string) => `Line ${place} is not valid JSON
 
 const MISTAKES: BadText[] = [
   {
-    given: 'a comma after the last field',
-    text: '{\n  "name": "A",\n  "hosts": [],\n}',
-    says: invalid('3, column 14 ("hosts": [],)', 'nothing follows this comma. Remove the comma.'),
-  },
-  {
-    given: 'a comma after the last entry of a list',
-    text: '{"hosts":[{},]}',
-    says: invalid('1, column 13 ({"hosts":[{},]})', 'nothing follows this comma. Remove the comma.'),
+    given: 'a comma in an empty list',
+    text: '{"hosts":[,]}',
+    says: invalid(
+      '1, column 11 ({"hosts":[,]})',
+      'a value is missing before this. Write the value, or remove the field.',
+    ),
   },
   {
     given: 'two commas',
@@ -116,14 +114,19 @@ const MISTAKES: BadText[] = [
     says: invalid('3, column 3 ("hosts": [])', 'a comma is missing before this. Add the comma.'),
   },
   {
-    given: 'a comment at the end of a line',
-    text: '{ // small\n}',
-    says: invalid('1, column 3 ({ // small)', 'JSON has no comments. Remove the comment.'),
+    given: 'a mistake between comments',
+    text: '/* "a"\n{ */ {\n"a": 1 /**/ "b": 2 // c\n}',
+    says: invalid('3, column 13 ("a": 1 /**/ "b": 2 // c)', 'a comma is missing before this. Add the comma.'),
   },
   {
-    given: 'a comment before the file',
-    text: '/* small */ {}',
-    says: invalid('1, column 1 (/* small */ {})', 'JSON has no comments. Remove the comment.'),
+    given: 'nothing but a comment',
+    text: '// small\n',
+    says: 'The file has only comments. Use one JSON object, { … }, with the fields of a datacenter file.',
+  },
+  {
+    given: 'a comment without its end',
+    text: '{ /* small\n}',
+    says: invalid('1, column 3 ({ /* small)', 'this comment has no end. End the comment with */.'),
   },
   {
     given: 'a block of code, copied with its marks',

@@ -4,7 +4,6 @@ import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
 import type { Opened } from './dialogs.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
-import { useDroppedFile, useOpenedLink } from './datacenters/incoming.ts';
 import type { Place } from './routing.ts';
 import { useTimeAway } from './time-away.ts';
 import { useJumped } from './use-jumped.ts';
@@ -26,8 +25,6 @@ export function Background({ place, go, files, onOpen }: BackgroundProps) {
   useJumped(place, go);
   useTimeAway();
   useCutText();
-  useDroppedFile((file) => onOpen({ kind: 'read', from: { type: 'read', bytes: file } }));
-  useOpenedLink(onOpen);
   return (
     <>
       <Part name="The answer" look="line" loading={null}>

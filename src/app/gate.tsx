@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useDatacenter } from '../store/hooks.tsx';
 import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
+import { HoldInput } from '../ui/waiting-input.ts';
 import './broken.css';
 
 const Crashed = later(async () => (await import('./broken-pages.tsx')).Crashed);
@@ -28,6 +29,7 @@ export function Gate({ children }: { children: ReactNode }) {
       <main className="app-broken" aria-busy="true">
         <h1>Failover Lab</h1>
         <p role="status">Starting the datacenter…</p>
+        <HoldInput kind="dialog" />
       </main>
     );
   return children;

@@ -4,6 +4,7 @@ import { useTransport } from '../client/commands.ts';
 import { useStore } from '../store/hooks.tsx';
 import { isDialogOpen } from '../ui/is-dialog-open.ts';
 import type { ViewName } from '../ui/view-props.ts';
+import type { ShortcutOf } from '../ui/waiting-input.ts';
 import { VIEWS } from './routing.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 import { useStep } from './use-step.ts';
@@ -49,18 +50,48 @@ const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
 const isEscapeTaken = (event: KeyboardEvent): boolean =>
   event.defaultPrevented || isIn(event, '[role=dialog], [role=menu], .ui-search:not(:placeholder-shown)');
 
+/** The keys besides those of the views, and whether each looks for a part of the window, which may still be loading. */
+const KEYS = {
+  F1: 'in-a-part',
+  F6: 'in-a-part',
+  'ctrl+f': 'in-a-part',
+  'ctrl+ ': 'anywhere',
+  'ctrl+.': 'anywhere',
+  'ctrl+,': 'anywhere',
+  'ctrl+z': 'anywhere',
+  'ctrl+k': 'anywhere',
+  'ctrl+i': 'anywhere',
+  Escape: 'anywhere',
+} as const;
+type Key = keyof typeof KEYS;
+
+const keyOf = ({ key, ctrlKey, metaKey }: KeyboardEvent): Key | undefined => {
+  const name = ctrlKey || metaKey ? `ctrl+${key.toLowerCase()}` : key;
+  return name in KEYS ? (name as Key) : undefined;
+};
+
+const viewOf = (event: KeyboardEvent) =>
+  event.altKey && !event.ctrlKey ? VIEWS.find(({ key }) => key === event.key) : undefined;
+
+export const shortcutOf: ShortcutOf = (event) => {
+  const key = keyOf(event);
+  return key ? KEYS[key] : viewOf(event) ? 'anywhere' : null;
+};
+
 export const useShortcuts = ({ goTo, help, commands, inject }: Targets): void => {
   const store = useStore();
   const transport = useTransport();
   const step = useStep();
   const { undo, back, now } = useHistoryActions();
+  // The first request waits for the API to load. A second key press in that time must undo the first.
+  const isPlaying = () =>
+    transport.isPending ? transport.variables.kind === 'play' : store.getState().transport.mode === 'playing';
   const onKey = useEffectEvent((event: KeyboardEvent) => {
-    const view = event.altKey && !event.ctrlKey ? VIEWS.find(({ key }) => key === event.key) : undefined;
-    const acts: Record<string, (() => void) | undefined> = {
+    const [view, key] = [viewOf(event), keyOf(event)];
+    const acts: Record<Key, (() => void) | undefined> = {
       F1: help,
       F6: () => nextPane(event.shiftKey),
-      'ctrl+ ': () =>
-        transport.mutate({ kind: store.getState().transport.mode === 'playing' ? 'pause' : 'play' }),
+      'ctrl+ ': () => transport.mutate({ kind: isPlaying() ? 'pause' : 'play' }),
       'ctrl+.': step,
       'ctrl+,': back.run,
       'ctrl+z': isIn(event, TEXT_FIELD) || event.shiftKey || event.repeat ? undefined : undo.run,
@@ -69,9 +100,7 @@ export const useShortcuts = ({ goTo, help, commands, inject }: Targets): void =>
       'ctrl+i': inject,
       'ctrl+f': () => document.querySelector<HTMLElement>('.ui-search')?.focus(),
     };
-    const act = view
-      ? () => goTo(view.name)
-      : acts[event.ctrlKey || event.metaKey ? `ctrl+${event.key.toLowerCase()}` : event.key];
+    const act = view ? () => goTo(view.name) : key && acts[key];
     if (!act || isDialogOpen()) return;
     event.preventDefault();
     act();

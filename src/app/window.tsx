@@ -14,6 +14,7 @@ import { later, useTheRestLater } from '../ui/later.tsx';
 import { AboutProvider, DialogPart, Part } from '../ui/part.tsx';
 import type { DatacenterFiles } from './datacenters/datacenter-files.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
+import { useDroppedFile, useOpenedLink } from './datacenters/incoming.ts';
 import type { Opened } from './dialogs.tsx';
 import { Navigation } from './navigation.tsx';
 import { usePlace, writePlace } from './routing.ts';
@@ -50,7 +51,11 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const dialog = opened.run === run ? opened.dialog : null;
   const inject = (on: string | null) => open({ kind: 'orders', what: 'faults', on });
   const showFaults = () => open({ kind: 'faults' });
+  const read = (bytes: File) => open({ kind: 'read', from: { type: 'read', bytes } });
   useTheRestLater();
+  // Not in a later part: the first click would replace the link in the address before that part had read it.
+  useOpenedLink(open);
+  useDroppedFile(read);
   useShortcuts({
     goTo: (view) => go({ view, selected: null, tab: null, query: '' }),
     help: () => open({ kind: 'help', about: 'keys' }),
@@ -64,9 +69,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
       .catch((error: Error) =>
         notify({ kind: 'error', title: 'The file could not be opened or saved', text: error.message }),
       );
-  const openFile = withFiles((its) =>
-    its.choose((bytes) => open({ kind: 'read', from: { type: 'read', bytes } })),
-  );
+  const openFile = withFiles((its) => its.choose(read));
 
   const heal = (host: HostId) => {
     const fault = [...store.getState().tables.faults.values()].find(

@@ -1,5 +1,6 @@
 /** Parts that are chunks of their own. They are fetched when they are first shown, or soon after the first picture. */
 import { lazy, useEffect, useState, useSyncExternalStore, type ComponentType } from 'react';
+import { holdInput } from './waiting-input.ts';
 
 /**
  * A chunk whose request failed is requested again: at once, then when the network has had a moment. The build lets each
@@ -88,7 +89,10 @@ export const laterValue = <T extends object>(load: () => Promise<T>) => {
   });
   const subscribe = (listener: () => void) => {
     listeners.add(listener);
-    void Missing.load().catch(() => {});
+    if (loaded === null) {
+      const release = holdInput('part');
+      void Missing.load().then(release, release);
+    }
     return () => void listeners.delete(listener);
   };
   // Not inside the hook: the React Compiler would move it to where `loaded` does not exist.

@@ -6,6 +6,7 @@ import { later } from './later.tsx';
 import { MenuFace } from './menu-face.tsx';
 import type { ContextMenuProps, MenuBarProps, MenuButtonProps, MenuPoint } from './menu-parts.tsx';
 import { DialogPart, Part } from './part.tsx';
+import { inputWaits } from './waiting-input.ts';
 import './menu.css';
 
 export type { MenuPoint } from './menu-parts.tsx';
@@ -14,7 +15,7 @@ const LivingContextMenu = later(async () => (await import('./menu-parts.tsx')).C
 
 /** What is there from the first picture on must not keep it waiting. */
 const partsWhenIdle = async () => {
-  await idle();
+  await Promise.race([idle(), inputWaits]);
   return import('./menu-parts.tsx');
 };
 const LivingMenuButton = later(async () => (await partsWhenIdle()).MenuButton);
@@ -63,7 +64,7 @@ export function MenuButton(props: MenuButtonProps) {
       name={`The menu "${props.label}"`}
       look="line"
       loading={
-        <span className="ui-tool-button">
+        <span className="ui-tool-button" data-stand-in>
           <MenuFace {...props} />
         </span>
       }
@@ -75,7 +76,7 @@ export function MenuButton(props: MenuButtonProps) {
 
 export function MenuBar(props: MenuBarProps) {
   const still = (
-    <div className="ui-menu-bar">
+    <div className="ui-menu-bar" data-stand-in>
       {props.menus.map(({ id, label }) => (
         <span key={id} className="ui-menu-bar-item">
           {label}

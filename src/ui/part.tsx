@@ -1,14 +1,15 @@
 /**
  * A part of the window that may be loaded later and may break: only this part is missing then, and says so. Every view,
- * pane, tab, dialog and chart is one.
+ * pane, tab, dialog and chart is one. While it loads, input that may be meant for it waits.
  */
-import { createContext, Suspense, useContext, type ReactNode } from 'react';
+import { createContext, Suspense, useContext, useEffect, type ReactNode } from 'react';
 import { Boundary, type Broken } from './boundary.tsx';
 import type { BrokenPartProps } from './broken-part.tsx';
 import { Button } from './button.tsx';
 import { EmptyState } from './empty-state.tsx';
 import { later } from './later.tsx';
 import { missingTitle, NO_SERVER, useMissing } from './use-missing.ts';
+import { dropWaitingInput, HoldInput } from './waiting-input.ts';
 
 const BrokenPart = later(async () => (await import('./broken-part.tsx')).BrokenPart);
 
@@ -20,7 +21,7 @@ type Missing = Pick<BrokenPartProps, 'name' | 'look' | 'onClose'>;
 type PartProps = Omit<Missing, 'look' | 'onClose'> & {
   look?: Missing['look'];
   children: ReactNode;
-  /** Stands in until the part is loaded. */
+  /** Stands in until the part is loaded. If it looks like the part, `data-stand-in` passes its clicks on. */
   loading?: ReactNode;
 };
 
@@ -33,7 +34,16 @@ export function Part({
   const instead = (broken: Broken) => <InsteadOfPart name={name} look={look} broken={broken} />;
   return (
     <Boundary about={useContext(AboutContext)} instead={instead}>
-      <Suspense fallback={loading}>{children}</Suspense>
+      <Suspense
+        fallback={
+          <>
+            <HoldInput kind="part" />
+            {loading}
+          </>
+        }
+      >
+        {children}
+      </Suspense>
     </Boundary>
   );
 }
@@ -54,7 +64,7 @@ export function DialogPart({ title, about = '', open = true, onClose, children }
     open && <InsteadOfPart name={title} look="dialog" broken={broken} onClose={onClose} />;
   return (
     <Boundary about={about} instead={instead}>
-      <Suspense fallback={null}>{children}</Suspense>
+      <Suspense fallback={open && <HoldInput kind="dialog" />}>{children}</Suspense>
     </Boundary>
   );
 }
@@ -62,6 +72,9 @@ export function DialogPart({ title, about = '', open = true, onClose, children }
 function InsteadOfPart(props: Missing & { broken: Broken }) {
   'use no memo'; // It is drawn seldom, and everybody waits for its code.
   const { why, tryNow } = useMissing(props.broken);
+  useEffect(() => {
+    if (props.look === 'dialog') dropWaitingInput();
+  }, [props.look]);
   const title = missingTitle(props.name, props.broken.error);
   const plain = {
     pane: (

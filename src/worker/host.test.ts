@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { EngineParts, Port } from './environment.ts';
-import { PROTOCOL_VERSION, type FromWorker } from '../protocol/messages.ts';
+import { PROTOCOL_VERSION, type FromWorker, type ToWorker } from '../protocol/messages.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
 import { settled } from './testing/hand-clock.ts';
 import { parts } from './testing/parts.ts';
@@ -80,6 +80,38 @@ describe('commands', () => {
     expect(disk.log).toContain('append pauseVm');
     expect(console.last('reply')?.reply).toMatchObject({ ok: true });
   });
+
+  it.each<[string, (call: number) => ToWorker]>([
+    [
+      'an action',
+      (call) => ({ type: 'command', call, name: 'pauseVm', args: { vm: SQL01 }, idempotencyKey: null }),
+    ],
+    [
+      'a new branch',
+      (call) => ({ type: 'timeline', call, name: 'fork', args: { name: 'What if', asOf: 0 } }),
+    ],
+    ['another datacenter', (call) => ({ type: 'open', call, scenario: twoNodes, seed: null, past: null })],
+    ['Start over', (call) => ({ type: 'startAgain', call })],
+  ])(
+    'given a slow disk, when %s is requested, then no window shows it before it is stored',
+    async (_, request) => {
+      const { console, clock, disk, window } = await createRunningLab();
+      const other = window();
+      clock.turn(1_000);
+      await console.transport({ kind: 'pause' });
+      clock.turn(1_000);
+      const frames = () => [console.frames().length, other.frames().length];
+      const before = frames();
+      const release = disk.hold();
+      await console.ask(request);
+      clock.turn(1_000);
+      await settled();
+      expect(frames()).toEqual(before);
+      release();
+      await settled();
+      expect(frames()).toEqual(before.map((count) => count + 1));
+    },
+  );
 
   it('given a key that was used, when the request is retried, then it gets the same reply and changes nothing', async () => {
     const { console } = await createRunningLab();

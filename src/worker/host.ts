@@ -12,6 +12,7 @@ import { LIVE, type TransportOrder } from '../protocol/frames.ts';
 import { currentOf, FIRST_TREE } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts, Locks, Port } from './environment.ts';
 import { createFrameFeed } from './frame-feed.ts';
+import { createFrameGate } from './frame-gate.ts';
 import { createHealthCheck } from './health.ts';
 import type { Journal } from './journal.ts';
 import { createKeeper } from './keeper.ts';
@@ -55,6 +56,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
 
   const windows = createWindows(clock, locks, () => lookAround());
   const health = createHealthCheck(clock, parts.checkInvariants);
+  const gate = createFrameGate(() => feed.flush());
 
   const playback = createPlayback({
     clock,
@@ -76,6 +78,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     build,
     clock,
     journal,
+    gate,
     tempo: () => playback.tempo(),
     opened: (engine, tempo) => {
       playback.unload();
@@ -106,7 +109,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     windows: { awake: () => windows.awake().filter(({ port }) => !travel?.isInPast(port)) },
     source: () => {
       const standing = session.current();
-      return standing?.engine
+      return standing?.engine && gate.letsFrameOut()
         ? { ...standing, engine: standing.engine, transport: playback.transport(), epoch, past: null }
         : null;
     },
@@ -252,6 +255,8 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
 
   const handle = async (port: Port, message: ToWorker): Promise<void> => {
     const reply = (answer: FromWorker) => port.postMessage(answer);
+    const held = 'call' in message && gate.heldFrame();
+    if (held) await held;
     switch (message.type) {
       case 'hello':
         if (message.version === PROTOCOL_VERSION) return windows.hello(port, message.lock, message.isVisible);

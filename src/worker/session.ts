@@ -19,6 +19,7 @@ import {
   type Tempo,
 } from './datacenter.ts';
 import type { Clock, EngineParts } from './environment.ts';
+import type { FrameGate } from './frame-gate.ts';
 import { createReplies } from './idempotency.ts';
 import type { ClockMark, Journal, Stored, Whole } from './journal.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
@@ -73,6 +74,7 @@ type Options = {
   build: string;
   clock: Clock;
   journal: Journal;
+  gate: Pick<FrameGate, 'during'>;
   tempo: () => Tempo;
   /** Called when the engine was replaced or removed. */
   opened: (engine: Engine | null, tempo: Tempo) => void;
@@ -96,6 +98,7 @@ export const createSession = ({
   build,
   clock,
   journal,
+  gate,
   tempo,
   opened,
   crashed,
@@ -243,7 +246,7 @@ export const createSession = ({
     if (!reply.ok) return reply;
     // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
     const entry = { at, name, args } as JournalEntry;
-    await journalled(run, entry, key, reply);
+    await gate.during(() => journalled(run, entry, key, reply));
     return reply;
   };
 
@@ -255,19 +258,26 @@ export const createSession = ({
     },
     recorder,
     load,
-    open: (scenario, seed, past) => begin(seed === null ? scenario : { ...scenario, seed }, past),
-    startAgain: async () =>
-      current ? begin(current.record.scenario, null) : linkError('no-datacenter', 'No datacenter is open.'),
+    open: (scenario, seed, past) => {
+      const open = () => begin(seed === null ? scenario : { ...scenario, seed }, past);
+      // A first visit does not wait for the disk: a reload would open the same datacenter again.
+      return current ? gate.during(open) : open();
+    },
+    startAgain: () =>
+      gate.during(async () =>
+        current ? begin(current.record.scenario, null) : linkError('no-datacenter', 'No datacenter is open.'),
+      ),
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
     setTree: async (tree) => {
       if (current) current.tree = tree;
       await recorder.tree(tree);
     },
-    continueWith: async (next, itsTempo) => {
-      opened(adopt(next), itsTempo);
-      const all = whole();
-      if (all) await recorder.replace(all);
-    },
+    continueWith: (next, itsTempo) =>
+      gate.during(async () => {
+        opened(adopt(next), itsTempo);
+        const all = whole();
+        if (all) await recorder.replace(all);
+      }),
     checkpoint,
     mark,
     fail,

@@ -44,3 +44,6 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
 
 /** The downtime of all virtual machines together, without and with a change. */
 export type TotalSaving = Saving & { change: Change };
+
+/** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */
+export type NoLink = { because: 'too-large' | 'not-repeatable' };

@@ -53,6 +53,18 @@ describe('resume', () => {
   );
 
   it.each([
+    [/"shown":"\w+"/, '"shown":"0"', true, /^The saved state does not match its checksum/],
+    [/"shown":"\w+"/, '"shown":"0"', false, /produces a different result/],
+    ['"at":10000,"name"', '"at":12000,"name"', true, /^The saved actions do not lead to the saved state/],
+  ])(
+    'given a file in which %s became %s (state: %s), then it says what differs',
+    (from, to, withState, says) => {
+      const { err } = runLab(['resume', 'saved'], { saved: savedAt(15_000, withState).replace(from, to) });
+      expect(err[0]).toMatch(says);
+    },
+  );
+
+  it.each([
     ['resume', text, /is not a saved datacenter. To run a datacenter file, use run instead of resume\.$/],
     ['run', savedAt(5_000, true), /is a saved datacenter. To continue it, use resume\.$/],
     [

@@ -6,8 +6,7 @@ import shape from '../engine/stored/shape.json' with { type: 'json' };
 import { isSavedFile, readSavedFile, type ReadFile } from '../runs/files/saved-file.ts';
 import type { Saved } from '../protocol/saved.ts';
 import { createMisfit } from '../runs/timeline/misfit.ts';
-import { openTimeline } from '../runs/timeline/open-timeline.ts';
-import { timelineOf } from '../runs/timeline/saved.ts';
+import { openSaved } from '../runs/timeline/open-saved.ts';
 import type { Start } from '../runs/conditions/run-case.ts';
 
 const parts = { createEngine, reopenEngine, checkInvariants };
@@ -18,8 +17,8 @@ export const readSaved = (file: unknown): ReadFile | null =>
 
 /** Opens a saved datacenter. `notice` is a message for the user, for example if it could not be opened completely. */
 export const startOf = (scenario: Scenario, past: Saved): Start & { notice: string | null } => {
-  const { timeline, to } = timelineOf(past, scenario, 1);
-  const { engine, notice } = openTimeline(parts, timeline, to, past.build);
+  const record = { scenario, run: 1, build: 'headless runner' };
+  const { engine, notice } = openSaved({ parts, record, isToCheck: () => true }, past);
   engine.takeChanges();
   const given = past.actions.flatMap(({ order }) => (order === undefined ? [] : [order]));
   return { engine, given: new Set(given), notice };

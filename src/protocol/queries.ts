@@ -176,8 +176,14 @@ export type Queries = {
     answer: (BranchInfo & { end: SimMs; actions: number; isCurrent: boolean })[];
   };
   outline: { args: { from?: SimMs; to?: SimMs }; answer: Outline };
-  /** What there is to save of it; without its state, the actions alone. */
-  saved: { args: { withState: boolean }; answer: { scenario: Scenario; past: Saved } };
+  /**
+   * What there is to save of it; without its state, the actions alone. `testsActions`: if the history is not known to be
+   * exact, it is replayed, and `exact` says whether the actions alone lead to what the user sees.
+   */
+  saved: {
+    args: { withState: boolean; testsActions?: boolean };
+    answer: { scenario: Scenario; past: Saved };
+  };
   /** The part of `state` that costs nothing. The hash reads every record, which takes seconds in a large datacenter. */
   summary: {
     args: Record<string, never>;

@@ -1,7 +1,5 @@
-import type { Scenario } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
-import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
@@ -17,17 +15,14 @@ export type Running = {
 };
 
 /** A datacenter at its beginning: the first position of its timeline. */
-export const anew = (parts: EngineParts, scenario: Scenario, build: string, run: number): Running => {
-  const record = { version: WORLD_VERSION, build, run, scenario, exact: true };
-  return {
-    kind: 'running',
-    record,
-    engine: parts.createEngine(scenario),
-    entries: [],
-    tree: FIRST_TREE,
-    notice: null,
-  };
-};
+export const anew = (parts: EngineParts, record: RunRecord): Running => ({
+  kind: 'running',
+  record,
+  engine: parts.createEngine(record.scenario),
+  entries: [],
+  tree: FIRST_TREE,
+  notice: null,
+});
 
 export type Resumed =
   /** `isChanged`: the opened datacenter differs from the stored one, so it must be stored again. */

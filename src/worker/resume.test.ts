@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../protocol/queries.ts';
+import type { Saved } from '../protocol/saved.ts';
 import type { EngineParts } from './environment.ts';
 import { createHandClock, settled } from './testing/hand-clock.ts';
 import { costly, createLab, createRunningLab } from './testing/lab.ts';
-import type { createMemoryDisk } from './testing/memory-journal.ts';
+import type { MemoryDisk } from './testing/memory-journal.ts';
 import { parts } from './testing/parts.ts';
 import { twoNodes } from './testing/two-nodes.ts';
 
@@ -11,7 +12,7 @@ const SQL01 = 'vm:1';
 const WEB01 = 'vm:2';
 
 /** A worker that was killed without a word: the next one finds only the disk. */
-const afterTheWorkerDied = async (disk: ReturnType<typeof createMemoryDisk>, options = {}) => {
+const afterTheWorkerDied = async (disk: MemoryDisk, options = {}) => {
   const lab = await createLab({ disk, ...options });
   const console = lab.window();
   await settled();
@@ -137,6 +138,39 @@ describe('resuming', () => {
     expect((await console.hash()).at - (await next.console.hash()).at).toBeLessThan(1_000);
   });
 
+  it.each<[string, Parameters<MemoryDisk['edit']>[0], RegExp]>([
+    [
+      'all actions',
+      (stored) => (stored.entries = []),
+      /complete, but 2 actions are missing from its history/,
+    ],
+    [
+      'the last action',
+      (stored) => stored.entries.pop(),
+      /complete, but 1 action is missing from its history/,
+    ],
+    ['the branches', (stored) => delete stored.tree, /Any branches besides the current one were lost/],
+  ])(
+    'given storage without %s, when it is opened, then that is said once, and the next action is kept',
+    async (_, damage, says) => {
+      const { console, clock, disk } = await createRunningLab();
+      await console.transport({ kind: 'pause' });
+      await console.order('pauseVm', { vm: SQL01 });
+      await console.order('pauseVm', { vm: WEB01 });
+      clock.turn(5_000);
+      await settled();
+      const { hash } = await console.hash();
+      disk.edit(damage);
+      const next = await afterTheWorkerDied(disk);
+      expect(next.console.last('welcome')?.notice).toMatch(says);
+      expect(await next.console.hash()).toMatchObject({ hash });
+      await next.console.order('resumeVm', { vm: SQL01 });
+      const third = await afterTheWorkerDied(disk);
+      expect(third.console.last('welcome')?.notice).toBeNull();
+      expect((await third.console.hash()).hash).toBe((await next.console.hash()).hash);
+    },
+  );
+
   it('given a part that can not be loaded, when a datacenter is resumed, then nothing runs and nothing stored is touched', async () => {
     const { clock, console, disk } = await createRunningLab();
     clock.turn(10_000);
@@ -179,10 +213,47 @@ describe('a saved datacenter', () => {
     },
   );
 
-  it('given one that comes to another result here, when it is opened, then that is said', async () => {
-    const { scenario, past } = await saved(false);
+  const onOtherVm = (past: Saved): Saved => ({
+    ...past,
+    actions: [{ at: past.actions[0].at, name: 'pauseVm', args: { vm: WEB01 } }],
+  });
+  const inBranch = (past: Saved): Saved => ({
+    ...past,
+    branches: [
+      { id: 'main', name: 'Main', forkedAt: 0, past: null },
+      { id: 'branch-2', name: 'What if', forkedAt: 0, past: onOtherVm(past) },
+    ],
+  });
+  const otherSum = (past: Saved): Saved => ({ ...past, shown: 'something else' });
+  const twice = (past: Saved): Saved => ({
+    ...past,
+    build: 'old',
+    actions: [...past.actions, ...past.actions],
+  });
+
+  it.each<[string, boolean, (past: Saved) => Saved, RegExp]>([
+    ['another checksum', false, otherSum, /^This version of Failover Lab produces a different result/],
+    ['another checksum', true, otherSum, /^The saved state does not match its checksum/],
+    ['a changed action', true, onOtherVm, /^The saved actions do not lead to the saved state/],
+    ['no actions', true, (past) => ({ ...past, actions: [] }), /^The saved actions do not lead/],
+    ['a changed action in a branch', true, inBranch, /^Branch What if: The saved actions do not lead/],
+    ['an action that is refused now', false, twice, /^This version .* left out 1 saved action\.$/],
+  ])(
+    'given one with %s (state: %s), when it is opened, then it says what differs',
+    async (_, withState, change, says) => {
+      const { scenario, past, before } = await saved(withState);
+      const { console } = await createRunningLab();
+      await console.open(scenario, null, change(past));
+      expect(console.last('welcome')?.notice).toMatch(says);
+      expect(await console.hash()).toMatchObject({ at: before.at, hash: before.hash });
+    },
+  );
+
+  it('given a link that was made after an update, when it is opened, then its actions are replayed', async () => {
+    const { scenario, past, before } = await saved(false);
     const { console } = await createRunningLab();
-    await console.open(scenario, null, { ...past, shown: 'something else' });
-    expect(console.last('welcome')?.notice).toMatch(/different result/);
+    await console.open(scenario, null, { ...past, exact: false, build: 'yesterday' });
+    expect(console.last('welcome')?.notice).toBeNull();
+    expect(await console.hash()).toMatchObject({ hash: before.hash, commands: before.commands });
   });
 });

@@ -2,44 +2,31 @@
  * Opens a stored or saved datacenter. This code is loaded only when there is one, so a first visit does not wait for
  * it.
  */
-import type { Scenario } from '../domain/scenario.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
-import { shownSum } from '../engine/kernel/shown-sum.ts';
 import type { Saved } from '../protocol/saved.ts';
-import { openTimeline } from '../runs/timeline/open-timeline.ts';
+import { isQuickToReplay, openSaved } from '../runs/timeline/open-saved.ts';
+import { DAMAGED, openTimeline } from '../runs/timeline/open-timeline.ts';
 import { inherited, resumedTree, treeOfFile } from '../runs/timeline/open-tree.ts';
-import { timelineOf } from '../runs/timeline/saved.ts';
-import type { Position } from '../runs/timeline/timeline.ts';
+import type { Position, RunRecord } from '../runs/timeline/timeline.ts';
 import { currentOf } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
 import type { Resumed, Running } from './begin.ts';
 import type { Stored } from './journal.ts';
 
-const OTHER_RESULT =
-  'This version of Failover Lab produces a different result than the version that saved the datacenter.';
+/** From this version on, the branches are always stored, even if there is only one. */
+const VERSION_WITH_BRANCHES = 14;
+const BRANCHES_LOST = `${DAMAGED} Any branches besides the current one were lost.`;
 
-/** Opens a datacenter that was saved to a file. */
-export const reopened = (
-  parts: EngineParts,
-  scenario: Scenario,
-  past: Saved,
-  build: string,
-  run: number,
-): Running => {
-  const { timeline, to } = timelineOf(past, scenario, run);
-  const opened = openTimeline(parts, timeline, to, build);
-  const { engine, entries, exact, notice } = opened;
-  const record = { version: WORLD_VERSION, build, run, scenario, exact };
-  // A reproduction of an error ends where nobody saw anything.
-  const isSame = past.shown === '' || shownSum(engine.world) === past.shown;
-  return {
-    kind: 'running',
-    record,
-    tree: treeOfFile(parts, record, opened, past.branches),
-    engine,
-    entries: timeline.entries.slice(0, entries),
-    notice: notice ?? (isSame ? null : OTHER_RESULT),
-  };
+const joined = (notices: readonly (string | null)[]): string | null =>
+  notices.filter((notice) => notice !== null).join(' ') || null;
+
+/** Opens a datacenter that was saved to a file or a link. */
+export const reopened = (parts: EngineParts, record: RunRecord, past: Saved): Running => {
+  const opening = { parts, record, isToCheck: isQuickToReplay };
+  const opened = openSaved(opening, past);
+  const { tree, notices } = treeOfFile(opening, opened, past.branches);
+  const notice = joined([opened.notice, ...notices]);
+  return { ...opened, kind: 'running', record: { ...record, exact: opened.exact }, tree, notice };
 };
 
 /** Returns the latest position that the stored data prove, even if some entries before it are missing. */
@@ -61,13 +48,14 @@ export const resume = async (parts: EngineParts, stored: Stored, build: string):
   await parts.ready();
   const tree = inherited(parts, stored, build);
   const opened = openTimeline(parts, stored, presentOf(stored), build);
+  const hasLostBranches = !stored.tree && stored.record.version >= VERSION_WITH_BRANCHES;
+  const notice = opened.notice ?? (hasLostBranches ? BRANCHES_LOST : null);
   return {
+    ...opened,
     kind: 'running',
     record: { ...stored.record, version: WORLD_VERSION, build, exact: opened.exact },
-    engine: opened.engine,
     tree: resumedTree(tree, opened),
-    entries: stored.entries.filter(({ index }) => index < opened.entries),
-    notice: opened.notice,
-    isChanged: opened.notice !== null || stored.record.build !== build,
+    notice,
+    isChanged: notice !== null || stored.record.build !== build,
   };
 };

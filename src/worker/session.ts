@@ -1,6 +1,7 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/core.ts';
+import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
 import type { CommandMessage, LinkError } from '../protocol/messages.ts';
@@ -207,10 +208,9 @@ export const createSession = ({
     const run = (current?.record.run ?? 0) + 1;
     try {
       if (past !== null || hasScript(scenario)) await parts.ready();
+      const record = { version: WORLD_VERSION, build, run, scenario, exact: true };
       const found =
-        past === null
-          ? anew(parts, scenario, build, run)
-          : (await import('./resume.ts')).reopened(parts, scenario, past, build, run);
+        past === null ? anew(parts, record) : (await import('./resume.ts')).reopened(parts, record, past);
       // What it was begun with is said once.
       notices = current === null ? notices : [];
       opened(adopt(found), { mode: past === null ? 'playing' : 'paused', speed: 1 });

@@ -5,7 +5,7 @@
 import { chooseFile } from './choose-file.ts';
 import { download } from './download.ts';
 import { fastForward } from './fast-forward.ts';
-import type { Period } from '../../domain/report.ts';
+import type { NoLink, Period } from '../../domain/report.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { FileQuestion } from '../../runs/files/answer.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
@@ -15,6 +15,7 @@ import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 import type { Link } from '../../link/link.ts';
 import type { TransportOrder, View } from '../../protocol/frames.ts';
 import type { LinkError } from '../../protocol/messages.ts';
+import type { QueryArgs } from '../../protocol/queries.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
@@ -31,8 +32,8 @@ export type DatacenterFiles = {
   download: () => Promise<void>;
   /** The datacenter file that the open datacenter started with. */
   file: () => Promise<object>;
-  /** A link that opens the datacenter in any browser or replays a period of it, or null if it would be too long. */
-  link: (replay?: Period) => Promise<string | null>;
+  /** A link that opens the datacenter in any browser or replays a period of it, or the reason why none can. */
+  link: (replay?: Period) => Promise<string | NoLink>;
   /** Whether the open datacenter started as one that the app can always open again. */
   isBundled: () => Promise<boolean>;
   /** Lets the user choose a file. Browsers allow this only after a click. */
@@ -82,8 +83,8 @@ const failed = ({ message }: LinkError): never => {
 export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: URL): DatacenterFiles => {
   const shelf = createShelf(() => indexedDB, `failover-lab kept ${base.pathname}`);
 
-  const savedOf = async (withState: boolean, view?: View) => {
-    const saved = await link.ask('saved', { withState }, view);
+  const savedOf = async (args: QueryArgs<'saved'>, view?: View) => {
+    const saved = await link.ask('saved', args, view);
     return saved.ok ? saved.value : failed(saved);
   };
   const write = (saved: { scenario: Scenario; past: Saved }) => askFiles({ type: 'write', ...saved });
@@ -101,7 +102,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     const id = keptAs(run);
     // The list describes the present.
     if (store.getState().past) await link.timeline('look', { asOf: 'live' });
-    const { scenario, past } = await savedOf(true);
+    const { scenario, past } = await savedOf({ withState: true });
     if (id === undefined && (await isExpendable(scenario, past))) return;
     const about = { name: scenario.name, keptAt: new Date().toISOString(), state: stateLine() };
     const bytes = await write({ scenario, past });
@@ -144,20 +145,24 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     return opened;
   };
 
-  const openScenario = async () => (await savedOf(false)).scenario;
+  const openScenario = async () => (await savedOf({ withState: false })).scenario;
 
   return {
     download: async () => {
-      const saved = await savedOf(true);
+      const saved = await savedOf({ withState: true });
       download(saved.scenario.name, await write(saved));
     },
     file: async () => (await import('../../scenario/to-file.ts')).toFile(await openScenario()),
     isBundled: async () => (await loadBundled()).isBundled(await openScenario()),
     link: async (replay) => {
-      const saved = await savedOf(false, replay && { branch: store.getState().branch, asOf: replay.to });
+      const view = replay && { branch: store.getState().branch, asOf: replay.to };
+      const saved = await savedOf({ withState: false, testsActions: true }, view);
+      if (!saved.past.exact) return { because: 'not-repeatable' };
       const { linkText } = await import('../../runs/files/link-text.ts');
       const hash = await linkText(await write(saved));
-      return hash === null ? null : base.href + hash + (replay ? REPLAY_MARK + replay.from : '');
+      return hash === null
+        ? { because: 'too-large' }
+        : base.href + hash + (replay ? REPLAY_MARK + replay.from : '');
     },
     choose: chooseFile,
     read: askFiles,

@@ -23,6 +23,7 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
   const savings = 'value' in state ? state.value : null;
   const page = draft && !('error' in state) ? { ...draft, text: reportText(draft.report, savings) } : null;
   const whole = savings && page;
+  const link = typeof page?.link === 'string' ? page.link : '';
   const save = (extension: string, type: string, content: string) =>
     tools.download(`${page?.report.name} report`, new Blob([content], { type }), extension);
   return (
@@ -33,7 +34,7 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
       onClose={onClose}
       buttons={
         <>
-          <CopyButton text={page?.link ?? ''} disabled={!page?.link}>
+          <CopyButton text={link} disabled={link === ''}>
             Copy replay link
           </CopyButton>
           <span className="report-gap" />

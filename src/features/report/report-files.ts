@@ -1,5 +1,5 @@
 /** A report as Markdown and as CSV. Names come from users, and must not become markup or formulas. */
-import type { MachineDowntime, Report } from '../../domain/report.ts';
+import type { MachineDowntime, NoLink, Report } from '../../domain/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import { stampOf } from './periods.ts';
 import { LINK_LABEL, NO_LINK, type ReportText, type Section, type Table } from './report-text.ts';
@@ -19,8 +19,11 @@ const blocksOf = ({ title, table, items = [], note = '' }: Section): string[] =>
   escaped(note),
 ];
 
-export const markdownOf = ({ title, period, summary, sections }: ReportText, link: string | null): string => {
-  const replay = link === null ? NO_LINK : `[${LINK_LABEL}](<${link}>)`;
+export const markdownOf = (
+  { title, period, summary, sections }: ReportText,
+  link: string | NoLink,
+): string => {
+  const replay = typeof link === 'object' ? NO_LINK[link.because] : `[${LINK_LABEL}](<${link}>)`;
   const blocks = [`# ${escaped(title)}`, period, `**${summary}**`, ...sections.flatMap(blocksOf), replay];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 };

@@ -1,7 +1,7 @@
 /** A report in words. The page and the Markdown file show the same texts. */
 import { changePhrase, CHANGES } from '../../domain/changes.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
-import type { MachineDowntime, Report, TotalSaving } from '../../domain/report.ts';
+import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../ui/format.ts';
 import { stampOf } from './periods.ts';
@@ -11,7 +11,10 @@ export type Section = { title: string; table?: Table; items?: string[]; note?: s
 export type ReportText = { title: string; period: string; summary: string; sections: Section[] };
 
 export const LINK_LABEL = 'Replay this incident in Failover Lab';
-export const NO_LINK = 'This history is too large for a link. To share it, choose File, Save.';
+export const NO_LINK: Record<NoLink['because'], string> = {
+  'too-large': 'This history is too large for a link. To share it, choose File, Save.',
+  'not-repeatable': 'A link might not replay this history as it happened. To share it, choose File, Save.',
+};
 
 const MOST_CHANGES = 3;
 /** Almost any change shifts a few seconds, which is no reason to recommend it. */

@@ -45,7 +45,7 @@ const saving = (change: Change, downtimeMs: number) => ({
 describe('the files of a report', () => {
   it('given outages over midnight, then Markdown has their sums and dates, and recommends only what saved time', () => {
     const savings = [saving({ kind: 'serverCore' }, 100_000), saving({ kind: 'secondPath' }, 119_000)];
-    const text = markdownOf(reportText(report, savings), null);
+    const text = markdownOf(reportText(report, savings), { because: 'too-large' });
     expect(text).toContain(
       '2 of 4 virtual machines were unavailable for up to 1 min 30 s. Total downtime: 2 min. Planned: 10 s. 1 was still down at the end.',
     );
@@ -53,7 +53,7 @@ describe('the files of a report', () => {
     expect(text).toContain(
       '- With Server Core: 20 s less downtime in total (1 min 40 s instead of 2 min).\n\nTested, but saved at most 2 %: A second storage path.',
     );
-    expect(text).toContain(NO_LINK);
+    expect(text).toContain(NO_LINK['too-large']);
   });
 
   it('given outages, then CSV has their exact seconds', () => {
@@ -70,7 +70,7 @@ describe('the files of a report', () => {
   ])('given the name %j, then it stays text', (name, cell, escaped) => {
     const named = { ...report, name, machines: [{ ...sql, name }] };
     expect(csvOf(named)).toContain(`\r\n${cell},`);
-    const text = markdownOf(reportText(named, []), null);
+    const text = markdownOf(reportText(named, []), { because: 'too-large' });
     expect(text).toContain(`# Incident report: ${escaped}\n`);
     expect(text).toContain(`\n| ${escaped} | `);
   });

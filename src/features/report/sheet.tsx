@@ -1,5 +1,6 @@
 /** The report as a page, on the screen and on paper. */
 import { useEffect, useRef } from 'react';
+import type { NoLink } from '../../domain/report.ts';
 import { formatQuantity } from '../../ui/format.ts';
 import { LINK_LABEL, NO_LINK, type ReportText, type Table } from './report-text.ts';
 import '../../ui/print.css';
@@ -30,7 +31,7 @@ const useOnePage = (isWanted: boolean) => {
   return sheet;
 };
 
-type SheetProps = { text: ReportText; link: string | null; isOnePage: boolean };
+type SheetProps = { text: ReportText; link: string | NoLink; isOnePage: boolean };
 
 export function Sheet({ text, link, isOnePage }: SheetProps) {
   return (
@@ -52,7 +53,9 @@ export function Sheet({ text, link, isOnePage }: SheetProps) {
           {note && <p className="ui-muted">{note}</p>}
         </section>
       ))}
-      <p className="report-link">{link === null ? NO_LINK : <a href={link}>{LINK_LABEL}</a>}</p>
+      <p className="report-link">
+        {typeof link === 'object' ? NO_LINK[link.because] : <a href={link}>{LINK_LABEL}</a>}
+      </p>
     </article>
   );
 }

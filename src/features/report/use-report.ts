@@ -3,7 +3,7 @@ import { changesToTry } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import { CHANGES, type Change } from '../../domain/changes.ts';
-import type { Period, Report } from '../../domain/report.ts';
+import type { NoLink, Period, Report } from '../../domain/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
@@ -11,8 +11,8 @@ import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
 
 export type ReportTools = {
   start: StartWhatIf;
-  /** A link that replays a period of the current branch, or null if it would be too long. */
-  linkTo: (period: Period) => Promise<string | null>;
+  /** A link that replays a period of the current branch, or the reason why none can. */
+  linkTo: (period: Period) => Promise<string | NoLink>;
   download: (title: string, bytes: Blob, extension: string) => void;
 };
 
@@ -36,7 +36,9 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
   const store = useStore();
   const key = JSON.stringify(period);
   // By period, because the link of a period that was left can arrive late.
-  const [drafts, setDrafts] = useState<Partial<Record<string, { report: Report; link: string | null }>>>({});
+  const [drafts, setDrafts] = useState<Partial<Record<string, { report: Report; link: string | NoLink }>>>(
+    {},
+  );
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     if (period === null) return null;
     const { branch, tables } = store.getState();

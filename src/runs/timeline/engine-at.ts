@@ -6,7 +6,7 @@ import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.
 type Start = { entries: number; engine: () => Engine };
 
 /** An engine, the number of entries that it has carried out, and whether it reached the requested position. */
-type Reached = { engine: Engine; entries: number; isThere: boolean };
+export type Reached = { engine: Engine; entries: number; isThere: boolean };
 
 const sound = (parts: TimelineParts, engine: Engine): Engine => {
   const [wrong] = parts.checkInvariants(engine.world);

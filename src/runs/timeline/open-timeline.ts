@@ -1,30 +1,40 @@
 /** Opens a stored datacenter as it was left, or as close to that as the stored data allow. */
 import { timeText } from '../../domain/clock-text.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { counted } from '../../domain/listed.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import type { Engine } from '../../engine/core.ts';
-import { best, fromCheckpoints, fromTheStart } from './engine-at.ts';
+import { best, fromCheckpoints, fromTheStart, type Reached } from './engine-at.ts';
 import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 
 export type Opened = {
   engine: Engine;
-  /** Number of stored entries that are part of this datacenter. */
-  entries: number;
+  /** The actions that are part of this datacenter, numbered without gaps. */
+  entries: StoredEntry[];
   /** Whether the whole run can still be repeated exactly from its start. */
   exact: boolean;
   /** A message for the user; null if everything is as it was left. */
   notice: string | null;
 };
 
-const DAMAGED = 'A part of the stored datacenter was damaged.';
+export const DAMAGED = 'A part of the stored datacenter was damaged.';
+export const REPEATED =
+  'The stored state could not be read. The simulation was run again from the beginning, so details may differ.';
 
-const actions = (count: number): string => (count === 1 ? '1 action' : `${count} actions`);
+const lossText = ({ record }: Timeline, { engine, entries }: Reached, to: Position): string => {
+  const lost = to.entries - entries;
+  const from = timeText(record.scenario.startsAt, engine.world.now);
+  return `${DAMAGED} The datacenter continues from ${from}; ${counted(lost, 'action')} after that ${lost === 1 ? 'was' : 'were'} lost.`;
+};
 
-const lossText = ({ record }: Timeline, now: SimMs, lost: number): string =>
-  `${DAMAGED} The datacenter continues from ${timeText(record.scenario.startsAt, now)}; ${actions(lost)} after that ${lost === 1 ? 'was' : 'were'} lost.`;
+const gapText = (missing: number): string =>
+  `${DAMAGED} The present state is complete, but ${counted(missing, 'action')} ${missing === 1 ? 'is' : 'are'} missing from its history.`;
 
-/** Whether the first `count` entries are complete. */
-const areWhole = (entries: readonly StoredEntry[], count: number): boolean =>
-  entries.length >= count && entries.slice(0, count).every(({ index }, place) => index === place);
+/**
+ * Returns the entries that an engine has behind it. With a gap at the end, the next action would get a number that a
+ * checkpoint already counts, and a reload would pass over it.
+ */
+const entriesUntil = ({ entries }: Timeline, reached: Reached): StoredEntry[] =>
+  entries.filter(({ index }) => index < reached.entries).map((one, index) => ({ ...one, index }));
 
 const fromStored = (
   parts: TimelineParts,
@@ -38,26 +48,25 @@ const fromStored = (
   if (record.exact && (isSameBuild || checkpoints.length === 0)) starts.push(fromTheStart(parts, timeline));
   const reached = best(starts, timeline.entries, to);
   if (reached === null) return null;
-  const { engine, entries, isThere, skipped } = reached;
-  const exact = record.exact && isSameBuild && areWhole(timeline.entries, entries);
-  if (!isThere)
-    return { engine, entries, exact, notice: lossText(timeline, engine.world.now, to.entries - entries) };
-  return { engine, entries, exact, notice: skipped > 0 ? `${DAMAGED} Nothing was lost.` : null };
+  const entries = entriesUntil(timeline, reached);
+  const missing = reached.entries - entries.length;
+  const opened = { engine: reached.engine, entries, exact: record.exact && isSameBuild && missing === 0 };
+  if (!reached.isThere) return { ...opened, notice: lossText(timeline, reached, to) };
+  if (missing > 0) return { ...opened, notice: gapText(missing) };
+  return { ...opened, notice: reached.skipped > 0 ? `${DAMAGED} Nothing was lost.` : null };
 };
 
-/** Used if no checkpoint can be read: repeats the whole run with the rules of this version. */
+/** Used if no checkpoint can be read: repeats as much of the run as is left, with the rules of this version. */
 const repeated = (parts: TimelineParts, timeline: Timeline, to: Position): Opened | null => {
-  if (!timeline.record.exact) return null;
   const reached = best([fromTheStart(parts, timeline)], timeline.entries, to);
-  if (reached === null || !reached.isThere) return null;
-  const notice =
-    'The stored state could not be read. The simulation was run again from the beginning, so details may differ.';
-  return { engine: reached.engine, entries: reached.entries, exact: true, notice };
+  if (reached === null || (!reached.isThere && reached.entries === 0)) return null;
+  const notice = reached.isThere ? REPEATED : lossText(timeline, reached, to);
+  return { engine: reached.engine, entries: entriesUntil(timeline, reached), exact: true, notice };
 };
 
-const startedAgain = (parts: TimelineParts, { record }: Timeline): Opened => ({
-  engine: parts.createEngine(record.scenario),
-  entries: 0,
+export const startedAgain = (parts: TimelineParts, scenario: Scenario): Opened => ({
+  engine: parts.createEngine(scenario),
+  entries: [],
   exact: true,
   notice: 'The stored state could not be read, so the datacenter was restarted from the beginning.',
 });
@@ -69,4 +78,4 @@ const startedAgain = (parts: TimelineParts, { record }: Timeline): Opened => ({
 export const openTimeline = (parts: TimelineParts, timeline: Timeline, to: Position, build: string): Opened =>
   fromStored(parts, timeline, to, timeline.record.build === build) ??
   repeated(parts, timeline, to) ??
-  startedAgain(parts, timeline);
+  startedAgain(parts, timeline.record.scenario);

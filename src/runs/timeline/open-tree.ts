@@ -1,10 +1,9 @@
 /** The branches of a datacenter that is opened, from the browser's storage or from a file. */
-import type { Saved, SavedBranch } from '../../protocol/saved.ts';
-import { openTimeline, type Opened } from './open-timeline.ts';
-import { positionOf } from './replay.ts';
-import { timelineOf } from './saved.ts';
+import type { SavedBranch } from '../../protocol/saved.ts';
+import { openSaved, type Opening } from './open-saved.ts';
+import type { Opened } from './open-timeline.ts';
 import { exactFromHere, snapshotOf, snapshotsUntil, thinned, withSnapshot } from './snapshots.ts';
-import type { RunRecord, Timeline, TimelineParts } from './timeline.ts';
+import type { Position, Timeline, TimelineParts } from './timeline.ts';
 import { branchInfo, currentOf, FIRST_TREE, isAt, withBranch, type Branch, type Tree } from './tree.ts';
 
 const MAIN = currentOf(FIRST_TREE);
@@ -31,45 +30,45 @@ export const inherited = (parts: TimelineParts, stored: Timeline & { tree?: Tree
   return { ...tree, branches };
 };
 
+const endOf = ({ engine, entries }: Opened): Position => ({ at: engine.world.now, entries: entries.length });
+
 /** Returns the branch without anything that contradicts how it was opened. */
 const fitted = (branch: Branch, opened: Opened): Branch => {
-  const snapshots = opened.notice === null ? snapshotsUntil(branch, positionOf(opened)) : [];
+  const snapshots = opened.notice === null ? snapshotsUntil(branch, endOf(opened)) : [];
   if (opened.exact) return { ...branch, snapshots, exactFrom: null };
   if (snapshots.some((one) => isAt(one, branch.exactFrom))) return { ...branch, snapshots };
-  return exactFromHere({ ...branch, snapshots }, snapshotOf(opened.engine.world, opened.entries));
+  return exactFromHere({ ...branch, snapshots }, snapshotOf(opened.engine.world, opened.entries.length));
 };
 
 export const resumedTree = (tree: Tree, opened: Opened): Tree =>
   thinned(withBranch(tree, fitted(currentOf(tree), opened)));
 
-const parkedFrom = (
-  parts: TimelineParts,
-  { scenario, run, build }: RunRecord,
-  branch: Branch,
-  past: Saved,
-): Branch => {
-  const { timeline, to } = timelineOf(past, scenario, run);
-  const opened = openTimeline(parts, timeline, to, build);
-  const end = positionOf(opened);
-  if (!isAt(end, to)) throw new Error(`The branch ${branch.name} is damaged. Save the datacenter again.`);
+const parked = (branch: Branch, opened: Opened): Branch => {
+  const end = endOf(opened);
   return {
     ...withSnapshot(branch, snapshotOf(opened.engine.world, end.entries)),
     exactFrom: opened.exact ? null : end,
-    parked: { end, entries: timeline.entries },
+    parked: { end, entries: opened.entries },
   };
 };
 
-/** Returns the branches of a file whose current branch was opened. Throws if one of them cannot be opened. */
-export const treeOfFile = (
-  parts: TimelineParts,
-  record: RunRecord,
-  opened: Opened,
-  saved?: readonly SavedBranch[],
-): Tree => {
-  if (!saved) return resumedTree(FIRST_TREE, opened);
+/**
+ * Returns the branches of a file whose current branch was opened, and a message for each other one that does not fit.
+ * Throws if one of them cannot be opened.
+ */
+export const treeOfFile = (opening: Opening, current: Opened, saved?: readonly SavedBranch[]) => {
+  const notices: string[] = [];
+  if (!saved) return { tree: resumedTree(FIRST_TREE, current), notices };
   const branches = saved.map(({ past, ...info }) => {
     const branch = { ...MAIN, ...branchInfo(info) };
-    return past ? parkedFrom(parts, record, branch, past) : fitted(branch, opened);
+    if (!past) return fitted(branch, current);
+    const opened = openSaved(opening, past);
+    if (endOf(opened).at !== past.at)
+      throw new Error(`The branch ${branch.name} is damaged. Save the datacenter again.`);
+    if (opened.notice !== null && opened.notice !== current.notice)
+      notices.push(`Branch ${branch.name}: ${opened.notice}`);
+    return parked(branch, opened);
   });
-  return { branches, made: Math.max(...branches.map(({ id }) => Number(id.split('-')[1] ?? 1))) };
+  const made = Math.max(...branches.map(({ id }) => Number(id.split('-')[1] ?? 1)));
+  return { tree: { branches, made }, notices };
 };

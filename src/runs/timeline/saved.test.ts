@@ -8,9 +8,9 @@ import { storedForm } from '../../engine/stored/form.ts';
 import { randomRun } from '../../engine/testing/random-run.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { createMisfit } from './misfit.ts';
-import { openTimeline } from './open-timeline.ts';
+import { openSaved } from './open-saved.ts';
 import type { Saved } from '../../protocol/saved.ts';
-import { misfitIn, save, timelineOf } from './saved.ts';
+import { misfitIn, save } from './saved.ts';
 import type { StoredEntry } from './timeline.ts';
 
 const parts = { createEngine, reopenEngine, checkInvariants };
@@ -43,9 +43,9 @@ describe('a datacenter that is saved and opened elsewhere', () => {
       const { scenario, engine, running } = lived(`saved-${i}`);
       const saved = throughText(save(running, form));
       expect(misfitIn(misfit, saved)).toBeNull();
-      const { timeline, to } = timelineOf(saved, scenario, 7);
-      const opened = openTimeline(parts, timeline, to, 'a');
-      expect(opened).toMatchObject({ notice: null, entries: saved.actions.length });
+      const record = { scenario, run: 7, build: 'a' };
+      const opened = openSaved({ parts, record, isToCheck: () => true }, saved);
+      expect(opened).toMatchObject({ notice: null, exact: true, entries: { length: saved.actions.length } });
       expect(stateHash(opened.engine.world)).toBe(stateHash(engine.world));
       expect(shownSum(opened.engine.world)).toBe(saved.shown);
     }

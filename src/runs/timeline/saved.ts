@@ -6,7 +6,7 @@ import type { Engine } from '../../engine/core.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import { WORLD_VERSION, type World } from '../../engine/kernel/world.ts';
 import type { StoredWorld } from '../../engine/stored/form.ts';
-import type { Saved } from '../../protocol/saved.ts';
+import type { Saved, SavedAction } from '../../protocol/saved.ts';
 import type { Misfit } from './misfit.ts';
 import { orderKey, placeIn } from './order-key.ts';
 import type { Position, RunRecord, StoredEntry, Timeline } from './timeline.ts';
@@ -29,6 +29,15 @@ export const save = (
   state: storedForm && storedForm(engine.world),
 });
 
+export const entriesOf = (actions: readonly SavedAction[], run: number): StoredEntry[] =>
+  actions.map(({ order, ...entry }, index) => ({
+    run,
+    index,
+    entry,
+    key: order === undefined ? null : orderKey(run, order),
+    reply: null,
+  }));
+
 /** Returns the timeline of a saved datacenter and the position at which to continue. `run` is its new number. */
 export const timelineOf = (
   { version, build, exact, at, actions, state }: Saved,
@@ -38,13 +47,7 @@ export const timelineOf = (
   timeline: {
     record: { version, build, run, scenario, exact },
     checkpoints: state === null ? [] : [{ run, entries: actions.length, state }],
-    entries: actions.map(({ order, ...entry }, index) => ({
-      run,
-      index,
-      entry,
-      key: order === undefined ? null : orderKey(run, order),
-      reply: null,
-    })),
+    entries: entriesOf(actions, run),
   },
   to: { at, entries: actions.length },
 });

@@ -6,7 +6,7 @@ import { storedForm } from '../../engine/stored/form.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { best, fromCheckpoints, fromTheStart } from './engine-at.ts';
-import { openTimeline } from './open-timeline.ts';
+import { DAMAGED, openTimeline } from './open-timeline.ts';
 import type { Checkpoint, Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 
 const parts: TimelineParts = { createEngine, reopenEngine, checkInvariants };
@@ -103,7 +103,11 @@ describe('opening what is stored', () => {
       'an old entry missing',
       (it) => ({ ...it, entries: it.entries.filter(({ index }) => index !== 1) }),
       'a',
-      { ...whole, exact: false, notice: null },
+      {
+        entries: 9,
+        exact: false,
+        notice: `${DAMAGED} The present state is complete, but 1 action is missing from its history.`,
+      },
     ],
     [
       'the last entry missing',
@@ -132,8 +136,8 @@ describe('opening what is stored', () => {
     (_, change, build, result) => {
       const { timeline, past } = lived();
       const opened = openTimeline(parts, change(copyOf(timeline)), NOW, build);
-      expect(opened).toMatchObject(result);
-      expect(hashOf(opened.engine) === past.at(-1)!.hash).toBe(opened.entries === 10);
+      expect({ ...opened, entries: opened.entries.length }).toMatchObject(result);
+      expect(hashOf(opened.engine) === past.at(-1)!.hash).toBe(opened.engine.world.now === NOW.at);
     },
   );
 });

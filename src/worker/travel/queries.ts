@@ -6,6 +6,7 @@ import type { QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import type { SavedBranch } from '../../protocol/saved.ts';
 import { marksIn, marksWithin } from '../../runs/timeline/marks.ts';
+import { isQuickToReplay, isRepeatable } from '../../runs/timeline/open-saved.ts';
 import { positionOf, type Cursor, type Line } from '../../runs/timeline/replay.ts';
 import { save } from '../../runs/timeline/saved.ts';
 import { outagesIn, stretchesWithin, type Outages } from '../../runs/timeline/stretches.ts';
@@ -42,11 +43,17 @@ const standingAt = async (asker: Asker, { branch, asOf }: View) => {
 
 const linesOf = (asker: Asker): Line[] => presentOf(asker).tree.branches.map(({ id }) => lineOf(asker, id));
 
-const saved = async (asker: Asker, view: View, withState: boolean): Promise<Answer<'saved'>> => {
+const saved = async (
+  asker: Asker,
+  view: View,
+  { withState, testsActions }: QueryArgs<'saved'>,
+): Promise<Answer<'saved'>> => {
   const { storedForm } = asker.parts;
   const standing = await standingAt(asker, view);
   const { scenario, tree, engine } = standing;
   const past = save(standing, withState ? storedForm : null);
+  if (testsActions && !past.exact)
+    past.exact = isQuickToReplay(engine.world) && isRepeatable(asker.parts, scenario, past);
   const first = currentOf(FIRST_TREE);
   const hasBranches = tree.branches.some(({ id, name }) => id !== first.id || name !== first.name);
   if (!withState || !hasBranches || engine !== presentOf(asker).engine) return { scenario, past };
@@ -108,7 +115,7 @@ export const answer = async (asker: Asker, message: QueryMessage): Promise<Answe
     case 'outline':
       return outline(asker, message.args);
     case 'saved':
-      return saved(asker, view, message.args.withState);
+      return saved(asker, view, message.args);
     default: {
       const { playback } = (view.asOf === 'shown' && asker.visits.of(asker.port)) || asker;
       return valueOf(answerQuery(asker.parts, await standingAt(asker, view), playback.transport(), message));

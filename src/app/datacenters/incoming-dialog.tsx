@@ -25,11 +25,25 @@ const describe = ({ scenario, past, replayFrom }: Found): string => {
   return `${size}. Saved at ${when} in simulated time, after ${formatQuantity(past.actions.length, 'action')}. The simulation is paused when you open the datacenter.`;
 };
 
+const notRead = (error: unknown): ReadFile => ({
+  ok: false,
+  problems: [
+    {
+      field: '',
+      reason: `Reading failed: ${error instanceof Error ? error.message : String(error)}`,
+      next: 'Check that the web server for this console is running, then try again.',
+    },
+  ],
+});
+
 const useRead = (files: DatacenterFiles, from: Incoming): ReadFile | null => {
   const [read, setRead] = useState<ReadFile | null>(null);
   useEffect(() => {
     let isWanted = true;
-    void files.read(from).then((found) => isWanted && setRead(found));
+    void files
+      .read(from)
+      .catch(notRead)
+      .then((found) => isWanted && setRead(found));
     return () => {
       isWanted = false;
     };

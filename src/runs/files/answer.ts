@@ -4,8 +4,7 @@ import type { Saved } from '../../protocol/saved.ts';
 import type { JsonFile } from '../../scenario/json-file.ts';
 import { datacenterAsMeant } from '../../scenario/parse.ts';
 import { readBlob, writeBytes } from './file-bytes.ts';
-import { REPLAY_MARK } from './link-start.ts';
-import { contentOfLink } from './link-text.ts';
+import { contentOfLink, replayIn } from './link-text.ts';
 import { readFile, savedFile, type ReadFile } from './saved-file.ts';
 
 export type FileQuestion =
@@ -34,8 +33,8 @@ const NO_SUCH_TIME: ReadFile = {
 };
 
 const readLink = async (hash: string): Promise<ReadFile> => {
-  const [datacenter, from] = hash.split(REPLAY_MARK);
-  const read = await readContent(await contentOfLink(datacenter));
+  const from = replayIn(hash);
+  const read = await readContent(await contentOfLink(hash));
   if (!read.ok || from === undefined) return read;
   const isInHistory = /^\d+$/.test(from) && read.past !== null && Number(from) <= read.past.at;
   return isInHistory ? { ...read, replayFrom: Number(from) } : NO_SUCH_TIME;

@@ -21,6 +21,11 @@ const CUT_OFF = refused(
   'Copy the file again from its original location.',
 );
 
+const UNREADABLE = refused(
+  'The browser cannot read this file. It may be a folder, or it was moved or changed after you chose it.',
+  'Choose File, Open, and select the file itself.',
+);
+
 const isCompressed = ([first, second]: Uint8Array): boolean => first === 0x1f && second === 0x8b;
 
 const joined = (parts: readonly Uint8Array[], length: number): Uint8Array => {
@@ -65,8 +70,11 @@ export const readBytes = async (bytes: Uint8Array<ArrayBuffer>, most = MOST_BYTE
 };
 
 /** Reads a file that the user chose. Its size is checked first. */
-export const readBlob = async (blob: Blob): Promise<JsonFile> =>
-  blob.size > MOST_BYTES ? TOO_LARGE : readBytes(new Uint8Array(await blob.arrayBuffer()));
+export const readBlob = async (blob: Blob): Promise<JsonFile> => {
+  if (blob.size > MOST_BYTES) return TOO_LARGE;
+  const bytes = await blob.arrayBuffer().catch(() => null);
+  return bytes === null ? UNREADABLE : readBytes(new Uint8Array(bytes));
+};
 
 export const writeBytes = async (file: object): Promise<Blob> => {
   const text = new Blob([JSON.stringify(file)]);

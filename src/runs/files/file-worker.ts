@@ -12,7 +12,10 @@ const besideThePage = <Q extends FileQuestion>(question: Q): Promise<AnswerTo<Q>
       act();
     };
     worker.onmessage = ({ data }: MessageEvent<AnswerTo<Q>>) => end(() => resolve(data));
-    worker.onerror = (event) => end(() => reject(new Error(event.message || 'The worker ended.')));
+    worker.onerror = (event) => {
+      event.preventDefault();
+      end(() => reject(new Error(event.message || 'The worker ended.')));
+    };
     worker.postMessage(question);
   });
 

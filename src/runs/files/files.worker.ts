@@ -2,5 +2,6 @@
 import { answer, type FileQuestion } from './answer.ts';
 
 addEventListener('message', ({ data }: MessageEvent<FileQuestion>) => {
-  void answer(data).then((given) => postMessage(given));
+  // Only an error that is reported reaches the page, which would otherwise wait forever.
+  answer(data).then((given) => postMessage(given), reportError);
 });

@@ -41,6 +41,39 @@ describe('a datacenter in a link', () => {
     expect(content.ok && (await readFile(content.file))).toEqual({ ok: true, scenario, past });
   });
 
+  const wrapped = (gap: string) => (hash: string) => hash.replaceAll(/.{72}/g, `$&${gap}`);
+  it.each<[string, (hash: string) => string]>([
+    ...[
+      '.',
+      ')',
+      ').',
+      ',',
+      '%22',
+      '%3E',
+      '%E2%80%9D',
+      '_',
+      '__',
+      '==',
+      '%20see%20you',
+      '&utm_source=mail',
+      '?fbclid=1',
+    ].map((end): [string, (hash: string) => string] => [`is followed by ${end}`, (hash) => hash + end]),
+    ['was wrapped', wrapped('%20')],
+    ['was wrapped and quoted', wrapped('\r\n> ')],
+    ['was escaped as HTML', (hash) => hash.replace('&', '&amp;')],
+  ])('given a link that %s, when it is read, then it is the same', async (_, change) => {
+    const past = lived();
+    const hash = (await linkText(await writeBytes(savedFile(scenario, past))))!;
+    expect(await answer({ type: 'link', hash: change(hash) })).toEqual({ ok: true, scenario, past });
+    const replay = change(`${hash}&replay=9000`);
+    expect(await answer({ type: 'link', hash: replay })).toEqual({
+      ok: true,
+      scenario,
+      past,
+      replayFrom: 9_000,
+    });
+  });
+
   it('given one that is too large, when it is put into a link, then there is none', async () => {
     const noise = Array.from({ length: 9_000 }, (_, i) => Math.sin(i)).join();
     expect(await linkText(await writeBytes({ noise }))).toBeNull();

@@ -34,11 +34,48 @@ const DAMAGED: JsonFile = {
   ],
 };
 
-export const contentOfLink = async (hash: string): Promise<JsonFile> => {
-  try {
-    const content = await readBytes(fromLetters(hash.slice(LINK_START.length)), MOST_BYTES);
-    return content.ok ? content : DAMAGED;
-  } catch {
-    return DAMAGED;
+/** What a mail program puts where it wraps a line: white space, the marks of a quotation, or a soft hyphen. */
+const LINE_BREAK = /[\s>\u00AD\u200B]+/;
+/** A link of the greatest length has fewer lines in any mail. */
+const MOST_LINES = 200;
+
+/** Undoes the escaping by which browsers pass spaces and punctuation on. */
+const unescaped = (hash: string): string =>
+  hash.replaceAll(/(%[\da-f]{2})+/gi, (escapes) => {
+    try {
+      return decodeURIComponent(escapes);
+    } catch {
+      return escapes;
+    }
+  });
+
+/**
+ * Returns what the letters of the datacenter can be, the most likely first. Punctuation and other parameters end them. A
+ * space is a wrapped line or the end of the link, and a last `-` or `_` may belong to the text around it.
+ */
+function* candidatesIn(hash: string): Generator<string> {
+  const [body] = unescaped(hash.slice(LINK_START.length)).split(/[^\w\-\s>\u00AD\u200B]/, 1);
+  const lines = body.split(LINE_BREAK, MOST_LINES);
+  for (; lines.length > 0; lines.pop()) {
+    const letters = lines.join('');
+    yield letters;
+    for (const cut of [1, 2]) if (/^[-_]+$/.test(letters.slice(-cut))) yield letters.slice(0, -cut);
   }
+}
+
+/** The checksum of gzip tells the right letters from the wrong ones. */
+export const contentOfLink = async (hash: string): Promise<JsonFile> => {
+  for (const letters of candidatesIn(hash)) {
+    // No bytes are written with so many letters.
+    if (letters.length % 4 === 1) continue;
+    const content = await readBytes(fromLetters(letters), MOST_BYTES);
+    if (content.ok) return content;
+  }
+  return DAMAGED;
+};
+
+/** Returns the value of `replay` in the link of a report, without punctuation after it; undefined in other links. */
+export const replayIn = (hash: string): string | undefined => {
+  const text = unescaped(hash).split(LINE_BREAK).join('');
+  return /[&?;]replay=(\d+(?:\.\d+)?|[^&]*)/.exec(text)?.[1];
 };

@@ -45,6 +45,21 @@ describe('a saved datacenter as a file', () => {
     expect(await readFile(toFile(scenario))).toEqual({ ok: true, scenario, past: null });
   });
 
+  it.each<[string, unknown]>([
+    ['actions', [{ at: 0, name: 'cloneVm', args: {} }]],
+    ['datacenter.services', []],
+    ['format', 'failover-lab/saved-2'],
+  ])(
+    'given a newer version and %s that is %j, when it is read, then it asks for an update',
+    async (path, value) => {
+      expect(await readFile({ ...fileWith(path, value), version: 999 })).toMatchObject({
+        problems: [
+          { reason: expect.stringContaining('newer version'), next: expect.stringMatching(/^Update/) },
+        ],
+      });
+    },
+  );
+
   it.each<[string, unknown, string]>([
     ['datacenter', null, 'datacenter'],
     ['datacenter.hosts', 'three', 'datacenter.hosts'],

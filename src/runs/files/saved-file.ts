@@ -3,6 +3,7 @@
  * everything that happened since.
  */
 import type { Scenario } from '../../domain/scenario.ts';
+import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
@@ -17,7 +18,7 @@ export type ReadFile =
   | { ok: true; scenario: Scenario; past: Saved | null; replayFrom?: number }
   | { ok: false; problems: ScenarioProblem[] };
 
-type SavedFile = { format: typeof SAVED_FORMAT; datacenter: object } & Saved;
+type SavedFile = { format: string; datacenter: object } & Saved;
 
 export const savedFile = (scenario: Scenario, past: Saved): SavedFile => ({
   format: SAVED_FORMAT,
@@ -26,7 +27,11 @@ export const savedFile = (scenario: Scenario, past: Saved): SavedFile => ({
 });
 
 export const isSavedFile = (file: unknown): file is SavedFile =>
-  typeof file === 'object' && file !== null && 'format' in file && file.format === SAVED_FORMAT;
+  typeof file === 'object' &&
+  file !== null &&
+  'format' in file &&
+  typeof file.format === 'string' &&
+  /^failover-lab\/saved-[1-9]\d*$/.test(file.format);
 
 let misfit: Misfit | null = null;
 /** Loaded only when a saved datacenter is opened, because the description of its fields is larger than the reader. */
@@ -37,7 +42,19 @@ const shapes = async (): Promise<Misfit> =>
 
 const DAMAGED = 'The saved datacenter is damaged or was changed by another program.';
 
-export const readSavedFile = (file: SavedFile, looked: Misfit): ReadFile => {
+const FROM_NEWER_VERSION: ReadFile = {
+  ok: false,
+  problems: [
+    {
+      field: '',
+      reason:
+        'The datacenter was saved by a newer version of Failover Lab and uses features that this version lacks.',
+      next: 'Update Failover Lab, then open the datacenter again.',
+    },
+  ],
+};
+
+const readFields = (file: SavedFile, looked: Misfit): ReadFile => {
   const { datacenter, version, build, exact, at, actions, shown, state, branches } = file;
   const past: Saved = {
     version,
@@ -62,6 +79,13 @@ export const readSavedFile = (file: SavedFile, looked: Misfit): ReadFile => {
       problems: [{ field: wrong.replace(/^\./, ''), reason: DAMAGED, next: 'Save the datacenter again.' }],
     };
   return { ok: true, scenario: read.scenario, past };
+};
+
+/** A file from a newer version opens if this one understands all of it. What it does not understand is no damage. */
+export const readSavedFile = (file: SavedFile, looked: Misfit): ReadFile => {
+  if (file.format !== SAVED_FORMAT) return FROM_NEWER_VERSION;
+  const read = readFields(file, looked);
+  return !read.ok && file.version > WORLD_VERSION ? FROM_NEWER_VERSION : read;
 };
 
 /** Reads a datacenter or saved datacenter from a value that `JSON.parse` returned. */

@@ -3,8 +3,9 @@ import { expect, test, type Page } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { layoutFaults, settled } from '../layout.ts';
+import { brokenWords } from '../phone.ts';
 import { contactSheet, PICTURES, type Picture } from './contact-sheet.ts';
-import { WINDOWS } from './windows.ts';
+import { PHONE, WINDOWS } from './windows.ts';
 
 /** While a screen is being worked on: `SCREENS=quick` looks at the light theme only. */
 const THEMES = process.env.SCREENS === 'quick' ? ['light'] : ['light', 'dark', 'contrast'];
@@ -28,7 +29,10 @@ const lookAt = async (page: Page, name: string): Promise<Picture[]> => {
   const faults: string[] = [];
   const note = (where: string | number, found: string[]) =>
     faults.push(...found.map((fault) => `${where}: ${fault}`));
-  for (const size of Object.values(WINDOWS)) {
+  // A phone has other controls, so its tours stay in its window.
+  const isPhone = page.viewportSize()?.width === PHONE.width;
+  const sizes = isPhone ? [PHONE] : Object.values(WINDOWS);
+  for (const size of sizes) {
     await page.setViewportSize(size);
     note(size.width, await layoutFaults(page));
     for (const theme of size === WINDOWS.zoomed ? ['light'] : THEMES) {
@@ -36,11 +40,12 @@ const lookAt = async (page: Page, name: string): Promise<Picture[]> => {
       await settled(page);
       const title = `${name}-${size.width}-${theme}`;
       pictures.push({ title, png: await page.screenshot({ path: `${PICTURES}/${title}.png` }) });
-      if (size === WINDOWS.small) note(theme, await axeFindings(page, { colorsOnly: theme !== 'light' }));
+      if (size === sizes[0]) note(theme, await axeFindings(page, { colorsOnly: theme !== 'light' }));
     }
   }
-  note('zoomed details', await zoomedDetailsFaults(page));
-  await page.setViewportSize(WINDOWS.small);
+  if (isPhone) note('words', await brokenWords(page));
+  else note('zoomed details', await zoomedDetailsFaults(page));
+  await page.setViewportSize(sizes[0]);
   await settled(page);
   expect.soft(faults, name).toEqual([]);
   return pictures;

@@ -4,3 +4,7 @@ export const WINDOWS = {
   large: { width: 1920, height: 1080 },
   zoomed: { width: 853, height: 480 },
 };
+
+/** One column: a phone, and a window of 1440 × 900 at 400 % zoom. */
+export const PHONE = { width: 390, height: 844 };
+export const MAGNIFIED = { width: 360, height: 225 };

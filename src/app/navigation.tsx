@@ -16,7 +16,7 @@ import type { ViewName } from '../ui/view-props.ts';
 import { clusterStatus } from './cluster-notes.ts';
 import { VIEWS, type Place } from './routing.ts';
 
-const EVERYTHING = 'all';
+export const EVERYTHING = 'all';
 const SHAPES: Record<HostRow['status'], Status> = {
   OK: 'ok',
   'Needs Attention': 'warning',
@@ -41,7 +41,7 @@ const itemOf = (host: HostRow): HostItem => {
 /** What the tree says of hosts: nothing of the machines on them, which come and go. */
 const hostItems = stableRows((state) => hostRowsIn(state).map(itemOf));
 
-const useTree = (): readonly TreeItem[] => {
+export const useTree = (): readonly TreeItem[] => {
   const hosts = useDerived(hostItems);
   const clusters = useKept(
     useClusterHealth().map((cluster) => ({

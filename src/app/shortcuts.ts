@@ -18,7 +18,7 @@ type Targets = {
 
 /** The panes in the order of the window, each with the places in it that take the focus, the likeliest first. */
 const PANES: readonly { pane: string; places: readonly string[] }[] = [
-  { pane: '.app-navigation', places: ['[tabindex="0"]', 'button'] },
+  { pane: '.app-navigation, .app-column-bar', places: ['[tabindex="0"]', 'button'] },
   { pane: '.ui-view-main', places: ['[role=grid]', '[tabindex="0"]', 'button'] },
   { pane: '.ui-view-details', places: ['[role=tab][tabindex="0"]', '[tabindex="0"]', 'button'] },
   { pane: '.ui-actions-pane', places: ['.ui-actions-body button', 'button'] },

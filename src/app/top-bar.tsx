@@ -1,5 +1,6 @@
 import { useDatacenter } from '../store/hooks.tsx';
 import { Button } from '../ui/button.tsx';
+import { useIsColumn } from '../ui/column.ts';
 import { Icon } from '../ui/icons.tsx';
 import type { BarMenu } from '../ui/menu-parts.tsx';
 import { MenuBar, MenuButton } from '../ui/menu.tsx';
@@ -17,14 +18,24 @@ type TopBarProps = {
 /** The name of the product, the menus, the search, the name of the open datacenter, and the way to the stage. */
 export function TopBar({ menus, onSearch, present }: TopBarProps) {
   const name = useDatacenter((state) => state.datacenter?.name ?? '');
+  const isColumn = useIsColumn();
   return (
     <>
       <strong className="app-product">Failover Lab</strong>
       <span className="app-kind">Simulation</span>
-      <MenuBar menus={menus} />
+      {isColumn ? (
+        <MenuButton
+          label="Main menu"
+          icon="menu"
+          iconOnly
+          actions={menus.map(({ id, label, actions }) => ({ id, label, items: actions }))}
+        />
+      ) : (
+        <MenuBar menus={menus} />
+      )}
       <button type="button" className="app-search" aria-keyshortcuts="Control+K" onClick={onSearch}>
         <Icon name="search" />
-        <span>
+        <span className={isColumn ? 'ui-visually-hidden' : undefined}>
           Find<span className="app-search-more"> a machine or a command</span>
         </span>
         <kbd aria-hidden="true">Ctrl+K</kbd>
@@ -32,14 +43,16 @@ export function TopBar({ menus, onSearch, present }: TopBarProps) {
       <h1 className="app-name" data-may-cut>
         <MenuButton label={name} actions={menus[0].actions.filter(({ id }) => SWITCHES.has(id))} />
       </h1>
-      <Button
-        icon="screen"
-        look={present.checked ? 'primary' : 'plain'}
-        aria-pressed={present.checked}
-        onClick={present.run}
-      >
-        Present
-      </Button>
+      {!isColumn && (
+        <Button
+          icon="screen"
+          look={present.checked ? 'primary' : 'plain'}
+          aria-pressed={present.checked}
+          onClick={present.run}
+        >
+          Present
+        </Button>
+      )}
     </>
   );
 }

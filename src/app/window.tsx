@@ -1,11 +1,12 @@
 /** The console's window: title bar, views, navigation, status bar. */
-import { useState, type FocusEvent } from 'react';
+import { useMemo, useState, type FocusEvent } from 'react';
 import { hostWithoutPower } from '../domain/faults/power.ts';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { CompareRequest } from '../domain/comparison.ts';
 import type { HostId } from '../domain/ids.ts';
 import { useOrder } from '../client/order.tsx';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
+import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { Panes } from '../ui/panes.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
@@ -28,6 +29,7 @@ import './window.css';
 const Dialogs = later(async () => (await import('./dialogs.tsx')).Dialogs);
 const Background = later(async () => (await import('./background.tsx')).Background);
 const Present = later(async () => (await import('./present.tsx')).Present);
+const ColumnBar = later(async () => (await import('./column-bar.tsx')).ColumnBar);
 const Announcer = later(async () => (await import('./announcer.tsx')).Announcer);
 
 const EVERYTHING: Extract<Opened, { kind: 'orders' }> = { kind: 'orders', what: 'everything', on: null };
@@ -111,6 +113,9 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     onSave: withFiles((its) => its.download()),
   });
   const [isFolded, toggle, isNarrow] = useFolded('navigation', 900);
+  const isColumn = useIsColumn();
+  const [isOpen, setOpen] = useState(false);
+  const actionsSheet = useMemo(() => ({ isOpen, setOpen }), [isOpen]);
   const isPaused = useDatacenter(({ transport }) => transport.mode !== 'playing');
   const isPast = useDatacenter(({ past }) => past !== null);
   const navigation = (
@@ -126,45 +131,54 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   );
   return (
     <AboutProvider value={writePlace(place)}>
-      <div
-        className="app-window"
-        data-paused={isPaused || undefined}
-        data-past={isPast || undefined}
-        onFocusCapture={markListFocus}
-        onBlurCapture={markListFocus}
-      >
-        <header className="app-top">
-          <Part name="The menu bar" look="line">
-            <TopBar menus={menus} present={present} onSearch={() => open(EVERYTHING)} />
-          </Part>
-        </header>
-        <Panes
-          id="navigation"
-          side="left"
-          landmark={{ role: 'navigation', 'aria-label': 'Navigation' }}
-          size="var(--pane-navigation)"
-          fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
-          pane={navigation}
+      <ActionsSheetContext value={actionsSheet}>
+        <div
+          className="app-window"
+          data-paused={isPaused || undefined}
+          data-past={isPast || undefined}
+          onFocusCapture={markListFocus}
+          onBlurCapture={markListFocus}
         >
-          <main className="app-view">
-            <View key={run} name={place.view} props={props} doors={doors} />
-          </main>
-        </Panes>
-        <div>
-          <Part name="Background tasks" look="line" loading={null}>
-            <Background place={place} go={go} files={files} onOpen={open} />
-          </Part>
-          {isPresenting && (
-            <DialogPart title="The stage" onClose={present.run}>
-              <Present files={files} selected={place.selected ?? place.within} onClose={present.run} />
-            </DialogPart>
-          )}
-          <StatusBar onOpen={open} />
-          <Part name="Announcements for screen readers" look="line" loading={null}>
-            <Announcer />
-          </Part>
+          <header className="app-top">
+            <Part name="The menu bar" look="line">
+              <TopBar menus={menus} present={present} onSearch={() => open(EVERYTHING)} />
+            </Part>
+            {isColumn && (
+              <nav className="app-column-bar" aria-label="Navigation">
+                <Part name="The view menu" look="line" loading={null}>
+                  <ColumnBar place={place} go={go} />
+                </Part>
+              </nav>
+            )}
+          </header>
+          <Panes
+            id="navigation"
+            side="left"
+            landmark={{ role: 'navigation', 'aria-label': 'Navigation' }}
+            size="var(--pane-navigation)"
+            fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
+            pane={isColumn ? null : navigation}
+          >
+            <main className="app-view">
+              <View key={run} name={place.view} props={props} doors={doors} />
+            </main>
+          </Panes>
+          <div>
+            <Part name="Background tasks" look="line" loading={null}>
+              <Background place={place} go={go} files={files} onOpen={open} />
+            </Part>
+            {isPresenting && (
+              <DialogPart title="The stage" onClose={present.run}>
+                <Present files={files} selected={place.selected ?? place.within} onClose={present.run} />
+              </DialogPart>
+            )}
+            <StatusBar onOpen={open} />
+            <Part name="Announcements for screen readers" look="line" loading={null}>
+              <Announcer />
+            </Part>
+          </div>
         </div>
-      </div>
+      </ActionsSheetContext>
       {dialog !== null && (
         <DialogPart title="The dialog" onClose={() => open(null)}>
           <Dialogs

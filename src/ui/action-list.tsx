@@ -72,9 +72,12 @@ export function ActionButton({ action, iconOnly }: { action: Action; iconOnly?: 
         aria-label={iconOnly ? label : undefined}
         title={iconOnly ? label : disabled}
         data-reason={disabled}
-        onClick={({ currentTarget }) =>
-          items && disabled === undefined ? setMenuAt(menuPointOf(currentTarget)) : runAction(action)
-        }
+        onClick={({ currentTarget }) => {
+          // The focus shows the reason, and Safari gives none to a button that is tapped.
+          if (disabled !== undefined) currentTarget.focus();
+          else if (items) setMenuAt(menuPointOf(currentTarget));
+          else runAction(action);
+        }}
       >
         <span className="ui-menu-icon">{icon && <Icon name={icon} />}</span>
         {!iconOnly && (

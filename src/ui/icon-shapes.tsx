@@ -104,6 +104,7 @@ export const iconShapes = {
       <path d="M8 4v4.2l2.8 1.8" />
     </>
   ),
+  menu: <path d="M2 4h12M2 8h12M2 12h12" />,
   search: (
     <>
       <circle cx="6.5" cy="6.5" r="4.5" {...soft} />

@@ -1,6 +1,7 @@
 import { Menu } from '@base-ui/react/menu';
 import { Fragment, useId } from 'react';
 import { runAction, type Action } from './action.ts';
+import { useIsColumn } from './column.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { popupLayer } from './popup-layer.ts';
 
@@ -92,14 +93,17 @@ type SurfaceProps = {
 };
 
 export function MenuSurface({ actions, side = 'bottom', anchor, label }: SurfaceProps) {
+  // One column has no room beside a menu, so a submenu opens over its parent.
+  const isColumn = useIsColumn();
   return (
     <Menu.Portal container={popupLayer()}>
       <Menu.Positioner
         className="ui-menu-positioner"
-        side={side}
+        side={isColumn ? 'bottom' : side}
         align="start"
         anchor={anchor}
         collisionPadding={4}
+        collisionAvoidance={isColumn ? { side: 'shift', align: 'shift' } : undefined}
       >
         <Menu.Popup
           className="ui-menu"

@@ -1,13 +1,17 @@
-import { useState, type ReactNode } from 'react';
+import { use, useState, type MouseEvent, type ReactNode } from 'react';
 import type { ActionListProps } from './action-list.tsx';
 import { ActionsPane } from './actions-pane.tsx';
+import { ActionsSheetContext, useIsColumn } from './column.ts';
 import { EmptyState } from './empty-state.tsx';
 import { formatCount } from './format.ts';
+import { later } from './later.tsx';
 import { Panes } from './panes.tsx';
-import { Part } from './part.tsx';
+import { DialogPart, Part } from './part.tsx';
 import { ToolButton } from './tool-button.tsx';
 import { useFolded, useMedia } from './use-media.ts';
 import './view-layout.css';
+
+const ActionsSheet = later(async () => (await import('./actions-sheet.tsx')).ActionsSheet);
 
 type ViewLayoutProps = {
   title: string;
@@ -29,25 +33,36 @@ type ViewLayoutProps = {
   foldActions?: boolean;
 };
 
-/** The frame of every view: results, details of the selection below, actions at the right. */
+/** Whether a click is on a row of a list or an item of a tree, and not on a link or button inside it. */
+const isOnObject = ({ target }: MouseEvent): boolean =>
+  (target as Element).closest('a, button, [aria-selected]')?.matches('[role=row], [role=treeitem]') === true;
+
+/**
+ * The frame of every view: results, details of the selection below, actions at the right. In one column the details start
+ * closed, and a tap on an object opens the actions as a sheet.
+ */
 export function ViewLayout(props: ViewLayoutProps) {
   const { title, count, tools, band, main, details, rows, longDetails, sections, foldActions } = props;
   const [isFolded, toggle] = useFolded(
     foldActions ? `actions-${title}` : 'actions',
     foldActions ? 1600 : 1100,
   );
+  const isColumn = useIsColumn();
+  const sheet = use(ActionsSheetContext);
+  const [isEnlarged, setEnlarged] = useEnlarged(longDetails);
+  const closeSheet = () => sheet.setOpen(false);
   return (
     <Panes
       id="actions"
       side="right"
       size="var(--pane-actions)"
       fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
-      pane={<ActionsPane sections={sections} isFolded={isFolded} onToggle={toggle} />}
+      pane={isColumn ? null : <ActionsPane sections={sections} isFolded={isFolded} onToggle={toggle} />}
     >
-      <WithDetails details={details} rows={rows} longDetails={longDetails}>
+      <WithDetails details={details} rows={rows} isEnlarged={isEnlarged} setEnlarged={setEnlarged}>
         <section className="ui-view-main" aria-label={title}>
           <header className={band ? 'ui-visually-hidden' : 'ui-view-title'}>
-            <h2>{title}</h2>
+            <h2 className={isColumn ? 'ui-visually-hidden' : undefined}>{title}</h2>
             <span className="ui-view-count">{typeof count === 'number' ? formatCount(count) : count}</span>
             {tools}
           </header>
@@ -56,27 +71,51 @@ export function ViewLayout(props: ViewLayoutProps) {
               {band}
             </Part>
           )}
-          <div className="ui-view-body">
+          <div
+            className="ui-view-body"
+            role="presentation"
+            onClick={(event) => isColumn && isOnObject(event) && sheet.setOpen(true)}
+          >
             <Part name={`The ${title} pane`}>{main}</Part>
           </div>
         </section>
       </WithDetails>
+      {isColumn && sheet.isOpen && (
+        <DialogPart title="Actions" onClose={closeSheet}>
+          <ActionsSheet
+            sections={sections}
+            onDetails={details ? () => setEnlarged(true) : undefined}
+            onClose={closeSheet}
+          />
+        </DialogPart>
+      )}
     </Panes>
   );
 }
 
-type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows' | 'longDetails'> & { children: ReactNode };
-
-/** The pane is there from the start: if it came with the first selection, the row just clicked would move away. */
-function WithDetails({ details, rows = 16, longDetails = false, children }: WithDetailsProps) {
+/** Whether the details are expanded. They expand by themselves for a long text that would not fit. */
+function useEnlarged(longDetails = false) {
+  const isColumn = useIsColumn();
   const [isEnlarged, setEnlarged] = useState(false);
   const [wasLong, setWasLong] = useState(false);
   const isLow = useMedia('(max-height: 899px)');
   if (wasLong !== longDetails) {
     setWasLong(longDetails);
-    if (longDetails && isLow) setEnlarged(true);
+    if (longDetails && (isLow || isColumn)) setEnlarged(true);
   }
-  const isClosed = useMedia('(max-height: 559px)') && !isEnlarged;
+  return [isEnlarged, setEnlarged] as const;
+}
+
+type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows'> & {
+  isEnlarged: boolean;
+  setEnlarged: (isEnlarged: boolean) => void;
+  children: ReactNode;
+};
+
+/** The pane is there from the start: if it came with the first selection, the row just clicked would move away. */
+function WithDetails({ details, rows = 16, isEnlarged, setEnlarged, children }: WithDetailsProps) {
+  const isColumn = useIsColumn();
+  const isClosed = (useMedia('(max-height: 559px)') || isColumn) && !isEnlarged;
   const label = isEnlarged ? 'Collapse the details' : 'Expand the details';
   const pane = (
     <section className="ui-view-details" aria-label="Details">

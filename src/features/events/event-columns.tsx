@@ -41,6 +41,7 @@ export const eventColumns = ({
       id: 'level',
       title: 'Level',
       width: 96,
+      narrow: 96,
       grow: 0,
       value: (fact) => levelOf(fact).rank,
       text: levelText,
@@ -73,6 +74,7 @@ export const eventColumns = ({
       id: 'description',
       title: 'Description',
       width: 260,
+      narrow: 240,
       grow: 8,
       value: (fact) => factSentence(fact, nameOf),
       render: (fact) => (

@@ -37,11 +37,12 @@ function Evacuating({ id }: Pick<MeasuredHost, 'id'>) {
 export const HIDDEN_AT_FIRST: readonly string[] = ['model', 'paths', 'disks'];
 
 export const HOST_COLUMNS: readonly GridColumn<MeasuredHost>[] = [
-  { id: 'name', title: 'Name', width: 105, names: true, value: ({ name }) => name },
+  { id: 'name', title: 'Name', width: 105, narrow: 105, names: true, value: ({ name }) => name },
   {
     id: 'status',
     title: 'Host Status',
     width: 170,
+    narrow: 150,
     grow: 2,
     value: ({ status }) => status,
     render: ({ id, status, evacuating }) =>
@@ -55,6 +56,7 @@ export const HOST_COLUMNS: readonly GridColumn<MeasuredHost>[] = [
     id: 'node',
     title: 'Node State',
     width: 94,
+    narrow: 90,
     word: 'node',
     value: ({ node }) => node,
     render: ({ node }) => (node === null ? '' : <StatusBadge status={NODE_STATES[node]} text={node} />),

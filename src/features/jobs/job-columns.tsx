@@ -17,12 +17,13 @@ export const jobColumns = (
   errorText: ErrorText,
   longest: Longest,
 ): readonly GridColumn<JobRow>[] => [
-  { id: 'name', title: 'Name', width: 215, value: ({ name }) => name },
+  { id: 'name', title: 'Name', width: 215, narrow: 160, value: ({ name }) => name },
   { id: 'number', title: 'Number', width: 65, grow: 0, numeric: true, value: ({ number }) => number },
   {
     id: 'status',
     title: 'Status',
     width: 186,
+    narrow: 186,
     grow: 0,
     value: ({ state }) => state,
     text: ({ state }) => JOB_STATES[state].text,

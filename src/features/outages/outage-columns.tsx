@@ -30,6 +30,7 @@ export const outageColumns = (
     id: 'vm',
     title: 'Virtual Machine',
     width: 150,
+    narrow: 112,
     value: ({ name }) => name,
     render: ({ vm, name }) => (
       <LinkButton inGrid onClick={() => onOpen(vm)}>
@@ -55,6 +56,7 @@ export const outageColumns = (
     id: 'downtime',
     title: 'Downtime',
     width: 90,
+    narrow: 90,
     grow: 0,
     numeric: true,
     unsearchable: true,
@@ -66,6 +68,7 @@ export const outageColumns = (
     id: 'state',
     title: 'Type',
     width: 142,
+    narrow: 142,
     grow: 0,
     hint: 'Planned: caused by an action that an administrator started',
     value: (outage) => stateOf(outage).text,

@@ -1,5 +1,5 @@
 /** The headline, with the way to a failover while all is well. In an untouched datacenter that way is one click. */
-import { useRef } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { Band, useHeadline } from '../../explain/headline-band.tsx';
 import type { Headline } from '../../explain/headline.ts';
 import { useOrder } from '../../client/order.tsx';
@@ -28,7 +28,13 @@ const welcome = ({ name, vms }: Host): Headline => ({
 /** The second half of a double-click would be refused: the power is already off. */
 const isSecondClick = ({ detail }: { detail: number }): boolean => detail > 1;
 
-export function OverviewBand({ onKill }: { onKill: (host: null) => void }) {
+type OverviewBandProps = {
+  onKill: (host: null) => void;
+  /** Between the sentence and the button. */
+  figures?: ReactNode;
+};
+
+export function OverviewBand({ onKill, figures }: OverviewBandProps) {
   const headline = useHeadline();
   const victim = useDerived(firstVictim);
   const readOnly = useReadOnly();
@@ -43,6 +49,7 @@ export function OverviewBand({ onKill }: { onKill: (host: null) => void }) {
   };
   return (
     <Band ref={sentence} headline={isCalm && victim ? welcome(victim) : headline}>
+      {figures}
       {isCalm && (
         <Button
           look="primary"

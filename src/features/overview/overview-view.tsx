@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import type { HostId } from '../../domain/ids.ts';
 import { useReadOnly } from '../../store/rows.ts';
+import { useIsColumn } from '../../ui/column.ts';
 import { useMedia } from '../../ui/use-media.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -27,12 +28,14 @@ type OverviewProps = ViewProps & {
 
 export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults }: OverviewProps) {
   const isLarge = useMedia('(min-width: 1600px)');
+  const isColumn = useIsColumn();
+  const figures = <Figures goTo={goTo} />;
   const readOnly = useReadOnly();
   const lastHour = <Section title="Last hour">{charts}</Section>;
   return (
     <ViewLayout
       title="Overview"
-      band={<OverviewBand onKill={onKill} />}
+      band={<OverviewBand onKill={onKill} figures={isColumn && figures} />}
       sections={[
         {
           title: 'Datacenter',
@@ -60,7 +63,7 @@ export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults }: 
       main={
         <div className="overview">
           <div className={isLarge ? 'overview-grid overview-large' : 'overview-grid'}>
-            <Figures goTo={goTo} />
+            {!isColumn && figures}
             <div className="overview-column">
               <Section title="Map" link={{ label: 'Open the Map', run: () => goTo('map') }}>
                 <div className="overview-map">{map}</div>

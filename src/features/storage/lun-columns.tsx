@@ -40,11 +40,12 @@ const contentText = ({ vms, vmNames, use }: LunRow): string => {
 };
 
 export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
-  { id: 'name', title: 'LUN', width: 110, names: true, word: 'lun', value: ({ name }) => name },
+  { id: 'name', title: 'LUN', width: 110, narrow: 110, names: true, word: 'lun', value: ({ name }) => name },
   {
     id: 'state',
     title: 'State',
     width: 132,
+    narrow: 128,
     grow: 0,
     hint: 'State of the disk resource in the cluster',
     value: ({ state }) => state,
@@ -55,6 +56,7 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
     id: 'ownerName',
     title: 'Owner',
     width: 90,
+    narrow: 90,
     names: true,
     word: 'ownerNode',
     value: ({ ownerName }) => ownerName,

@@ -10,16 +10,17 @@ const memoryText = (vm: VmRow): string => `${vm.dynamicMemory ? '≥ ' : ''}${fo
 
 /** `largestMB`: the memory that a full bar stands for. `hasRoles`: some applications are followed by "active" or "passive". */
 export const vmColumns = (clock: ClockText, largestMB: number, hasRoles: boolean): GridColumn<VmRow>[] => [
-  { id: 'name', title: 'Name', width: 92, names: true, value: (vm) => vm.name },
+  { id: 'name', title: 'Name', width: 92, narrow: 92, names: true, value: (vm) => vm.name },
   {
     id: 'status',
     title: 'Status',
     width: 168,
+    narrow: 138,
     grow: 3,
     value: (vm) => statusText(vm.status),
     render: (vm) => <VmStatusCell row={vm} />,
   },
-  { id: 'host', title: 'Host', width: 80, names: true, value: (vm) => vm.hostName || null },
+  { id: 'host', title: 'Host', width: 80, narrow: 80, names: true, value: (vm) => vm.hostName || null },
   {
     id: 'memory',
     title: 'Memory',

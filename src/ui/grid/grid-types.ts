@@ -14,6 +14,8 @@ export type GridColumn<Row> = {
   render?: (row: Row) => ReactNode;
   /** The least width, at the base type size. */
   width?: number;
+  /** The least width on a phone. There, only columns with this are always shown; without any, the first two are. */
+  narrow?: number;
   /** Its share of the room that is left over; 1 if left out. */
   grow?: number;
   /** It is shown only while there is room. The column with 1 is the last to leave. */

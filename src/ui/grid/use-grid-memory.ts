@@ -1,5 +1,6 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { Action } from '../action.ts';
+import { useIsColumn } from '../column.ts';
 import type { GridColumn, GridSizing, GridSort } from './grid-types.ts';
 import { useStored } from '../stored.ts';
 
@@ -28,9 +29,11 @@ export type GridMemory<Row> = Kept & {
  */
 export function useGridMemory<Row>(
   name: string,
-  columns: readonly GridColumn<Row>[],
+  all: readonly GridColumn<Row>[],
   { hidden = [], groupBy = null }: { hidden?: readonly string[]; groupBy?: string | null } = {},
 ): GridMemory<Row> {
+  const isColumn = useIsColumn();
+  const columns = useMemo(() => (isColumn ? narrowed(all) : all), [all, isColumn]);
   const untouched: Kept = { hidden, sort: null, sizing: {}, groupBy };
   const [kept, keep] = useStored(`failover-lab.grid.${name}`, untouched, isKept);
   const [shown, setShown] = useState<readonly string[]>([]);
@@ -77,6 +80,16 @@ export function useGridMemory<Row>(
     groupActions: shortened([{ id: null, title: 'No groups' }, ...columns.slice(1)].map(groupAction)),
   };
 }
+
+/** The columns for a narrow window: the few that matter most stay, and the others leave from the right while they lack room. */
+const narrowed = <Row>(columns: readonly GridColumn<Row>[]): GridColumn<Row>[] => {
+  const isChosen = columns.some(({ narrow }) => narrow !== undefined);
+  return columns.map((column, index) =>
+    (isChosen ? column.narrow !== undefined : index < 2)
+      ? { ...column, width: column.narrow ?? column.width, optional: undefined }
+      : { ...column, optional: index + 1 },
+  );
+};
 
 /** A menu has at most 12 entries, and the header's menu needs two for other things. */
 const MOST_COLUMNS = 10;

@@ -1,0 +1,40 @@
+/** The window below 700 px: on a phone, and at 400 % zoom. */
+import { expect, test, type Locator } from '@playwright/test';
+import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { Lab } from '../console.ts';
+import { layoutFaults } from '../layout.ts';
+import { brokenWords, showView } from '../phone.ts';
+import { PHONE } from '../screens/windows.ts';
+
+const expectInSight = (locator: Locator) => expect(locator).toBeInViewport({ ratio: 0.99 });
+
+test.describe(() => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+  test('given a phone, then the first screen and each question can be read without scrolling, and a tap leads to actions', async ({
+    page,
+  }) => {
+    test.slow();
+    const lab = await Lab.open(page);
+    const headline = page.getByRole('region', { name: 'What is happening' }).getByRole('heading');
+    const faults = async () => [...(await layoutFaults(page)), ...(await brokenWords(page))];
+    await expect(headline).toHaveText('A simulated Hyper-V cluster. Break it.');
+    await expectInSight(headline);
+    await expectInSight(page.getByRole('button', { name: /^Cut the power/ }));
+    expect(await faults()).toEqual([]);
+
+    await showView(page, 'Virtual Machines');
+    await page.getByRole('gridcell', { name: 'VM-SQL01', exact: true }).tap();
+    await page.getByRole('dialog', { name: 'Actions' }).getByRole('button', { name: 'Pause' }).tap();
+    await expect(lab.row('Virtual Machines', 'VM-SQL01')).toContainText('Paused');
+
+    for (const { id, title, answer } of QUESTIONS) {
+      await page.goto(`./#question=${id}`);
+      const band = page.getByRole('region', { name: 'Question' });
+      await expectInSight(band.getByRole('heading', { name: title }));
+      await expectInSight(band.getByText(answer));
+      await expectInSight(headline);
+      expect.soft(await brokenWords(page), id).toEqual([]);
+    }
+  });
+});

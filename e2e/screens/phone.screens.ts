@@ -1,0 +1,128 @@
+import { test } from '@playwright/test';
+import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { chooseInMenu, showView } from '../phone.ts';
+import { tour } from './tour.ts';
+import { PHONE } from './windows.ts';
+
+test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+const failover = withOrders(sample('reference'), powerLoss('HVNODE02'));
+const LISTS = ['Hosts', 'Virtual Machines', 'Storage', 'Jobs', 'Events', 'Outages'] as const;
+
+tour('phone: views', async ({ page, lab, look }) => {
+  await page.getByRole('button', { name: /^Cut the power/ }).waitFor();
+  await look('phone-first-visit');
+  await lab.runFile(
+    withOrders(
+      sample('reference'),
+      { at: '1s', do: 'createCheckpoint', vm: 'VM-EX01', checkpoint: 'Before the update' },
+      powerLoss('HVNODE02'),
+    ),
+    46_000,
+  );
+  for (const view of ['Overview', 'Map', 'Validation']) {
+    await showView(page, view);
+    await look(`phone-${view.toLowerCase()}`);
+  }
+  for (const view of LISTS) {
+    const name = `phone-${view.toLowerCase().replace(' ', '-')}`;
+    await showView(page, view);
+    await lab.grid(view).getByRole('row').nth(1).waitFor();
+    await look(name);
+    await lab
+      .grid(view)
+      .getByRole('row')
+      .nth(1)
+      .tap({ position: { x: 4, y: 10 } });
+    const showDetails = page.getByRole('button', { name: 'Show details' });
+    await showDetails.waitFor();
+    if (view === 'Virtual Machines') await look(`${name}-actions`);
+    await showDetails.tap();
+    await look(`${name}-details`);
+  }
+});
+
+tour('phone: menus, tree and time', async ({ page, lab, look }) => {
+  await lab.runFile(failover, 180_000);
+  await page.getByRole('button', { name: /^View: / }).tap();
+  await page.getByRole('menu').waitFor();
+  await look('phone-menu-views');
+  await page.keyboard.press('Escape');
+  await chooseInMenu(page, 'File');
+  await page.getByRole('menuitem', { name: /^Save/ }).waitFor();
+  await look('phone-menu-file');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Tree' }).tap();
+  await page.getByRole('tree').waitFor();
+  await look('phone-tree');
+  await page.getByRole('treeitem', { name: /^HVNODE03/ }).tap();
+  await page.getByRole('dialog').getByRole('button', { name: 'HVNODE03', exact: true }).waitFor();
+  await look('phone-host-actions');
+  await page.getByRole('button', { name: 'Close' }).tap();
+  await showView(page, 'Map');
+  await lab.strip.tap({ position: { x: 40, y: 14 } });
+  await page.getByRole('button', { name: /^Back to now/ }).waitFor();
+  await look('phone-past');
+});
+
+tour('phone: dialogs', async ({ page, lab, look }) => {
+  await lab.runFile(failover, 180_000);
+  const lookAtDialog = async (name: string) => {
+    await page.getByRole('dialog').waitFor();
+    await page.locator('[role=dialog] [aria-busy=true]').first().waitFor({ state: 'hidden' });
+    await page
+      .getByText(/^(Creating the report|Calculating the downtime)…/)
+      .first()
+      .waitFor({ state: 'hidden' });
+    await look(`phone-dialog-${name}`);
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  };
+  for (const [menu, entry] of [
+    ['Faults', 'Kill a node'],
+    ['Faults', 'Active faults'],
+    ['Actions', 'Find a machine'],
+    ['Actions', 'Branches'],
+    ['File', 'New datacenter'],
+    ['File', 'My datacenters'],
+    ['File', 'Sample datacenters'],
+    ['File', 'Report'],
+  ]) {
+    await chooseInMenu(page, menu, entry);
+    await lookAtDialog(entry.toLowerCase().replaceAll(' ', '-'));
+  }
+  for (const words of ['move sql01 to hvnode03', 'drain hvnode03', 'new checkpoint']) {
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type(`${words}\n`);
+    await page.getByText('View Script').waitFor();
+    await lookAtDialog(words.split(' ')[0]);
+  }
+});
+
+tour('phone: links', async ({ page, lab, look }) => {
+  await lab.runFile(failover, 46_000);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await chooseInMenu(page, 'File', 'Copy link');
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).tap();
+  await look('phone-link-copied');
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  const open = page.getByRole('dialog').getByRole('button', { name: /^Open/ });
+  await open.waitFor();
+  await look('phone-link-followed');
+  await open.tap();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+
+  const longest = QUESTIONS.toSorted((a, b) => b.answer.length - a.answer.length)[0];
+  await page.goto(`./#question=${longest.id}`);
+  await page
+    .getByText(/\b[0-3] of 4 virtual machines available/)
+    .first()
+    .waitFor();
+  await lab.pause();
+  await look('phone-question');
+  await page.getByRole('button', { name: /^Try/ }).tap();
+  await page.getByRole('heading', { name: /downtime/ }).waitFor();
+  await look('phone-question-compared');
+});

@@ -1,0 +1,70 @@
+/** Takes the place of the side panes in one column: the views as a menu, the tree and the actions as sheets. */
+import { use, useRef, useState } from 'react';
+import { Button } from '../ui/button.tsx';
+import { ActionsSheetContext } from '../ui/column.ts';
+import { MenuButton } from '../ui/menu.tsx';
+import { placeOf } from '../ui/place-of.ts';
+import { Sheet } from '../ui/sheet.tsx';
+import { Tree } from '../ui/tree.tsx';
+import { EVERYTHING, useTree } from './navigation.tsx';
+import { VIEWS, type Place } from './routing.ts';
+
+type ColumnBarProps = { place: Place; go: (next: Partial<Place>) => void };
+
+const NOTHING_CHOSEN = { selected: null, tab: null, query: '', within: null };
+
+export function ColumnBar({ place, go }: ColumnBarProps) {
+  const actions = use(ActionsSheetContext);
+  const [isTreeOpen, setTreeOpen] = useState(false);
+  const current = VIEWS.find(({ name }) => name === place.view)!;
+  const views = VIEWS.map(({ name: view, title, icon }) => ({
+    id: view,
+    label: title,
+    icon,
+    run: () => go({ ...NOTHING_CHOSEN, view }),
+  }));
+  const closeTree = (isObjectChosen: boolean) => {
+    setTreeOpen(false);
+    actions.setOpen(isObjectChosen);
+  };
+  return (
+    <>
+      <MenuButton label={`View: ${current.title}`} icon={current.icon} actions={views}>
+        <strong>{current.title}</strong>
+      </MenuButton>
+      <Button aria-haspopup="dialog" onClick={() => setTreeOpen(true)}>
+        Tree
+      </Button>
+      <Button aria-haspopup="dialog" onClick={() => actions.setOpen(true)}>
+        Actions
+      </Button>
+      {isTreeOpen && <TreeSheet place={place} go={go} onClose={closeTree} />}
+    </>
+  );
+}
+
+/** The place that has the actions of an object. The Map has those of all objects. */
+const placeFor = (id: string, { view }: Place): Partial<Place> => {
+  if (id === EVERYTHING) return NOTHING_CHOSEN;
+  if (view === 'map') return { selected: id };
+  return { ...NOTHING_CHOSEN, view: placeOf(id)[0], within: id };
+};
+
+/** Arrow keys move through the tree. A tap or Enter leads on to the actions of the object. */
+function TreeSheet({ place, go, onClose }: ColumnBarProps & { onClose: (isObjectChosen: boolean) => void }) {
+  const selected = (place.view === 'map' ? place.selected : place.within) ?? EVERYTHING;
+  // A click selects and chooses in one event, before the new place is drawn.
+  const latest = useRef(selected);
+  const select = (id: string) => {
+    latest.current = id;
+    go(placeFor(id, place));
+  };
+  const choose = () => onClose(latest.current !== EVERYTHING);
+  return (
+    <Sheet title="Hosts and storage" onClose={() => onClose(false)}>
+      <div role="presentation" onClick={choose} onKeyDown={({ key }) => key === 'Enter' && choose()}>
+        <Tree label="Hosts and storage" items={useTree()} selected={selected} onSelect={select} />
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,56 @@
+/** In one column, the Actions pane is a sheet that rises from the bottom of the window. */
+import { useState } from 'react';
+import { ActionList, type ActionListProps } from './action-list.tsx';
+import type { Action } from './action.ts';
+import { Button } from './button.tsx';
+import { Sheet } from './sheet.tsx';
+
+type ActionsSheetProps = {
+  sections: readonly ActionListProps[];
+  /** Given while something with details is selected. */
+  onDetails?: () => void;
+  onClose: () => void;
+};
+
+/** Returns the submenu at the end of a path of ids. It is looked up at each frame, so that its entries stay current. */
+const submenuAt = (actions: readonly Action[], [id, ...rest]: readonly string[]): Action | undefined => {
+  const found = actions.find((action) => action.id === id && action.items);
+  return rest.length === 0 ? found : submenuAt(found?.items ?? [], rest);
+};
+
+/** A submenu takes the place of the list, since there is no room beside it. Any other action closes the sheet. */
+export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps) {
+  const [path, setPath] = useState<readonly string[]>([]);
+  const submenu = submenuAt(
+    sections.flatMap(({ actions }) => actions ?? []),
+    path,
+  );
+  const closing = (run?: () => void) => () => {
+    onClose();
+    run?.();
+  };
+  const entryOf = ({ items, note, ...action }: Action): Action => ({
+    ...action,
+    label: [items ? `${action.label}…` : action.label, note].filter(Boolean).join(' '),
+    run: items ? () => setPath(submenu ? [...path, action.id] : [action.id]) : closing(action.run),
+  });
+  const shown = submenu ? [{ title: submenu.label, actions: submenu.items! }] : sections;
+  return (
+    <Sheet
+      title="Actions"
+      onClose={onClose}
+      button={
+        submenu ? (
+          <Button onClick={() => setPath(path.slice(0, -1))}>Back</Button>
+        ) : (
+          onDetails && <Button onClick={closing(onDetails)}>Show details</Button>
+        )
+      }
+    >
+      {shown.map((section) => (
+        <ActionList key={section.title} {...section} actions={section.actions?.map(entryOf) ?? null} />
+      ))}
+      {shown.length === 0 && <p className="ui-action-empty">This view has no actions.</p>}
+    </Sheet>
+  );
+}

@@ -1,0 +1,11 @@
+/** Below 700 px the window is one column. The style sheets use the same width. */
+import { createContext } from 'react';
+import { useMedia } from './use-media.ts';
+
+export const useIsColumn = (): boolean => useMedia('(max-width: 699.98px)');
+
+/** Whether the sheet with the actions is open. The window keeps this, since a tap in the tree also changes the view. */
+export const ActionsSheetContext = createContext<{ isOpen: boolean; setOpen: (isOpen: boolean) => void }>({
+  isOpen: false,
+  setOpen: () => {},
+});

@@ -4,7 +4,7 @@ import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { Lab } from '../console.ts';
 import { layoutFaults } from '../layout.ts';
 import { brokenWords, showView } from '../phone.ts';
-import { PHONE } from '../screens/windows.ts';
+import { MAGNIFIED, PHONE } from '../screens/windows.ts';
 
 const expectInSight = (locator: Locator) => expect(locator).toBeInViewport({ ratio: 0.99 });
 
@@ -37,4 +37,26 @@ test.describe(() => {
       expect.soft(await brokenWords(page), id).toEqual([]);
     }
   });
+});
+
+test('given 400 % zoom, when the search and a menu are opened, then their entries can be seen and clicked', async ({
+  page,
+}) => {
+  await page.setViewportSize(MAGNIFIED);
+  await Lab.open(page);
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('kill a node');
+  const result = page.getByRole('option').first();
+  await expectInSight(result);
+  await result.click();
+  await page.getByRole('option', { name: /^HVNODE04/ }).click();
+  const kill = page.getByRole('button', { name: /^Kill .*HVNODE04/ });
+  await kill.scrollIntoViewIfNeeded();
+  await expectInSight(kill);
+  await kill.click();
+  await page.getByRole('button', { name: 'Main menu' }).click();
+  await page.getByRole('menuitem', { name: 'File' }).click();
+  await page.getByRole('menuitem', { name: /^Start over/ }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
 });

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { Button } from './button.tsx';
 import './copy-button.css';
 
@@ -28,7 +28,8 @@ export function CopyButton({ text, children = 'Copy', disabled, look, shownIn }:
   const [done, setDone] = useState<{ text: string; isCopied: boolean } | null>(null);
   // Another text was not copied yet.
   const result = done?.text === text ? done : null;
-  useEffect(() => {
+  // Before the page is drawn, so that the text is selected as soon as the button says so.
+  useLayoutEffect(() => {
     const element = (shownIn ?? own).current;
     if (result?.isCopied === false && element) getSelection()?.selectAllChildren(element);
   }, [result, shownIn]);

@@ -16,8 +16,8 @@ import { smallest } from './smallest.ts';
 export type Catch = {
   by: string;
   wrong: string;
-  /** Orders of the shortest case that shows it. */
-  commands: number;
+  /** Shrinks the case, which takes a hundred runs, and counts the orders that are left. */
+  fewestCommands: () => number;
 };
 
 const CASES = new URL('../../scenarios/', import.meta.url).pathname;
@@ -49,7 +49,7 @@ const inRepeatedRuns = (wires?: Wiring): Catch | null => {
     const differs = (part: readonly JournalEntry[]) =>
       endOf(seed, part, now, false, wires) !== endOf(seed, part, now, true, wires);
     if (wrong.length > 0 || !differs(journal)) continue;
-    return { by: seed, wrong: 'I-33 another state', commands: smallest(journal, differs).length };
+    return { by: seed, wrong: 'I-33 another state', fewestCommands: () => smallest(journal, differs).length };
   }
   return null;
 };
@@ -59,13 +59,9 @@ const inRandomRuns = (from: number, to: number, seen: RegExp, wires?: Wiring): C
     const seed = `planted-${i}`;
     const { wrong } = randomRun(seed, { wires, heal: true });
     // Anything else that is wrong with the rules is for the swarm to tell.
-    if (!wrong.some((text) => seen.test(text))) continue;
-    const shrunk = shrinkRun(
-      seed,
-      wrong.find((text) => seen.test(text))!,
-      { wires },
-    );
-    return { by: seed, wrong: shrunk.wrong.join('\n'), commands: shrunk.commands };
+    const broken = wrong.find((text) => seen.test(text));
+    if (broken === undefined) continue;
+    return { by: seed, wrong: broken, fewestCommands: () => shrinkRun(seed, broken, { wires }).commands };
   }
   return null;
 };
@@ -80,18 +76,21 @@ const inCases = (wires?: Wiring): Catch | null => {
       return {
         by: `scenarios/${name}`,
         wrong: ['another trace', ...wrong].join('\n'),
-        commands: read.scenario.orders.length,
+        fewestCommands: () => read.scenario.orders.length,
       };
   }
   return null;
 };
 
 /** Runs before the cases are tried, and the most after that. */
-const [SOME, ALL] = [120, 600];
+const [SOME, ALL] = [20, 600];
 
 /** The first thing that notices what is wrong with these rules, in the words of `seen`; null when nothing does. */
 export const hunt = (seen: RegExp, wires?: Wiring): Catch | null =>
-  inRepeatedRuns(wires) ??
+  (seen.test('I-33') ? inRepeatedRuns(wires) : null) ??
   inRandomRuns(0, SOME, seen, wires) ??
   inCases(wires) ??
   inRandomRuns(SOME, ALL, seen, wires);
+
+/** Matches what `hunt` reports for a slip: the words of `seen`, or the kept trace of a scenario, which notices anything. */
+export const noticed = (seen: RegExp): RegExp => new RegExp(`another trace|${seen.source}`);

@@ -3,8 +3,7 @@ import react from '@vitejs/plugin-react';
 import { msw } from 'msw/vite';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vite';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
 /**
@@ -100,32 +99,4 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
   },
   server: { port: 5173 },
-  test: {
-    // A limit for tests that never end, not for how fast they are: the machine may have other things to do.
-    testTimeout: 120_000,
-    // The default leaves one core unused, which is half of a small computer.
-    maxWorkers: '100%',
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'node',
-          environment: 'node',
-          include: ['{src,mocks,scripts,bench}/**/*.test.ts'],
-          exclude: ['e2e/**', '**/node_modules/**', 'src/ui/**'],
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'dom',
-          environment: 'happy-dom',
-          // Wide enough for panes to start unfolded.
-          environmentOptions: { happyDOM: { width: 1280, height: 720 } },
-          setupFiles: ['src/ui/testing/load-the-rest.ts'],
-          include: ['src/**/*.test.tsx', 'src/ui/**/*.test.ts'],
-        },
-      },
-    ],
-  },
 });

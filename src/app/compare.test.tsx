@@ -16,7 +16,6 @@ import { ProvedAdvice } from './compare.tsx';
 
 afterEach(cleanup);
 
-const RUN = { timeout: 15_000 };
 const kill = (host: string) => ({ at: 0, do: 'injectFault', fault: 'nodePowerLoss', host }) as const;
 
 /** Five minutes after the first action. */
@@ -46,10 +45,10 @@ const proved = async (shape: Shape, orders: ScenarioOrder[]) => {
   );
   show(shape, orders, why);
   const advice = within(await screen.findByRole('region', { name: 'What would have helped' }));
-  return (await advice.findAllByRole('listitem', {}, RUN)).map(({ textContent }) => textContent);
+  return (await advice.findAllByRole('listitem')).map(({ textContent }) => textContent);
 };
 
-describe('what would have helped', RUN, () => {
+describe('what would have helped', () => {
   it('given quorum that is still lost, then a witness saves all of the outage that was run', async () => {
     const lines = await proved({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' }, [kill('NODE2')]);
     expect(lines).toContainEqual(
@@ -80,14 +79,14 @@ describe('what would have helped', RUN, () => {
   });
 });
 
-describe('Compare', RUN, () => {
+describe('Compare', () => {
   it('given a change that costs quorum, then the refused action is listed; given one that does not apply, why', async () => {
     const request = { change: { kind: 'noWitness', name: 'CLUSTER1' } } as const;
     const dialog = (
       <CompareDialog request={request} start={startWhatIf} map={null} onClose={vi.fn<() => void>()} />
     );
     show({ nodes: 2, vmsPerNode: 1 }, [kill('NODE2'), { at: 200_000, do: 'saveVm', vm: 'VM01' }], dialog);
-    const refused = await screen.findByRole('table', { name: 'Actions refused on the right: 1' }, RUN);
+    const refused = await screen.findByRole('table', { name: 'Actions refused on the right: 1' });
     expect(refused.textContent).toMatch(/08:03:20.*VM01.*no quorum/);
     expect(screen.getByRole('status').textContent).toMatch(
       /more downtime.*1 action of the history was refused/,
@@ -96,6 +95,6 @@ describe('Compare', RUN, () => {
     fireEvent.change(screen.getByLabelText('Compare with'), { target: { value: 'separateLun' } });
     expect(screen.queryByRole('table')).toBeNull();
     expect(screen.getByRole('progressbar')).toBeTruthy();
-    await screen.findByText('VM01 does not share a LUN with another virtual machine.', {}, RUN);
+    await screen.findByText('VM01 does not share a LUN with another virtual machine.');
   });
 });

@@ -32,7 +32,7 @@ beforeAll(async () => {
     const { lines, wrong } = runCase(parsed.scenario);
     return [...lines.map(({ text }) => `${text}\n`), ...wrong].join('');
   };
-}, 60_000);
+});
 
 afterAll(takeSwitches);
 
@@ -67,7 +67,7 @@ describe('a rule that is switched off', () => {
   it('given no switch, every scenario of the table comes out as it is kept', () => {
     const scenarios = [...new Set(SWITCHED_OFF.map(({ shownBy }) => shownBy))];
     expect(scenarios.filter((scenario) => run(scenario) !== kept(scenario))).toEqual([]);
-  }, 60_000);
+  });
 
   it.each(SWITCHED_OFF.map((off) => [`${off.rule} ${off.without}`, off] as const))('%s', (_, off) => {
     const { shownBy } = off;

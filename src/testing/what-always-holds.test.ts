@@ -26,7 +26,7 @@ beforeAll(async () => {
     if (run.sound()) act(run, tools);
     return run.wrong;
   };
-}, 60_000);
+});
 
 afterAll(takeSwitches);
 

@@ -114,10 +114,8 @@ describe('the list of all outages', () => {
     expect(await screen.findByText(/^No outages yet/)).toBeTruthy();
     kill(engine, 'NODE2');
     runUntil(10_000);
-    expect(
-      await screen.findByText('Ongoing', { selector: '.ui-status-text' }, { timeout: 5_000 }),
-    ).toBeTruthy();
+    expect(await screen.findByText('Ongoing', { selector: '.ui-status-text' })).toBeTruthy();
     runUntil(300_000);
-    expect(await screen.findByText('1 min 43 s', {}, { timeout: 5_000 })).toBeTruthy();
+    expect(await screen.findByText('1 min 43 s')).toBeTruthy();
   });
 });

@@ -97,7 +97,7 @@ describe('details', () => {
     async (_, shape, text) => {
       opened(shape);
       const heading = details().getByRole('heading', { name: 'If NODE1 fails' });
-      await waitFor(() => expect(heading.nextElementSibling?.textContent).toMatch(text), { timeout: 5_000 });
+      await waitFor(() => expect(heading.nextElementSibling?.textContent).toMatch(text));
     },
   );
 

@@ -157,7 +157,7 @@ describe('two branches', () => {
       for (const kind of KINDS)
         expect([...store.getState().tables[kind].values()]).toEqual(Object.values(fresh[kind]));
     }
-  }, 30_000);
+  });
 });
 
 describe('a proof', () => {

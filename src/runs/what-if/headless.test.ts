@@ -10,7 +10,7 @@ const SAMPLES: Record<string, () => Trial[]> = {
     Array.from({ length: 12 }, (_, number) => incidentTrials('what-if', number)).flat(),
 };
 
-describe('Compare and Why?', { timeout: 60_000 }, () => {
+describe('Compare and Why?', () => {
   it.each(Object.keys(SAMPLES))(
     'given %s, then the results equal headless runs of edited files',
     (sample) => {

@@ -1,0 +1,32 @@
+/** What all tests of components share: how they wait, and an empty page for each. */
+import { cleanup, configure, getConfig, renderHook } from '@testing-library/react';
+import { afterAll, afterEach } from 'vitest';
+
+const usual = { ...getConfig() };
+
+/** React runs the effects that are still due before it starts another render. */
+const runPendingEffects = () => renderHook(() => {}, { container: document.createElement('div') }).unmount();
+
+configure({
+  // A limit for what never appears. The default of one second is too short on a busy machine.
+  asyncUtilTimeout: 30_000,
+  // `findBy` and `waitFor` see a change of the page before React has run the effects of that render.
+  asyncWrapper: async (wait) => {
+    const found: unknown = await usual.asyncWrapper(wait);
+    runPendingEffects();
+    return found;
+  },
+});
+
+afterEach(cleanup);
+
+afterAll(() => {
+  configure(usual);
+  localStorage.clear();
+  sessionStorage.clear();
+  history.replaceState(null, '', '/');
+  getSelection()?.removeAllRanges();
+  document.body.replaceChildren();
+  for (const element of [document.documentElement, document.body])
+    for (const name of element.getAttributeNames()) element.removeAttribute(name);
+});

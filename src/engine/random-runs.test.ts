@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { randomRun } from './testing/random-run.ts';
 import { addTally, COLUMNS, newTally, sorted } from './testing/tally.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 
-const RUNS = 1_000;
+const RUNS = sampleSize(40, 1_000);
 
 describe(`${RUNS} random runs of 30 simulated minutes, and 75 more with every fault healed`, () => {
   it('break no invariant', () => {
@@ -22,5 +23,5 @@ describe(`${RUNS} random runs of 30 simulated minutes, and 75 more with every fa
     expect(
       results.filter(({ wrong }) => wrong.length > 0).map(({ seed, wrong }) => [seed, ...wrong]),
     ).toEqual([]);
-  }, 120_000);
+  });
 });

@@ -11,8 +11,9 @@ import { datacenter } from './testing/datacenters.ts';
 import { diceOf } from './testing/dice.ts';
 import { randomRun } from './testing/random-run.ts';
 import { randomScenario } from './testing/random-scenario.ts';
+import { IS_THOROUGH, sampleSize } from '../testing/sample-size.ts';
 
-const RUNS = 60;
+const RUNS = { numRuns: sampleSize(15, 60), ...(IS_THOROUGH ? {} : { seed: 1 }) };
 
 type Run = { seed: string; journal: readonly JournalEntry[]; now: number };
 
@@ -35,7 +36,7 @@ const storedAndOpened = (engine: Engine): Engine =>
   reopenEngine(JSON.parse(JSON.stringify(storedForm(engine.world))) as { version: number }, null);
 
 const seeds = fc.stringMatching(/^[a-z0-9]{1,8}$/);
-const each = (property: (seed: string) => void) => fc.assert(fc.property(seeds, property), { numRuns: RUNS });
+const each = (property: (seed: string) => void) => fc.assert(fc.property(seeds, property), RUNS);
 
 describe('the same scenario, seed and orders', () => {
   it('give the same trace and the same state hash', () => {
@@ -45,7 +46,7 @@ describe('the same scenario, seed and orders', () => {
       expect(again.hash).toBe(run.hash);
       expect(replay(run)).toEqual(again);
     });
-  }, 60_000);
+  });
 
   it('also after a snapshot, stored as JSON and restored, at ten random settled instants', () => {
     each((seed) => {
@@ -71,7 +72,7 @@ describe('the same scenario, seed and orders', () => {
       const stops = Array.from({ length: 10 }, () => dice.below(run.now)).toSorted((a, b) => a - b);
       expect(engineAt(stops)).toEqual(straight);
     });
-  }, 60_000);
+  });
 
   it('also when forks are taken in between and go their own way', () => {
     each((seed) => {
@@ -84,7 +85,7 @@ describe('the same scenario, seed and orders', () => {
       };
       expect(replay(run, astray)).toEqual(replay(run));
     });
-  }, 60_000);
+  });
 
   it('tell facts in slices that add up to the whole trace', () => {
     each((seed) => {
@@ -102,7 +103,7 @@ describe('the same scenario, seed and orders', () => {
       const kept = allFacts(engine.world.history);
       expect(told.slice(-kept.length)).toEqual(kept);
     });
-  }, 60_000);
+  });
 });
 
 // ------------------------------------------------------------------------------------- any sequence of commands
@@ -203,18 +204,14 @@ describe('any sequence of commands', () => {
     ['in slices', inSlices],
     ['instant by instant', instantByInstant],
     ['with forks taken in between', withForks],
-  ] as const)(
-    'gives the same replies, trace and state hash: %s',
-    (_, pass) => {
-      fc.assert(
-        fc.property(profiles, steps, (profile, script) => {
-          expect(play(profile, script, pass)).toEqual(play(profile, script, atOnce));
-        }),
-        { numRuns: 60 },
-      );
-    },
-    60_000,
-  );
+  ] as const)('gives the same replies, trace and state hash: %s', (_, pass) => {
+    fc.assert(
+      fc.property(profiles, steps, (profile, script) => {
+        expect(play(profile, script, pass)).toEqual(play(profile, script, atOnce));
+      }),
+      RUNS,
+    );
+  });
 
   it('gives the same trace and state hash after a snapshot was stored and restored at ten random instants', () => {
     const tenths = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 10, maxLength: 10 });
@@ -238,7 +235,7 @@ describe('any sequence of commands', () => {
         // What was told before a restore is told once; the rest of the run is the same.
         expect({ ...restored, told: [] }).toEqual({ ...play(profile, script, atOnce), told: [] });
       }),
-      { numRuns: 60 },
+      RUNS,
     );
-  }, 60_000);
+  });
 });

@@ -20,6 +20,7 @@ import type { QuorumModel } from '../domain/records/failover-cluster.ts';
 import { MINUTE } from '../domain/units.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { watched } from '../engine/testing/watched.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 import { readFormText, valuesIn } from './form-file.ts';
 import { parseScenario } from './parse.ts';
 import { toFile } from './to-file.ts';
@@ -50,7 +51,7 @@ const scenarioOf = (values: FormValues) => {
   return read.scenario;
 };
 
-const RUNS = 120;
+const RUNS = sampleSize(30, 120);
 
 describe('the file of a form', () => {
   it('given any answers, when their file is read, then it is a datacenter with the same answers', () => {

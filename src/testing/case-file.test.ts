@@ -5,8 +5,9 @@ import { randomRun } from '../engine/testing/random-run.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
 import { fileOf, named, scenarioIn } from './case-file.ts';
+import { sampleSize } from './sample-size.ts';
 
-const SEEDS = Array.from({ length: 60 }, (_, i) => `file-${i}`);
+const SEEDS = Array.from({ length: sampleSize(20, 60) }, (_, i) => `file-${i}`);
 
 describe.each(SEEDS)('the random run of seed %s', (seed) => {
   it('given its datacenter as a file, when it is read, then nothing is missing or different', () => {

@@ -7,6 +7,7 @@ import kept from '../../engine/stored/shape.json' with { type: 'json' };
 import { storedForm } from '../../engine/stored/form.ts';
 import { randomRun } from '../../engine/testing/random-run.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { createMisfit } from './misfit.ts';
 import { openSaved } from './open-saved.ts';
 import type { Saved } from '../../protocol/saved.ts';
@@ -38,8 +39,8 @@ describe('a datacenter that is saved and opened elsewhere', () => {
   it.each([
     ['with its state', storedForm],
     ['with its actions alone', null],
-  ])('given 50 random ones %s, when they are opened, then each has the same state hash', (_, form) => {
-    for (let i = 0; i < 50; i += 1) {
+  ])('given random ones %s, when they are opened, then each has the same state hash', (_, form) => {
+    for (let i = 0; i < sampleSize(12, 50); i += 1) {
       const { scenario, engine, running } = lived(`saved-${i}`);
       const saved = throughText(save(running, form));
       expect(misfitIn(misfit, saved)).toBeNull();

@@ -5,14 +5,15 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { report, savings } from './report.ts';
 import { finished, historyOf, randomHistory } from './testing/histories.ts';
 import { downtimeInTrace } from './testing/trace-downtime.ts';
 
 const byName = <T extends { name: string }>(rows: T[]) => rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
-it('given 50 random incidents and random periods, then the figures of each virtual machine equal the trace', () => {
-  for (let number = 0, incidents = 0; incidents < 50; number += 1) {
+it('given random incidents and random periods, then the figures of each virtual machine equal the trace', () => {
+  for (let number = 0, incidents = 0; incidents < sampleSize(15, 50); number += 1) {
     const seed = `report/${number}`;
     const { history, file } = randomHistory(seed);
     const dice = diceOf(seed);

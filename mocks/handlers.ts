@@ -4,15 +4,15 @@ import type { CollectionKind } from '../src/api/contract/collections.ts';
 import { COLLECTIONS } from '../src/api/contract/collections.ts';
 import type { View } from '../src/api/contract/query.ts';
 import { moveOf } from '../src/domain/forecast.ts';
-import type { AnyId } from '../src/domain/ids.ts';
 import { HOUR } from '../src/domain/units.ts';
 import type { Link } from '../src/link/link.ts';
-import type { Args, CommandName } from '../src/protocol/commands.ts';
 import { pageOf } from './collection.ts';
+import { commands } from './commands.ts';
+import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
-import type { Answer, Call, Handler, Handlers } from './handling.ts';
-import { linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
-import { ifUnchanged, settings } from './settings.ts';
+import type { Call, Handlers } from './handling.ts';
+import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
+import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
 
 const unknownOne = (what: string, field: string, id: string, path: string): Problem =>
@@ -23,12 +23,6 @@ const unknownOne = (what: string, field: string, id: string, path: string): Prob
   });
 
 // ------------------------------------------------------------------------------------------------ collections
-
-const allOf = async (link: Link, kind: CollectionKind, view: View) => link.ask('entities', { kind }, view);
-
-/** Returns the object without the internal fields of the engine. */
-const shown = (kind: CollectionKind, entity: { id: AnyId }): { id: string } =>
-  COLLECTIONS[kind].item.parse(entity) as { id: string };
 
 const lister =
   (kind: CollectionKind) =>
@@ -50,83 +44,6 @@ const getter =
     const found = all.value.find((entity) => entity.id === id);
     return found ? { body: shown(kind, found) } : unknownOne(what, one, id, path);
   };
-
-// --------------------------------------------------------------------------------------------------- commands
-
-/** The worker remembers keys beyond a reload of the page; one that comes with another order then is another key. */
-const keyFor = (key: string | null, name: CommandName, args: object): string | null =>
-  key === null ? null : `${key} ${etagOf({ name, args })}`;
-
-/** An order, its reply as an answer: the value, a refusal, or why the lab can't take it. */
-const order = async <N extends CommandName, T>(
-  { link, idempotencyKey, view }: Pick<Call<N>, 'link' | 'idempotencyKey' | 'view'>,
-  name: N,
-  args: Args<N>,
-  location: (value: T) => string | undefined,
-): Promise<Answer<T>> => {
-  const reply = await link.send(name, args, keyFor(idempotencyKey, name, args));
-  if (!reply.ok) return 'error' in reply ? linkProblem(reply, view) : refused(reply);
-  // The reply's value is the contract's answer; a test has the compiler compare the two tables of commands.
-  const body = reply.value as T;
-  return { body, location: location(body) };
-};
-
-const inBody = ({ problem: document, ...rest }: Problem, prefix: string): Problem => ({
-  ...rest,
-  problem: { ...document, field: document.field?.replace(prefix, '') ?? null },
-});
-
-const toJob = ({ job }: { job: string }) => `/jobs/${job}`;
-
-type VmOrder =
-  | 'startVm'
-  | 'shutDownVm'
-  | 'turnOffVm'
-  | 'saveVm'
-  | 'pauseVm'
-  | 'resumeVm'
-  | 'resetVm'
-  | 'discardSavedState';
-
-const onVm = <N extends VmOrder>(name: N): Handler<N> =>
-  ((call: Call<'startVm'>) => order(call, name, { vm: call.params.vm }, toJob)) as unknown as Handler<N>;
-
-const onCheckpoint = <N extends 'createCheckpoint' | 'restoreCheckpoint' | 'deleteCheckpoint'>(
-  name: N,
-): Handler<N> =>
-  ((call: Call<'createCheckpoint'>) =>
-    order(call, name, { vm: call.params.vm, ...call.body }, toJob)) as unknown as Handler<N>;
-
-const onHost = <N extends 'pauseNode' | 'resumeNode'>(name: N): Handler<N> =>
-  (async (call: Call<'pauseNode'>) => {
-    if (call.ifMatch !== null) {
-      const nodes = await allOf(call.link, 'nodes', call.view);
-      if (!nodes.ok) return linkProblem(nodes, call.view);
-      const node = nodes.value.find((one) => 'host' in one && one.host === call.params.host);
-      if (node && !matches(call.ifMatch, etagOf(shown('nodes', node)))) return changed('The node');
-    }
-    return order(call, name, { host: call.params.host }, toJob);
-  }) as unknown as Handler<N>;
-
-type HostOrder =
-  | 'evictNode'
-  | 'stopMaintenanceMode'
-  | 'stopClusterService'
-  | 'startClusterService'
-  | 'shutDownHost'
-  | 'restartHost'
-  | 'startHost'
-  | 'forceQuorum';
-
-const hostOrder = <N extends HostOrder>(name: N): Handler<N> =>
-  ((call: Call<'startHost'>) =>
-    order(call, name, { host: call.params.host }, toJob)) as unknown as Handler<N>;
-
-const changed = (what: string): Problem =>
-  problem('changed-meanwhile', {
-    detail: `${what} does not match the ETag in If-Match. It may have changed since it was read.`,
-    field: 'If-Match',
-  });
 
 // ---------------------------------------------------------------------------------------- datacenter and clock
 
@@ -288,80 +205,6 @@ const reads = {
     return { body: { items: found.value, total: found.value.length, next: null } };
   },
 } satisfies Partial<Handlers>;
-
-const commands = {
-  liveMigrate: (call) => order(call, 'liveMigrate', { vm: call.params.vm, ...call.body }, toJob),
-  quickMigrate: (call) => order(call, 'quickMigrate', { vm: call.params.vm, ...call.body }, toJob),
-  startVm: onVm('startVm'),
-  shutDownVm: onVm('shutDownVm'),
-  turnOffVm: onVm('turnOffVm'),
-  saveVm: onVm('saveVm'),
-  pauseVm: onVm('pauseVm'),
-  resumeVm: onVm('resumeVm'),
-  resetVm: onVm('resetVm'),
-  discardSavedState: onVm('discardSavedState'),
-  createCheckpoint: onCheckpoint('createCheckpoint'),
-  restoreCheckpoint: onCheckpoint('restoreCheckpoint'),
-  deleteCheckpoint: onCheckpoint('deleteCheckpoint'),
-  addDisk: (call) => order(call, 'addDisk', { vm: call.params.vm, ...call.body }, toJob),
-  removeDisk: (call) => order(call, 'removeDisk', { vm: call.params.vm, ...call.body }, toJob),
-  convertDisk: (call) => order(call, 'convertDisk', { vm: call.params.vm, ...call.body }, toJob),
-  expandDisk: (call) => order(call, 'expandDisk', { vm: call.params.vm, ...call.body }, toJob),
-  configureMemory: ifUnchanged('memorySettings', (call: Call<'configureMemory'>) =>
-    order(call, 'configureMemory', { vm: call.params.vm, ...call.body }, toJob),
-  ),
-  pauseNode: onHost('pauseNode'),
-  resumeNode: onHost('resumeNode'),
-  stopClusterService: hostOrder('stopClusterService'),
-  startClusterService: hostOrder('startClusterService'),
-  addNode: (call) => order(call, 'addNode', { cluster: call.params.cluster, host: call.body.host }, toJob),
-  evictNode: hostOrder('evictNode'),
-  startMaintenanceMode: (call) =>
-    order(call, 'startMaintenanceMode', { host: call.params.host, ...call.body }, toJob),
-  stopMaintenanceMode: hostOrder('stopMaintenanceMode'),
-  evacuateNode: (call) => order(call, 'evacuateNode', { host: call.params.host, ...call.body }, toJob),
-  shutDownHost: hostOrder('shutDownHost'),
-  restartHost: hostOrder('restartHost'),
-  startHost: hostOrder('startHost'),
-  moveGroup: (call) => order(call, 'moveGroup', { group: call.params.group, to: call.body.to }, toJob),
-  offlineGroup: (call) => order(call, 'offlineGroup', { group: call.params.group }, toJob),
-  onlineGroup: (call) => order(call, 'onlineGroup', { group: call.params.group }, toJob),
-  configureGroup: ifUnchanged('groupSettings', (call: Call<'configureGroup'>) =>
-    order(call, 'configureGroup', { group: call.params.group, ...call.body }, toJob),
-  ),
-  configureResource: ifUnchanged('resourceSettings', (call: Call<'configureResource'>) => {
-    const { possibleOwners, ...policies } = call.body;
-    const { resource } = call.params;
-    return order(call, 'configureResource', { resource, possibleOwners, policies }, toJob);
-  }),
-  changeQuorum: ifUnchanged('quorum', (call: Call<'changeQuorum'>) =>
-    order(call, 'changeQuorum', { cluster: call.params.cluster, ...call.body }, toJob),
-  ),
-  bringWitnessOnline: (call) => order(call, 'bringWitnessOnline', { cluster: call.params.cluster }, toJob),
-  failOverApplication: (call) =>
-    order(call, 'failOverApplication', { guestCluster: call.params.guestCluster, to: call.body.to }, toJob),
-  forceQuorum: hostOrder('forceQuorum'),
-  // The body is the fault itself, so what the command calls fault.host is the body's host.
-  injectFault: async (call) => {
-    const answer = await order(
-      call,
-      'injectFault',
-      { fault: call.body },
-      ({ fault }: { fault: string }) => `/faults/${fault}`,
-    );
-    return 'problem' in answer ? inBody(answer, 'fault.') : answer;
-  },
-  changePowerPlan: ifUnchanged('powerPlan', (call: Call<'changePowerPlan'>) =>
-    order(call, 'changePowerPlan', { host: call.params.host, plan: call.body.plan }, () => undefined),
-  ),
-  changeDriveLetter: ifUnchanged('driveLetter', (call: Call<'changeDriveLetter'>) =>
-    order(call, 'changeDriveLetter', { lun: call.params.lun, letter: call.body.letter }, () => undefined),
-  ),
-  rebalanceLuns: (call) => order(call, 'rebalanceLuns', { array: call.params.array }, () => undefined),
-  healFault: (call) => order(call, 'healFault', { fault: call.params.fault }, () => undefined),
-  healEverything: (call) => order(call, 'healEverything', {}, () => undefined),
-  cancelJob: (call) => order(call, 'cancelJob', { job: call.params.job }, () => undefined),
-} satisfies { [N in CommandName]: (call: Call<N>) => Promise<unknown> };
 
 const kinds = Object.keys(COLLECTIONS) as CollectionKind[];
 const collections = Object.fromEntries(

@@ -318,3 +318,10 @@ export const linkProblem = ({ error, message, field, next }: LinkError, view: Vi
     next,
     field: field ?? (error === 'unknown-view' ? viewField(view) : null),
   });
+
+/** The answer to an `If-Match` that no longer matches. */
+export const changed = (what: string): Problem =>
+  problem('changed-meanwhile', {
+    detail: `${what} does not match the ETag in If-Match. It may have changed since it was read.`,
+    field: 'If-Match',
+  });

@@ -3,64 +3,26 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { CommandArgs, CommandName } from '../api/contract/commands.ts';
 import type { AnswerOf, BodyInput, OperationName, ParamsOf } from '../api/contract/operations.ts';
 import type { TransportOrder } from '../api/contract/time.ts';
+import { ACTIONS } from '../domain/actions.ts';
 import { call, type CallOptions } from './call.ts';
 import { useClient, type Client } from './client.tsx';
 import type { ApiProblem } from './problem.ts';
 
-/** Where each argument of a command goes: into the path or into the body. */
-const PARTS: { [N in CommandName]: (args: CommandArgs[N]) => CallOptions<N> } = {
-  quickMigrate: ({ vm, ...body }) => ({ params: { vm }, body }),
-  liveMigrate: ({ vm, ...body }) => ({ params: { vm }, body }),
-  startVm: (params) => ({ params }),
-  shutDownVm: (params) => ({ params }),
-  turnOffVm: (params) => ({ params }),
-  saveVm: (params) => ({ params }),
-  pauseVm: (params) => ({ params }),
-  resumeVm: (params) => ({ params }),
-  resetVm: (params) => ({ params }),
-  discardSavedState: (params) => ({ params }),
-  createCheckpoint: ({ vm, ...body }) => ({ params: { vm }, body }),
-  restoreCheckpoint: ({ vm, ...body }) => ({ params: { vm }, body }),
-  deleteCheckpoint: ({ vm, ...body }) => ({ params: { vm }, body }),
-  addDisk: ({ vm, ...body }) => ({ params: { vm }, body }),
-  removeDisk: ({ vm, ...body }) => ({ params: { vm }, body }),
-  convertDisk: ({ vm, ...body }) => ({ params: { vm }, body }),
-  expandDisk: ({ vm, ...body }) => ({ params: { vm }, body }),
-  configureMemory: ({ vm, ...body }) => ({ params: { vm }, body }),
-  pauseNode: (params) => ({ params }),
-  resumeNode: (params) => ({ params }),
-  stopClusterService: (params) => ({ params }),
-  startClusterService: (params) => ({ params }),
-  addNode: ({ cluster, host }) => ({ params: { cluster }, body: { host } }),
-  evictNode: (params) => ({ params }),
-  startMaintenanceMode: ({ host, ...body }) => ({ params: { host }, body }),
-  stopMaintenanceMode: (params) => ({ params }),
-  evacuateNode: ({ host, ...body }) => ({ params: { host }, body }),
-  shutDownHost: (params) => ({ params }),
-  restartHost: (params) => ({ params }),
-  startHost: (params) => ({ params }),
-  changePowerPlan: ({ host, plan }) => ({ params: { host }, body: { plan } }),
-  moveGroup: ({ group, to }) => ({ params: { group }, body: { to } }),
-  offlineGroup: (params) => ({ params }),
-  onlineGroup: (params) => ({ params }),
-  configureGroup: ({ group, ...body }) => ({ params: { group }, body }),
-  configureResource: ({ resource, policies, ...body }) => ({
-    params: { resource },
-    body: { ...body, ...policies },
-  }),
-  changeQuorum: ({ cluster, ...body }) => ({ params: { cluster }, body }),
-  bringWitnessOnline: (params) => ({ params }),
-  forceQuorum: (params) => ({ params }),
-  failOverApplication: ({ guestCluster, to }) => ({ params: { guestCluster }, body: { to } }),
-  changeDriveLetter: ({ lun, letter }) => ({ params: { lun }, body: { letter } }),
-  rebalanceLuns: (params) => ({ params }),
-  injectFault: ({ fault }) => ({ body: fault }),
-  healFault: (params) => ({ params }),
-  healEverything: () => ({}),
-  cancelJob: (params) => ({ params }),
+type Paired = { [N in CommandName]: { name: N; args: CommandArgs[N] } }[CommandName];
+
+/** Puts the object of a command into the path, and its other arguments into the body. */
+const partsOf = ({ name, args }: Paired): { params?: object; body?: object } => {
+  if (name === 'injectFault') return { body: args.fault };
+  const { on } = ACTIONS[name];
+  if (on === null) return {};
+  const fields: Record<string, unknown> = name === 'configureResource' ? flat(args) : args;
+  const { [on]: id, ...body } = fields;
+  return { params: { [on]: id }, body };
 };
 
-export const isCommand = (name: OperationName): boolean => name in PARTS;
+const flat = ({ policies, ...rest }: CommandArgs['configureResource']) => ({ ...rest, ...policies });
+
+export const isCommand = (name: OperationName): boolean => name in ACTIONS;
 
 /** Returns a new idempotency key. `crypto.randomUUID` is not available on plain HTTP. */
 export const newKey = (): string =>
@@ -76,9 +38,9 @@ export const useCommand = () => {
   return useMutation<AnswerOf<CommandName>, ApiProblem, Ordered>({
     mutationFn: async ({ name, args }) => {
       await beforeAction?.();
-      // Each entry takes its own command's arguments, which the compiler can't follow through the name.
-      const parts = PARTS[name] as (value: object) => CallOptions<CommandName>;
-      return call(transporter, name, { ...parts(args), idempotencyKey: newKey() });
+      // The arguments are those of this command, which the compiler cannot follow through the name.
+      const parts = partsOf({ name, args } as Paired) as CallOptions<CommandName>;
+      return call(transporter, name, { ...parts, idempotencyKey: newKey() });
     },
     onSettled: () => queries.invalidateQueries(),
   });

@@ -94,7 +94,7 @@ const checkSubject = (e: Expectation, path: Path, index: Index, tell: Tell): voi
 
 const checkRefusal = (e: Expectation, path: Path, file: DatacenterFile, tell: Tell): void => {
   if (e.refused === undefined) return;
-  const isAction = ORDERS.includes(e.refused);
+  const isAction = ORDERS.some((name) => name === e.refused);
   const [own, other] = isAction ? (['times', 'order'] as const) : (['order', 'times'] as const);
   if (e[other] !== undefined)
     tell(

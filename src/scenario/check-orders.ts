@@ -1,3 +1,4 @@
+import { namingFields, type ObjectKind } from '../domain/actions.ts';
 import {
   FAULT_CATALOGUE,
   FAULT_FIELDS,
@@ -85,7 +86,10 @@ const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: T
     );
 };
 
-const TARGETS: Record<TargetKind, { of: (index: Index) => ReadonlyMap<string, unknown>; what: string }> = {
+const TARGETS: Record<
+  TargetKind | 'guestCluster',
+  { of: (index: Index) => ReadonlyMap<string, unknown>; what: string }
+> = {
   host: { of: (index) => index.hosts, what: 'host' },
   network: { of: (index) => index.networks, what: 'network' },
   lun: { of: (index) => index.luns, what: 'LUN' },
@@ -93,6 +97,7 @@ const TARGETS: Record<TargetKind, { of: (index: Index) => ReadonlyMap<string, un
   vm: { of: (index) => index.vms, what: 'virtual machine' },
   cluster: { of: (index) => index.clusters, what: 'cluster' },
   server: { of: (index) => index.servers, what: 'server' },
+  guestCluster: { of: (index) => index.guestClusters, what: 'guest cluster' },
 };
 
 /** The next step for an unknown field. */
@@ -157,25 +162,15 @@ export const knownGroup = (group: string, index: Index, path: Path, tell: Tell):
   if (!core && !index.volumes.has(group)) known(group, index.vms, 'group', path, tell);
 };
 
-type SettingsOrder = Extract<
-  DatacenterFile['orders'][number],
-  { do: 'configureGroup' | 'configureResource' }
->;
-
 /** A resource is named after its virtual machine, its configuration or its disk. */
 const isResource = (resource: string, { vms, luns }: Index): boolean =>
   vms.has(resource.replace(/^Configuration /, '')) || luns.has(resource.replace(/^Disk /, ''));
 
-const checkSettings = (order: SettingsOrder, path: Path, index: Index, tell: Tell): void => {
-  const field = order.do === 'configureGroup' ? 'preferredOwners' : 'possibleOwners';
-  const owners = order.do === 'configureGroup' ? order.preferredOwners : order.possibleOwners;
-  (owners ?? []).forEach((owner, n) => known(owner, index.hosts, 'host', [...path, field, n], tell));
-  if (order.do === 'configureGroup') return;
-  if (order.policies) checkPolicies(order.policies, [...path, 'policies'], tell);
-  if (!isResource(order.resource, index))
+const knownResource = (resource: string, index: Index, path: Path, tell: Tell): void => {
+  if (!isResource(resource, index))
     tell(
-      [...path, 'resource'],
-      `There is no resource with the name ${order.resource}.`,
+      path,
+      `There is no resource with the name ${resource}.`,
       'Enter the name of a virtual machine, "Configuration" and the name of a virtual machine, or "Disk" and the name of a LUN.',
     );
 };
@@ -183,25 +178,20 @@ const checkSettings = (order: SettingsOrder, path: Path, index: Index, tell: Tel
 /** Checks the fields and names of an action, whatever its time. */
 export const checkOrder = (order: Order, path: Path, index: Index, tell: Tell): void => {
   if (isFaultOrder(order)) return checkFault(order, path, index, tell);
-  if ('vm' in order) known(order.vm, index.vms, 'virtual machine', [...path, 'vm'], tell);
-  if ('cluster' in order) known(order.cluster, index.clusters, 'cluster', [...path, 'cluster'], tell);
-  if (order.do === 'rebalanceLuns') known(order.array, index.arrays, 'array', [...path, 'array'], tell);
-  if ('lun' in order && order.lun !== undefined) known(order.lun, index.luns, 'LUN', [...path, 'lun'], tell);
-  if (order.do === 'configureGroup' || order.do === 'configureResource')
-    checkSettings(order, path, index, tell);
-  if ('group' in order) knownGroup(order.group, index, [...path, 'group'], tell);
-  const guests = 'guestCluster' in order;
-  if (guests)
-    known(order.guestCluster, index.guestClusters, 'guest cluster', [...path, 'guestCluster'], tell);
-  if ('to' in order && order.to !== undefined)
-    known(
-      order.to,
-      guests ? index.vms : index.hosts,
-      guests ? 'virtual machine' : 'host',
-      [...path, 'to'],
-      tell,
-    );
-  if ('host' in order) known(order.host, index.hosts, 'host', [...path, 'host'], tell);
+  const checkName = (kind: ObjectKind, name: unknown, at: Path): void => {
+    // Jobs and faults exist only while the datacenter runs.
+    if (typeof name !== 'string' || kind === 'job' || kind === 'fault') return;
+    if (kind === 'group') knownGroup(name, index, at, tell);
+    else if (kind === 'resource') knownResource(name, index, at, tell);
+    else known(name, TARGETS[kind].of(index), TARGETS[kind].what, at, tell);
+  };
+  for (const [field, kind] of namingFields(order.do)) {
+    const value: unknown = Reflect.get(order, field);
+    if (Array.isArray(value)) value.forEach((name, n) => checkName(kind, name, [...path, field, n]));
+    else checkName(kind, value, [...path, field]);
+  }
+  if (order.do === 'configureResource' && order.policies)
+    checkPolicies(order.policies, [...path, 'policies'], tell);
 };
 
 export const checkOrders = (file: DatacenterFile, index: Index, tell: Tell): void => {

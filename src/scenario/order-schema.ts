@@ -1,5 +1,6 @@
 /** Schema of the timed actions and random faults of a datacenter file. */
 import { z } from 'zod';
+import { namesWithMoved, plainActions, type ActionName, type ObjectKind } from '../domain/actions.ts';
 import { LETTERS } from '../domain/drive-letters.ts';
 import {
   FAULT_FIELDS,
@@ -53,54 +54,19 @@ const faultFields = Object.fromEntries(
 ) as unknown as Record<FaultFieldName, z.ZodOptional<z.ZodType<string | number | boolean | string[]>>>;
 
 /** The actions that a file can start: all values of `do`. */
-export const ORDERS = [
-  'quickMigrate',
-  'liveMigrate',
-  'startVm',
-  'shutDownVm',
-  'turnOffVm',
-  'saveVm',
-  'pauseVm',
-  'resumeVm',
-  'resetVm',
-  'discardSavedState',
-  'createCheckpoint',
-  'restoreCheckpoint',
-  'deleteCheckpoint',
-  'addDisk',
-  'removeDisk',
-  'convertDisk',
-  'expandDisk',
-  'configureMemory',
-  'pauseNode',
-  'resumeNode',
-  'stopClusterService',
-  'startClusterService',
-  'addNode',
-  'evictNode',
+export const ORDERS: readonly ActionName[] = namesWithMoved(
   'shutDownHost',
-  'restartHost',
-  'startHost',
   'changePowerPlan',
   'startMaintenanceMode',
-  'stopMaintenanceMode',
-  'evacuateNode',
-  'moveGroup',
-  'offlineGroup',
-  'onlineGroup',
-  'configureGroup',
-  'configureResource',
-  'changeQuorum',
-  'bringWitnessOnline',
-  'forceQuorum',
-  'failOverApplication',
-  'changeDriveLetter',
-  'rebalanceLuns',
-  'injectFault',
-  'healFault',
-  'healEverything',
-  'cancelJob',
-];
+);
+
+/** The actions that take nothing but an object of a kind. */
+const plain = <Kind extends ObjectKind>(kind: Kind) =>
+  z.strictObject({
+    at,
+    do: z.literal(plainActions(kind, ORDERS)),
+    ...({ [kind]: name } as Record<Kind, typeof name>),
+  });
 
 const disk = name.meta({
   description: 'The name of the disk; the system disk is named after its virtual machine',
@@ -111,20 +77,7 @@ export const order = z.discriminatedUnion(
   'do',
   [
     z.strictObject({ at, do: z.literal(['quickMigrate', 'liveMigrate']), vm: name, to: name }),
-    z.strictObject({
-      at,
-      do: z.literal([
-        'startVm',
-        'shutDownVm',
-        'turnOffVm',
-        'saveVm',
-        'pauseVm',
-        'resumeVm',
-        'resetVm',
-        'discardSavedState',
-      ]),
-      vm: name,
-    }),
+    plain('vm'),
     z.strictObject({
       at,
       do: z.literal('createCheckpoint'),
@@ -165,23 +118,7 @@ export const order = z.discriminatedUnion(
         .optional()
         .meta({ description: 'null: static memory' }),
     }),
-    z.strictObject({
-      at,
-      do: z.literal([
-        'pauseNode',
-        'resumeNode',
-        'stopClusterService',
-        'startClusterService',
-        'evictNode',
-        'shutDownHost',
-        'restartHost',
-        'startHost',
-        'stopMaintenanceMode',
-        'evacuateNode',
-        'forceQuorum',
-      ]),
-      host: name,
-    }),
+    plain('host'),
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
     z.strictObject({
       at,
@@ -197,7 +134,7 @@ export const order = z.discriminatedUnion(
       group: name,
       to: name.optional().meta({ description: 'The new owner; default: the best possible node' }),
     }),
-    z.strictObject({ at, do: z.literal(['offlineGroup', 'onlineGroup']), group: name }),
+    plain('group'),
     z.strictObject({
       at,
       do: z.literal('changeQuorum'),
@@ -206,7 +143,7 @@ export const order = z.discriminatedUnion(
       lun: name.optional().meta({ description: 'The witness disk, with NDM and DO' }),
       share: witnessShare.optional().meta({ description: 'The file share witness, with NFSM' }),
     }),
-    z.strictObject({ at, do: z.literal('bringWitnessOnline'), cluster: name }),
+    plain('cluster'),
     z.strictObject({ at, do: z.literal('addNode'), cluster: name, host: name }),
     z.strictObject({
       at,
@@ -245,7 +182,7 @@ export const order = z.discriminatedUnion(
       lun: name,
       letter: oneOf(LETTERS).nullable().default(null),
     }),
-    z.strictObject({ at, do: z.literal('rebalanceLuns'), array: name }),
+    plain('array'),
     z.strictObject({
       at,
       do: z.literal('cancelJob'),

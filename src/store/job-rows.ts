@@ -1,4 +1,5 @@
 /** The Jobs grid's rows, newest first. */
+import { jobLabel } from '../domain/actions.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { Forecast } from '../domain/forecast.ts';
 import type { GroupId, HostId, JobId, MigrationId, VmId } from '../domain/ids.ts';
@@ -33,48 +34,6 @@ export type JobRow = {
   /** Why it failed. `fact` ended the job, and is null when it is no longer stored; `cause` is what led to it, if that is another fact. */
   error: { fact: Fact | null; cause: Fact | null } | null;
 };
-
-export const JOB_NAMES = {
-  quickMigrate: 'Quick migrate virtual machine',
-  liveMigrate: 'Live migrate virtual machine',
-  startVm: 'Start virtual machine',
-  shutDownVm: 'Shut down virtual machine',
-  turnOffVm: 'Turn off virtual machine',
-  saveVm: 'Save virtual machine state',
-  pauseVm: 'Pause virtual machine',
-  resumeVm: 'Resume virtual machine',
-  resetVm: 'Reset virtual machine',
-  discardSavedState: 'Discard saved state',
-  createCheckpoint: 'New checkpoint',
-  restoreCheckpoint: 'Restore checkpoint',
-  deleteCheckpoint: 'Remove checkpoint',
-  addDisk: 'Add virtual hard disk',
-  removeDisk: 'Remove virtual hard disk',
-  convertDisk: 'Convert virtual hard disk',
-  expandDisk: 'Expand virtual hard disk',
-  configureMemory: 'Change memory of virtual machine',
-  pauseNode: 'Pause node',
-  resumeNode: 'Resume node',
-  stopClusterService: 'Stop cluster service',
-  startClusterService: 'Start cluster service',
-  addNode: 'Add node to cluster',
-  evictNode: 'Evict node',
-  startMaintenanceMode: 'Start maintenance mode',
-  stopMaintenanceMode: 'Stop maintenance mode',
-  evacuateNode: 'Evacuate node',
-  shutDownHost: 'Shut down host',
-  restartHost: 'Restart host',
-  startHost: 'Start host',
-  moveGroup: 'Move service or application',
-  offlineGroup: 'Take service or application offline',
-  onlineGroup: 'Bring service or application online',
-  configureGroup: 'Configure service or application',
-  configureResource: 'Configure resource',
-  changeQuorum: 'Configure cluster quorum',
-  bringWitnessOnline: 'Bring witness online',
-  forceQuorum: 'Force quorum',
-  failOverApplication: 'Fail over application',
-} as const;
 
 /**
  * The first thing that went wrong, such as a host that lost power: facts are followed back to the fault or the action that
@@ -137,7 +96,7 @@ const rowsOf = (state: DatacenterState): JobRow[] => {
         id: job.id,
         number: Number(job.id.slice('job:'.length)),
         kind: job.kind,
-        name: JOB_NAMES[job.kind],
+        name: jobLabel(job.kind),
         state: job.state,
         subject: on === null ? '' : `${nameOf(on)}${to}`,
         vm: job.vm,

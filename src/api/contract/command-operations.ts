@@ -1,22 +1,13 @@
-/** One operation for each command: its path, its parameters and its answer. */
+/** One operation for each command. Path, parameters and answer follow from the catalogue of actions. */
+import { actionOf, hasJob, type ObjectKind, type ObjectOf } from '../../domain/actions.ts';
 import { MAINTENANCE_CHOICES } from '../../domain/maintenance.ts';
 import { isWhole } from '../../domain/names.ts';
+import type { JobKind } from '../../domain/records/management.ts';
 import { LARGEST_DISK_MB } from '../../domain/virtual-disks.ts';
 import type { CommandName } from './commands.ts';
 import { acceptedSchema, allHealedSchema, healedSchema, injectedSchema } from './commands.ts';
 import { shownForecast } from './forecast.ts';
-import {
-  arrayId,
-  clusterId,
-  faultId,
-  groupId,
-  guestClusterId,
-  hostId,
-  jobId,
-  resourceId,
-  lunId,
-  vmId,
-} from './ids.ts';
+import { hostId, lunId, OBJECT_IDS, vmId } from './ids.ts';
 import { faultSchema } from './management.ts';
 import { newName } from './names.ts';
 import type { Operation } from './operation.ts';
@@ -26,24 +17,6 @@ import { whole, z } from './schema.ts';
 import { ownDiskType } from './virtual-machine.ts';
 
 const nothing = z.strictObject({});
-const onVm = z.strictObject({ vm: vmId });
-const onHost = z.strictObject({ host: hostId });
-const onGroup = z.strictObject({ group: groupId });
-const onCluster = z.strictObject({ cluster: clusterId });
-
-/** Long operations answer at once with the job that does the work; clients follow its progress there. */
-const accepted = { status: 202, schema: acceptedSchema } as const;
-
-const vmOrder = (action: string, summary: string) =>
-  operation({
-    method: 'POST',
-    path: `/virtual-machines/{vm}/${action}`,
-    tag: 'Virtual machines',
-    summary,
-    params: onVm,
-    body: nothing,
-    answer: accepted,
-  });
 
 const checkpointName = z.string().min(1).max(100);
 
@@ -53,29 +26,6 @@ const newDiskName = newName(63).regex(/^[^*?:<>/|\\"]+$/, {
   error: 'a name without any of * ? : < > / | \\ "',
 });
 const diskSize = whole(1, LARGEST_DISK_MB);
-
-const checkpointOrder = <B extends z.ZodObject>(action: string, summary: string, body: B) =>
-  operation({
-    method: 'POST',
-    path: `/virtual-machines/{vm}/${action}`,
-    tag: 'Virtual machines',
-    summary,
-    params: onVm,
-    body,
-    answer: accepted,
-  });
-
-const nodeOrder = (action: string, summary: string) =>
-  operation({
-    method: 'POST',
-    path: `/hosts/{host}/${action}`,
-    tag: 'Hosts',
-    summary,
-    params: onHost,
-    body: nothing,
-    answer: accepted,
-    ifMatch: 'the node',
-  });
 
 const machinesChoice = z
   .enum(MAINTENANCE_CHOICES)
@@ -89,72 +39,35 @@ const machinesChoice = z
     },
   });
 
-const hostOrder = (action: string, summary: string) =>
-  operation({
-    method: 'POST',
-    path: `/hosts/{host}/${action}`,
-    tag: 'Hosts',
-    summary,
-    params: onHost,
-    body: nothing,
-    answer: accepted,
-  });
-
-const groupOrder = <B extends z.ZodObject>(action: string, summary: string, body: B) =>
-  operation({
-    method: 'POST',
-    path: `/groups/{group}/${action}`,
-    tag: 'Clusters',
-    summary,
-    params: onGroup,
-    body,
-    answer: accepted,
-  });
-
-export const commandOperations = {
-  quickMigrate: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/quick-migration',
-    tag: 'Virtual machines',
+/** What the catalogue does not say. The order is that of the OpenAPI document, of the forms and of the search. */
+const DETAILS = {
+  quickMigrate: {
     summary:
       'Quick migrate virtual machine: quick migration saves its state, moves it to another node and restores it there',
-    params: onVm,
     body: z.strictObject({ to: hostId, forecast: shownForecast }),
-    answer: accepted,
-  }),
-  liveMigrate: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/live-migration',
-    tag: 'Virtual machines',
+  },
+  liveMigrate: {
     summary:
       'Live migrate virtual machine: live migration (2008 R2) copies its memory to another node while it keeps running',
-    params: onVm,
     body: z.strictObject({ to: hostId, forecast: shownForecast }),
-    answer: accepted,
-  }),
-  startVm: vmOrder('start', 'Start virtual machine: the guest boots, or continues from its saved state'),
-  shutDownVm: vmOrder(
-    'shutdown',
-    'Shut down virtual machine: the integration components shut down its guest',
-  ),
-  turnOffVm: vmOrder(
-    'turn-off',
-    'Turn off virtual machine: the power is cut at once, and all data in memory is lost',
-  ),
-  saveVm: vmOrder(
-    'save',
-    'Save virtual machine state: its memory is written to disk, and the next start continues from there',
-  ),
-  pauseVm: vmOrder('pause', 'Pause virtual machine: its processors stop, and its memory is kept'),
-  resumeVm: vmOrder('resume', 'Resume virtual machine: a paused virtual machine continues'),
-  discardSavedState: vmOrder(
-    'discard-saved-state',
-    'Discard saved state: all data in memory is lost, and the next start boots the guest',
-  ),
-  createCheckpoint: checkpointOrder(
-    'create-checkpoint',
-    'New checkpoint: from then on, changes to the disks are written to separate files',
-    z.strictObject({
+  },
+  startVm: { summary: 'Start virtual machine: the guest boots, or continues from its saved state' },
+  shutDownVm: { summary: 'Shut down virtual machine: the integration components shut down its guest' },
+  turnOffVm: {
+    summary: 'Turn off virtual machine: the power is cut at once, and all data in memory is lost',
+  },
+  saveVm: {
+    summary:
+      'Save virtual machine state: its memory is written to disk, and the next start continues from there',
+  },
+  pauseVm: { summary: 'Pause virtual machine: its processors stop, and its memory is kept' },
+  resumeVm: { summary: 'Resume virtual machine: a paused virtual machine continues' },
+  discardSavedState: {
+    summary: 'Discard saved state: all data in memory is lost, and the next start boots the guest',
+  },
+  createCheckpoint: {
+    summary: 'New checkpoint: from then on, changes to the disks are written to separate files',
+    body: z.strictObject({
       checkpoint: newName(100).meta({
         title: 'Name',
         description: 'A name that is unique among the checkpoints of this virtual machine',
@@ -166,24 +79,19 @@ export const commandOperations = {
         .default('')
         .meta({ description: 'Purpose of the checkpoint' }),
     }),
-  ),
-  restoreCheckpoint: checkpointOrder(
-    'restore-checkpoint',
-    'Restore checkpoint: the virtual machine is turned off, and changes that are not in a checkpoint are lost',
-    z.strictObject({ checkpoint: checkpointName }),
-  ),
-  deleteCheckpoint: checkpointOrder(
-    'delete-checkpoint',
-    'Remove checkpoint: its files are merged while the virtual machine is off',
-    z.strictObject({ checkpoint: checkpointName }),
-  ),
-  addDisk: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/add-disk',
-    tag: 'Virtual machines',
+  },
+  restoreCheckpoint: {
+    summary:
+      'Restore checkpoint: the virtual machine is turned off, and changes that are not in a checkpoint are lost',
+    body: z.strictObject({ checkpoint: checkpointName }),
+  },
+  deleteCheckpoint: {
+    summary: 'Remove checkpoint: its files are merged while the virtual machine is off',
+    body: z.strictObject({ checkpoint: checkpointName }),
+  },
+  addDisk: {
     summary:
       'Add virtual hard disk: a new disk is created, then attached. On 2008 R2, the virtual machine can keep running if the disk is on SCSI',
-    params: onVm,
     body: z.strictObject({
       disk: newDiskName.meta({
         title: 'Name',
@@ -202,254 +110,190 @@ export const commandOperations = {
         .default(null)
         .meta({ description: 'LUN that stores the file; null: same LUN as the system disk' }),
     }),
-    answer: accepted,
-  }),
-  removeDisk: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/remove-disk',
-    tag: 'Virtual machines',
+  },
+  removeDisk: {
     summary: 'Remove virtual hard disk: the disk is detached, and its file is deleted',
-    params: onVm,
     body: z.strictObject({ disk: diskName }),
-    answer: accepted,
-  }),
-  convertDisk: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/convert-disk',
-    tag: 'Virtual machines',
+  },
+  convertDisk: {
     summary:
       'Convert virtual hard disk: the virtual machine must be off. The disk is copied to a new file of the other type; a differencing disk is merged with its parent',
-    params: onVm,
     body: z.strictObject({
       disk: diskName,
       type: ownDiskType.meta({ description: 'New type' }),
     }),
-    answer: accepted,
-  }),
-  expandDisk: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/expand-disk',
-    tag: 'Virtual machines',
+  },
+  expandDisk: {
     summary:
       'Expand virtual hard disk: the virtual machine must be off. Its guest then shows the new space as unallocated',
-    params: onVm,
     body: z.strictObject({
       disk: diskName,
       sizeMB: diskSize.meta({ description: 'New size' }),
     }),
-    answer: accepted,
-  }),
-  configureMemory: operation({
-    method: 'POST',
-    path: '/virtual-machines/{vm}/memory-settings',
-    tag: 'Virtual machines',
+  },
+  configureMemory: {
     summary: 'Change memory: choose static memory, or Dynamic Memory (2008 R2)',
-    params: onVm,
     body: memoryBody,
-    answer: accepted,
     ifMatch: 'the memory settings',
     present: 'memorySettings',
-  }),
-  resetVm: vmOrder(
-    'reset',
-    'Reset virtual machine: the guest restarts at once, and all data in memory is lost',
-  ),
-  pauseNode: nodeOrder(
-    'pause-node',
-    'Pause node: its services and applications keep running, but no others can be moved to it',
-  ),
-  resumeNode: nodeOrder('resume-node', 'Resume node: services and applications can move to it again'),
-  stopClusterService: hostOrder(
-    'stop-cluster-service',
-    'Stop cluster service: services and applications first move to other nodes or, if that is not possible, go Offline',
-  ),
-  startClusterService: hostOrder(
-    'start-cluster-service',
-    'Start cluster service: the node joins its cluster or, if the cluster is down, tries to form it',
-  ),
-  addNode: operation({
-    method: 'POST',
-    path: '/clusters/{cluster}/nodes',
-    tag: 'Clusters',
+  },
+  resetVm: { summary: 'Reset virtual machine: the guest restarts at once, and all data in memory is lost' },
+  pauseNode: {
+    summary: 'Pause node: its services and applications keep running, but no others can be moved to it',
+    ifMatch: 'the node',
+  },
+  resumeNode: { summary: 'Resume node: services and applications can move to it again', ifMatch: 'the node' },
+  stopClusterService: {
+    summary:
+      'Stop cluster service: services and applications first move to other nodes or, if that is not possible, go Offline',
+  },
+  startClusterService: {
+    summary: 'Start cluster service: the node joins its cluster or, if the cluster is down, tries to form it',
+  },
+  addNode: {
     summary: 'Add node: a host that is not in a cluster joins a running cluster',
-    params: onCluster,
     body: z.strictObject({ host: hostId }),
-    answer: accepted,
-  }),
-  evictNode: hostOrder(
-    'evict',
-    'Evict node: its services and applications move to other nodes, then the node is removed from the cluster',
-  ),
-  startMaintenanceMode: operation({
-    method: 'POST',
-    path: '/hosts/{host}/start-maintenance-mode',
-    tag: 'Hosts',
+  },
+  evictNode: {
+    summary:
+      'Evict node: its services and applications move to other nodes, then the node is removed from the cluster',
+  },
+  startMaintenanceMode: {
     summary:
       'Start maintenance mode: virtual machines on the host are migrated or saved, and no others are placed on it',
-    params: onHost,
     body: z.strictObject({ machines: machinesChoice, forecast: shownForecast }),
-    answer: accepted,
-  }),
-  evacuateNode: operation({
-    method: 'POST',
-    path: '/hosts/{host}/evacuate',
-    tag: 'Hosts',
+  },
+  evacuateNode: {
     summary: 'Evacuate node: the node is paused, and its virtual machines move to other nodes one at a time',
-    params: onHost,
     body: z.strictObject({ forecast: shownForecast }),
-    answer: accepted,
-  }),
-  stopMaintenanceMode: hostOrder(
-    'stop-maintenance-mode',
-    'Stop maintenance mode: virtual machines can be placed on the host again',
-  ),
-  shutDownHost: hostOrder(
-    'shutdown',
-    'Shut down host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host powers off',
-  ),
-  startHost: hostOrder(
-    'start',
-    'Start host: the host boots and, if it is a cluster node, starts its cluster service',
-  ),
-  restartHost: hostOrder(
-    'restart',
-    'Restart host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host restarts',
-  ),
-  changePowerPlan: operation({
-    method: 'POST',
-    path: '/hosts/{host}/power-plan',
-    tag: 'Hosts',
+  },
+  stopMaintenanceMode: { summary: 'Stop maintenance mode: virtual machines can be placed on the host again' },
+  shutDownHost: {
+    summary:
+      'Shut down host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host powers off',
+  },
+  startHost: {
+    summary: 'Start host: the host boots and, if it is a cluster node, starts its cluster service',
+  },
+  restartHost: {
+    summary:
+      'Restart host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host restarts',
+  },
+  changePowerPlan: {
     summary: 'Change power plan: affects only the power consumption of the host (2008 R2)',
-    params: onHost,
     body: planBody,
-    answer: { status: 200, schema: healedSchema },
     ifMatch: 'the power plan',
     present: 'powerPlan',
-  }),
-  moveGroup: groupOrder(
-    'move',
-    'Move service or application: it moves to the node that you choose, or to the best possible node',
-    z.strictObject({
+  },
+  moveGroup: {
+    summary:
+      'Move service or application: it moves to the node that you choose, or to the best possible node',
+    body: z.strictObject({
       to: hostId.nullable().default(null).meta({ description: 'Target node; null: best possible node' }),
     }),
-  ),
-  offlineGroup: groupOrder(
-    'offline',
-    'Take service or application offline: it stays Offline until an administrator brings it Online',
-    nothing,
-  ),
-  onlineGroup: groupOrder(
-    'online',
-    'Bring service or application online: the cluster brings its resources Online and tries Failed ones again',
-    nothing,
-  ),
-  changeQuorum: operation({
-    method: 'POST',
-    path: '/clusters/{cluster}/quorum',
-    tag: 'Clusters',
+  },
+  offlineGroup: {
+    summary: 'Take service or application offline: it stays Offline until an administrator brings it Online',
+  },
+  onlineGroup: {
+    summary:
+      'Bring service or application online: the cluster brings its resources Online and tries Failed ones again',
+  },
+  changeQuorum: {
     summary: 'Configure cluster quorum settings: the new settings take effect at once',
-    params: onCluster,
     body: quorumBody,
-    answer: accepted,
     ifMatch: 'the quorum configuration',
     present: 'quorum',
-  }),
-  bringWitnessOnline: operation({
-    method: 'POST',
-    path: '/clusters/{cluster}/witness-online',
-    tag: 'Clusters',
-    summary: 'Bring witness online: the cluster tries a Failed witness again at once',
-    params: onCluster,
-    body: nothing,
-    answer: accepted,
-  }),
-  configureGroup: operation({
-    method: 'POST',
-    path: '/groups/{group}/configure',
-    tag: 'Clusters',
+  },
+  bringWitnessOnline: { summary: 'Bring witness online: the cluster tries a Failed witness again at once' },
+  configureGroup: {
     summary: 'Failover and failback settings: how a service or application reacts when nodes fail and return',
-    params: onGroup,
     body: groupSettings,
-    answer: accepted,
     ifMatch: 'the settings',
     present: 'groupSettings',
-  }),
-  configureResource: operation({
-    method: 'POST',
-    path: '/resources/{resource}/configure',
-    tag: 'Clusters',
+  },
+  configureResource: {
     summary: 'Resource policies: what the cluster does when a resource fails, and which nodes can own it',
-    params: z.strictObject({ resource: resourceId }),
     body: resourceBody,
-    answer: accepted,
     ifMatch: 'the settings',
     present: 'resourceSettings',
-  }),
-  failOverApplication: operation({
-    method: 'POST',
-    path: '/guest-clusters/{guestCluster}/fail-over',
-    tag: 'Virtual machines',
+  },
+  failOverApplication: {
     summary: 'Fail over application: the application moves to another node of its guest cluster',
-    params: z.strictObject({ guestCluster: guestClusterId }),
     body: z.strictObject({
       to: vmId.nullable().default(null).meta({ description: 'Target node; null: next node' }),
     }),
-    answer: accepted,
-  }),
-  changeDriveLetter: operation({
-    method: 'POST',
-    path: '/storage/luns/{lun}/drive-letter',
-    tag: 'Storage',
+  },
+  changeDriveLetter: {
     summary: 'Change drive letter: possible only while all virtual machines that use the volume are off',
-    params: z.strictObject({ lun: lunId }),
     body: letterBody,
-    answer: { status: 200, schema: healedSchema },
     ifMatch: 'the drive letter',
     present: 'driveLetter',
-  }),
-  rebalanceLuns: operation({
-    method: 'POST',
-    path: '/arrays/{array}/rebalance',
-    tag: 'Storage',
-    summary: 'Rebalance LUNs: each LUN returns to its preferred controller',
-    params: z.strictObject({ array: arrayId }),
-    body: z.strictObject({}),
-    answer: { status: 200, schema: healedSchema },
-  }),
-  forceQuorum: hostOrder(
-    'force-quorum',
-    'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',
-  ),
-  injectFault: operation({
-    method: 'POST',
-    path: '/faults',
-    tag: 'Faults',
+  },
+  rebalanceLuns: { summary: 'Rebalance LUNs: each LUN returns to its preferred controller' },
+  forceQuorum: {
+    summary:
+      'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',
+  },
+  injectFault: {
     summary: 'Inject fault',
     body: faultSchema,
     answer: { status: 201, schema: injectedSchema },
-  }),
-  healFault: operation({
+  },
+  healFault: {
     method: 'DELETE',
-    path: '/faults/{fault}',
-    tag: 'Faults',
     summary: 'Heal fault: the fault ends, and its cause is repaired',
-    params: z.strictObject({ fault: faultId }),
-    answer: { status: 200, schema: healedSchema },
-  }),
-  healEverything: operation({
+    body: null,
+  },
+  healEverything: {
     method: 'DELETE',
-    path: '/faults',
-    tag: 'Faults',
     summary: 'Heal everything: all active faults end at the same time',
+    body: null,
     answer: { status: 200, schema: allHealedSchema },
-  }),
-  cancelJob: operation({
+  },
+  cancelJob: { summary: 'Cancel job: possible only while the changes of the job can still be undone' },
+} as const satisfies Record<CommandName, Pick<Operation, 'summary'> & Partial<Operation>>;
+
+/** Where the objects of each kind are in the API. */
+const PLACES: Record<ObjectKind, readonly [path: string, tag: string]> = {
+  vm: ['/virtual-machines', 'Virtual machines'],
+  guestCluster: ['/guest-clusters', 'Virtual machines'],
+  host: ['/hosts', 'Hosts'],
+  cluster: ['/clusters', 'Clusters'],
+  group: ['/groups', 'Clusters'],
+  resource: ['/resources', 'Clusters'],
+  lun: ['/storage/luns', 'Storage'],
+  array: ['/arrays', 'Storage'],
+  fault: ['/faults', 'Faults'],
+  job: ['/jobs', 'Jobs'],
+};
+
+/** Long operations answer at once with the job that does the work; clients follow its progress there. */
+const accepted = { status: 202, schema: acceptedSchema } as const;
+const done = { status: 200, schema: healedSchema } as const;
+
+const operationOf = (name: CommandName): Operation => {
+  const { on, path } = actionOf(name);
+  // Only actions on faults have no object.
+  const [collection, tag] = PLACES[on ?? 'fault'];
+  return operation({
     method: 'POST',
-    path: '/jobs/{job}/cancel',
-    tag: 'Jobs',
-    summary: 'Cancel job: possible only while the changes of the job can still be undone',
-    params: z.strictObject({ job: jobId }),
-    body: z.strictObject({}),
-    answer: { status: 200, schema: healedSchema },
-  }),
-} satisfies { [N in CommandName]: Operation };
+    path: [collection, on && `{${on}}`, path].filter(Boolean).join('/'),
+    tag,
+    params: on ? z.strictObject({ [on]: OBJECT_IDS[on] }) : nothing,
+    body: nothing,
+    answer: hasJob(name) ? accepted : done,
+    ...DETAILS[name],
+  });
+};
+
+type Derived<N extends CommandName> = Omit<Operation, 'params' | 'query' | 'body' | 'answer'> & {
+  params: z.ZodObject<Pick<typeof OBJECT_IDS, ObjectOf<N>>, z.core.$strict>;
+  query: typeof nothing;
+  body: typeof nothing;
+  answer: N extends JobKind ? typeof accepted : typeof done;
+};
+
+export const commandOperations = Object.fromEntries(
+  (Object.keys(DETAILS) as CommandName[]).map((name) => [name, operationOf(name)]),
+) as { [N in CommandName]: Omit<Derived<N>, keyof (typeof DETAILS)[N]> & (typeof DETAILS)[N] };

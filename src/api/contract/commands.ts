@@ -1,15 +1,20 @@
 /** The commands that clients can send to the datacenter. The table of the protocol must match it (tested in mocks). */
+import {
+  ACTIONS,
+  namesWithMoved,
+  type ActionName,
+  type ObjectOf,
+  type PlainAction,
+} from '../../domain/actions.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { Forecast } from '../../domain/forecast.ts';
 import type { MemorySettings } from '../../domain/memory-settings.ts';
 import type {
-  ArrayId,
   ClusterId,
-  FaultId,
   GroupId,
   GuestClusterId,
   HostId,
-  JobId,
+  Ids,
   ResourceId,
   LunId,
   VmId,
@@ -31,7 +36,7 @@ import {
   hostId,
   jobId,
   resourceId,
-  arrayId,
+  OBJECT_IDS,
   lunId,
   simMs,
   vmId,
@@ -40,17 +45,10 @@ import { ownDiskType } from './virtual-machine.ts';
 import { groupSettings, letter, memoryBody, resourceSettings } from './settings.ts';
 import { z } from './schema.ts';
 
-export type CommandArgs = {
+/** The arguments of the commands that take more than their object. */
+type OwnArgs = {
   quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
   liveMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
-  startVm: { vm: VmId };
-  shutDownVm: { vm: VmId };
-  turnOffVm: { vm: VmId };
-  saveVm: { vm: VmId };
-  pauseVm: { vm: VmId };
-  resumeVm: { vm: VmId };
-  resetVm: { vm: VmId };
-  discardSavedState: { vm: VmId };
   createCheckpoint: { vm: VmId; checkpoint: string; description: string };
   restoreCheckpoint: { vm: VmId; checkpoint: string };
   deleteCheckpoint: { vm: VmId; checkpoint: string };
@@ -70,57 +68,35 @@ export type CommandArgs = {
     ramMB?: number | undefined;
     dynamicMemory?: MemorySettings | null | undefined;
   };
-  pauseNode: { host: HostId };
-  resumeNode: { host: HostId };
-  stopClusterService: { host: HostId };
-  startClusterService: { host: HostId };
   addNode: { cluster: ClusterId; host: HostId };
-  evictNode: { host: HostId };
   startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
-  stopMaintenanceMode: { host: HostId };
   evacuateNode: { host: HostId; forecast?: Forecast | undefined };
-  shutDownHost: { host: HostId };
-  restartHost: { host: HostId };
-  startHost: { host: HostId };
   changePowerPlan: { host: HostId; plan: PowerPlan };
   moveGroup: { group: GroupId; to: HostId | null };
-  offlineGroup: { group: GroupId };
-  onlineGroup: { group: GroupId };
   changeQuorum: { cluster: ClusterId; model: QuorumModel; lun: LunId | null; share: string | null };
-  bringWitnessOnline: { cluster: ClusterId };
   configureGroup: { group: GroupId } & Partial<GroupSettings>;
   configureResource: {
     resource: ResourceId;
     possibleOwners?: HostId[] | null | undefined;
     policies?: Partial<ResourcePolicies> | undefined;
   };
-  forceQuorum: { host: HostId };
   failOverApplication: { guestCluster: GuestClusterId; to: VmId | null };
   changeDriveLetter: { lun: LunId; letter: string | null };
-  rebalanceLuns: { array: ArrayId };
   injectFault: { fault: Fault };
-  healFault: { fault: FaultId };
   healEverything: Record<never, never>;
-  cancelJob: { job: JobId };
 };
-export type CommandName = keyof CommandArgs;
+export type CommandName = ActionName;
+export type CommandArgs = {
+  [N in CommandName]: N extends keyof OwnArgs
+    ? OwnArgs[N]
+    : { [Kind in ObjectOf<N>]: NonNullable<Ids[Kind]> };
+};
 
-const onVm = z.object({ vm: vmId });
 const onCheckpoint = z.object({ vm: vmId, checkpoint: z.string() });
-const onHost = z.object({ host: hostId });
-const onGroup = z.object({ group: groupId });
 
-const argsSchemas = {
+const ownSchemas = {
   quickMigrate: z.object({ vm: vmId, to: hostId, forecast: shownForecast }),
   liveMigrate: z.object({ vm: vmId, to: hostId, forecast: shownForecast }),
-  startVm: onVm,
-  shutDownVm: onVm,
-  turnOffVm: onVm,
-  saveVm: onVm,
-  pauseVm: onVm,
-  resumeVm: onVm,
-  resetVm: onVm,
-  discardSavedState: onVm,
   createCheckpoint: z.object({ vm: vmId, checkpoint: z.string(), description: z.string() }),
   restoreCheckpoint: onCheckpoint,
   deleteCheckpoint: onCheckpoint,
@@ -136,99 +112,48 @@ const argsSchemas = {
   convertDisk: z.object({ vm: vmId, disk: z.string(), type: ownDiskType }),
   expandDisk: z.object({ vm: vmId, disk: z.string(), sizeMB: z.int() }),
   configureMemory: z.object({ vm: vmId, ...memoryBody.shape }),
-  pauseNode: onHost,
-  resumeNode: onHost,
-  stopClusterService: onHost,
-  startClusterService: onHost,
   addNode: z.object({ cluster: clusterId, host: hostId }),
-  evictNode: onHost,
   startMaintenanceMode: z.object({
     host: hostId,
     machines: z.enum(MAINTENANCE_CHOICES),
     forecast: shownForecast,
   }),
-  stopMaintenanceMode: onHost,
   evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
-  shutDownHost: onHost,
-  restartHost: onHost,
-  startHost: onHost,
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),
   moveGroup: z.object({ group: groupId, to: hostId.nullable() }),
-  offlineGroup: onGroup,
-  onlineGroup: onGroup,
   changeQuorum: z.object({
     cluster: clusterId,
     model: quorumModel,
     lun: lunId.nullable(),
     share: z.string().nullable(),
   }),
-  bringWitnessOnline: z.object({ cluster: clusterId }),
   configureGroup: z.object({ group: groupId, ...groupSettings.shape }),
   configureResource: z.object({ resource: resourceId, ...resourceSettings.shape }),
-  forceQuorum: onHost,
   failOverApplication: z.object({ guestCluster: guestClusterId, to: vmId.nullable() }),
   changeDriveLetter: z.object({ lun: lunId, letter: letter.nullable() }),
-  rebalanceLuns: z.object({ array: arrayId }),
   injectFault: z.object({ fault: faultSchema }),
-  healFault: z.object({ fault: faultId }),
   healEverything: z.object({}),
-  cancelJob: z.object({ job: jobId }),
-} satisfies { [N in CommandName]: z.core.$ZodType<CommandArgs[N]> };
+} satisfies { [N in keyof OwnArgs | Exclude<CommandName, PlainAction>]: z.core.$ZodType<OwnArgs[N]> };
 
-const entry = <N extends CommandName>(name: N) =>
-  z.object({ at: simMs, name: z.literal(name), args: argsSchemas[name] });
+const hasOwnArgs = (name: CommandName): name is keyof OwnArgs => name in ownSchemas;
 
-/** An accepted command as stored in the journal. */
+const entryOf = (name: CommandName) => {
+  const args = hasOwnArgs(name)
+    ? ownSchemas[name]
+    : z.object({ [ACTIONS[name].on]: OBJECT_IDS[ACTIONS[name].on] });
+  return z.object({ at: simMs, name: z.literal(name), args });
+};
+
+type Entry = { [N in CommandName]: { at: number; name: N; args: CommandArgs[N] } }[CommandName];
+
+const [first, ...others] = namesWithMoved('changeQuorum', 'bringWitnessOnline', 'configureGroup').map(
+  entryOf,
+);
+
+/** An accepted command as stored in the journal. Each name gets its own arguments, which the compiler cannot follow. */
 export const journalEntrySchema = z
-  .discriminatedUnion('name', [
-    entry('quickMigrate'),
-    entry('liveMigrate'),
-    entry('startVm'),
-    entry('shutDownVm'),
-    entry('turnOffVm'),
-    entry('saveVm'),
-    entry('pauseVm'),
-    entry('resumeVm'),
-    entry('resetVm'),
-    entry('discardSavedState'),
-    entry('createCheckpoint'),
-    entry('restoreCheckpoint'),
-    entry('deleteCheckpoint'),
-    entry('addDisk'),
-    entry('removeDisk'),
-    entry('convertDisk'),
-    entry('expandDisk'),
-    entry('configureMemory'),
-    entry('pauseNode'),
-    entry('resumeNode'),
-    entry('stopClusterService'),
-    entry('startClusterService'),
-    entry('addNode'),
-    entry('evictNode'),
-    entry('startMaintenanceMode'),
-    entry('stopMaintenanceMode'),
-    entry('evacuateNode'),
-    entry('shutDownHost'),
-    entry('restartHost'),
-    entry('startHost'),
-    entry('changePowerPlan'),
-    entry('moveGroup'),
-    entry('offlineGroup'),
-    entry('onlineGroup'),
-    entry('changeQuorum'),
-    entry('bringWitnessOnline'),
-    entry('configureGroup'),
-    entry('configureResource'),
-    entry('forceQuorum'),
-    entry('failOverApplication'),
-    entry('changeDriveLetter'),
-    entry('rebalanceLuns'),
-    entry('injectFault'),
-    entry('healFault'),
-    entry('healEverything'),
-    entry('cancelJob'),
-  ])
-  .meta({ id: 'JournalEntry' });
+  .discriminatedUnion('name', [first, ...others])
+  .meta({ id: 'JournalEntry' }) as z.ZodType as z.ZodType<Entry>;
 
 /** Long operations answer with the job that does the work. */
 export const acceptedSchema = z.object({ job: jobId }).meta({ id: 'Accepted' });

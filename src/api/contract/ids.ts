@@ -1,4 +1,5 @@
 /** Ids in paths and bodies: the kind of object, a colon and a number. */
+import type { ObjectKind } from '../../domain/actions.ts';
 import type {
   AnyId,
   ArrayId,
@@ -45,6 +46,20 @@ export const migrationId = idOf<MigrationId>('migration', 'a migration');
 export const jobId = idOf<JobId>('job', 'a job');
 export const serverId = idOf<ServerId>('server', 'a domain controller or DNS server');
 export const faultId = idOf<FaultId>('fault', 'an active fault');
+
+/** The ids of the objects that actions name. */
+export const OBJECT_IDS = {
+  vm: vmId,
+  host: hostId,
+  cluster: clusterId,
+  group: groupId,
+  resource: resourceId,
+  guestCluster: guestClusterId,
+  lun: lunId,
+  array: arrayId,
+  fault: faultId,
+  job: jobId,
+} satisfies Record<ObjectKind, z.ZodType>;
 
 const SOME_ID = 'the id of an object, such as vm:1';
 /** The id of an object of any kind, as reports use them. */

@@ -1,4 +1,5 @@
 /** Jobs, faults, facts and the datacenter itself in answers of the API. */
+import { ACTION_NAMES, hasJob } from '../../domain/actions.ts';
 import type { Fact, FactName, Level, WindowsEvent } from '../../domain/facts.ts';
 import { FACTS } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
@@ -34,51 +35,9 @@ import {
 import { forecastSchema } from './forecast.ts';
 import { shows, whole, z } from './schema.ts';
 
-const jobKind = z.enum([
-  'quickMigrate',
-  'liveMigrate',
-  'startVm',
-  'shutDownVm',
-  'turnOffVm',
-  'saveVm',
-  'pauseVm',
-  'resumeVm',
-  'resetVm',
-  'discardSavedState',
-  'createCheckpoint',
-  'restoreCheckpoint',
-  'deleteCheckpoint',
-  'addDisk',
-  'removeDisk',
-  'convertDisk',
-  'expandDisk',
-  'configureMemory',
-  'pauseNode',
-  'resumeNode',
-  'stopClusterService',
-  'startClusterService',
-  'addNode',
-  'evictNode',
-  'startMaintenanceMode',
-  'stopMaintenanceMode',
-  'evacuateNode',
-  'shutDownHost',
-  'restartHost',
-  'startHost',
-  'moveGroup',
-  'offlineGroup',
-  'onlineGroup',
-  'configureGroup',
-  'configureResource',
-  'changeQuorum',
-  'bringWitnessOnline',
-  'forceQuorum',
-  'failOverApplication',
-]);
-
 export const jobSchema = shows<Job>()({
   id: jobId,
-  kind: jobKind,
+  kind: z.enum(ACTION_NAMES.filter(hasJob)),
   vm: vmId.nullable(),
   group: groupId.nullable(),
   guestCluster: guestClusterId.nullable(),

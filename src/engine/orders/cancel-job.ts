@@ -1,4 +1,5 @@
 /** Canceling a job, as VMM has it: only what can stop without leaving anything half done. */
+import { jobLabel } from '../../domain/actions.ts';
 import type { JobId } from '../../domain/ids.ts';
 import type { Job } from '../../domain/records/management.ts';
 import type { Reply } from '../../protocol/commands.ts';
@@ -7,7 +8,7 @@ import { diskWorkFails } from '../hyperv/disk-work.ts';
 import { canTurnBack, turnBack } from '../hyperv/live-migration.ts';
 import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
-import { endJob, JOB_LABELS } from '../vmm/job.ts';
+import { endJob } from '../vmm/job.ts';
 import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
 
 /**
@@ -29,7 +30,7 @@ const goesOn = (world: ReadWorld, id: JobId): Check => {
 const isStoppable = (world: ReadWorld, id: JobId): Check => {
   const job = world.jobs[id];
   if (canStop(world, job)) return null;
-  return refuse('job-not-stoppable', 'job', { job: numberOf(id), what: JOB_LABELS[job.kind] });
+  return refuse('job-not-stoppable', 'job', { job: numberOf(id), what: jobLabel(job.kind) });
 };
 
 export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
@@ -41,7 +42,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   );
   if (refusal) return refusal as Reply<'cancelJob'>;
   const { vm, host, kind } = world.jobs[id];
-  const data = { command: 'Cancel job', subject: `${numberOf(id)} (${JOB_LABELS[kind]})` };
+  const data = { command: 'Cancel job', subject: `${numberOf(id)} (${jobLabel(kind)})` };
   const cause = ctx.tell('ordered', { job: id, vm: vm ?? undefined, host: host ?? undefined }, { data });
   endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
   if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);

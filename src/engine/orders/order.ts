@@ -1,10 +1,11 @@
 /** What orders are made of: checks one after the other, a refusal, or acceptance with a job that does it. */
+import { jobLabel } from '../../domain/actions.ts';
 import type { GroupId, GuestClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { JobKind } from '../../domain/records/management.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { JOB_LABELS, openJob } from '../vmm/job.ts';
+import { openJob } from '../vmm/job.ts';
 
 export type Check = Refusal | null;
 export type CommandRule<N extends CommandName> = (ctx: Ctx, args: Args<N>) => Reply<N>;
@@ -52,7 +53,7 @@ export const accept = (
   const cause = ctx.tell(
     'ordered',
     { vm: on.vm, group: on.group, guestCluster: on.guestCluster, host: on.host ?? on.target },
-    { data: { command: JOB_LABELS[kind], subject: subject ?? subjectOf(ctx.world, on) } },
+    { data: { command: jobLabel(kind), subject: subject ?? subjectOf(ctx.world, on) } },
   );
   return { cause, job: openJob(ctx, kind, on, cause) };
 };

@@ -1,4 +1,5 @@
 /** Jobs as the console shows them: one per accepted order, with steps that follow the facts. */
+import { jobLabel } from '../../domain/actions.ts';
 import type { FactName } from '../../domain/facts.ts';
 import type { CauseId, GroupId, GuestClusterId, HostId, Ids, JobId, VmId } from '../../domain/ids.ts';
 import type { Job, JobKind } from '../../domain/records/management.ts';
@@ -9,48 +10,6 @@ import { triggeringFact } from '../kernel/triggering-fact.ts';
 import { timingOf } from '../kernel/timing.ts';
 import type { World } from '../kernel/world.ts';
 import { newJob, newStep } from '../records/management.ts';
-
-export const JOB_LABELS: Record<JobKind, string> = {
-  quickMigrate: 'Quick migrate virtual machine',
-  liveMigrate: 'Live migrate virtual machine',
-  startVm: 'Start virtual machine',
-  shutDownVm: 'Shut down virtual machine',
-  turnOffVm: 'Turn off virtual machine',
-  saveVm: 'Save virtual machine state',
-  pauseVm: 'Pause virtual machine',
-  resumeVm: 'Resume virtual machine',
-  resetVm: 'Reset virtual machine',
-  discardSavedState: 'Discard saved state',
-  createCheckpoint: 'New checkpoint',
-  restoreCheckpoint: 'Restore checkpoint',
-  deleteCheckpoint: 'Remove checkpoint',
-  addDisk: 'Add virtual hard disk',
-  removeDisk: 'Remove virtual hard disk',
-  convertDisk: 'Convert virtual hard disk',
-  expandDisk: 'Expand virtual hard disk',
-  configureMemory: 'Change memory of virtual machine',
-  pauseNode: 'Pause node',
-  resumeNode: 'Resume node',
-  stopClusterService: 'Stop cluster service',
-  startClusterService: 'Start cluster service',
-  addNode: 'Add node to cluster',
-  evictNode: 'Evict node',
-  startMaintenanceMode: 'Start maintenance mode',
-  stopMaintenanceMode: 'Stop maintenance mode',
-  evacuateNode: 'Evacuate node',
-  shutDownHost: 'Shut down host',
-  restartHost: 'Restart host',
-  startHost: 'Start host',
-  moveGroup: 'Move service or application',
-  offlineGroup: 'Take service or application offline',
-  onlineGroup: 'Bring service or application online',
-  configureGroup: 'Configure service or application',
-  configureResource: 'Configure resource',
-  changeQuorum: 'Configure cluster quorum',
-  bringWitnessOnline: 'Bring witness online',
-  forceQuorum: 'Force quorum',
-  failOverApplication: 'Fail over application',
-};
 
 /** The steps of a job, and the facts that end each of them. */
 const STEPS: Record<JobKind, readonly { name: string; endedBy: readonly FactName[] }[]> = {
@@ -343,7 +302,7 @@ export const endJob = (ctx: Ctx, job: Job, state: keyof typeof SAYS, cause: Caus
   ctx.tell(
     SAYS[state],
     { job: job.id, vm: job.vm ?? undefined },
-    { data: { what: JOB_LABELS[job.kind] }, cause },
+    { data: { what: jobLabel(job.kind) }, cause },
   );
   noteEnded(ctx, 'jobs', (ctx.world as World).endedJobs, job.id);
 };

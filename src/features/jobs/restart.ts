@@ -1,5 +1,6 @@
 /** Whether and how a job can be started again. The datacenter has the last word; this only avoids offering what it refuses. */
 import type { CommandName, Order } from '../../client/order.tsx';
+import { plainActions } from '../../domain/actions.ts';
 import type { GroupId, HostId, VmId } from '../../domain/ids.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { Host } from '../../domain/records/hardware.ts';
@@ -17,16 +18,7 @@ export type Restart =
   | { kind: 'impossible'; why: string };
 
 const MIGRATIONS = ['quickMigrate', 'liveMigrate'] as const;
-const ON_VM = [
-  'startVm',
-  'shutDownVm',
-  'turnOffVm',
-  'saveVm',
-  'pauseVm',
-  'resumeVm',
-  'resetVm',
-  'discardSavedState',
-] as const;
+const ON_VM = plainActions('vm');
 const ON_HOST = [
   'pauseNode',
   'resumeNode',
@@ -38,7 +30,7 @@ const ON_HOST = [
   'restartHost',
   'startHost',
 ] as const;
-const ON_GROUP = ['offlineGroup', 'onlineGroup'] as const;
+const ON_GROUP = plainActions('group');
 type HostOrder = (typeof ON_HOST)[number];
 
 const among = <N extends string>(names: readonly N[], kind: string): N | undefined =>

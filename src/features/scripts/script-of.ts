@@ -7,9 +7,9 @@ import { NODE_SCRIPTS } from './nodes.ts';
 import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
 import type { Around, NoScript, Part, Writer } from './script.ts';
 
-const none =
-  (why: string): Writer<keyof typeof NO_SCRIPTS> =>
-  () => ({ none: why });
+const WITHOUT = Object.fromEntries(
+  Object.entries(NO_SCRIPTS).map(([name, none]) => [name, (): NoScript => ({ none })]),
+) as Record<keyof typeof NO_SCRIPTS, () => NoScript>;
 
 /** The type demands an entry for every command. */
 export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
@@ -17,11 +17,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...NODE_SCRIPTS,
   ...GROUP_SCRIPTS,
   ...OTHER_SCRIPTS,
-  startHost: none(NO_SCRIPTS.startHost),
-  rebalanceLuns: none(NO_SCRIPTS.rebalanceLuns),
-  injectFault: none(NO_SCRIPTS.injectFault),
-  healFault: none(NO_SCRIPTS.healFault),
-  healEverything: none(NO_SCRIPTS.healEverything),
+  ...WITHOUT,
 };
 
 const write = (around: Around, { name, args }: ScriptOrder): readonly Part[] | NoScript =>

@@ -2,11 +2,11 @@
  * Finds objects by name. The typed text becomes one regular expression that runs over the mirrored records, so there is no
  * index to build when the dialog opens, or to keep up to date.
  */
+import { jobLabel } from '../../../domain/actions.ts';
 import { APPS } from '../../../domain/guests.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { JOB_NAMES } from '../../../store/job-rows.ts';
 import { tableOf } from '../../../store/name-of.ts';
 import type { Job } from '../../../domain/records/management.ts';
 import type { IconName } from '../../../ui/icons.tsx';
@@ -43,7 +43,7 @@ const nameOf = ({ id, name }: AnyRecord): string => name ?? id.replace('job:', '
 /** Only what never changes, because the results stay as they are while the simulation continues. */
 const detailOf = (kind: ObjectKind, record: AnyRecord): string => {
   if (kind === 'vm') return APPS[(record as Vm).app].label;
-  if (kind === 'job') return JOB_NAMES[(record as Job).kind];
+  if (kind === 'job') return jobLabel((record as Job).kind);
   return record.model ?? record.subnet ?? '';
 };
 

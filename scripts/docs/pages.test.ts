@@ -35,6 +35,40 @@ const leadsSomewhere = (page: string, link: string): boolean => {
   return existsSync(join(root, target)) && (anchor === undefined || anchorsOf(target).includes(anchor));
 };
 
+/** Folders that commands write. A fresh clone lacks them. */
+const GENERATED = read('.gitignore').match(/^[\w-]+(?=\/$)/gm)!;
+
+const filesUnder = (folder: string): string[] =>
+  readdirSync(join(root, folder), { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.') && !GENERATED.includes(name))
+    .flatMap((entry) =>
+      entry.isDirectory() ? filesUnder(`${folder}/${entry.name}`) : `${folder}/${entry.name}`,
+    );
+
+const FILES = filesUnder('').map((file) => `${file}/`);
+const TOP_FOLDERS = new Set(FILES.map((file) => file.split('/')[1]));
+
+/** A page may leave out the first folders of a path, and write `*` for a part of a name. */
+const exists = (path: string): boolean => {
+  const pattern = new RegExp(`/${path.replace(/\/$/, '').replaceAll('.', '\\.').replaceAll('*', '[^/]*')}/`);
+  return FILES.some((file) => pattern.test(file));
+};
+
+/** Code that is one path or the name of a source file, and in other code the words that begin with a folder of the project. */
+const pathsIn = (text: string): string[] => {
+  const code = [...text.matchAll(/```.*?```|`([^`]+)`/gs)];
+  const alone = code.flatMap(([, span]) =>
+    /^[\w*][\w*.-]*(\/[\w*./-]*|\.(tsx?|mjs|css|md))$/.test(span ?? '') ? span! : [],
+  );
+  const within = code
+    .flatMap(([all]) => all.match(/(?<![\w./-])[\w-]+\/[\w*./-]*[\w*/]/g) ?? [])
+    .filter((path) => TOP_FOLDERS.has(path.split('/')[0]));
+  // The names of file formats look like paths.
+  return [...new Set([...alone, ...within])].filter(
+    (path) => ![...GENERATED, 'failover-lab'].includes(path.split('/')[0]),
+  );
+};
+
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
 
 describe.each(pages)('%s', (page) => {
@@ -46,10 +80,27 @@ describe.each(pages)('%s', (page) => {
     expect(inside.filter((link) => !leadsSomewhere(page, link))).toEqual([]);
   });
 
+  it('names no file or folder that the project lacks', () => {
+    expect(pathsIn(text).filter((path) => !exists(path))).toEqual([]);
+  });
+
   it('names no command that the project lacks', () => {
     const named = [...text.matchAll(/npm run (?:-s )?([\w:-]+)/g)].map(([, name]) => name!);
     expect(named.filter((name) => !Object.hasOwn(scripts, name))).toEqual([]);
   });
+});
+
+it('given a page with paths that were moved, then those are found, and other code is left alone', () => {
+  const text = [
+    '`engine/core.ts`, `scenario/check-*.ts`, `src/runs/`, `lab/testing/switches/` and `gone.ts`',
+    '`GET /branches/{id}`, `failover-lab/1`, `dist/index.html`, `Host.cuts`',
+    '```\nnpm run lab -- run scenarios/gone/case.json mine/story.json\n```',
+  ].join('\n');
+  expect(pathsIn(text).filter((path) => !exists(path))).toEqual([
+    'lab/testing/switches/',
+    'gone.ts',
+    'scenarios/gone/case.json',
+  ]);
 });
 
 describe('the example of a datacenter file', () => {

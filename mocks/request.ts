@@ -4,7 +4,7 @@ import { OPERATIONS, type OperationName } from '../src/api/contract/operations.t
 import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../src/api/contract/query.ts';
 import { isNestedDeeper } from '../src/domain/json/depth.ts';
 import { jsonMistake } from '../src/domain/json/mistake.ts';
-import { shown } from '../src/domain/shown.ts';
+import { shortened, shown } from '../src/domain/shown.ts';
 import { isTagList } from './etag.ts';
 import { problem, type Problem } from './problem.ts';
 import { faultOf, readPart, sentence, type Fault } from './validation.ts';
@@ -42,7 +42,11 @@ export const findOperation = (method: string, path: string): Found | Problem => 
     const allow = [...new Set(here.map(({ operation }) => operation.method))].join(', ');
     return problem(
       'method-not-allowed',
-      { detail: `${method} is not supported at ${path}.`, field: 'method', next: `Use ${allow}.` },
+      {
+        detail: `${method} is not supported at ${shortened(path, 200)}.`,
+        field: 'method',
+        next: `Use ${allow}.`,
+      },
       { Allow: allow },
     );
   }
@@ -95,11 +99,13 @@ const givenTwice = (field: string): Fault => ({
   next: `Use "${field}" only once.`,
 });
 
+type ByName = ReadonlyMap<string, readonly (readonly [key: string, value: string])[]>;
+
 /** Returns the parameters as an object without a prototype, because a parameter can have any name. */
-const rawQuery = (search: URLSearchParams): Record<string, string | string[]> => {
+const rawQuery = (parameters: ByName): Record<string, string | string[]> => {
   const raw = Object.create(null) as Record<string, string | string[]>;
-  for (const key of new Set(search.keys())) {
-    const values = search.getAll(key);
+  for (const [key, entries] of parameters) {
+    const values = entries.map(([, value]) => value);
     raw[key] = REPEATABLE.has(key) ? values : values[0];
   }
   for (const key of VIEW_PARAMETERS) delete raw[key];
@@ -118,7 +124,7 @@ const isUtf8 = (parameter: string): boolean => {
 };
 
 const notUtf8 = (parameter: string): Fault => {
-  const [field] = parameter.split('=');
+  const field = shortened(parameter.split('=', 1)[0]);
   return {
     field,
     reason: 'is not UTF-8',
@@ -137,12 +143,12 @@ export const readQuery = (
   if (foreign !== undefined) return bad('invalid-query', [notUtf8(foreign)]);
   const view = readView(search);
   if (!view.ok) return view;
-  const twice = [...new Set(search.keys())].find(
-    (key) => !REPEATABLE.has(key) && search.getAll(key).length > 1,
-  );
-  if (twice !== undefined) return bad('invalid-query', [givenTwice(twice)]);
+  // Grouped once: `getAll` for each name would take a minute for 30,000 names.
+  const parameters = Map.groupBy(search, ([key]) => key);
+  const twice = [...parameters].find(([key, { length }]) => !REPEATABLE.has(key) && length > 1);
+  if (twice !== undefined) return bad('invalid-query', [givenTwice(shortened(twice[0]))]);
   const known = [...(fieldsOf(operation.query) ?? []), ...VIEW_PARAMETERS];
-  const read = readPart(operation.query, { name: 'query', value: rawQuery(search), known });
+  const read = readPart(operation.query, { name: 'query', value: rawQuery(parameters), known });
   return read.ok
     ? { ok: true, value: { query: read.value, view: view.value } }
     : bad('invalid-query', read.faults);

@@ -1,8 +1,11 @@
 /** Errors in a part of a request: the field, the reason, and what is allowed instead. */
 import type { z } from '../src/api/contract/schema.ts';
-import { shown } from '../src/domain/shown.ts';
+import { shortened, shown } from '../src/domain/shown.ts';
 
 export type Fault = { field: string; reason: string; next: string };
+
+/** A request can have millions of errors, and the first few show what is wrong with it. */
+const MOST_FAULTS = 10;
 
 const TYPES: Partial<Record<string, string>> = {
   string: 'text',
@@ -76,11 +79,14 @@ type Part = {
 const faultsOf = (issue: z.core.$ZodIssue, { name, value, known }: Part): Fault[] => {
   // A repeated parameter is a list here, but the sender only knows its name.
   const named = (path: readonly PropertyKey[]) => (name === 'query' ? path.slice(0, 1) : path);
-  const place = (path: readonly PropertyKey[]) => named(path).map(String).join('.') || name;
+  const place = (path: readonly PropertyKey[]) =>
+    named(path)
+      .map((part) => shortened(String(part)))
+      .join('.') || name;
   if (issue.code === 'unrecognized_keys')
-    return issue.keys.map((key) =>
-      unknownField(place([...issue.path, key]), issue.path.length === 0 ? known : null),
-    );
+    return issue.keys
+      .slice(0, MOST_FAULTS)
+      .map((key) => unknownField(place([...issue.path, key]), issue.path.length === 0 ? known : null));
   return [faultOf(place(issue.path), valueAt(value, issue.path), issue.message)];
 };
 
@@ -88,9 +94,9 @@ export type Read = { ok: true; value: unknown } | { ok: false; faults: Fault[] }
 
 export const readPart = (schema: z.ZodType, part: Part): Read => {
   const read = schema.safeParse(part.value, { error: needed });
-  return read.success
-    ? { ok: true, value: read.data }
-    : { ok: false, faults: read.error.issues.flatMap((issue) => faultsOf(issue, part)) };
+  if (read.success) return { ok: true, value: read.data };
+  const faults = read.error.issues.slice(0, MOST_FAULTS).flatMap((issue) => faultsOf(issue, part));
+  return { ok: false, faults: faults.slice(0, MOST_FAULTS) };
 };
 
 /** Field names are in quotation marks, because some of them are ordinary words. */

@@ -73,7 +73,7 @@ export const openApiDocument = (version: string) => {
       title: 'Failover Lab management API',
       version,
       description:
-        'The management server of a simulated datacenter. It runs in the browser tab that shows it.',
+        'The management server of a simulated datacenter. It runs in the browser tab that shows it. If a field appears twice in an object of a body, the last one counts; a query parameter that is not a list is refused the second time.',
     },
     servers: [{ url: './api/v1' }],
     paths,

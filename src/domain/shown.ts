@@ -11,6 +11,10 @@ export const visible = (text: string): string =>
       .join(''),
   );
 
+/** A name from the input, such as that of an unknown field, cut off if it is long. */
+export const shortened = (text: string, most = LONGEST): string =>
+  text.length <= most ? text : `${text.slice(0, most)}…`;
+
 const written = (value: unknown): string => {
   if (typeof value === 'string') return visible(JSON.stringify(value.slice(0, LONGEST + 1)));
   return JSON.stringify(value) ?? String(value);
@@ -23,6 +27,5 @@ export const shown = (value: unknown): string => {
   if (typeof value === 'object' && value !== null) return 'an object';
   // What JSON reads where a number has too many digits.
   if (value === Infinity || value === -Infinity) return 'a number that is too large';
-  const text = written(value);
-  return text.length <= LONGEST ? text : `${text.slice(0, LONGEST)}…`;
+  return shortened(written(value));
 };

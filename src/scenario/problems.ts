@@ -1,6 +1,6 @@
 /** The problems of a datacenter file: the field, the reason and the next step. */
 import type { z } from 'zod';
-import { shown } from '../domain/shown.ts';
+import { shortened, shown } from '../domain/shown.ts';
 import { MOST_PROBLEMS } from './limits.ts';
 
 export type ScenarioProblem = {
@@ -55,7 +55,7 @@ const valueAt = (file: unknown, path: readonly PropertyKey[]): unknown =>
 export const problemsOf = (issue: z.core.$ZodIssue, file: unknown): ScenarioProblem[] => {
   if (issue.code === 'unrecognized_keys')
     return issue.keys.slice(0, MOST_PROBLEMS).map((key) => ({
-      field: fieldOf([...issue.path, key]),
+      field: fieldOf([...issue.path, shortened(key)]),
       reason: 'This field does not exist here.',
       next: 'Remove it, or look up the correct name in the schema.',
     }));

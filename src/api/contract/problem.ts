@@ -42,7 +42,7 @@ export const problemSchema = z
     errors: z
       .array(z.object({ field: z.string(), reason: z.string() }))
       .optional()
-      .meta({ description: 'All errors in the request, if there are several' }),
+      .meta({ description: 'The first errors in the request, if there are several' }),
   })
   .meta({ id: 'Problem' });
 

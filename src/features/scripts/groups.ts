@@ -210,7 +210,15 @@ const diskName = ({ tables }: Around, lun: LunId): string => {
 };
 
 const SHARE = 'File Share Witness';
-const CLUSTER_OBJECT = '$Cluster = Get-WmiObject -Namespace root\\MSCluster -Class MSCluster_Cluster';
+
+/**
+ * Connects from a management computer, because Server Core 2008 has no PowerShell. Cluster WMI accepts only connections
+ * with packet privacy (Microsoft, "Creating a Cluster with WMI").
+ */
+const clusterObject = (computer: string): string[] => [
+  '# Run this on a management computer with Windows PowerShell 2.0 or later.',
+  `$Cluster = Get-WmiObject -ComputerName ${quoted(computer)} -Authentication PacketPrivacy -Namespace root\\MSCluster -Class MSCluster_Cluster`,
+];
 
 const changeQuorum: Writer<'changeQuorum'> = (around, { cluster, model, lun, share }) => {
   const { tables } = around;
@@ -236,7 +244,7 @@ const changeQuorum: Writer<'changeQuorum'> = (around, { cluster, model, lun, sha
     DO: `SetDiskQuorum(${quoted(disk)}, '')`,
   }[model];
   const core = tables.groups.get(tables.clusters.get(cluster)!.coreGroup);
-  const owner = core?.owner ? nameIn(tables.nodes, core.owner) : null;
+  const computer = core?.owner ? nameIn(tables.nodes, core.owner) : nameIn(tables.clusters, cluster);
   const witness: Lines = {
     exe: [
       `res ${atPrompt(SHARE)} /create /group:${atPrompt(core?.name ?? 'Cluster Group')} /type:${atPrompt(SHARE)}`,
@@ -247,7 +255,7 @@ const changeQuorum: Writer<'changeQuorum'> = (around, { cluster, model, lun, sha
   };
   return [
     ...(model === 'NFSM' ? inCluster(around, cluster, witness) : []),
-    { shell: 'powerShell', on: owner, lines: [CLUSTER_OBJECT, `$Cluster.${method}`] },
+    { shell: 'powerShell', on: null, lines: [...clusterObject(computer), `$Cluster.${method}`] },
   ];
 };
 

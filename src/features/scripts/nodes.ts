@@ -32,7 +32,10 @@ const onNode =
     });
   };
 
-/** A cluster that is down accepts no remote commands, so the service is started on the node itself. */
+/**
+ * A cluster that is down accepts no remote commands, so the service is started on the node itself. Server Core has no
+ * PowerShell in 2008, and in 2008 R2 only if it was added.
+ */
 const start =
   (isForced: boolean): OnHost =>
   (around, { host }): readonly Part[] | NoScript => {
@@ -41,7 +44,7 @@ const start =
     const { os, component } = around.tables.clusters.get(cluster)!;
     if (!isForced && component !== null) return onNode('/start', 'Start-ClusterNode')(around, { host });
     const name = nameIn(around.tables.hosts, host);
-    return os === '2008R2'
+    return os === '2008R2' && around.tables.hosts.get(host)?.install === 'Full'
       ? [
           {
             shell: 'failoverClusters',

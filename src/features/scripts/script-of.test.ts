@@ -134,6 +134,11 @@ describe('what Virtual Machine Manager does', () => {
 
 describe('what the cluster does', () => {
   const bobs = [...TABLES['2008'].groups.values()].find(({ name }) => name.startsWith('Bob'))!.id;
+  const REMOTE_WMI = [
+    'powerShell',
+    '# Run this on a management computer with Windows PowerShell 2.0 or later.',
+    String.raw`$Cluster = Get-WmiObject -ComputerName 'NODE1' -Authentication PacketPrivacy -Namespace root\MSCluster -Class MSCluster_Cluster`,
+  ];
   const MODULE = ['failoverClusters', 'Import-Module FailoverClusters'];
   const AT = `-Cluster 'CLUSTER1'`;
 
@@ -160,11 +165,7 @@ describe('what the cluster does', () => {
     ],
     [
       { name: 'changeQuorum', args: { cluster: 'cluster:1', model: 'NM', lun: null, share: null } },
-      [
-        'powerShell on NODE1',
-        String.raw`$Cluster = Get-WmiObject -Namespace root\MSCluster -Class MSCluster_Cluster`,
-        '$Cluster.SetNodeMajorityQuorum()',
-      ],
+      [...REMOTE_WMI, '$Cluster.SetNodeMajorityQuorum()'],
       [...MODULE, `Set-ClusterQuorum -NodeMajority ${AT}`],
     ],
     [
@@ -177,8 +178,7 @@ describe('what the cluster does', () => {
         'cluster /cluster:CLUSTER1 res "File Share Witness" /create /group:"Cluster Group" /type:"File Share Witness"',
         String.raw`cluster /cluster:CLUSTER1 res "File Share Witness" /priv SharePath=\\FS1\Witness`,
         'cluster /cluster:CLUSTER1 res "File Share Witness" /online',
-        'powerShell on NODE1',
-        String.raw`$Cluster = Get-WmiObject -Namespace root\MSCluster -Class MSCluster_Cluster`,
+        ...REMOTE_WMI,
         `$Cluster.SetMajorityQuorum('File Share Witness', '')`,
       ],
       [...MODULE, String.raw`Set-ClusterQuorum -NodeAndFileShareMajority '\\FS1\Witness' ${AT}`],
@@ -310,5 +310,23 @@ describe('every order', () => {
     expect(new Set(texts.map(([name]) => name))).toEqual(
       new Set(Object.keys(SCRIPTS).filter((name) => !never.includes(name))),
     );
+  });
+});
+
+describe('PowerShell on a node', () => {
+  const serverCore = (os: ClusterOs) => {
+    const scenario = datacenter({ nodes: 3, vmsPerNode: 1, os });
+    return createEngine({ ...scenario, hosts: scenario.hosts.map((host) => ({ ...host, install: 'Core' })) });
+  };
+
+  it.each(['2008', '2008R2'] as const)('given Server Core %s, then no script needs it', (os) => {
+    const engine = serverCore(os);
+    const around = { tables: tablesOf(engine.world), destinations: null };
+    const onNodes = (Object.keys(SCRIPTS) as CommandName[]).flatMap((name) => {
+      const entry = ORDERS[name](engine, diceOf(name));
+      const script = entry ? scriptOf(around, [{ name, args: entry.args } as ScriptOrder]) : [];
+      return 'none' in script ? [] : script.filter(({ on }) => on !== null);
+    });
+    expect(new Set(onNodes.map(({ shell }) => shell))).toEqual(new Set(['prompt']));
   });
 });

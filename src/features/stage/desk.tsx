@@ -22,11 +22,12 @@ function Forecast({ selected }: { selected: string | null }) {
   return <p>{text}</p>;
 }
 
-function Buttons({ commands }: Pick<ScreenProps, 'commands'>) {
+function Buttons({ show, commands }: Pick<ScreenProps, 'show' | 'commands'>) {
   const { menu, back, pause, next, film, power, black, leave } = commands;
   return (
     <div className="stage-desk-buttons">
       <CommandButtons commands={[menu, back, pause, next, film, black, commands.window, leave, power]} />
+      {show.fullScreen.hint && <strong role="alert">{show.fullScreen.hint}</strong>}
     </div>
   );
 }
@@ -36,7 +37,7 @@ export function DeskBar({ show, commands }: ScreenProps) {
   return (
     <section className="stage-desk" aria-label="Presenter">
       <Forecast selected={show.selected} />
-      <Buttons commands={{ ...commands, pause: false }} />
+      <Buttons show={show} commands={{ ...commands, pause: false }} />
     </section>
   );
 }
@@ -87,7 +88,7 @@ export function Desk({ show, commands, menu }: ScreenProps) {
         <h2>Forecast</h2>
         <Forecast selected={show.selected} />
       </section>
-      <Buttons commands={commands} />
+      <Buttons show={show} commands={commands} />
     </main>
   );
 }

@@ -35,7 +35,7 @@ export function Presentation(props: PresentationProps) {
   useCovered(second === null || hasDesk ? window : null);
   useEffect(
     () => () => {
-      setFullScreen(window, false);
+      void setFullScreen(window, false);
       if (opener instanceof HTMLElement) opener.focus();
     },
     [opener],

@@ -13,7 +13,6 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
-import { setFullScreen } from './windows.ts';
 
 /** `key`: as `KeyboardEvent.key`, with capital letters. */
 export type Command = { label: string; key?: string; run: () => void };
@@ -97,7 +96,7 @@ export const useCommands = (show: Show) => {
     fullScreen: {
       label: 'Full screen',
       key: 'F',
-      run: () => setFullScreen(screen, !screen.document.fullscreenElement),
+      run: () => show.fullScreen.set(!screen.document.fullscreenElement),
     },
     window: {
       label: windows.second ? 'Use one window' : 'Second window',

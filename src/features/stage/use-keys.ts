@@ -4,7 +4,6 @@ import { isDialogOpen } from '../../ui/is-dialog-open.ts';
 import { entryAt, questionsOf, type Section } from './menu.ts';
 import type { Commands } from './use-commands.ts';
 import type { Show } from './use-show.ts';
-import { setFullScreen } from './windows.ts';
 
 /** Clickers differ in what their buttons send. */
 const SAME: Partial<Record<string, string>> = {
@@ -63,7 +62,7 @@ export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]
     if (!act) return;
     event.preventDefault();
     event.stopPropagation();
-    if (event.key === 'F5') setFullScreen(screen, true);
+    if (event.key === 'F5') show.fullScreen.set(true);
     // A button that is held too long must not run through the story.
     if (!event.repeat || (cover === 'menu' && key.startsWith('Page'))) act();
   });

@@ -4,7 +4,7 @@ import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useFilm } from './use-film.ts';
 import { useStory, type Library } from './use-story.ts';
-import { useSecondWindow } from './windows.ts';
+import { useFullScreen, useSecondWindow } from './windows.ts';
 
 export type PresentationProps = {
   library: Library;
@@ -35,6 +35,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   );
   const windows = useSecondWindow();
   const screen: Window = windows.second ?? window;
+  const fullScreen = useFullScreen(windows.second);
   const isReadOnly = useReadOnly() !== undefined;
   const [isFilm, setFilm] = useFilm(talk === null && !isReadOnly);
   const [selected, select] = useSelection(
@@ -82,6 +83,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     store,
     windows,
     screen,
+    fullScreen,
     isReadOnly,
     isFilm,
     setFilm,

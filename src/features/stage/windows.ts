@@ -1,5 +1,6 @@
 /** What the stage asks of the browser: a second window, full screen, and files. */
 import { useEffect, useState } from 'react';
+import { acceptOf } from '../../ui/file-kinds.ts';
 
 /**
  * Copied rule by rule, which needs no server and is allowed by the content policy. A shorthand with a variable is lost if
@@ -52,23 +53,50 @@ type WithKeyboard = Navigator & {
 };
 
 /**
- * The start button of a clicker sends F5 and Esc in turn, so the stage keeps Esc for itself where the browser allows that.
- * If full screen is refused, the stage still fills its window.
+ * Browsers allow full screen only in the window in which the key was pressed. Some let that window pass its permission
+ * on with a message; others deliver the message without it.
  */
-export const setFullScreen = ({ document, navigator }: Window, isWanted: boolean): void => {
-  const { keyboard } = navigator as WithKeyboard;
-  if (!isWanted) keyboard?.unlock();
-  if (!document.fullscreenEnabled || isWanted === Boolean(document.fullscreenElement)) return;
-  const change = isWanted
-    ? document.documentElement.requestFullscreen().then(() => keyboard?.lock(['Escape']))
-    : document.exitFullscreen();
-  change.catch(() => {});
+const passPermission = (to: Window): Promise<unknown> =>
+  new Promise((arrived) => {
+    to.addEventListener('message', arrived, { once: true });
+    to.postMessage(null, {
+      targetOrigin: location.origin,
+      delegate: 'fullscreen',
+    } as WindowPostMessageOptions);
+  });
+
+const enterFullScreen = async (screen: Window): Promise<void> => {
+  const request = () => screen.document.documentElement.requestFullscreen();
+  await (screen === window ? request() : request().catch(() => passPermission(screen).then(request)));
+  // The start button of a clicker sends F5 and Esc in turn, so the stage keeps Esc for itself where the browser allows that.
+  await (screen.navigator as WithKeyboard).keyboard?.lock(['Escape']).catch(() => {});
+};
+
+/** Resolves to false if the browser refuses. The stage then still fills its window. */
+export const setFullScreen = async (screen: Window, isWanted: boolean): Promise<boolean> => {
+  const { document, navigator } = screen;
+  if (!isWanted) (navigator as WithKeyboard).keyboard?.unlock();
+  if (!document.fullscreenEnabled || isWanted === Boolean(document.fullscreenElement)) return true;
+  return (isWanted ? enterFullScreen(screen) : document.exitFullscreen()).then(
+    () => true,
+    () => false,
+  );
+};
+
+const PRESS_THERE = 'For full screen, click the second window and press F there.';
+
+/** Full screen for the stage. `hint` tells the presenter what to do after a refusal, until it is done. */
+export const useFullScreen = (second: Window | null) => {
+  const [refusedIn, setRefusedIn] = useState<Window | null>(null);
+  const set = (isWanted: boolean) =>
+    void setFullScreen(second ?? window, isWanted).then((isDone) => setRefusedIn(isDone ? null : second));
+  return { set, hint: second !== null && refusedIn === second ? PRESS_THERE : null };
 };
 
 /** Only the window in which the presenter has just clicked may ask for files. */
 export const chooseFiles = (screen: Window, take: (files: File[]) => void): void => {
   const input = (screen.document.hasFocus() ? screen : window).document.createElement('input');
-  Object.assign(input, { type: 'file', accept: '.json,application/json', multiple: true });
+  Object.assign(input, { type: 'file', accept: acceptOf('.json,application/json'), multiple: true });
   input.addEventListener('change', () => take([...(input.files ?? [])]));
   input.click();
 };

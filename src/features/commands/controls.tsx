@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import type { FieldShape, FormField } from '../../client/form-fields.ts';
 import { Button } from '../../ui/button.tsx';
+import { acceptOf } from '../../ui/file-kinds.ts';
 import { NONE, usualText, type FormValue } from './start-values.ts';
 import { useOptions, type Option } from './use-options.ts';
 
@@ -165,7 +166,7 @@ function JsonControl({ named, value, onChange }: ControlProps<string>) {
       />
       <input
         type="file"
-        accept=".json,application/json"
+        accept={acceptOf('.json,application/json')}
         aria-label={`${named.label} from a file`}
         onChange={(event) => {
           const file = event.target.files?.[0];

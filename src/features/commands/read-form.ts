@@ -2,6 +2,7 @@
 import type { FieldShape, FormField, NumberShape } from '../../client/form-fields.ts';
 import { objections, type OrderForm, type OrderParts } from '../../client/order-forms.ts';
 import { jsonMistake } from '../../domain/json/mistake.ts';
+import { plainJson } from '../../domain/json/plain.ts';
 import { durationText, parseDuration } from './duration.ts';
 import { isAsked, keyOf, NONE, type FormValue, type FormValues, type Settings } from './start-values.ts';
 
@@ -46,11 +47,12 @@ const readNumber = (label: string, text: string, shape: NumberShape): Read => {
   return { value };
 };
 
-const readJson = (text: string): Read => {
+const readJson = (typed: string): Read => {
+  const text = plainJson(typed);
   try {
     return { value: JSON.parse(text) as unknown };
   } catch {
-    const { reason, next } = jsonMistake(text);
+    const { reason, next } = jsonMistake(text, typed);
     return refused(reason, next);
   }
 };

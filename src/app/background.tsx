@@ -8,6 +8,7 @@ import type { Place } from './routing.ts';
 import { useTimeAway } from './time-away.ts';
 import { useJumped } from './use-jumped.ts';
 import { useReplaced } from './use-replaced.ts';
+import { useUnknownPlace } from './use-unknown-place.ts';
 
 const Answer = later(async () => (await import('./answer.tsx')).Answer);
 const Explanations = later(async () => (await import('./explanations.tsx')).Explanations);
@@ -23,6 +24,7 @@ type BackgroundProps = {
 export function Background({ place, go, files, onOpen }: BackgroundProps) {
   useReplaced(place, go);
   useJumped(place, go);
+  useUnknownPlace(place, go);
   useTimeAway();
   useCutText();
   return (

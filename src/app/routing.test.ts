@@ -21,7 +21,11 @@ describe('the address', () => {
     },
   );
 
-  it('given an overlong value, then it is none', () => {
-    expect(readPlace(`/hosts?selected=${'x'.repeat(5_000)}`).selected).toBeNull();
+  it('given an overlong value, then it is cut, not dropped', () => {
+    expect(readPlace(`/hosts?q=${'x'.repeat(5_000)}`).query).toBe('x'.repeat(200));
+  });
+
+  it('given a view in capitals or with a final slash, then it is that view', () => {
+    expect(readPlace('/Hosts/?q=a').view).toBe('hosts');
   });
 });

@@ -1,7 +1,7 @@
 /** The address after the hash: which view, what is selected, which tab, what is looked for. */
 import { useHashLocation } from 'wouter/use-hash-location';
 import type { IconName } from '../ui/icons.tsx';
-import type { ViewName } from '../ui/view-props.ts';
+import { LONGEST_FILTER, type ViewName } from '../ui/view-props.ts';
 
 export const VIEWS: readonly { name: ViewName; title: string; key: string; icon: IconName }[] = [
   { name: 'overview', title: 'Overview', key: '1', icon: 'overview' },
@@ -23,19 +23,24 @@ export type Place = {
   within: string | null;
 };
 
-const LONGEST = 200;
+const nameIn = (hash: string): string =>
+  hash
+    .split('?', 1)[0]
+    .replaceAll(/^\/|\/$/g, '')
+    .toLowerCase();
+const viewNamed = (wanted: string): ViewName | undefined => VIEWS.find(({ name }) => name === wanted)?.name;
 
-/** Whatever stands in the address: an unknown view is the overview, overlong values are none. */
+/** Links to a datacenter or a question have the form `name=value`, and name no view. */
+export const isUnknownView = (hash: string): boolean =>
+  /^[^=]+$/.test(nameIn(hash)) && !viewNamed(nameIn(hash));
+
+/** Whatever stands in the address: an unknown view is the overview, overlong values are cut. */
 export const readPlace = (hash: string): Place => {
-  const [path, search = ''] = hash.split('?', 2);
+  const [, search = ''] = hash.split('?', 2);
   const values = new URLSearchParams(search);
-  const value = (key: string): string | null => {
-    const text = values.get(key);
-    return text === null || text === '' || text.length > LONGEST ? null : text;
-  };
-  const name = path.replace(/^\//, '');
+  const value = (key: string): string | null => values.get(key)?.slice(0, LONGEST_FILTER) || null;
   return {
-    view: VIEWS.find((view) => view.name === name)?.name ?? 'overview',
+    view: viewNamed(nameIn(hash)) ?? 'overview',
     selected: value('selected'),
     tab: value('tab'),
     query: value('q') ?? '',

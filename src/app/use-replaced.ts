@@ -16,7 +16,8 @@ const NOTICE = {
 
 /**
  * Objects of another datacenter have the same ids, so a selection would mean something else. The window closes its dialogs;
- * this hook tells the user why, and clears the selection if the object with this id has another name now.
+ * this hook tells the user why, and clears the selection if the object with this id has another name now, or is one
+ * of those that are only numbered: a job, an event or an outage.
  */
 export const useReplaced = (place: Place, go: (next: Partial<Place>) => void): void => {
   const store = useStore();
@@ -29,6 +30,7 @@ export const useReplaced = (place: Place, go: (next: Partial<Place>) => void): v
     // If an action of this window is in progress, that action replaced the datacenter.
     if (isDialogOpen() && queries.isMutating() === 0) notify(NOTICE);
     if (namesBy(namesOf(store)) !== drawn) go({ selected: null, tab: null, within: null });
+    else if (['jobs', 'events', 'outages'].includes(place.view)) go({ selected: null });
   });
   useEffect(
     () =>

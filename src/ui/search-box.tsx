@@ -1,4 +1,5 @@
 import { Icon } from './icons.tsx';
+import { LONGEST_FILTER } from './view-props.ts';
 
 type SearchBoxProps = { value: string; onChange: (text: string) => void; label?: string };
 
@@ -12,6 +13,7 @@ export function SearchBox({ value, onChange, label = 'Filter' }: SearchBoxProps)
         aria-label={label}
         placeholder={label}
         value={value}
+        maxLength={LONGEST_FILTER}
         spellCheck={false}
         onChange={(event) => onChange(event.target.value)}
       />

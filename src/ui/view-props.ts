@@ -10,6 +10,9 @@ export type ViewName =
   | 'events'
   | 'outages';
 
+/** The most characters of a filter, and of any other value in the address. */
+export const LONGEST_FILTER = 200;
+
 export type ViewProps = {
   /** The selected row. */
   selected: string | null;

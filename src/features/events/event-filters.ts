@@ -70,6 +70,11 @@ export const CHOICES: Record<
 
 type Also = { text: string; within: string | null; chosenAt: number };
 
+/** The API refuses longer texts, and a beginning of this length is enough to find an event. */
+const LONGEST_SEARCHED = 100;
+
+const searched = (text: string): string | undefined => text.trim().slice(0, LONGEST_SEARCHED) || undefined;
+
 /** The question for the API. A time span ends in the present and begins where it began when it was chosen. */
 export const wantedEvents = (
   { level, log, object, span, name }: EventFilters,
@@ -78,8 +83,8 @@ export const wantedEvents = (
   level: level || undefined,
   log: log || undefined,
   object: object || undefined,
-  name: name.trim() || undefined,
-  q: text.trim() || undefined,
+  name: searched(name),
+  q: searched(text),
   about: within ?? undefined,
   from: span === '' ? undefined : Math.max(0, Math.floor(chosenAt - Number(span) * HOUR)),
 });

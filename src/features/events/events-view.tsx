@@ -19,6 +19,7 @@ import { useSettled } from '../../ui/use-settled.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { targetOf } from '../../explain/event-target.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { eventColumns } from './event-columns.tsx';
 import { EventDetails } from './event-details.tsx';
 import { NO_FILTERS, wantedEvents, type EventFilters } from './event-filters.ts';
@@ -79,6 +80,7 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
     ];
   };
   const chosen = eventOf(selected);
+  const isUnknown = selected !== null && !isFiltered && !isLoading && problem === null;
   const showAll = () => {
     change(NO_FILTERS);
     goTo('events');
@@ -140,6 +142,8 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
       details={
         chosen ? (
           <EventDetails fact={chosen} target={target(chosen)} onOpen={() => open(chosen)} />
+        ) : isUnknown ? (
+          <NotInDatacenter noun="event" one="an event" onShowAll={showAll} />
         ) : rows.length > 0 ? null : undefined
       }
       sections={[

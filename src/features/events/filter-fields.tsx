@@ -1,3 +1,4 @@
+import { LONGEST_FILTER } from '../../ui/view-props.ts';
 import { CHOICES, type EventFilters } from './event-filters.ts';
 
 type FilterFieldsProps = { filters: EventFilters; onChange: (change: Partial<EventFilters>) => void };
@@ -28,6 +29,7 @@ export function FilterFields({ filters, onChange }: FilterFieldsProps) {
         placeholder="Object name"
         spellCheck={false}
         value={filters.name}
+        maxLength={LONGEST_FILTER}
         onChange={(event) => onChange({ name: event.target.value })}
       />
     </>

@@ -9,6 +9,7 @@ import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persis
 import { placeOf } from '../../ui/place-of.ts';
 import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { useMedia } from '../../ui/use-media.ts';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
@@ -45,6 +46,9 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
     const id = vm ?? host ?? target;
     if (id !== null) goTo(...placeOf(id));
   };
+  const noDetails = jobs.length > 0 ? null : undefined;
+  const instead =
+    selected === null ? noDetails : <NotInDatacenter noun="job" onShowAll={() => goTo('jobs')} />;
   return (
     <ViewLayout
       title="Jobs"
@@ -82,7 +86,7 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
           }
         />
       }
-      details={job ? <JobDetails job={job} goTo={goTo} /> : jobs.length > 0 ? null : undefined}
+      details={job ? <JobDetails job={job} goTo={goTo} /> : instead}
       sections={[
         {
           title: job ? `Job ${job.number}` : 'Job',

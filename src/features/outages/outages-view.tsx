@@ -15,6 +15,7 @@ import { LinkButton } from '../../ui/link-button.tsx';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -103,6 +104,7 @@ export function OutagesView(props: OutagesViewProps) {
             run: () => goTo('events', null, null, row.vm),
           },
         ];
+  const isUnknown = selected !== null && within === null && !isLoading && problem === null;
   const showAll = () => {
     setType('all');
     goTo('outages');
@@ -180,6 +182,8 @@ export function OutagesView(props: OutagesViewProps) {
       details={
         outage ? (
           <div className="outages-why">{why(outage.vm, outage.from)}</div>
+        ) : isUnknown ? (
+          <NotInDatacenter noun="outage" one="an outage" onShowAll={showAll} />
         ) : shown.length === 0 ? undefined : (
           <EmptyState title="No outage selected">
             Select an outage to see why it happened and how the virtual machine came back.

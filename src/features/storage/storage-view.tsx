@@ -9,6 +9,7 @@ import { later } from '../../ui/later.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { useMedia } from '../../ui/use-media.ts';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
@@ -52,6 +53,8 @@ export function StorageView(props: StorageViewProps) {
       doors,
     );
   const arrayDetails = array ? <ArrayDetails {...props} array={array} /> : null;
+  const notFound =
+    selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
   return (
     <ViewLayout
       title="Storage"
@@ -82,7 +85,7 @@ export function StorageView(props: StorageViewProps) {
           emptyText={<NoLuns isNarrowed={all.length > 0} goTo={goTo} />}
         />
       }
-      details={lun ? <LunDetails {...props} lun={lun} /> : arrayDetails}
+      details={lun ? <LunDetails {...props} lun={lun} /> : (arrayDetails ?? notFound)}
       sections={[
         {
           title: lun?.name ?? 'LUN',

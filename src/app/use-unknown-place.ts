@@ -1,0 +1,45 @@
+/** Says so when the address names a view or an object that does not exist. Views with details say it there. */
+import { useEffect, useEffectEvent } from 'react';
+import { useHashLocation } from 'wouter/use-hash-location';
+import type { Tables } from '../store/datacenter-store.ts';
+import { useStore } from '../store/hooks.tsx';
+import { tableOf } from '../store/name-of.ts';
+import { useNotify } from '../ui/notices.tsx';
+import { isUnknownView, type Place } from './routing.ts';
+
+const isMissing = (tables: Tables, id: string | null): boolean => {
+  if (id === null) return false;
+  const kind = tableOf(id.split(':', 1)[0]);
+  return typeof kind !== 'string' || !(tables[kind] as ReadonlyMap<string, unknown>).has(id);
+};
+
+/** The parts of the address to clear, because the view would show something else for them without a word. */
+const unknownIn = (tables: Tables, { view, selected, within }: Place): Partial<Place> => ({
+  ...(view !== 'hosts' && isMissing(tables, within) && { within: null }),
+  ...((view === 'map' || view === 'validation') && isMissing(tables, selected) && { selected: null }),
+});
+
+const NO_VIEW = {
+  kind: 'error',
+  title: 'No view found',
+  text: 'The address names a view that does not exist. The Overview is shown instead.',
+} as const;
+const NO_OBJECT = {
+  kind: 'error',
+  title: 'No object found',
+  text: 'The address names an object that is not in this datacenter. The view is shown without it.',
+} as const;
+
+export const useUnknownPlace = (place: Place, go: (next: Partial<Place>) => void): void => {
+  const store = useStore();
+  const notify = useNotify();
+  const [hash] = useHashLocation();
+  const check = useEffectEvent((address: string) => {
+    const unknown = unknownIn(store.getState().tables, place);
+    if (isUnknownView(address)) notify(NO_VIEW);
+    else if (Object.keys(unknown).length > 0) notify(NO_OBJECT);
+    else return;
+    go(unknown);
+  });
+  useEffect(() => check(hash), [hash]);
+};

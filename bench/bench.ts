@@ -7,6 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { pathToWrite } from '../src/lab/typed-path.mjs';
 import { SECOND } from '../src/domain/units.ts';
 import { buildApp, weighApp } from './app-build.ts';
 import { measureColdLoad, measureMainThread, measureRoundTrip } from './app-rows.ts';
@@ -155,4 +156,4 @@ for (const name of wanted) rows.push(...(await attempt(name, sections[name])));
 const machine = `Node ${process.version}, ${cpus().length} × ${cpus()[0].model}, load ${loadBefore} before and ${load()} after`;
 console.log(`${tableOf(rows)}\n\n${machine}`);
 if (values.json !== undefined)
-  writeFileSync(values.json, `${JSON.stringify({ machine, quick, rows }, null, 2)}\n`);
+  writeFileSync(pathToWrite(values.json), `${JSON.stringify({ machine, quick, rows }, null, 2)}\n`);

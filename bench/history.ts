@@ -2,6 +2,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { pathToRead } from '../src/lab/typed-path.mjs';
 import { Lab } from '../e2e/console.ts';
 import { launchChromium, withServer } from './chromium.ts';
 
@@ -9,7 +10,12 @@ export type File = { hosts: { name: string }[]; vms: { name: string }[] };
 
 export const datacenterFile = (path: string | undefined) =>
   JSON.parse(
-    readFileSync(path ?? new URL('../public/datacenters/twelve-nodes.json', import.meta.url), 'utf8'),
+    readFileSync(
+      path === undefined
+        ? new URL('../public/datacenters/twelve-nodes.json', import.meta.url)
+        : pathToRead(path),
+      'utf8',
+    ),
   ) as File;
 
 export const withBuiltApp = async (

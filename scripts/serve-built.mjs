@@ -1,4 +1,5 @@
 /** Builds when the sources are newer than the last build, then serves it on the first free port. */
+import { pathToRead } from '../src/lab/typed-path.mjs';
 import { serveLab } from './serve-lab.mjs';
 import { build, buildIsStale } from './toolchain.mjs';
 
@@ -7,4 +8,4 @@ if (buildIsStale()) {
   if (code !== 0) process.exit(code);
 }
 
-process.exitCode = await serveLab(process.argv.slice(2));
+process.exitCode = await serveLab(process.argv.slice(2), pathToRead);

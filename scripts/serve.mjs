@@ -51,7 +51,8 @@ const security = {
   'x-content-type-options': 'nosniff',
 };
 
-export function readOptions(args) {
+/** `toPath` makes --dir absolute. Under `npm run`, it does not count from the working folder. */
+export function readOptions(args, toPath = resolve) {
   const { values } = parseArgs({
     args,
     options: {
@@ -65,18 +66,33 @@ export function readOptions(args) {
   if (!Number.isInteger(port) || port < 0 || port > 65_535)
     throw new Error(`--port is ${values.port}: enter a number from 0 to 65535.`);
   const base = `/${values.base}/`.replace(/\/+/g, '/');
-  return { host: values.host, port, base, dir: resolve(values.dir) };
+  return { host: values.host, port, base, dir: toPath(values.dir) };
 }
 
-/** Listens on the first free port of `tries` from `port` on; 0 takes any. */
+/** Windows reserves ports for Hyper-V in blocks of this size, and refuses them with EACCES. */
+const RESERVED_BLOCK = 100;
+/** Below this port, EACCES means that only an administrator may listen, which another port nearby does not change. */
+const FIRST_FOR_EVERYONE = 1024;
+
+/** The port to try after this one failed, or null. Always the same, because browsers store by port. */
+function nextPort(port, { code }) {
+  const step =
+    code === 'EADDRINUSE' ? 1 : code === 'EACCES' && port >= FIRST_FOR_EVERYONE ? RESERVED_BLOCK : 0;
+  return step > 0 && port + step <= 65_535 ? port + step : null;
+}
+
+/** Listens on `port`, or on the first of `tries` that works; 0 takes any. `refused` is the error code of `port` itself. */
 export async function serve({ host, port, base, dir, tries = 1 }) {
   const server = createServer(answerFrom(dir, base));
-  for (let left = tries; ; left--, port++) {
+  let refused = null;
+  for (let left = tries; ; left--) {
     try {
       await listen(server, host, port);
-      return { server, port: server.address().port };
+      return { server, port: server.address().port, refused };
     } catch (error) {
-      if (error.code !== 'EADDRINUSE' || left <= 1) throw error;
+      refused ??= error.code;
+      port = nextPort(port, error);
+      if (port === null || left <= 1) throw error;
     }
   }
 }
@@ -159,7 +175,9 @@ function cacheControl(file) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  const options = readOptions(process.argv.slice(2));
+  // `npm run serve`, in a checkout: the package does not have this file.
+  const { pathToRead } = await import('../src/lab/typed-path.mjs');
+  const options = readOptions(process.argv.slice(2), pathToRead);
   if (!existsSync(join(options.dir, 'index.html'))) {
     console.error('The app is not built yet. Run "npm run build" first, or use "npm start".');
     process.exit(1);

@@ -1,12 +1,16 @@
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, it } from 'vitest';
-import { addressOf } from './serve-lab.mjs';
+import { afterEach, expect, it, vi } from 'vitest';
+import { addressOf, serveLab } from './serve-lab.mjs';
 import { readOptions, serve } from './serve.mjs';
 
 const ends: (() => void)[] = [];
-afterEach(() => ends.splice(0).forEach((end) => end()));
+afterEach(() => {
+  ends.splice(0).forEach((end) => end());
+  vi.restoreAllMocks();
+});
 
 const served = async (page: string): Promise<string> => {
   const dir = mkdtempSync(join(tmpdir(), 'failover-lab-serve-'));
@@ -40,4 +44,50 @@ it.each([
 
 it.each(['http', '-1', '65536', '80.5'])('given --port %s, then it is refused with the range', (port) => {
   expect(() => readOptions([`--port=${port}`])).toThrow(`--port is ${port}: enter a number from 0 to 65535.`);
+});
+
+/** Starts the server on a computer where listening on a port fails with the code that `errorAt` returns. */
+const started = async (errorAt: (port: number) => string | false, ...args: string[]) => {
+  vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, ...given: unknown[]) {
+    const [port, , onListening] = given as [number, string, () => void];
+    const code = errorAt(port);
+    this.address = () => ({ port, address: '127.0.0.1', family: 'IPv4' });
+    if (code) this.emit('error', Object.assign(new Error(`listen ${code}`), { code }));
+    else onListening();
+    return this;
+  });
+  const [out, err] = [
+    vi.spyOn(console, 'log').mockReturnValue(),
+    vi.spyOn(console, 'error').mockReturnValue(),
+  ];
+  const code = await serveLab(['--port', '4173', ...args]);
+  return { code, out: out.mock.calls.join('\n'), err: err.mock.calls.join('\n') };
+};
+
+it('given a free port, when the server starts, then it only prints its address', async () => {
+  expect(await started(() => false)).toEqual({
+    code: 0,
+    out: 'Failover Lab is running at http://localhost:4173/',
+    err: '',
+  });
+});
+
+it('given a port in use, when the server takes the next, then it says so and where the stored datacenters are', async () => {
+  const { out, err } = await started((port) => port === 4173 && 'EADDRINUSE');
+  expect(out).toBe('Failover Lab is running at http://localhost:4174/');
+  expect(err).toMatch(/^Port 4173 is in use[^]*stored at http:\/\/localhost:4173\/ are not shown here/);
+});
+
+it('given 600 ports in a row that Windows has reserved, when the server starts, then it finds one after them', async () => {
+  const { out, err } = await started((port) => port < 4700 && 'EACCES');
+  expect(out).toBe('Failover Lab is running at http://localhost:4773/');
+  expect(err).toMatch(/^Port 4173 is reserved by the system/);
+});
+
+it.each([
+  ['80', 'EACCES'],
+  ['65535', 'EADDRINUSE'],
+])('given port %s that fails with %s, then no other port is used', async (wanted, error) => {
+  const ran = await started((port) => port === Number(wanted) && error, '--port', wanted);
+  expect(ran).toMatchObject({ code: 1, out: '', err: expect.stringContaining(error) });
 });

@@ -3,12 +3,13 @@
  * worker and the heaviest of the views with a grid, each with all that it imports statically. Compressed, and never above the limit: node scripts/size.mjs [DIST]
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { pathToRead } from '../src/lab/typed-path.mjs';
 
 const limit = 250_000;
-const dist = resolve(process.argv[2] ?? fileURLToPath(new URL('../dist', import.meta.url)));
+const dist = pathToRead(process.argv[2] ?? fileURLToPath(new URL('../dist', import.meta.url)));
 
 const gridViews = /^(hosts|virtual-machines|storage|jobs)-view-/;
 

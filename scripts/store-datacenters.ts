@@ -12,6 +12,7 @@ import { openReport } from '../e2e/report.ts';
 import { scenarioIn } from '../src/testing/case-file.ts';
 import type { JournalEntry } from '../src/protocol/commands.ts';
 import { toJson, type Released, type Shown } from '../src/worker/testing/stored-database.ts';
+import { pathToRead } from '../src/lab/typed-path.mjs';
 import { readOptions, serve } from './serve.mjs';
 import { dumpDatabase, readShown } from './compatibility/storing/dump.ts';
 import { commandsIn, requestFor, type ApiRequest } from './compatibility/storing/orders.ts';
@@ -123,7 +124,7 @@ if (!values.dir || !values.commit) {
 const folder = new URL(`../released/${values.commit}/stored/`, import.meta.url);
 mkdirSync(folder, { recursive: true });
 
-const { server, port } = await serve({ ...readOptions([]), dir: values.dir, port: 0 });
+const { server, port } = await serve({ ...readOptions([]), dir: pathToRead(values.dir), port: 0 });
 const browser = await chromium.launch({
   executablePath: findChromium(),
   args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],

@@ -17,7 +17,7 @@ const keyFor = (key: string | null, name: CommandName, args: object): string | n
 
 const locationOf = (result: Result): string | undefined => {
   if ('job' in result) return `/jobs/${result.job}`;
-  return 'fault' in result ? `/faults/${result.fault}` : undefined;
+  return 'fault' in result && result.fault !== null ? `/faults/${result.fault}` : undefined;
 };
 
 /** Sends a command. The answer is its result, a refusal, or the reason why the simulation cannot take it. */

@@ -80,6 +80,13 @@ describe('long operations', () => {
     },
   );
 
+  it('given a fault without a lasting effect, when it is injected, then the answer points to no active fault', async () => {
+    const lab = await openLab();
+    const response = await lab.send('POST /faults', { body: { kind: 'blueScreen', host: 'host:1' } });
+    expect([response.status, await response.json()]).toMatchObject([201, { fault: null }]);
+    expect(response.headers.get('Location')).toBeNull();
+  });
+
   it('given a fault, when it is let happen and healed, then it is to be found at its place in between', async () => {
     const lab = await openLab();
     const response = await lab.send('POST /faults', { body: { kind: 'nodePowerLoss', host: 'host:1' } });

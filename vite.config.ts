@@ -4,6 +4,7 @@ import { msw } from 'msw/vite';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
+import { listFiles } from './scripts/list-files.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
 /**
@@ -74,6 +75,7 @@ export default defineConfig({
     firstDatacenter(),
     relaxPolicyInDevelopment(),
     fetchAgainAfterFailure(),
+    listFiles(),
   ],
   resolve: {
     alias: { tldts: fileURLToPath(new URL('./scripts/stubs/tldts.ts', import.meta.url)) },

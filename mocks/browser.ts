@@ -26,6 +26,21 @@ const isControlled = async (url: string, scope: string): Promise<boolean> => {
   return serviceWorker.controller !== null;
 };
 
+/** Copying every file takes a moment of the computer's time, so it waits until the first clicks are answered. */
+const KEEP_ALL_AFTER_MS = 10_000;
+
+/**
+ * Has the service worker keep the console's files. The page comes first: with the browser's own cache, it is usually
+ * enough for a reload.
+ */
+const keepFiles = async (): Promise<void> => {
+  const registration = await navigator.serviceWorker.ready;
+  // The worker of an earlier release may be active until the new one is installed.
+  const ask = (what: 'keep-page' | 'keep-all') => registration.active?.postMessage(what);
+  ask('keep-page');
+  setTimeout(ask, KEEP_ALL_AFTER_MS, 'keep-all');
+};
+
 /**
  * At the app's own folder, so that several copies of the app can live on one host. MSW is loaded on controlled pages
  * only: it reloads any other page that has a registration, and fails on import where site data is blocked.
@@ -34,7 +49,9 @@ const startWorker =
   ({ pathname: scope }: URL): Browser['startWorker'] =>
   async (root, answer) => {
     const url = `${scope}api-worker.js`;
-    if (!('serviceWorker' in navigator) || !(await isControlled(url, scope))) return null;
+    if (!('serviceWorker' in navigator)) return null;
+    void keepFiles().catch(() => {});
+    if (!(await isControlled(url, scope))) return null;
     const { startMsw } = await import('./msw.ts');
     return startMsw({ url, scope }, root, answer);
   };

@@ -1,20 +1,107 @@
 /**
- * The mock service worker, for the API alone. The console's own files go to the network as if there were no worker: the
- * browser stops workers when it likes, and a script that was on its way through one would be missing until a reload.
+ * The console's service worker. It passes requests to the API on to the mock service worker, and keeps a copy of the
+ * console's files, so that a reload works without the server. docs/decisions/0003 gives the reasons.
  */
-const isOfTheApi = (url) => url.startsWith(`${self.registration.scope}api/`);
+const { scope } = self.registration;
+const { pathname: folder } = new URL(scope);
+
+/** Each build has its own cache. Several copies of the app can share a host. */
+const CACHE_PREFIX = `failover-lab ${scope} `;
+
+const isOfTheApi = (url) => url.startsWith(`${scope}api/`);
+/** These files have a hash of their content in their name, so a copy is never out of date. */
+const isAsset = (url) => url.startsWith(`${scope}assets/`);
+
+// The mock service worker unregisters itself with its last page, which would take the copy out of service.
+const unregister = self.registration.unregister.bind(self.registration);
+self.registration.unregister = async () => false;
 
 addEventListener('install', (event) => {
-  // Where the browser knows static routes, it doesn't even wake the worker for a file.
-  const elsewhere = {
-    not: { urlPattern: { pathname: `${new URL(self.registration.scope).pathname}api/*` } },
-  };
-  if ('addRoutes' in event)
-    event.waitUntil(event.addRoutes({ condition: elsewhere, source: 'network' }).catch(() => {}));
+  // The browser stops workers when it likes, and a script on its way through one would be lost. Where it knows static
+  // routes, it looks for assets in the cache and then on the server, without the worker.
+  const assets = { condition: { urlPattern: { pathname: `${folder}assets/*` } }, source: 'cache' };
+  if ('addRoutes' in event) event.waitUntil(event.addRoutes(assets).catch(() => {}));
 });
 
+// The page is requested while the worker starts.
+addEventListener('activate', (event) => {
+  event.waitUntil(self.registration.navigationPreload?.enable().catch(() => {}));
+});
+
+// ------------------------------------------------------------------------------------------------ keeping
+
+const deleteCaches = async (except) => {
+  for (const name of await caches.keys())
+    if (name.startsWith(CACHE_PREFIX) && name !== except) await caches.delete(name);
+};
+
+const isPage = (response) => response.headers.get('Content-Type')?.startsWith('text/html') === true;
+
+const keepFile = async (cache, url) => {
+  const response = await fetch(url, { cache: isAsset(url) ? 'default' : 'no-cache' });
+  // Some hosts answer with their start page where they have no file.
+  if (!response.ok || isPage(response) !== url.endsWith('.html')) return;
+  const headers = new Headers(response.headers);
+  for (const name of ['Vary', 'Content-Encoding', 'Content-Length']) headers.delete(name);
+  // A new response, because one that was redirected cannot answer a navigation.
+  await cache.put(url, new Response(response.body, { headers }));
+};
+
+/**
+ * Copies the wanted files of the server's build, as far as they are missing. Copies of other builds go first: an older
+ * console must not open what a newer one has stored.
+ */
+const keep = async (isWanted) => {
+  const { build, files } = await (await fetch(`${scope}files.json`, { cache: 'no-cache' })).json();
+  await deleteCaches(CACHE_PREFIX + build);
+  const cache = await caches.open(CACHE_PREFIX + build);
+  const kept = new Set((await cache.keys()).map(({ url }) => url));
+  for (const url of files.filter(isWanted).map((file) => scope + file))
+    if (!kept.has(url)) await keepFile(cache, url);
+};
+
+const WANTED = new Map([
+  ['keep-page', (file) => file === 'index.html'],
+  ['keep-all', () => true],
+]);
+
+addEventListener('message', (event) => {
+  if (!WANTED.has(event.data)) return;
+  // On a full disk the datacenters need the room. After any other failure, the next visit continues.
+  const giveUp = ({ name }) => name === 'QuotaExceededError' && deleteCaches();
+  event.waitUntil(keep(WANTED.get(event.data)).catch(giveUp));
+});
+
+// ---------------------------------------------------------------------------------------------- answering
+
+const copyOf = (url) => {
+  const { origin, pathname } = new URL(url);
+  return caches.match(origin + (pathname === folder ? `${folder}index.html` : pathname)).catch(() => {});
+};
+
+/** The server wins, so that an update is shown at once. A proxy answers with 5xx for a server that is gone. */
+const serverFirst = async ({ request, preloadResponse }) => {
+  const response = await (async () => (await preloadResponse) ?? fetch(request))().catch(() => null);
+  if (response !== null && response.status < 500) return response;
+  return (await copyOf(request.url)) ?? response ?? Response.error();
+};
+
+/** Other programs use the same ports of localhost, and the console must not appear in place of them. */
+const leaveIfReplaced = async (response) => {
+  if (!response.ok || (await response.clone().text()).includes('Failover Lab')) return;
+  await Promise.all([unregister(), deleteCaches()]);
+};
+
 addEventListener('fetch', (event) => {
-  if (!isOfTheApi(event.request.url)) event.stopImmediatePropagation();
+  const { request } = event;
+  if (isOfTheApi(request.url)) return;
+  event.stopImmediatePropagation();
+  if (request.method !== 'GET' || request.cache === 'no-store' || !request.url.startsWith(scope)) return;
+  if (isAsset(request.url))
+    return event.respondWith(copyOf(request.url).then((copy) => copy ?? fetch(request)));
+  const answer = serverFirst(event);
+  if (new URL(request.url).pathname === folder) event.waitUntil(answer.then(leaveIfReplaced).catch(() => {}));
+  event.respondWith(answer);
 });
 
 importScripts('./mockServiceWorker.js');

@@ -10,3 +10,13 @@ export const serverResponds = async (): Promise<boolean> => {
     return false;
   }
 };
+
+/** Whether the service worker has a copy of this page, with which it answers a reload. */
+export const isPageKept = async (): Promise<boolean> => {
+  try {
+    const page = new URL('index.html', document.baseURI);
+    return navigator.serviceWorker.controller !== null && (await caches.match(page)) !== undefined;
+  } catch {
+    return false;
+  }
+};

@@ -112,9 +112,7 @@ const lab = {
         errors,
       });
     }
-    // A program cannot be asked, so the other datacenter opens even if this one is lost.
-    await call.keepOpen().catch(() => {});
-    const done = await call.link.open(read.scenario, call.body.seed, read.past);
+    const done = await call.openOther(read.scenario, call.body.seed, read.past);
     return done.ok ? { body: done.value } : linkProblem(done, call.view);
   },
   openapi: async ({ openApi }) => ({ body: await openApi() }),

@@ -19,8 +19,8 @@ export type Surroundings = {
   /** The app's folder, any path, with a slash at the end. */
   base: URL;
   readScenario: ReadScenario;
-  /** Stores the open datacenter before another one takes its place; rejects where the browser stores nothing. */
-  keepOpen: () => Promise<void>;
+  /** Keeps the open datacenter in My datacenters, and opens another one. */
+  openOther: Link['open'];
   /** Returns the content of the file for a saved datacenter. */
   savedFile: (scenario: Scenario, past: Saved) => Promise<Record<string, unknown>>;
   /** The OpenAPI document as it was generated. */

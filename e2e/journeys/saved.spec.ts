@@ -79,14 +79,27 @@ test('given a datacenter in which something was done, when another one is opened
   await choose(page, 'My datacenters…');
   const kept = page.getByRole('dialog', { name: 'My datacenters' }).getByRole('listitem');
   await expect(kept).toContainText('virtual machines available at 08:0');
-  await kept.getByRole('button', { name: 'Duplicate' }).click();
-  await expect(kept).toHaveCount(2);
-  await kept.first().getByRole('button', { name: 'Delete' }).click();
-  await kept.first().getByRole('button', { name: 'Delete permanently' }).click();
-  await expect(kept).toHaveCount(1);
   await kept.getByRole('button', { name: 'Open' }).click();
   await expect(lab.healthyHosts).toHaveCount(3);
   expect(await lab.hash()).toBe(hash);
+
+  await lab.pauseVm('VM-SQL01');
+  const later = await lab.hash();
+  await choose(page, 'My datacenters…');
+  await expect(kept).toContainText('(currently open)');
+  await kept.getByRole('button', { name: 'Rename' }).click();
+  await kept.getByRole('textbox').fill('Rehearsal');
+  await page.keyboard.press('Enter');
+  await kept.getByRole('button', { name: 'Duplicate Rehearsal' }).click();
+  await kept.getByRole('button', { name: 'Open Rehearsal (copy)' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Rehearsal (copy)');
+  expect(await lab.hash()).toBe(later);
+
+  await page.reload();
+  await choose(page, 'My datacenters…');
+  await kept.getByRole('button', { name: 'Delete Rehearsal', exact: true }).click();
+  await kept.getByRole('button', { name: 'Delete permanently' }).click();
+  await expect(kept).toHaveText([/^Rehearsal \(copy\) \(currently open\)/]);
 });
 
 /** Lets a file fall onto the window; `many` times its text. */

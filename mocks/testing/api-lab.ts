@@ -30,7 +30,7 @@ const apiOver = (link: Link) => {
     link,
     base: BASE,
     readScenario: readFile,
-    keepOpen: async () => {},
+    openOther: link.open,
     savedFile: async (...saved) => savedFile(...saved),
     openApi,
   };

@@ -10,7 +10,15 @@ export const startApi = async (link: Link, base: URL, files: FilesLater): Promis
     base,
     readScenario: async (file) =>
       (await import('../runs/files/file-worker.ts')).askFiles({ type: 'check', file }),
-    keepOpen: async () => (await files()).keepOpen(),
+    openOther: async (scenario, seed, past = null) => {
+      const opened = await files()
+        .then(({ mine }) => mine.open({ scenario, seed, past }, true))
+        .catch(() => null);
+      // A program cannot be asked, so the other datacenter opens even if this one could not be kept.
+      return opened && (opened.ok || opened.error !== 'storage-failed')
+        ? opened
+        : link.open(scenario, seed, past);
+    },
     savedFile: async (...saved) => (await import('../runs/files/saved-file.ts')).savedFile(...saved),
     openApi: async () =>
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,

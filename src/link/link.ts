@@ -6,6 +6,7 @@ import { LIVE } from '../protocol/frames.ts';
 import type {
   CommandMessage,
   FromWorker,
+  Keeping,
   LinkError,
   LinkStatus,
   QueryMessage,
@@ -35,7 +36,12 @@ export type Link = {
   transport: (order: TransportOrder) => Result<TransportReply>;
   timeline: <N extends TimelineOrder>(name: N, args: TimelineArgs<N>) => Result<TimelineValue<N>>;
   /** `past`: what happened to it before it was saved. */
-  open: (scenario: Scenario, seed: string | null, past?: Saved | null) => Result<{ run: number }>;
+  open: (
+    scenario: Scenario,
+    seed: string | null,
+    past?: Saved | null,
+    keeping?: Keeping,
+  ) => Result<{ run: number }>;
   startAgain: () => Result<{ run: number }>;
   /**
    * Both return a function that removes the listener. A new listener gets a full frame and the current status at once.
@@ -105,8 +111,8 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
     post({ type: 'resync' });
   };
 
-  const open: Link['open'] = (scenario, seed, past = null) =>
-    calls.make((call) => ({ type: 'open', call, scenario, seed, past }));
+  const open: Link['open'] = (scenario, seed, past = null, keeping) =>
+    calls.make((call) => ({ type: 'open', call, scenario, seed, past, ...keeping }));
 
   const openTheFirst = async () => {
     try {

@@ -8,7 +8,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 3;
+export const PROTOCOL_VERSION = 4;
 
 export type CommandMessage = {
   [N in CommandName]: {
@@ -29,6 +29,13 @@ export type TimelineMessage = {
   [N in TimelineOrder]: { type: 'timeline'; call: number; name: N; args: TimelineArgs<N> };
 }[TimelineOrder];
 
+export type Keeping = {
+  /** The entry of My datacenters that is opened. */
+  keptAs?: number;
+  /** The revision of the open datacenter that was kept. A later one is not replaced: the error is `storage-failed`. */
+  replaces?: number;
+};
+
 export type ToWorker =
   /** First word of a window. `lock` is a Web Lock that the window holds for as long as it lives. */
   | { type: 'hello'; version: number; lock: string | null; isVisible: boolean }
@@ -39,7 +46,7 @@ export type ToWorker =
   | TimelineMessage
   | { type: 'transport'; call: number; order: TransportOrder }
   /** Open a datacenter, replacing the present one; `seed` overrides the scenario's. `past`: it was saved later than at its beginning. */
-  | { type: 'open'; call: number; scenario: Scenario; seed: string | null; past: Saved | null }
+  | ({ type: 'open'; call: number; scenario: Scenario; seed: string | null; past: Saved | null } & Keeping)
   /** Start the present datacenter again from its beginning. */
   | { type: 'startAgain'; call: number }
   /** A frame was missed: send a full one. */

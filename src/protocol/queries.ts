@@ -182,7 +182,12 @@ export type Queries = {
    */
   saved: {
     args: { withState: boolean; testsActions?: boolean };
-    answer: { scenario: Scenario; past: Saved };
+    answer: {
+      scenario: Scenario;
+      past: Saved;
+      /** `revision` grows with every change that a user makes. `sum`: equal for equal work; empty without the state. */
+      open: { run: number; keptAs?: number | null; revision: number; sum: string };
+    };
   };
   /** The part of `state` that costs nothing. The hash reads every record, which takes seconds in a large datacenter. */
   summary: {

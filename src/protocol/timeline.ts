@@ -1,4 +1,4 @@
-/** Requests that move a window in time or change the branches. None of them is part of the simulated history. */
+/** Requests that move a window in time or change names and branches. None of them is part of the simulated history. */
 import type { BranchInfo } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { TransportOrder, TransportReply } from './frames.ts';
@@ -16,6 +16,8 @@ export type TimelineOrders = {
   rename: { args: { id: string; name: string }; value: BranchInfo };
   delete: { args: { id: string }; value: BranchInfo };
   undo: { args: Record<string, never>; value: { at: SimMs; action: string; keptAs: BranchInfo } };
+  /** Gives the datacenter with this number its entry in My datacenters, and perhaps another name. */
+  label: { args: { run: number; keptAs: number; name?: string }; value: null };
 };
 export type TimelineOrder = keyof TimelineOrders;
 export type TimelineArgs<N extends TimelineOrder> = TimelineOrders[N]['args'];

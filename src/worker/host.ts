@@ -246,9 +246,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const replace = async (message: Extract<ToWorker, { type: 'open' | 'startAgain' }>) => {
     if (!owner) return { ok: false, error: 'read-only', message: OTHER_WRITER } as const;
     windows.broadcast({ type: 'busy' });
-    const opened = await (message.type === 'open'
-      ? session.open(message.scenario, message.seed, message.past)
-      : session.startAgain());
+    const opened = await (message.type === 'open' ? session.open(message) : session.startAgain());
     greetAgain();
     return opened;
   };

@@ -37,6 +37,12 @@ const checkpointOf = (value: unknown): Checkpoint[] => {
   return state === undefined ? [] : [{ ...rest, state }];
 };
 
+/** Nothing can be opened without the record, so there are two. */
+const RECORD_KEYS = ['record', 'copy'];
+const putRecord = (store: IDBObjectStore, record: RunRecord) => {
+  for (const key of RECORD_KEYS) store.put(record, key);
+};
+
 const keepNewest = (store: IDBObjectStore) => {
   const keys = store.getAllKeys();
   keys.onsuccess = () => {
@@ -126,7 +132,7 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
     release: () => write('relaxed', () => {}, 0),
     load: async () => {
       const [run, entries, checkpoints] = await readEach(await database(isOwner), STORES);
-      const [record] = ['record', 'copy'].map((key) => run.get(key)).filter(isRecord);
+      const [record] = RECORD_KEYS.map((key) => run.get(key)).filter(isRecord);
       if (!record) return entries.size + checkpoints.size === 0 ? null : 'damaged';
       return {
         record,
@@ -139,8 +145,7 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
     replace: ({ record, entries, tree, checkpoint, mark }: Whole) =>
       write('strict', (stores) => {
         for (const store of STORES) stores(store).clear();
-        // Nothing can be opened without it, so there are two.
-        for (const key of ['record', 'copy']) stores('run').put(record, key);
+        putRecord(stores('run'), record);
         if (tree) putTree(stores('run'), tree);
         if (mark) stores('run').put(mark, 'mark');
         for (const entry of entries) stores('entries').put(entry);
@@ -153,6 +158,7 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
         keepNewest(stores('checkpoints'));
       }),
     tree: (tree) => write('strict', (stores) => putTree(stores('run'), tree)),
+    record: (record) => write('strict', (stores) => putRecord(stores('run'), record)),
     // The operating system may lose the last second; the entries themselves it may not.
     mark: (mark) => write('relaxed', (stores) => void stores('run').put(mark, 'mark')),
   };

@@ -52,6 +52,7 @@ export type Journal = {
   checkpoint: (checkpoint: Checkpoint) => Promise<void>;
   mark: (mark: ClockMark) => Promise<void>;
   tree: (tree: Tree) => Promise<void>;
+  record: (record: RunRecord) => Promise<void>;
 };
 
 export const CHECKPOINTS_KEPT = 3;

@@ -73,6 +73,7 @@ describe('storage that fails', () => {
       append: write('append'),
       checkpoint: write('checkpoint'),
       tree: async () => {},
+      record: async () => {},
       mark: write('mark'),
     };
     const lab = await createLab({ journal });

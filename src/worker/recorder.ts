@@ -4,7 +4,7 @@
  */
 import { timeText } from '../domain/clock-text.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { Checkpoint, StoredEntry } from '../runs/timeline/timeline.ts';
+import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { Tree } from '../runs/timeline/tree.ts';
 import type { Clock } from './environment.ts';
 import type { ClockMark, Journal, Whole } from './journal.ts';
@@ -19,6 +19,7 @@ export type Recorder = {
   checkpoint: (checkpoint: Checkpoint) => Promise<void>;
   mark: (mark: ClockMark) => Promise<void>;
   tree: (tree: Tree) => Promise<void>;
+  record: (record: RunRecord) => Promise<void>;
   /** What to tell the user if storing fails; null while everything is stored. */
   trouble: () => string | null;
   /**
@@ -111,6 +112,7 @@ export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Opt
     checkpoint: (checkpoint) => store(null, () => journal.checkpoint(checkpoint)),
     mark: (mark) => store(mark.at, () => journal.mark(mark)),
     tree: (tree) => store(null, () => journal.tree(tree)),
+    record: (record) => store(null, () => journal.record(record)),
     trouble: () => (stopped?.why ? `${stopped.why}. ${backTo()}` : null),
     stop: (why) => {
       stopped = { why, willRetry: false };

@@ -20,13 +20,23 @@ const BRANCHES_LOST = `${DAMAGED} Any branches besides the current one were lost
 const joined = (notices: readonly (string | null)[]): string | null =>
   notices.filter((notice) => notice !== null).join(' ') || null;
 
+/** A datacenter that did not open as it was left gives up its entry in My datacenters, which may be the better copy. */
+const unlessWhole = (notice: string | null) => (notice === null ? {} : { keptAs: null });
+
 /** Opens a datacenter that was saved to a file or a link. */
 export const reopened = (parts: EngineParts, record: RunRecord, past: Saved): Running => {
-  const opening = { parts, record, isToCheck: isQuickToReplay };
+  // What this browser kept was checked when it first came in.
+  const opening = { parts, record, isToCheck: record.keptAs === null ? isQuickToReplay : () => false };
   const opened = openSaved(opening, past);
   const { tree, notices } = treeOfFile(opening, opened, past.branches);
   const notice = joined([opened.notice, ...notices]);
-  return { ...opened, kind: 'running', record: { ...record, exact: opened.exact }, tree, notice };
+  return {
+    ...opened,
+    kind: 'running',
+    record: { ...record, exact: opened.exact, ...unlessWhole(notice) },
+    tree,
+    notice,
+  };
 };
 
 /** Returns the latest position that the stored data prove, even if some entries before it are missing. */
@@ -53,7 +63,7 @@ export const resume = async (parts: EngineParts, stored: Stored, build: string):
   return {
     ...opened,
     kind: 'running',
-    record: { ...stored.record, version: WORLD_VERSION, build, exact: opened.exact },
+    record: { ...stored.record, version: WORLD_VERSION, build, exact: opened.exact, ...unlessWhole(notice) },
     tree: resumedTree(tree, opened),
     notice,
     isChanged: notice !== null || stored.record.build !== build,

@@ -4,7 +4,7 @@ import type { Engine } from '../engine/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
-import type { CommandMessage, LinkError } from '../protocol/messages.ts';
+import type { CommandMessage, Keeping, LinkError } from '../protocol/messages.ts';
 import type { Saved } from '../protocol/saved.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
@@ -38,6 +38,10 @@ const MOST_NOTICES = 5;
 
 type Opened = { ok: true; value: { run: number } } | LinkError;
 
+type ToOpen = { scenario: Scenario; seed: string | null; past: Saved | null } & Keeping;
+/** A change by the user that is no part of the simulated history. */
+export type Revision = { tree: Tree } | { name: string };
+
 /** What other parts of the worker can read about the open datacenter. */
 export type Standing = {
   info: DatacenterInfo;
@@ -46,6 +50,8 @@ export type Standing = {
   entries: readonly StoredEntry[];
   tree: Tree;
   crash: Crash | null;
+  /** Grows with every change that a user makes. */
+  revision: number;
 };
 
 export type Session = {
@@ -57,11 +63,14 @@ export type Session = {
    * nothing.
    */
   load: (owner: boolean) => Promise<void>;
-  open: (scenario: Scenario, seed: string | null, past: Saved | null) => Promise<Opened>;
+  open: (what: ToOpen) => Promise<Opened>;
   startAgain: () => Promise<Opened>;
   command: (message: CommandMessage) => Promise<Reply<CommandName> | LinkError>;
-  /** Stores other names, snapshots or parked branches. The current branch stays the same. */
+  /** Stores other snapshots. */
   setTree: (tree: Tree) => Promise<void>;
+  /** Stores another name of the datacenter, or other branches. The current branch stays the same. */
+  revise: (change: Revision) => Promise<void>;
+  keepAs: (id: number) => Promise<void>;
   /** Continues the open datacenter at another position or on another branch. */
   continueWith: (next: Running, tempo: Tempo) => Promise<void>;
   checkpoint: () => Checkpoint | null;
@@ -108,6 +117,7 @@ export const createSession = ({
   const replies = createReplies();
   let current: Datacenter | null = null;
   let notices: string[] = [];
+  let revision = 0;
 
   const checkpoint = () => checkpointOf(parts, current);
   const mark = () => markOf(current, tempo());
@@ -159,6 +169,7 @@ export const createSession = ({
     const { record, entries, engine, tree } = found;
     for (const { key, reply } of entries) if (key !== null && reply !== null) replies.remember(key, reply);
     const its = scripted(engine, record, keysOf(entries));
+    revision += 1;
     current = { record, engine: its, entries, tree, crash: null };
     if (found.notice !== null) notices = [...notices, found.notice];
     return its;
@@ -204,20 +215,23 @@ export const createSession = ({
    * Opens a datacenter. `past` is what happened before it was saved: then it opens paused, while a new one starts to
    * run.
    */
-  const begin = async (scenario: Scenario, past: Saved | null): Promise<Opened> => {
-    const run = (current?.record.run ?? 0) + 1;
+  const begin = async ({ scenario: given, seed, past, keptAs, replaces }: ToOpen): Promise<Opened> => {
+    const scenario = seed === null ? given : { ...given, seed };
     try {
       if (past !== null || hasScript(scenario)) await parts.ready();
-      const record = { version: WORLD_VERSION, build, run, scenario, exact: true };
-      const found =
-        past === null ? anew(parts, record) : (await import('./resume.ts')).reopened(parts, record, past);
+      const resume = past && (await import('./resume.ts'));
+      if (replaces !== undefined && replaces !== revision)
+        return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
+      const run = (current?.record.run ?? 0) + 1;
+      const record = { version: WORLD_VERSION, build, run, scenario, exact: true, keptAs: keptAs ?? null };
+      const found = resume ? resume.reopened(parts, record, past) : anew(parts, record);
       // What it was begun with is said once.
       notices = current === null ? notices : [];
       opened(adopt(found), { mode: past === null ? 'playing' : 'paused', speed: 1 });
     } catch (cause) {
       return linkError('crashed', `This datacenter could not be opened: ${text(cause)}`);
     }
-    const all = whole();
+    const [all, { run }] = [whole(), current!.record];
     if (all) await recorder.replace(past === null ? { ...all, checkpoint: null } : all);
     return { ok: true, value: { run } };
   };
@@ -246,32 +260,45 @@ export const createSession = ({
     if (!reply.ok) return reply;
     // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
     const entry = { at, name, args } as JournalEntry;
+    revision += 1;
     await gate.during(() => journalled(run, entry, key, reply));
     return reply;
   };
 
+  const setTree = async (tree: Tree) => {
+    if (current) current.tree = tree;
+    await recorder.tree(tree);
+  };
+  const setRecord = async (change: (record: RunRecord) => Partial<RunRecord>) => {
+    if (!current) return;
+    current.record = { ...current.record, ...change(current.record) };
+    await recorder.record(current.record);
+  };
+
   return {
-    current: () => current && { ...current, info: infoOf(current) },
+    current: () => current && { ...current, info: infoOf(current), revision },
     notice: () => {
       const all = [...notices, recorder.trouble()].filter((notice) => notice !== null);
       return all.length > 0 ? all.join(' ') : null;
     },
     recorder,
     load,
-    open: (scenario, seed, past) => {
-      const open = () => begin(seed === null ? scenario : { ...scenario, seed }, past);
-      // A first visit does not wait for the disk: a reload would open the same datacenter again.
-      return current ? gate.during(open) : open();
+    // A first visit does not wait for the disk: a reload would open the same datacenter again.
+    open: (what) => (current ? gate.during(() => begin(what)) : begin(what)),
+    startAgain: async () => {
+      if (!current) return linkError('no-datacenter', 'No datacenter is open.');
+      const { scenario, keptAs } = current.record;
+      return gate.during(() => begin({ scenario, seed: null, past: null, keptAs: keptAs ?? undefined }));
     },
-    startAgain: () =>
-      gate.during(async () =>
-        current ? begin(current.record.scenario, null) : linkError('no-datacenter', 'No datacenter is open.'),
-      ),
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
-    setTree: async (tree) => {
-      if (current) current.tree = tree;
-      await recorder.tree(tree);
+    setTree,
+    revise: (change) => {
+      revision += 1;
+      if ('tree' in change) return setTree(change.tree);
+      if (current?.engine) current.engine.world.datacenter.name = change.name;
+      return setRecord(({ scenario }) => ({ scenario: { ...scenario, name: change.name } }));
     },
+    keepAs: (keptAs) => setRecord(() => ({ keptAs })),
     continueWith: (next, itsTempo) =>
       gate.during(async () => {
         opened(adopt(next), itsTempo);

@@ -1,8 +1,9 @@
-/** The datacenters that the app can always open again: that of a first visit, and those of the questions. */
+/** The datacenters that the app can always open again: that of a first visit, the samples, and those of the questions. */
 import first from 'virtual:first-datacenter';
 import type { Scenario } from '../../domain/scenario.ts';
 import { questionFile, questionNamed, type Question } from '../../features/questions/questions.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario, parseScenarioText } from '../../scenario/parse.ts';
+import { DATACENTERS, fetchSample } from './datacenters.ts';
 
 export const scenarioOf = (question: Question): Scenario => {
   const read = parseScenario(questionFile(question));
@@ -10,8 +11,15 @@ export const scenarioOf = (question: Question): Scenario => {
   return read.scenario;
 };
 
-/** False for a datacenter that the user changed, even if it still has its name. */
-export const isBundled = (scenario: Scenario): boolean => {
-  const question = questionNamed(scenario.name);
-  return JSON.stringify(scenario) === JSON.stringify(question ? scenarioOf(question) : first);
+const bundledNamed = async (name: string, base: URL): Promise<Scenario | null> => {
+  if (name === first.name) return first;
+  const question = questionNamed(name);
+  if (question) return scenarioOf(question);
+  const sample = DATACENTERS.find((one) => one.name === name);
+  const read = sample && parseScenarioText(await (await fetchSample(sample.file, base)).text());
+  return read?.ok ? read.scenario : null;
 };
+
+/** False for a datacenter that the user changed, even if it still has its name. Rejects if a sample cannot be loaded. */
+export const isBundled = async (scenario: Scenario, base: URL): Promise<boolean> =>
+  JSON.stringify(scenario) === JSON.stringify(await bundledNamed(scenario.name, base));

@@ -5,15 +5,9 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useNotify } from '../../ui/notices.tsx';
-import { DATACENTERS } from './datacenters.ts';
+import { DATACENTERS, fetchSample } from './datacenters.ts';
 import type { FilesLater } from './files-later.ts';
 import './datacenters.css';
-
-const contentOf = async (file: string): Promise<Blob> => {
-  const answer = await fetch(new URL(`datacenters/${file}`, document.baseURI));
-  if (!answer.ok) throw new Error(`The server returned status ${answer.status} for ${file}.`);
-  return answer.blob();
-};
 
 export function DatacentersDialog({ files: load, onClose }: { files: FilesLater; onClose: () => void }) {
   const { openFile } = use(load());
@@ -26,7 +20,7 @@ export function DatacentersDialog({ files: load, onClose }: { files: FilesLater;
   );
   const open = async () => {
     try {
-      await start(await contentOf(chosen.file));
+      await start(await fetchSample(chosen.file, document.baseURI));
     } catch (cause) {
       const text = cause instanceof Error ? cause.message : String(cause);
       const next = 'Check the connection to the web server for this console, then try again.';

@@ -50,3 +50,9 @@ export const DATACENTERS: readonly Bundled[] = [
       'One of twelve nodes loses power every five minutes. After six losses, all 120 virtual machines are available again. The seventh stops the cluster.',
   },
 ];
+
+export const fetchSample = async (file: string, base: URL | string): Promise<Blob> => {
+  const answer = await fetch(new URL(`datacenters/${file}`, base));
+  if (!answer.ok) throw new Error(`The server returned status ${answer.status} for ${file}.`);
+  return answer.blob();
+};

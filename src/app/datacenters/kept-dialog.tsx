@@ -1,17 +1,19 @@
-/** Lists the datacenters that this browser keeps besides the open one. */
+/** Lists the datacenters that this browser keeps, and marks the one that is open. */
 import { use, useEffect, useState } from 'react';
 import { useReplacement } from '../../client/commands.ts';
-import type { Kept } from '../../runs/files/shelf.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import type { FilesLater } from './files-later.ts';
+import type { Listed } from './my-datacenters.ts';
 import './datacenters.css';
 import './kept-dialog.css';
 
 type Props = { files: FilesLater; onSamples: () => void; onClose: () => void };
 
 const KEPT = 'When you open another datacenter, the current one is kept here, in this browser.';
+
+const STAYS_OPEN = 'Delete removes only this entry. The datacenter stays open with its history.';
 
 const reason = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
@@ -20,14 +22,14 @@ const dateText = (keptAt: string): string =>
   new Date(keptAt).toLocaleString('en-US', { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
 
 export function KeptDialog({ files: load, onSamples, onClose }: Props) {
-  const files = use(load());
-  const [all, setAll] = useState<Kept[] | null>(null);
+  const { mine } = use(load());
+  const [all, setAll] = useState<Listed[] | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const [naming, setNaming] = useState<number | null>(null);
   const [deleting, setDeleting] = useState<number | null>(null);
-  const opening = useReplacement(files.openKept);
-  const look = () => files.kept().then(setAll, (error: unknown) => setProblem(reason(error)));
-  useEffect(() => void files.kept().then(setAll, (error: unknown) => setProblem(reason(error))), [files]);
+  const opening = useReplacement((id: number) => mine.openKept(id));
+  const look = () => mine.list().then(setAll, (error: unknown) => setProblem(reason(error)));
+  useEffect(() => void mine.list().then(setAll, (error: unknown) => setProblem(reason(error))), [mine]);
 
   /** Waits for an action, shows its error if it fails, and updates the list. */
   const act = async (what: Promise<unknown>) => {
@@ -38,7 +40,7 @@ export function KeptDialog({ files: load, onSamples, onClose }: Props) {
   const open = async (id: number) => {
     const opened = await opening.mutateAsync(id);
     if (opened.ok) return onClose();
-    setProblem('problems' in opened ? opened.problems[0].reason : opened.message);
+    setProblem(opened.message);
   };
 
   return (
@@ -66,36 +68,45 @@ export function KeptDialog({ files: load, onSamples, onClose }: Props) {
       )}
       <ul className="app-kept">
         {all?.map((one) => (
-          <li key={one.id} aria-label={one.name}>
+          <li key={one.id} aria-label={one.name} aria-current={one.isOpen || undefined}>
             {naming === one.id ? (
               <Name
                 name={one.name}
                 onName={(name) => {
                   setNaming(null);
-                  if (name !== null) void act(files.rename(one.id, name));
+                  if (name !== null) void act(mine.rename(one.id, name));
                 }}
               />
             ) : (
               <div>
                 <strong>{one.name}</strong>
+                {one.isOpen && ' (currently open)'}
                 <p className="ui-muted">
-                  {one.state}
+                  {one.isOpen
+                    ? deleting === one.id
+                      ? STAYS_OPEN
+                      : 'Every change is stored as you make it.'
+                    : one.state}
                   <br />
-                  Saved {dateText(one.keptAt)}
+                  {!one.isOpen && `Saved ${dateText(one.keptAt)}`}
                 </p>
               </div>
             )}
-            <Button onClick={() => void act(open(one.id))} aria-label={`Open ${one.name}`}>
+            <Button
+              onClick={() => void act(open(one.id))}
+              disabled={opening.isPending}
+              aria-label={`Open ${one.name}`}
+            >
               Open
             </Button>
             <Button onClick={() => setNaming(one.id)} aria-label={`Rename ${one.name}`}>
               Rename
             </Button>
-            <Button onClick={() => void act(files.duplicate(one))} aria-label={`Duplicate ${one.name}`}>
+            <Button onClick={() => void act(mine.duplicate(one))} aria-label={`Duplicate ${one.name}`}>
               Duplicate
             </Button>
             {deleting === one.id ? (
-              <Button look="danger" onClick={() => void act(files.remove(one.id))}>
+              <Button look="danger" onClick={() => void act(mine.remove(one.id))}>
                 Delete permanently
               </Button>
             ) : (

@@ -30,6 +30,8 @@ export const readWorld = (
     tablesOf(records, isWhole ? null : buildWorld(scenario, others.seed)),
     {
       version: WORLD_VERSION,
+      // It may have been renamed since this state was stored.
+      datacenter: { ...others.datacenter, name: scenario?.name ?? others.datacenter.name },
       queue: queueOf(pending),
       links: byId(links, ({ capacity, flows, throughput }) => ({ capacity, flows, throughput })),
       history: historyOf(facts, others.nextFact),

@@ -1,21 +1,25 @@
 /**
- * Stores datacenters besides the open one, each as the file that Save writes. The data for the list are stored separately,
+ * Stores the entries of My datacenters, each as the file that Save writes. The data for the list are stored separately,
  * because the files can be large.
  */
 export type Kept = {
   id: number;
+  /** It takes precedence over the name in the file. */
   name: string;
   /** When it was stored, as text that sorts by time. */
   keptAt: string;
   /** A short text about its state. */
   state: string;
+  /** The checksum of its design, actions and branches, and its simulated time. Entries of version 15 lack this. */
+  work?: { sum: string; at: number };
 };
 
 export type Shelf = {
   /** All stored datacenters, the latest first. */
   list: () => Promise<Kept[]>;
-  /** Replaces the datacenter with this id or, without an id, adds a new one. */
-  keep: (about: Omit<Kept, 'id'>, file: Blob, id?: number) => Promise<number>;
+  add: (about: Omit<Kept, 'id'>, file: Blob) => Promise<number>;
+  /** Replaces an entry as it was listed. Returns false, and changes nothing, if another window has changed it since. */
+  replace: (listed: Kept, about: Omit<Kept, 'id'>, file: Blob) => Promise<boolean>;
   fileOf: (id: number) => Promise<Blob | null>;
   rename: (id: number, name: string) => Promise<void>;
   remove: (id: number) => Promise<void>;
@@ -38,8 +42,20 @@ const open = (factory: () => IDBFactory, name: string): Promise<IDBDatabase> => 
   return settled(request);
 };
 
+type Stores = (store: string) => IDBObjectStore;
+
+/** Files are stored as bytes, because Safari stores no Blob in a private window. */
+const put = async (
+  stores: Stores,
+  about: Omit<Kept, 'id'> & { id?: number },
+  bytes: ArrayBuffer,
+): Promise<number> => {
+  const id = (await settled(stores('about').put(about))) as number;
+  await settled(stores('files').put(bytes, id));
+  return id;
+};
+
 export const createShelf = (factory: () => IDBFactory, name: string): Shelf => {
-  type Stores = (store: string) => IDBObjectStore;
   /** Opens the database for each use, because an open database in one window can block another window. */
   const within = async <T>(mode: IDBTransactionMode, act: (stores: Stores) => Promise<T>): Promise<T> => {
     const db = await open(factory, name);
@@ -49,8 +65,7 @@ export const createShelf = (factory: () => IDBFactory, name: string): Shelf => {
         transaction.oncomplete = () => resolve();
         transaction.onabort = () => reject(transaction.error ?? new Error('The transaction was aborted.'));
       });
-      const result = await act((store) => transaction.objectStore(store));
-      await done;
+      const [result] = await Promise.all([act((store) => transaction.objectStore(store)), done]);
       return result;
     } finally {
       db.close();
@@ -63,19 +78,25 @@ export const createShelf = (factory: () => IDBFactory, name: string): Shelf => {
         const all = await settled(stores('about').getAll() as IDBRequest<Kept[]>);
         return all.toSorted((a, b) => (a.keptAt === b.keptAt ? b.id - a.id : a.keptAt < b.keptAt ? 1 : -1));
       }),
-    keep: (about, file, id) =>
-      within('readwrite', async (stores) => {
-        const key = (await settled(
-          stores('about').put(id === undefined ? about : { ...about, id }),
-        )) as number;
-        await settled(stores('files').put(file, key));
-        return key;
-      }),
+    add: async (about, file) => {
+      const bytes = await file.arrayBuffer();
+      return within('readwrite', (stores) => put(stores, about, bytes));
+    },
+    replace: async (listed, about, file) => {
+      const bytes = await file.arrayBuffer();
+      return within('readwrite', async (stores) => {
+        const stored: unknown = await settled(stores('about').get(listed.id));
+        if (JSON.stringify(stored) !== JSON.stringify(listed)) return false;
+        await put(stores, { ...about, id: listed.id }, bytes);
+        return true;
+      });
+    },
     fileOf: (id) =>
-      within(
-        'readonly',
-        async (stores) => (await settled(stores('files').get(id) as IDBRequest<Blob>)) ?? null,
-      ),
+      within('readonly', async (stores) => {
+        // Version 15 stored a Blob.
+        const bytes = await settled(stores('files').get(id) as IDBRequest<ArrayBuffer | Blob | undefined>);
+        return bytes ? new Blob([bytes]) : null;
+      }),
     rename: (id, to) =>
       within('readwrite', async (stores) => {
         const about = await settled(stores('about').get(id) as IDBRequest<Kept | undefined>);

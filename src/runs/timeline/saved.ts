@@ -3,6 +3,7 @@ import { KINDS } from '../../domain/records.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/timeline.ts';
 import { DAY } from '../../domain/units.ts';
 import type { Engine } from '../../engine/core.ts';
+import { digest } from '../../engine/kernel/hash.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import { WORLD_VERSION, type World } from '../../engine/kernel/world.ts';
 import type { StoredWorld } from '../../engine/stored/form.ts';
@@ -28,6 +29,22 @@ export const save = (
   shown: shownSum(engine.world),
   state: storedForm && storedForm(engine.world),
 });
+
+/**
+ * A checksum of the work in a datacenter: its design, the user's actions and its branches.
+ * Its name and the time that has passed are no part of it.
+ */
+export const workSum = (scenario: RunRecord['scenario'], past: Saved): string => {
+  const actions = past.actions.flatMap(({ at, name, args, order }) =>
+    order === undefined ? [[at, name, args]] : [],
+  );
+  const branches = past.branches?.map((one) => [
+    one.name,
+    one.past?.at,
+    one.past && workSum(scenario, one.past),
+  ]);
+  return digest(JSON.stringify([{ ...scenario, name: '' }, actions, branches]));
+};
 
 export const entriesOf = (actions: readonly SavedAction[], run: number): StoredEntry[] =>
   actions.map(({ order, ...entry }, index) => ({

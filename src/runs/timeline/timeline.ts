@@ -21,6 +21,11 @@ export type RunRecord = {
    * part was lost.
    */
   exact: boolean;
+  /**
+   * Its entry in My datacenters, which it replaces when it is kept again. It is stored here so that both are always
+   * replaced together. Records of version 15 lack it.
+   */
+  keptAs?: number | null;
 };
 
 export type StoredEntry = {

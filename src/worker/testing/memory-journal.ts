@@ -63,6 +63,7 @@ export const createMemoryDisk = (now: () => number = () => 0) => {
           disk.checkpoints = [...disk.checkpoints, structuredClone(checkpoint)].slice(-CHECKPOINTS_KEPT);
         }),
       tree: (tree) => write('tree', () => void (disk.tree = structuredClone(tree))),
+      record: (record) => write('record', () => void (disk.record = structuredClone(record))),
       mark: (mark) => write('mark', () => void (disk.mark = { ...mark })),
     };
   };

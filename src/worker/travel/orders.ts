@@ -11,6 +11,7 @@ import type { Position } from '../../runs/timeline/timeline.ts';
 import { branchInfo, currentOf, withBranch, type Branch, type Tree } from '../../runs/timeline/tree.ts';
 import type { Tempo } from '../datacenter.ts';
 import type { Port } from '../environment.ts';
+import type { Revision } from '../session.ts';
 import { Refused, valueOf, type Context } from './context.ts';
 import { lineOf, positionIn, presentOf, seek } from './seek.ts';
 import type { Visits } from './visits.ts';
@@ -70,9 +71,9 @@ const moveTo = async (asker: Asker, { line, to, treeAt, mode }: Move): Promise<T
   return tree;
 };
 
-/** Stores another list of branches. Windows get that list with full frames. */
-const publish = async ({ session, feed, visits }: Asker, tree: Tree): Promise<void> => {
-  await session.setTree(tree);
+/** Stores other names or branches. Windows get them with full frames. */
+const publish = async ({ session, feed, visits }: Asker, change: Revision): Promise<void> => {
+  await session.revise(change);
   for (const one of [feed, ...visits.feeds()]) {
     one.reset();
     one.flush();
@@ -115,15 +116,22 @@ export const ORDERS: {
     const { tree } = presentOf(asker);
     const branch = { ...lineOf(asker, id, 'id').branch, name, isUndone: false };
     checkName(name, without(tree, branch.id).branches);
-    await publish(asker, withBranch(tree, branch));
+    await publish(asker, { tree: withBranch(tree, branch) });
     return branchInfo(branch);
   },
   delete: async (asker, { id }) => {
     const { branch } = lineOf(asker, id, 'id');
     if (!branch.parked)
       throw refused(`${branch.name} is the current branch.`, 'Switch to another branch first.', 'id');
-    await publish(asker, without(presentOf(asker).tree, id));
+    await publish(asker, { tree: without(presentOf(asker).tree, id) });
     return branchInfo(branch);
+  },
+  label: async (asker, { run, keptAs, name }) => {
+    if (presentOf(asker).record.run !== run)
+      throw refused('Another window has opened another datacenter.', 'Try again.');
+    await asker.session.keepAs(keptAs);
+    if (name !== undefined) await publish(asker, { name });
+    return null;
   },
   undo: async (asker) => {
     const line = presentOf(asker);

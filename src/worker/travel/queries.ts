@@ -4,13 +4,13 @@ import { nameIn } from '../../engine/names.ts';
 import type { View } from '../../protocol/frames.ts';
 import type { QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
-import type { SavedBranch } from '../../protocol/saved.ts';
+import type { Saved, SavedBranch } from '../../protocol/saved.ts';
 import { marksIn, marksWithin } from '../../runs/timeline/marks.ts';
 import { isQuickToReplay, isRepeatable } from '../../runs/timeline/open-saved.ts';
 import { positionOf, type Cursor, type Line } from '../../runs/timeline/replay.ts';
-import { save } from '../../runs/timeline/saved.ts';
+import { save, workSum } from '../../runs/timeline/saved.ts';
 import { outagesIn, stretchesWithin, type Outages } from '../../runs/timeline/stretches.ts';
-import { branchInfo, currentOf, FIRST_TREE, isAt } from '../../runs/timeline/tree.ts';
+import { branchInfo, currentOf, FIRST_TREE, isAt, type Tree } from '../../runs/timeline/tree.ts';
 import { answerQuery } from '../query.ts';
 import { valueOf } from './context.ts';
 import type { Asker } from './orders.ts';
@@ -43,27 +43,28 @@ const standingAt = async (asker: Asker, { branch, asOf }: View) => {
 
 const linesOf = (asker: Asker): Line[] => presentOf(asker).tree.branches.map(({ id }) => lineOf(asker, id));
 
-const saved = async (
-  asker: Asker,
-  view: View,
-  { withState, testsActions }: QueryArgs<'saved'>,
-): Promise<Answer<'saved'>> => {
-  const { storedForm } = asker.parts;
-  const standing = await standingAt(asker, view);
-  const { scenario, tree, engine } = standing;
-  const past = save(standing, withState ? storedForm : null);
-  if (testsActions && !past.exact)
-    past.exact = isQuickToReplay(engine.world) && isRepeatable(asker.parts, scenario, past);
+/** Returns nothing if there is only the first branch. */
+const savedBranches = async (asker: Asker, tree: Tree): Promise<Pick<Saved, 'branches'>> => {
   const first = currentOf(FIRST_TREE);
-  const hasBranches = tree.branches.some(({ id, name }) => id !== first.id || name !== first.name);
-  if (!withState || !hasBranches || engine !== presentOf(asker).engine) return { scenario, past };
+  if (tree.branches.every(({ id, name }) => id === first.id && name === first.name)) return {};
   const branches: SavedBranch[] = [];
   for (const branch of tree.branches) {
-    const its =
-      branch.parked && save(await standingAt(asker, { branch: branch.id, asOf: 'live' }), storedForm);
-    branches.push({ ...branchInfo(branch), past: its });
+    const standing = branch.parked && (await standingAt(asker, { branch: branch.id, asOf: 'live' }));
+    branches.push({ ...branchInfo(branch), past: standing && save(standing, asker.parts.storedForm) });
   }
-  return { scenario, past: { ...past, branches } };
+  return { branches };
+};
+
+const saved = async (asker: Asker, view: View, args: QueryArgs<'saved'>): Promise<Answer<'saved'>> => {
+  const standing = await standingAt(asker, view);
+  const { scenario, tree, engine, record, revision } = standing;
+  const past = save(standing, args.withState ? asker.parts.storedForm : null);
+  if (args.testsActions && !past.exact)
+    past.exact = isQuickToReplay(engine.world) && isRepeatable(asker.parts, scenario, past);
+  if (args.withState && engine === presentOf(asker).engine)
+    Object.assign(past, await savedBranches(asker, tree));
+  const sum = args.withState ? workSum(scenario, past) : '';
+  return { scenario, past, open: { run: record.run, keptAs: record.keptAs, revision, sum } };
 };
 
 /** A parked branch does not change, and reading its state for each outline would take too long. */

@@ -62,7 +62,7 @@ export const openConsole = (shape: Shape) => {
     link,
     base: BASE,
     readScenario: unused,
-    keepOpen: unused,
+    openOther: unused,
     savedFile: unused,
     openApi: unused,
   };

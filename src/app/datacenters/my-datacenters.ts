@@ -1,0 +1,183 @@
+/**
+ * My datacenters. Before another datacenter replaces the open one, that one is kept here. While the datacenter of an entry
+ * is open, the entry is out of date, so nothing may read it: the worker has the present state and knows the entry's id.
+ */
+import { cleanLine, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Link } from '../../link/link.ts';
+import type { LinkError } from '../../protocol/messages.ts';
+import type { Answer } from '../../protocol/queries.ts';
+import type { Saved } from '../../protocol/saved.ts';
+import { askFiles } from '../../runs/files/file-worker.ts';
+import { createShelf, type Kept } from '../../runs/files/shelf.ts';
+import { momentText } from '../../store/clock.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { allVmsIn } from '../../store/vm-rows.ts';
+import { formatCount } from '../../ui/format.ts';
+import { readStored } from '../../ui/stored.ts';
+
+export type Listed = Kept & { isOpen: boolean };
+/** `seed` replaces that of the datacenter. `keptAs`: the entry that it comes from. */
+type Next = { scenario: Scenario; past: Saved | null; seed?: string | null; keptAs?: number };
+type Opened = Awaited<ReturnType<Link['open']>>;
+/** The entry that the open datacenter has now, and the revision of it that is safe. */
+type Safe = { id: number | null; revision: number };
+
+/** How often the open datacenter is stored again because another window has changed it meanwhile. */
+const MOST_TRIES = 5;
+const KEEPS_CHANGING = 'Another window keeps changing the open datacenter. Close that window and try again.';
+const DELETED = 'This datacenter was deleted in another window.';
+
+export const valueOf = <T>(reply: { ok: true; value: T } | LinkError): T => {
+  if (!reply.ok) throw new Error(reply.message);
+  return reply.value;
+};
+
+/** Version 15 noted the entry of the open datacenter in local storage. */
+const keptAsIn = ({ run, keptAs }: Answer<'saved'>['open']): number | null => {
+  if (keptAs !== undefined) return keptAs;
+  const noted = readStored('failover-lab.kept-as') as { run: number; id: number } | undefined;
+  return noted?.run === run ? noted.id : null;
+};
+
+/** A name has at most 100 characters. */
+const copyName = (name: string): string => `${Array.from(name).slice(0, 93).join('').trim()} (copy)`;
+
+export class MyDatacenters {
+  readonly #link: Link;
+  readonly #store: DatacenterStore;
+  readonly #base: URL;
+  readonly #shelf;
+
+  constructor(link: Link, store: DatacenterStore, base: URL) {
+    this.#link = link;
+    this.#store = store;
+    this.#base = base;
+    this.#shelf = createShelf(() => indexedDB, `failover-lab kept ${base.pathname}`);
+  }
+
+  async list(): Promise<Listed[]> {
+    const [all, open] = await Promise.all([this.#shelf.list(), this.#open()]);
+    return all.map((one) => ({ ...one, isOpen: one.id === open?.id }));
+  }
+
+  /** Opens another datacenter. With `keep`, stores the open one first, and rejects if the browser cannot store it. */
+  open(next: Next, keep: boolean): Promise<Opened> {
+    return keep ? this.#afterKeeping((safe) => this.#replace(next, safe)) : this.#replace(next);
+  }
+
+  /** The entry is read after the open datacenter was kept, because they may be the same. */
+  openKept(id: number): Promise<{ ok: true } | LinkError> {
+    return this.#afterKeeping(async (safe) =>
+      safe?.id === id ? { ok: true } : this.#replace(await this.#read(id), safe),
+    );
+  }
+
+  async duplicate({ id }: Kept): Promise<void> {
+    if ((await this.#open())?.id === id)
+      valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
+    const { entry, bytes } = await this.#entry(id);
+    const { name, keptAt, state, work } = entry;
+    await this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
+  }
+
+  async rename(id: number, typed: string): Promise<void> {
+    const name = cleanLine(typed);
+    if (!LINE_PATTERN.test(name)) throw new Error(`A name must be ${LINE_RULE}. Enter another name.`);
+    const open = await this.#open();
+    if (open?.id === id) valueOf(await this.#link.timeline('label', { run: open.run, keptAs: id, name }));
+    await this.#shelf.rename(id, name);
+  }
+
+  remove(id: number): Promise<void> {
+    return this.#shelf.remove(id);
+  }
+
+  /** Returns null if the simulation has stopped: the list can be used all the same. */
+  async #open(): Promise<{ id: number | null; run: number } | null> {
+    const saved = await this.#link.ask('saved', { withState: false });
+    return saved.ok ? { id: keptAsIn(saved.value.open), run: saved.value.open.run } : null;
+  }
+
+  async #entry(id: number): Promise<{ entry: Kept; bytes: Blob }> {
+    const entry = (await this.#shelf.list()).find((one) => one.id === id);
+    const bytes = await this.#shelf.fileOf(id);
+    if (!entry || !bytes) throw new Error(DELETED);
+    return { entry, bytes };
+  }
+
+  async #read(id: number): Promise<Next> {
+    const { entry, bytes } = await this.#entry(id);
+    const read = await askFiles({ type: 'read', bytes });
+    if (!read.ok) throw new Error(`${read.problems[0].reason} ${read.problems[0].next}`);
+    // Version 15 accepted any text as the name of an entry, and a file with such a name could not be opened.
+    const name = LINE_PATTERN.test(entry.name) ? entry.name : read.scenario.name;
+    return { scenario: { ...read.scenario, name }, past: read.past, keptAs: id };
+  }
+
+  #replace({ scenario, past, seed = null, keptAs }: Next, safe?: Safe): Promise<Opened> {
+    return this.#link.open(scenario, seed, past, { keptAs, replaces: safe?.revision });
+  }
+
+  /** Keeps the open datacenter, then acts. Begins again if another window changed the datacenter or its entry between. */
+  async #afterKeeping<T extends { ok: true }>(
+    act: (safe?: Safe) => Promise<T | LinkError>,
+  ): Promise<T | LinkError> {
+    // A window that cannot write may show an old state, which must not replace what another window has kept.
+    if (this.#store.getState().status.kind === 'read-only') return act();
+    for (let tries = 0; tries < MOST_TRIES; tries += 1) {
+      const safe = await this.#keep();
+      const done = safe && (await act(safe));
+      if (done && (done.ok || done.error !== 'storage-failed')) return done;
+    }
+    return { ok: false, error: 'storage-failed', message: KEEPS_CHANGING };
+  }
+
+  /** Returns null if another window changed the entry meanwhile. */
+  async #keep(): Promise<Safe | null> {
+    // The list describes the present, which the store has only while the window shows it.
+    if (this.#store.getState().past) await this.#link.timeline('look', { asOf: 'live' });
+    // A browser that stores nothing can still leave a datacenter that need not be kept.
+    const all = await this.#shelf.list().catch(() => []);
+    const { scenario, past, open } = valueOf(await this.#link.ask('saved', { withState: true }));
+    const { run, revision } = open;
+    // After a loss or an update, the state can contain work that the actions do not.
+    const isRepeatable = past.exact || (await this.#isRepeatable());
+    const work = { sum: isRepeatable ? open.sum : `${open.sum} ${past.at} ${past.shown}`, at: past.at };
+    const own = all.find(({ id }) => id === keptAsIn(open));
+    const twin = all.find(({ name, work: its }) => name === scenario.name && its?.sum === work.sum);
+    const isKept = twin?.work !== undefined && twin.work.at >= work.at;
+    if (!own && (isKept || (isRepeatable && (await this.#isExpendable(scenario, past)))))
+      return { id: null, revision };
+    const entry = own ?? twin;
+    const about = {
+      name: entry?.name ?? scenario.name,
+      keptAt: new Date().toISOString(),
+      state: this.#stateLine(),
+      work,
+    };
+    const bytes = await askFiles({ type: 'write', scenario, past });
+    if (entry && !(await this.#shelf.replace(entry, about, bytes))) return null;
+    const id = entry?.id ?? (await this.#shelf.add(about, bytes));
+    // If it stays open after all, it has this entry from now on.
+    if (!own) await this.#link.timeline('label', { run, keptAs: id });
+    return { id, revision };
+  }
+
+  async #isRepeatable(): Promise<boolean> {
+    return valueOf(await this.#link.ask('saved', { withState: false, testsActions: true })).past.exact;
+  }
+
+  /** Only a datacenter that comes with the app, and in which the user did nothing, can be had again. If in doubt, it is kept. */
+  async #isExpendable(scenario: Scenario, { actions, branches }: Saved): Promise<boolean> {
+    if (branches || actions.some(({ order }) => order === undefined)) return false;
+    return import('./bundled.ts').then(({ isBundled }) => isBundled(scenario, this.#base)).catch(() => false);
+  }
+
+  #stateLine(): string {
+    const state = this.#store.getState();
+    const { vms, serving } = allVmsIn(state);
+    const time = momentText(state.datacenter?.startsAt ?? '', state.at, 0);
+    return `${formatCount(serving)} of ${formatCount(vms)} virtual machines available at ${time}`;
+  }
+}

@@ -1,0 +1,71 @@
+/** After an update, a datacenter that a released version stored can be saved, linked and reported on. */
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { report } from '../../runs/what-if/report.ts';
+import { finished } from '../../runs/what-if/testing/histories.ts';
+import { createJournal } from '../../worker/idb-journal.ts';
+import { createLab } from '../../worker/testing/lab.ts';
+import { readReleased, storedSamples } from '../../worker/testing/released.ts';
+import { restoreDatabase } from '../../worker/testing/stored-database.ts';
+import type { Incoming } from './datacenter-files.ts';
+import { createProfile, found, openTab } from './testing/browser.ts';
+
+/** Every release has these two. `SAMPLES=.` takes all, some of which other rules make unfit for a link. */
+const samples = storedSamples().filter((path) =>
+  new RegExp(process.env.SAMPLES ?? 'a-node-is-evacuated|quorum-is-forced').test(path),
+);
+
+afterEach(() => vi.unstubAllGlobals());
+
+const afterTheUpdate = async (path: string) => {
+  const { database } = readReleased(path);
+  const profile = createProfile();
+  await restoreDatabase(profile.databases, database);
+  const journal = createJournal({
+    factory: () => profile.databases,
+    name: database.name,
+    id: 'new',
+    now: () => 0,
+  });
+  const tab = await openTab(await createLab({ journal, build: 'new' }));
+  return { ...tab, profile, sent: await tab.saved() };
+};
+
+/** What a colleague with another build has after opening it. */
+const received = async (from: Incoming) => {
+  const tab = await openTab(await createProfile().start('other'));
+  const read = await found(tab.files, from);
+  await tab.files.open(read, true);
+  const { at, actions, shown, branches } = (await tab.saved()).past;
+  return {
+    at,
+    actions,
+    shown,
+    branches: branches?.length,
+    notice: tab.notice(),
+    replayFrom: read.replayFrom,
+  };
+};
+
+const linkOf = (link: string | object): Incoming => {
+  if (typeof link !== 'string') throw new Error(`There is no link: ${JSON.stringify(link)}`);
+  return { type: 'link', hash: new URL(link).hash };
+};
+
+describe.each(samples)('given %s', (path) => {
+  it('when it is saved, linked and reported on, then each leads to its history and its state', async () => {
+    const { files, profile, sent } = await afterTheUpdate(path);
+    const { at, actions, shown, branches } = sent.past;
+    const period = { from: 1_000, to: at };
+    await files.download();
+    const file: Incoming = { type: 'read', bytes: profile.downloads[0].bytes };
+    const [link, replay] = [await files.link(), await files.link(period)];
+
+    const same = { at, actions, shown, notice: null };
+    expect(await received(file)).toMatchObject({ ...same, branches: branches?.length });
+    expect(await received(linkOf(link))).toMatchObject(same);
+    expect(await received(linkOf(replay))).toMatchObject({ ...same, replayFrom: 1_000 });
+    expect(finished(report({ scenario: sent.scenario, actions, at, shown }, period))).toMatchObject({
+      isFaithful: true,
+    });
+  });
+});

@@ -1,0 +1,89 @@
+/** A browser profile without a browser: the real worker, link, store and files over a disk that outlives reloads. */
+import { IDBFactory } from 'fake-indexeddb';
+import { resolveObjectURL } from 'node:buffer';
+import { readFileSync } from 'node:fs';
+import { vi } from 'vitest';
+import first from 'virtual:first-datacenter';
+import { connectLink } from '../../../link/link.ts';
+import { createPage } from '../../../link/testing/fake-page.ts';
+import { createShelf } from '../../../runs/files/shelf.ts';
+import { applyFrames, applyStatus, createDatacenterStore } from '../../../store/datacenter-store.ts';
+import { settled } from '../../../worker/testing/hand-clock.ts';
+import { createLab } from '../../../worker/testing/lab.ts';
+import { createMemoryDisk } from '../../../worker/testing/memory-journal.ts';
+import { createDatacenterFiles, type DatacenterFiles, type Incoming } from '../datacenter-files.ts';
+import { valueOf } from '../my-datacenters.ts';
+
+const BASE = new URL('http://lab.test/');
+
+export const sample = (file: string): Blob =>
+  new Blob([readFileSync(new URL(`../../../../public/datacenters/${file}`, import.meta.url))]);
+
+export const found = async (files: DatacenterFiles, from: Incoming) => {
+  const read = await files.read(from);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read;
+};
+
+export type Worker = Awaited<ReturnType<typeof createLab>>;
+
+/** Opens a tab on a worker, with the clock paused. */
+export const openTab = async ({ clock, host }: Worker) => {
+  const link = connectLink({ openFirst: async () => first }, createPage(clock, host).page);
+  const store = createDatacenterStore();
+  link.onStatus((status) => applyStatus(store, status));
+  link.onFrame((frame) => void applyFrames(store, [frame]));
+  /** Turns the clock of the worker until something has happened. */
+  const until = async <T>(done: Promise<T>): Promise<T> => {
+    let isDone = false;
+    const watched = done.finally(() => (isDone = true));
+    for (await settled(); !isDone; await settled()) clock.turn(100);
+    return watched;
+  };
+  await until(link.transport({ kind: 'pause' }));
+  return {
+    link,
+    store,
+    files: createDatacenterFiles(link, store, BASE),
+    advance: async (ms: number) => {
+      await until(link.transport({ kind: 'advance', ms }));
+      // The next frame is due.
+      clock.turn(100);
+    },
+    saved: async () => valueOf(await link.ask('saved', { withState: true })),
+    notice: () => {
+      const { status } = store.getState();
+      return status.kind === 'live' ? status.notice : status.kind;
+    },
+  };
+};
+export type Tab = Awaited<ReturnType<typeof openTab>>;
+
+/** Replaces the globals of a page; undo it with `vi.unstubAllGlobals`. */
+export const createProfile = () => {
+  const databases = new IDBFactory();
+  const local = new Map<string, string>();
+  const downloads: { name: string; bytes: Blob }[] = [];
+  const anchor = {
+    href: '',
+    download: '',
+    click: () => downloads.push({ name: anchor.download, bytes: resolveObjectURL(anchor.href) as Blob }),
+  };
+  vi.stubGlobal('indexedDB', databases);
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => local.get(key) ?? null,
+    setItem: (key: string, text: string) => local.set(key, text),
+  });
+  vi.stubGlobal('document', { createElement: () => anchor });
+  vi.stubGlobal('fetch', async ({ pathname }: URL) => new Response(sample(pathname.split('/').at(-1)!)));
+  const disk = createMemoryDisk();
+  return {
+    databases,
+    disk,
+    downloads,
+    shelf: createShelf(() => databases, 'failover-lab kept /'),
+    /** Starts a worker that finds only what is stored. */
+    start: (build = 'first') => createLab({ disk, build }),
+  };
+};
+export type Profile = ReturnType<typeof createProfile>;

@@ -26,8 +26,8 @@ const isControlled = async (url: string, scope: string): Promise<boolean> => {
   return serviceWorker.controller !== null;
 };
 
-/** Copying every file takes a moment of the computer's time, so it waits until the first clicks are answered. */
-const KEEP_ALL_AFTER_MS = 10_000;
+/** Copying every file takes seconds of processor time, so it waits until the first clicks are long answered. */
+const KEEP_ALL_AFTER_MS = 30_000;
 
 /**
  * Has the service worker keep the console's files. The page comes first: with the browser's own cache, it is usually
@@ -39,6 +39,8 @@ const keepFiles = async (): Promise<void> => {
   const ask = (what: 'keep-page' | 'keep-all') => registration.active?.postMessage(what);
   ask('keep-page');
   setTimeout(ask, KEEP_ALL_AFTER_MS, 'keep-all');
+  // To stop the server, the user has to turn to another window.
+  addEventListener('blur', () => ask('keep-all'), { once: true });
 };
 
 /**

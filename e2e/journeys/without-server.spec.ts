@@ -39,12 +39,11 @@ test('given a visit, when the server is stopped, updated and replaced, then each
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   const first = await startServer(DIST);
-  await page.clock.install();
   await page.goto(`http://127.0.0.1:${first.port}/lab/`);
   const lab = new Lab(page);
   const { build, files } = listIn(DIST);
   await expect.poll(async () => (await kept(page))[build]).toBeGreaterThan(0);
-  await page.clock.fastForward(10_000);
+  await page.evaluate(() => dispatchEvent(new Event('blur')));
   await expect.poll(() => kept(page), { timeout: 60_000 }).toEqual({ [build]: files.length });
 
   await test.step('stopped: the console opens with its workers, samples and API', async () => {

@@ -101,16 +101,15 @@ export const laterValue = <T extends object>(load: () => Promise<T>) => {
   return [useLoaded, Missing] as const;
 };
 
-const loadFrom = async (from: number): Promise<void> => {
-  const count = loaders.length;
-  const results = await Promise.allSettled(loaders.slice(from).map((load) => load()));
-  if (loaders.length > count) await loadFrom(count);
-  const failed = results.find(({ status }) => status === 'rejected');
-  if (failed) throw (failed as PromiseRejectedResult).reason;
+/**
+ * Everything that was declared with `later`, and what those parts declare in their turn. Rejects if any of it failed. One
+ * part at a time: browsers open six connections to a server, and a part that somebody waits for would be last in line.
+ */
+export const loadTheRest = async (): Promise<void> => {
+  const failures: unknown[] = [];
+  for (const load of loaders) await load().catch((error: unknown) => failures.push(error));
+  if (failures.length > 0) throw failures[0];
 };
-
-/** Everything that was declared with `later`, and what those parts declare in their turn. Rejects if any of it failed. */
-export const loadTheRest = (): Promise<void> => loadFrom(0);
 
 /** Long enough for the first view to be drawn, short enough that the next click finds its chunk loaded. */
 const FIRST_MS = 1_500;

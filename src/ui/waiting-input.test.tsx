@@ -66,6 +66,18 @@ it('given a loading part, when a key looks for it, then that key and all later i
   expect(heard).toEqual(['ArrowDown', 'F6', 'click', 'Home']);
 });
 
+it('given a part that loads for long, when a dialog arrives, then the text for the dialog does not wait for that part', async () => {
+  const part = showLoading('part');
+  const { arrive } = showLoading('dialog');
+  press('a', 'F6');
+  arrive();
+  await settle();
+  expect(heard).toEqual(['a']);
+  part.arrive();
+  await settle();
+  expect(heard).toEqual(['a', 'F6']);
+});
+
 it('given a loading dialog, then keys of the browser pass, and an Enter that is held down is not repeated', async () => {
   const { arrive } = showLoading('dialog');
   press('a');

@@ -32,7 +32,7 @@ const EVENTS = [
 /** Drawn already, but answered by a part that comes later. */
 const STAND_IN = '[data-stand-in], .ui-explained';
 
-type Waiting = { event: Event; findTarget: () => Element | null };
+type Waiting = { event: Event; isBlocked: () => boolean; findTarget: () => Element | null };
 
 const loading = new Set<{ kind: Loading }>();
 const waiting: Waiting[] = [];
@@ -70,14 +70,16 @@ export function HoldInput({ kind }: { kind: Loading }) {
 
 const nextFrame = () => new Promise(requestAnimationFrame);
 
+const canGoOn = (): boolean => waiting.length > 0 && !waiting[0].isBlocked();
+
 async function workOff(): Promise<void> {
   if (isWorking || waiting.length === 0) return;
   isWorking = true;
-  while (waiting.length > 0 && loading.size === 0) {
+  while (canGoOn()) {
     // Dialogs and menus take the focus a frame after they are drawn.
     await nextFrame();
     await nextFrame();
-    if (loading.size === 0) await repeatNext();
+    if (canGoOn()) await repeatNext();
   }
   isWorking = false;
   document.documentElement.toggleAttribute('data-input-waits', waiting.length > 0);
@@ -93,7 +95,7 @@ async function repeatNext(): Promise<void> {
   isRepeating = false;
   // React draws the result in a microtask.
   await Promise.resolve();
-  if (hasTyped && loading.size === 0) await repeatNext();
+  if (hasTyped && canGoOn()) await repeatNext();
 }
 
 const isOnStandIn = ({ target }: Event): boolean => target instanceof Element && !!target.closest(STAND_IN);
@@ -132,14 +134,15 @@ const targetFinder = (event: Event): Waiting['findTarget'] => {
 export const startWaitingInput = (shortcutOf: ShortcutOf): (() => void) => {
   const onInput = (event: Event) => {
     if (isRepeating || !canWait(event, shortcutOf)) return;
-    if (waiting.length === 0 && !(loading.size > 0 && needsPart(event, shortcutOf))) return;
+    const isBlocked = () => loading.size > 0 && needsPart(event, shortcutOf);
+    if (waiting.length === 0 && !isBlocked()) return;
     event.stopImmediatePropagation();
     // Without `pointerdown`, the browser would send no mouse events.
     if (event.type !== 'pointerdown') event.preventDefault();
     // An Enter that is still held down would confirm the dialog that it opened.
     const { repeat, key } = event as KeyboardEvent;
     if (event.type === 'dragover' || (repeat && (key === 'Enter' || key === ' '))) return;
-    waiting.push({ event: copyInput(event), findTarget: targetFinder(event) });
+    waiting.push({ event: copyInput(event), isBlocked, findTarget: targetFinder(event) });
     document.documentElement.toggleAttribute('data-input-waits', true);
     hurry();
   };

@@ -32,8 +32,9 @@ export default defineConfig({
   test: {
     ...everywhere,
     projects: [
-      // Projects that extend this file share a Vite server, and with it the decision who loads a module.
-      { extends: false, test: { ...everywhere, name: 'replacing', include: REPLACING_MODULES } },
+      // Projects run in the order of their names, and this one has the longest file.
+      // Those that extend this file share a Vite server, and with it the decision who loads a module.
+      { extends: false, test: { ...everywhere, name: 'altered engine', include: REPLACING_MODULES } },
       {
         extends: true,
         test: {

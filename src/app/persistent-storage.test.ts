@@ -26,7 +26,7 @@ describe('persistent storage', () => {
     const storage = createStorage();
     const fetch = persistAfterFirstAction(accepted, storage);
     await fetch(SAVE, { method: 'POST' });
-    await vi.waitFor(() => expect(storage.persist).toHaveBeenCalledOnce());
+    await expect.poll(() => storage.persist).toHaveBeenCalledOnce();
     await fetch(SAVE, { method: 'POST' });
     expect(storage.persisted).toHaveBeenCalledOnce();
   });

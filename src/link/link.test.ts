@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Frame } from '../protocol/frames.ts';
 import type { LinkStatus } from '../protocol/messages.ts';
@@ -144,7 +144,7 @@ describe('a worker that is gone', () => {
     await turn(clock, 200);
     expect(await hashOf({ link })).toEqual(before);
     expect(statuses.slice(known)).toEqual([{ kind: 'connecting' }, { kind: 'live', notice: null }]);
-    await vi.waitFor(() => expect(store.getState().tables).toEqual(tables));
+    await expect.poll(() => store.getState().tables).toEqual(tables);
   });
 
   it('given an order on its way, when the worker dies, then the next one carries it out once and answers', async () => {

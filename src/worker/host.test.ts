@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { EngineParts, Port } from './environment.ts';
 import { PROTOCOL_VERSION, type FromWorker, type ToWorker } from '../protocol/messages.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
@@ -222,10 +222,12 @@ describe('bugs', () => {
 
     const next = await createLab({ disk, parts: broken });
     const again = next.window();
-    await vi.waitFor(() => {
-      next.clock.turn(5_000);
-      expect(again.last('crashed')).toMatchObject({ message: 'no such group' });
-    });
+    await expect
+      .poll(() => {
+        next.clock.turn(5_000);
+        return again.last('crashed');
+      })
+      .toMatchObject({ message: 'no such group' });
   });
 });
 

@@ -11,16 +11,19 @@ const server = process.env.E2E_CHUNK_DELAY ? 'e2e/slow-server.ts' : 'scripts/ser
 export default defineConfig({
   testDir: 'e2e/journeys',
   outputDir: 'test-results/e2e',
-  workers: 2,
+  // One more than the cores of a small computer, since a journey also waits.
+  workers: 3,
   fullyParallel: true,
   retries: 0,
   forbidOnly: Boolean(process.env.CI),
-  timeout: 60_000,
-  expect: { timeout: 15_000 },
+  // Limits for what never ends or appears, not for how fast it is: the machine may have other things to do.
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],
   use: {
     baseURL,
     browserName: 'chromium',
+    actionTimeout: 60_000,
     viewport: { width: 1440, height: 900 },
     // Recording takes a quarter of the time: E2E_TRACE=1 asks for it.
     trace: process.env.E2E_TRACE ? 'retain-on-failure' : 'off',
@@ -34,6 +37,8 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // A name for the server that, unlike its address, is not trusted without https.
+        '--host-resolver-rules=MAP lab.test 127.0.0.1',
       ],
     },
   },
@@ -42,6 +47,6 @@ export default defineConfig({
     cwd: import.meta.dirname,
     url: baseURL,
     reuseExistingServer: false,
-    timeout: 30_000,
+    timeout: 60_000,
   },
 });

@@ -42,12 +42,12 @@ export class Lab {
     return Lab.open(await context.newPage(), hash);
   }
 
-  /** One of those that come with the app, by its title. */
   async choose(menu: string, entry: RegExp): Promise<void> {
     await this.page.getByRole('menuitem', { name: menu }).click();
     await this.page.getByRole('menuitem', { name: entry }).click();
   }
 
+  /** One of those that come with the app, by its title. */
   async openDatacenter(title: string): Promise<void> {
     await this.choose('File', /Sample datacenters/);
     const dialog = this.page.getByRole('dialog', { name: /datacenter/ });
@@ -94,6 +94,11 @@ export class Lab {
 
   async step(): Promise<void> {
     await this.page.getByRole('button', { name: 'Step to the next event' }).click();
+  }
+
+  /** Lets simulated time go by at once and pauses, so that what is in progress stays for as long as a test looks. */
+  async advance(ms: number): Promise<void> {
+    await this.put('/transport', { kind: 'advance', ms });
   }
 
   get healthyHosts(): Locator {
@@ -214,9 +219,9 @@ export class Lab {
     await this.form.waitFor({ state: 'hidden' });
   }
 
-  // -------------------------------------------------------------------------------------------------- reads
+  // ---------------------------------------------------------------------------------------------------- API
 
-  /** Reads from the management API, over the page's service worker once that is there; never used to change anything. */
+  /** Reads from the management API, over the page's service worker once that is there. */
   async read<T>(path: string): Promise<T> {
     return this.page.evaluate(async (below) => {
       const ours = async (): Promise<unknown> => {
@@ -229,30 +234,27 @@ export class Lab {
     }, path) as Promise<T>;
   }
 
-  /** Opens a datacenter file, lets time go by to an instant, and reads the state there. */
-  async runFile(scenario: unknown, until: number): Promise<unknown> {
+  private async put(path: string, body: unknown): Promise<void> {
     // From the first answer on the service worker is there, and takes what is put.
-    await this.hash();
-    return this.page.evaluate(
-      async ([file, at]) => {
-        const put = async (path: string, body: unknown): Promise<void> => {
-          const headers = { 'Content-Type': 'application/json' };
-          const response = await fetch(`./api/v1${path}`, {
-            method: 'PUT',
-            headers,
-            body: JSON.stringify(body),
-          });
-          if (!response.ok) throw new Error(await response.text());
-        };
-        const state = async () =>
-          (await fetch('./api/v1/datacenter/reproduction')).json() as Promise<{ at: number }>;
-        await put('/datacenter', { scenario: file });
-        await put('/transport', { kind: 'pause' });
-        await put('/transport', { kind: 'advance', ms: at - (await state()).at });
-        return state();
+    await this.read('/transport');
+    await this.page.evaluate(
+      async ([below, text]) => {
+        const headers = { 'Content-Type': 'application/json' };
+        const response = await fetch(`./api/v1${below}`, { method: 'PUT', headers, body: text });
+        if (!response.ok) throw new Error(await response.text());
       },
-      [scenario, until] as const,
+      [path, JSON.stringify(body)],
     );
+  }
+
+  /** Opens a datacenter file, pauses it at an instant, and reads the state there. */
+  async runFile(scenario: unknown, until: number): Promise<unknown> {
+    const state = () => this.read<{ at: number }>('/datacenter/reproduction');
+    await this.put('/datacenter', { scenario });
+    await this.put('/transport', { kind: 'pause' });
+    const { at } = await state();
+    if (at < until) await this.advance(until - at);
+    return state();
   }
 
   async hash(): Promise<string> {

@@ -98,11 +98,13 @@ const checkRunner = (): void => {
 const failOver = async (baseURL: string): Promise<void> => {
   const browser = await chromium.launch(playwright.use?.launchOptions);
   try {
-    const lab = await Lab.open(await browser.newPage({ baseURL, viewport: { width: 1440, height: 900 } }));
+    const page = await browser.newPage({ baseURL, viewport: playwright.use?.viewport });
+    page.setDefaultTimeout(playwright.timeout!);
+    const lab = await Lab.open(page);
     await lab.show('Virtual Machines');
     assert.equal(await lab.cell('Virtual Machines', 'VM-DC02', 'Host'), 'HVNODE02');
     await lab.killNode('HVNODE02');
-    await lab.setSpeed('20');
+    await lab.setSpeed('100');
     const vm = lab.row('Virtual Machines', 'VM-DC02');
     await vm
       .getByRole('gridcell', { name: /^HVNODE0[134]$/ })

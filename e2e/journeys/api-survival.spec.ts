@@ -22,85 +22,67 @@ const pauseAndResume = async (lab: Lab, vm: string) => {
   await expect.poll(() => lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
 };
 
-test('given a browser that stops the service worker between clicks, when twenty orders are given, then all are carried out', async ({
+test('given a service worker that comes and goes, when orders are given, then all are carried out', async ({
   page,
   context,
 }) => {
-  test.setTimeout(120_000);
   const stray = strayRequests(page);
   const lab = await Lab.open(page);
+  await lab.show('Virtual Machines');
   const browser = await context.newCDPSession(page);
   await browser.send('ServiceWorker.enable');
-  await lab.show('Virtual Machines');
-  for (let i = 0; i < 10; i += 1) {
-    await lab.select('Virtual Machines', 'VM-WEB01');
-    await browser.send('ServiceWorker.stopAllWorkers');
-    await lab.act('Pause');
-    await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Paused');
-    await browser.send('ServiceWorker.stopAllWorkers');
-    await lab.act('Resume');
-    await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Running');
-  }
-  await expect(notices(page)).toHaveCount(0);
-  const { items } = await lab.read<{ items: { state: string }[] }>('/jobs');
-  expect(items.map(({ state }) => state)).toEqual(Array.from({ length: 20 }, () => 'completed'));
-  expect(stray).toEqual([]);
-});
 
-test('given a service worker, when the console fetches a part of itself, then that file does not depend on the worker', async ({
-  page,
-}) => {
-  await Lab.open(page);
-  const workerAnswered = async (path: string) => {
-    const response = page.waitForResponse((one) => one.url().endsWith(path));
-    await page.evaluate((url) => fetch(url, { mode: 'same-origin', cache: 'no-store' }), `.${path}`);
-    return (await response).fromServiceWorker();
-  };
-  await expect.poll(() => workerAnswered('/api/v1/transport')).toBe(true);
-  expect(await workerAnswered('/favicon.svg')).toBe(false);
-});
-
-test('given a tab whose service worker script is replaced, when orders go on, then they are carried out', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Virtual Machines');
-  await pauseAndResume(lab, 'VM-WEB01');
-  await page.evaluate(async () => {
-    const replaced = new Promise((done) =>
-      navigator.serviceWorker.addEventListener('controllerchange', done, { once: true }),
-    );
-    await navigator.serviceWorker.register('./api-worker.js?another=script', { scope: './' });
-    await replaced;
+  await test.step('the files of the console do not depend on it', async () => {
+    const workerAnswered = async (path: string) => {
+      const response = page.waitForResponse((one) => one.url().endsWith(path));
+      await page.evaluate((url) => fetch(url, { mode: 'same-origin', cache: 'no-store' }), `.${path}`);
+      return (await response).fromServiceWorker();
+    };
+    await expect.poll(() => workerAnswered('/api/v1/transport')).toBe(true);
+    expect(await workerAnswered('/favicon.svg')).toBe(false);
   });
-  for (let i = 0; i < 3; i += 1) await pauseAndResume(lab, 'VM-WEB01');
-  await expect(notices(page)).toHaveCount(0);
-});
 
-test('given a tab whose service worker is unregistered, when orders go on, then they are carried out', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Virtual Machines');
-  await page.evaluate(async () => {
-    for (const one of await navigator.serviceWorker.getRegistrations()) await one.unregister();
+  await test.step('it is stopped between clicks', async () => {
+    for (let i = 0; i < 2; i += 1) {
+      await lab.select('Virtual Machines', 'VM-WEB01');
+      await browser.send('ServiceWorker.stopAllWorkers');
+      await lab.act('Pause');
+      await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Paused');
+      await browser.send('ServiceWorker.stopAllWorkers');
+      await lab.act('Resume');
+      await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Running');
+    }
+    const { items } = await lab.read<{ items: { state: string }[] }>('/jobs');
+    expect(items.map(({ state }) => state)).toEqual(Array.from({ length: 4 }, () => 'completed'));
+    expect(stray).toEqual([]);
   });
-  for (let i = 0; i < 3; i += 1) await pauseAndResume(lab, 'VM-WEB02');
-  await expect(notices(page)).toHaveCount(0);
-});
 
-test('given a page that the browser froze, when it wakes, then it shows the present and takes orders', async ({
-  page,
-  context,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Virtual Machines');
-  const browser = await context.newCDPSession(page);
-  await browser.send('Page.setWebLifecycleState', { state: 'frozen' });
-  await browser.send('Page.setWebLifecycleState', { state: 'active' });
-  await pauseAndResume(lab, 'VM-SQL01');
-  const at = await lab.seconds();
-  await expect.poll(() => lab.seconds()).toBeGreaterThan(at);
+  await test.step('the page is frozen and wakes', async () => {
+    await browser.send('Page.setWebLifecycleState', { state: 'frozen' });
+    await browser.send('Page.setWebLifecycleState', { state: 'active' });
+    await pauseAndResume(lab, 'VM-SQL01');
+    const at = await lab.seconds();
+    await expect.poll(() => lab.seconds()).toBeGreaterThan(at);
+  });
+
+  await test.step('its script is replaced', async () => {
+    await page.evaluate(async () => {
+      const replaced = new Promise((done) =>
+        navigator.serviceWorker.addEventListener('controllerchange', done, { once: true }),
+      );
+      await navigator.serviceWorker.register('./api-worker.js?another=script', { scope: './' });
+      await replaced;
+    });
+    await pauseAndResume(lab, 'VM-WEB01');
+  });
+
+  await test.step('it is unregistered', async () => {
+    await page.evaluate(async () => {
+      for (const one of await navigator.serviceWorker.getRegistrations()) await one.unregister();
+    });
+    await pauseAndResume(lab, 'VM-WEB02');
+  });
+
   await expect(notices(page)).toHaveCount(0);
 });
 

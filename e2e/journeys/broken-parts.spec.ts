@@ -6,17 +6,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { serve } from '../../scripts/serve.mjs';
 import { Lab, type ViewTitle } from '../console.ts';
 
-test('given a new checkpoint without a description, when its script is opened, then it is shown', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.chooseCommand('New checkpoint');
-  await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-WEB01');
-  await lab.form.getByRole('textbox', { name: /^Name/ }).fill('Before the update');
-  await page.getByText('View Script').click();
-  await expect(lab.form.locator('pre')).toContainText(`New-VMCheckpoint -VM $VM -Name 'Before the update'`);
-});
-
 /** What was built, where the tests are to look at another build than the last one. */
 const DIST = process.env.E2E_DIST ?? 'dist';
 
@@ -45,7 +34,6 @@ const allLoaded = (page: Page) =>
 test('given a view that was not loaded when the server is gone, when it is opened, then only that view is missing until the server is back', async ({
   page,
 }) => {
-  test.setTimeout(120_000);
   const dir = test.info().outputPath('dist');
   cpSync(DIST, dir, { recursive: true });
   const file = join(

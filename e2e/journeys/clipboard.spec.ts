@@ -1,19 +1,8 @@
 /** A page that came over plain http from another machine has no clipboard: what is to be copied is selected instead. */
 import { expect, test } from '@playwright/test';
-import config from '../../playwright.config.ts';
 import { Lab } from '../console.ts';
 
-const { baseURL, launchOptions } = config.use!;
-const address = new URL(baseURL!);
-address.hostname = 'lab.test';
-
-test.use({
-  baseURL: address.href,
-  launchOptions: {
-    ...launchOptions,
-    args: [...launchOptions!.args!, '--host-resolver-rules=MAP lab.test 127.0.0.1'],
-  },
-});
+test.use({ baseURL: ({ baseURL }, provide) => provide(baseURL!.replace('127.0.0.1', 'lab.test')) });
 
 test('given a page over plain http, when the reproduction is copied, then it can be taken with Ctrl+C', async ({
   page,

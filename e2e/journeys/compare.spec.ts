@@ -3,8 +3,6 @@ import { expect, test, type Locator } from '@playwright/test';
 import { compareIn, openTwoBranches } from '../compare.ts';
 import { Lab } from '../console.ts';
 
-const RUN = { timeout: 30_000 };
-
 test('given two branches, when they and a change are compared by keyboard, then results and both sides are announced', async ({
   page,
 }) => {
@@ -25,7 +23,7 @@ test('given two branches, when they and a change are compared by keyboard, then 
   await lab.search.pressSequentially('what if');
   await expect(page.getByRole('option', { name: /^Compare/, selected: true })).toBeVisible();
   await keyboard.press('Enter');
-  await expect(sentence).toHaveText(/^In “HVNODE04 fails, too”, .* more downtime/, RUN);
+  await expect(sentence).toHaveText(/^In “HVNODE04 fails, too”, .* more downtime/);
   await expect(
     table.getByRole('row', { name: /^VM-WEB03 HVNODE04 on the left, HVNODE0[13] on the right/ }),
   ).toBeVisible();
@@ -45,7 +43,7 @@ test('given two branches, when they and a change are compared by keyboard, then 
 
   await reach(other, 'Shift+Tab');
   await keyboard.press('ArrowDown');
-  await expect(sentence).toHaveText(/^With one more node in HVCLUSTER01/, RUN);
+  await expect(sentence).toHaveText(/^With one more node in HVCLUSTER01/);
   await expect(right).toContainText('HVNODE05');
   await expect.poll(workers).toBe(1);
   await keyboard.press('Escape');
@@ -56,10 +54,10 @@ test('given two branches, when they and a change are compared by keyboard, then 
     .first()
     .press('Enter');
   const advice = lab.details.getByRole('region', { name: 'What would have helped' });
-  await expect(advice).toContainText(/(Saves|Adds) .*With one more node/, RUN);
+  await expect(advice).toContainText(/(Saves|Adds) .*With one more node/);
   const show = advice.getByRole('button', { name: /^Show in Compare ?: One more node/ });
   await show.press('Enter');
-  await expect(left).toHaveAccessibleName('Left: HVNODE04 fails, too', RUN);
+  await expect(left).toHaveAccessibleName('Left: HVNODE04 fails, too');
   await keyboard.press('Escape');
   await expect(dialog).toBeHidden();
   await expect(show).toBeFocused();

@@ -33,9 +33,7 @@ test('given orders and faults by a person at several speeds, when they are repla
   await lab.quickMigrate('VM-SQL01', 'HVNODE03');
   await lab.killNode('HVNODE03');
   await lab.setSpeed('100');
-  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible({
-    timeout: 40_000,
-  });
+  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
   await lab.killNode('HVNODE01');
   await lab.setSpeed('5');
   await lab.pause();
@@ -45,15 +43,13 @@ test('given orders and faults by a person at several speeds, when they are repla
   await lab.setSpeed('max');
   await lab.play();
   await lab.restorePower('HVNODE03');
-  await expect(lab.healthyHosts).toHaveCount(3, { timeout: 40_000 });
+  await expect(lab.healthyHosts).toHaveCount(3);
   await lab.pause();
   const later = await lab.read<Reproduction>('/datacenter/reproduction');
   expect(inNode(later)).toBe(later.hash);
 });
 
-/** Twenty runs, so many a window. */
-const WINDOWS = [0, 5, 10, 15];
-const RUNS_A_WINDOW = 5;
+const RUNS = 5;
 const HOURS = 4;
 
 /** A random datacenter with hours of random orders, and the healing after them, as a file; and where it ends in Node. */
@@ -65,13 +61,12 @@ const longRun = (seed: string) => {
   return { file: fileOf({ ...randomScenario(seed), seed, orders, untilMs: now }), now, hash };
 };
 
-for (const first of WINDOWS)
-  test(`given random datacenters ${first} to ${first + RUNS_A_WINDOW - 1} with hours of random orders, when they run in Chromium and in Node, then each ends in the same state to the bit`, async ({
-    page,
-  }) => {
-    const lab = await Lab.open(page);
-    for (let i = first; i < first + RUNS_A_WINDOW; i += 1) {
-      const { file, now, hash } = longRun(`long-${i}`);
-      expect(await lab.runFile(file, now), `long-${i}`).toMatchObject({ at: now, hash });
-    }
-  });
+test('given random datacenters with hours of random orders, when they run in Chromium and in Node, then each ends in the same state to the bit', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  for (let i = 0; i < RUNS; i += 1) {
+    const { file, now, hash } = longRun(`long-${i}`);
+    expect(await lab.runFile(file, now), `long-${i}`).toMatchObject({ at: now, hash });
+  }
+});

@@ -1,6 +1,7 @@
 /** Dynamic Memory of 2008 R2, as its machine and its host show it, and as it is changed while the machine runs. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { sample } from '../datacenters.ts';
 
 type Machines = { items: { id: string; name: string }[] };
 type Memory = { assignedMB: number; demandMB: number; status: string };
@@ -9,8 +10,7 @@ test('given a machine with Dynamic Memory, when its buffer is made larger, then 
   page,
 }) => {
   const lab = await Lab.open(page);
-  await lab.openDatacenter('2008 R2 with Cluster Shared Volumes');
-  await lab.pause();
+  await lab.runFile(sample('r2-shared-volumes'), 1_000);
   const { items } = await lab.read<Machines>('/virtual-machines');
   const { id } = items.find(({ name }) => name === 'R2-WEB01')!;
   const memory = () => lab.read<Memory>(`/virtual-machines/${id}/memory`);

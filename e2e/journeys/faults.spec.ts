@@ -35,68 +35,67 @@ test('given only a keyboard, when a fault is injected through the form, then it 
   await expect(lab.grid('Hosts')).toBeFocused();
 });
 
-test('given a form, when it is ordered wrongly, then the reason stands at the field and the form stays', async ({
+test('given the form of commands and faults, when it is used with a pointer, then it refuses, injects and heals', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  await page.keyboard.press('Control+k');
-  await lab.search.fill('quick');
-  await lab.search.press('Enter');
-  await page.getByRole('button', { name: 'Skip the forecast' }).click();
-  const to = lab.form.getByRole('combobox', { name: 'To' });
-  await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-DC01');
-  await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
-  await expect(to).toBeFocused();
-  await expect(to).toHaveAccessibleDescription(/To is required\. Choose one from the list\./);
-  // The datacenter says no to this one, not the form.
-  const host = (await lab.read<{ items: { phase: { on: string } }[] }>('/virtual-machines?q=VM-DC01'))
-    .items[0].phase.on;
-  await to.selectOption({ value: host });
-  await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
-  await expect(to).toHaveAccessibleDescription(/VM-DC01 is already on HVNODE\d+\. Choose another node\./);
-  await expect(lab.form).toBeVisible();
-  await to.selectOption('HVNODE04');
-  await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
-  await expect(lab.form).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Notices' })).toContainText(/Job \d+ started/);
-});
-
-test('given a paused clock, when two faults happen at once and all is healed, then nothing is left of them', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.pause();
-  await page.getByRole('menuitem', { name: 'Faults' }).click();
-  await page.getByRole('menuitem', { name: 'Inject a fault' }).click();
-  await lab.injectChosen('power loss', { Node: 'HVNODE02' }, 'Inject and add another');
-  await lab.injectChosen('power loss', { Node: 'HVNODE03' }, 'Kill HVNODE03');
-  const [first, second] = (await lab.read<{ items: { since: number }[] }>('/faults')).items;
-  expect(first.since).toBe(second.since);
-  await lab.statusBar.getByRole('button', { name: '2 active faults' }).click();
-  const panel = page.getByRole('dialog', { name: 'Active faults' });
-  await expect(panel.getByRole('listitem')).toHaveCount(2);
-  await panel.getByRole('button', { name: 'Heal everything' }).click();
-  await expect(panel).toContainText('2 faults healed.');
-  await expect(panel.getByRole('listitem')).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(lab.statusBar.getByRole('button', { name: 'No active faults' })).toBeVisible();
-  await lab.setSpeed('100');
-  await lab.play();
-  await expect(lab.healthyHosts).toHaveCount(4, { timeout: 40_000 });
-});
-
-for (const view of ['Hosts', 'Virtual Machines', 'Storage'] as const)
-  test(`given ${view}, when a fault is to be injected on one of them, then it is chosen in the form`, async ({
-    page,
-  }) => {
-    const lab = await Lab.open(page);
-    await lab.show(view);
-    const row = lab.grid(view).getByRole('row').nth(2);
-    const name = await row.getByRole('gridcell').first().innerText();
-    await row.click({ button: 'right' });
-    await page.getByRole('menuitem', { name: 'Inject a fault…' }).click();
-    await expect(page.getByRole('checkbox', { name: new RegExp(name.trim()) })).toBeChecked();
-    await lab.search.fill('power loss');
-    await page.keyboard.press('Enter');
-    await expect(lab.form.getByRole('combobox', { name: 'Node' })).not.toHaveValue('');
+  await test.step('a wrong order has its reason at the field, and the form stays', async () => {
+    await page.keyboard.press('Control+k');
+    await lab.search.fill('quick');
+    await lab.search.press('Enter');
+    await page.getByRole('button', { name: 'Skip the forecast' }).click();
+    const to = lab.form.getByRole('combobox', { name: 'To' });
+    await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-DC01');
+    await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
+    await expect(to).toBeFocused();
+    await expect(to).toHaveAccessibleDescription(/To is required\. Choose one from the list\./);
+    // The datacenter says no to this one, not the form.
+    const host = (await lab.read<{ items: { phase: { on: string } }[] }>('/virtual-machines?q=VM-DC01'))
+      .items[0].phase.on;
+    await to.selectOption({ value: host });
+    await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
+    await expect(to).toHaveAccessibleDescription(/VM-DC01 is already on HVNODE\d+\. Choose another node\./);
+    await expect(lab.form).toBeVisible();
+    await to.selectOption('HVNODE04');
+    await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
+    await expect(lab.form).toBeHidden();
+    await expect(page.getByRole('region', { name: 'Notices' })).toContainText(/Job \d+ started/);
   });
+
+  await test.step('a fault is injected on the row that was clicked', async () => {
+    for (const view of ['Hosts', 'Virtual Machines', 'Storage'] as const) {
+      await lab.show(view);
+      const row = lab.grid(view).getByRole('row').nth(2);
+      const name = await row.getByRole('gridcell').first().innerText();
+      await row.click({ button: 'right' });
+      await page.getByRole('menuitem', { name: 'Inject a fault…' }).click();
+      await expect(page.getByRole('checkbox', { name: new RegExp(name.trim()) })).toBeChecked();
+      await lab.search.fill('power loss');
+      await page.keyboard.press('Enter');
+      await expect(lab.form.getByRole('combobox', { name: 'Node' })).not.toHaveValue('');
+      await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+      await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    }
+  });
+
+  await test.step('two faults happen at once, and nothing is left of them after healing', async () => {
+    await lab.pause();
+    await page.getByRole('menuitem', { name: 'Faults' }).click();
+    await page.getByRole('menuitem', { name: 'Inject a fault' }).click();
+    await lab.injectChosen('power loss', { Node: 'HVNODE02' }, 'Inject and add another');
+    await lab.injectChosen('power loss', { Node: 'HVNODE03' }, 'Kill HVNODE03');
+    const [first, second] = (await lab.read<{ items: { since: number }[] }>('/faults')).items;
+    expect(first.since).toBe(second.since);
+    await lab.statusBar.getByRole('button', { name: '2 active faults' }).click();
+    const panel = page.getByRole('dialog', { name: 'Active faults' });
+    await expect(panel.getByRole('listitem')).toHaveCount(2);
+    await panel.getByRole('button', { name: 'Heal everything' }).click();
+    await expect(panel).toContainText('2 faults healed.');
+    await expect(panel.getByRole('listitem')).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(lab.statusBar.getByRole('button', { name: 'No active faults' })).toBeVisible();
+    await lab.setSpeed('100');
+    await lab.play();
+    await expect(lab.healthyHosts).toHaveCount(4);
+  });
+});

@@ -2,24 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given a first visit, when its one button is pressed, then a failover is seen and told in a sentence', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  const panel = page.getByRole('region', { name: 'What is happening' });
-  await expect(panel.getByRole('heading', { name: 'A simulated Hyper-V cluster. Break it.' })).toBeVisible();
-  await panel.getByRole('button', { name: 'Cut the power to HVNODE02' }).press('Enter');
-  await expect(panel.getByText(/^HVNODE02 lost power/)).toBeFocused();
-  // At real speed the decision is there after some eight seconds, within the thirty of a first minute.
-  await expect(panel).toContainText('HVCLUSTER01 kept quorum with 4 of 5 votes');
-  await expect(panel).toContainText('4 virtual machines are restarting on other nodes');
-  await lab.setSpeed('100');
-  await expect(panel.getByText(/^4 virtual machines are available again after/)).toBeVisible({
-    timeout: 40_000,
-  });
-});
-
-test('given a whole visit, when all is looked at, then nothing is asked of another origin and the policy is never broken', async ({
+test('given a first visit, when its one button is pressed and all is looked at, then a failover is told, no other origin is asked and the policy is never broken', async ({
   page,
   baseURL,
 }) => {
@@ -35,36 +18,46 @@ test('given a whole visit, when all is looked at, then nothing is asked of anoth
   });
   page.on('pageerror', (error) => complaints.push(error.message));
   const lab = await Lab.open(page);
-  await lab.setSpeed('100');
-  await lab.killNode('HVNODE02');
-  await expect(page.getByText(/available again after/)).toBeVisible({ timeout: 40_000 });
-  for (const view of ['Hosts', 'Virtual Machines', 'Storage', 'Jobs', 'Map', 'Overview'] as const)
-    await lab.show(view);
-  for (const view of ['Hosts', 'Virtual Machines', 'Storage'] as const) {
-    await lab.show(view);
-    await lab.grid(view).getByRole('row').nth(1).click();
-    for (const tab of await lab.details.getByRole('tab').all()) await tab.click();
-  }
-  await page.getByRole('menuitem', { name: 'Help' }).click();
-  await page.getByRole('menuitem', { name: 'Keyboard' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await test.step('the failover is seen and told in a sentence', async () => {
+    const panel = page.getByRole('region', { name: 'What is happening' });
+    await expect(
+      panel.getByRole('heading', { name: 'A simulated Hyper-V cluster. Break it.' }),
+    ).toBeVisible();
+    await panel.getByRole('button', { name: 'Cut the power to HVNODE02' }).press('Enter');
+    await expect(panel.getByText(/^HVNODE02 lost power/)).toBeFocused();
+    await lab.pause();
+    await lab.advance(10_000);
+    await expect(panel).toContainText('HVCLUSTER01 kept quorum with 4 of 5 votes');
+    await expect(panel).toContainText('4 virtual machines are restarting on other nodes');
+    await lab.setSpeed('100');
+    await lab.play();
+    await expect(panel.getByText(/^4 virtual machines are available again after/)).toBeVisible();
+    await lab.pause();
+  });
+
+  await test.step('the charts of the last hour show it, as a table too', async () => {
+    const hour = page.getByRole('region', { name: 'Last hour' });
+    await expect(hour.getByText('Virtual machines by state')).toBeVisible();
+    await hour.getByRole('button', { name: 'Table' }).first().click();
+    await expect(hour.getByRole('table').first()).toBeVisible();
+    await lab.show('Virtual Machines');
+    await lab.select('Virtual Machines', 'VM-SQL01');
+    await lab.openTab('Performance');
+    await expect(lab.details.getByText(/storage link/i).first()).toBeVisible();
+  });
+
+  await test.step('every view and tab is shown', async () => {
+    for (const view of ['Jobs', 'Map', 'Overview'] as const) await lab.show(view);
+    for (const view of ['Hosts', 'Virtual Machines', 'Storage'] as const) {
+      await lab.show(view);
+      await lab.grid(view).getByRole('row').nth(1).click();
+      for (const tab of await lab.details.getByRole('tab').all()) await tab.click();
+    }
+    await page.getByRole('menuitem', { name: 'Help' }).click();
+    await page.getByRole('menuitem', { name: 'Keyboard' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  });
+
   expect(elsewhere).toEqual([]);
   expect(complaints).toEqual([]);
-});
-
-test('given a last hour with a failover, when the charts are looked at, then they show it, as a table too', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.setSpeed('100');
-  await lab.killNode('HVNODE02');
-  await expect(page.getByText(/available again after/)).toBeVisible({ timeout: 40_000 });
-  const hour = page.getByRole('region', { name: 'Last hour' });
-  await expect(hour.getByText('Virtual machines by state')).toBeVisible();
-  await hour.getByRole('button', { name: 'Table' }).first().click();
-  await expect(hour.getByRole('table').first()).toBeVisible();
-  await lab.show('Virtual Machines');
-  await lab.select('Virtual Machines', 'VM-SQL01');
-  await lab.openTab('Performance');
-  await expect(lab.details.getByText(/storage link/i).first()).toBeVisible();
 });

@@ -2,8 +2,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test.describe.configure({ timeout: 120_000 });
-
 const ROOM = 5_000_000;
 
 /**
@@ -44,7 +42,7 @@ test('given a disk that gets full, when there is room again, then the notice of 
   await expect(notice).toContainText(/Reloading the page returns the datacenter to 08:\d\d:\d\d\.$/);
 
   await leaveRoom();
-  await expect(notice).toBeHidden({ timeout: 30_000 });
+  await expect(notice).toBeHidden();
   await lab.pause();
   const hash = await lab.hash();
   await page.reload();

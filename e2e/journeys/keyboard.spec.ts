@@ -7,6 +7,7 @@ test('given only a keyboard, when a node is killed and healed, then it works and
   page,
 }) => {
   await Lab.open(page);
+  await page.getByRole('button', { name: 'Kill a node…' }).waitFor();
   await tabTo(page, ({ text, role }) => role === 'BUTTON' && text.startsWith('Kill a node'));
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
@@ -22,67 +23,66 @@ test('given only a keyboard, when a node is killed and healed, then it works and
   await expect(page.getByRole('region', { name: 'Current problems' }).getByText('is starting')).toBeVisible();
 });
 
-test('given only a keyboard, when a VM is migrated over the context menu, then it lands where it was sent', async ({
+test('given only a keyboard, when views, panes, time and a context menu are used, then each is reached', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  await page.keyboard.press('Alt+3');
-  await lab.grid('Virtual Machines').waitFor();
-  await tabTo(page, ({ role }) => role === 'grid');
-  await page.keyboard.type('VM-SQL01');
-  await expect(lab.row('Virtual Machines', 'VM-SQL01')).toHaveAttribute('aria-selected', 'true');
-  await page.keyboard.press('Shift+F10');
-  const entry = page.getByRole('menuitem', { name: /^Migrate/ });
-  await entry.waitFor();
-  await pressTo(page, 'ArrowDown', ({ text }) => text.startsWith('Migrate'));
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(async () => (await focus(page)).text).toMatch(/^HVNODE/);
-  await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: /^Migrate / });
-  await dialog.getByRole('radio').first().waitFor();
-  await tabTo(page, ({ type }) => type === 'radio');
-  const wanted = dialog.getByRole('radio', { name: /HVNODE04/ });
-  for (let i = 0; i < 4 && !(await wanted.isChecked()); i += 1) await page.keyboard.press('ArrowDown');
-  await expect(wanted).toBeChecked();
-  await tabTo(page, ({ role, text }) => role === 'BUTTON' && text.startsWith('Migrate'));
-  await page.keyboard.press('Enter');
-  await dialog.waitFor({ state: 'hidden' });
-  await lab.setSpeed('100');
-  await expect
-    .poll(() => lab.cell('Virtual Machines', 'VM-SQL01', 'Host'), { timeout: 30_000 })
-    .toBe('HVNODE04');
-});
+  await test.step('views, panes and time', async () => {
+    for (const [key, title] of [
+      ['2', 'Hosts'],
+      ['4', 'Storage'],
+      ['6', 'Jobs'],
+      ['5', 'Map'],
+      ['1', 'Overview'],
+    ]) {
+      await page.keyboard.press(`Alt+${key}`);
+      await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible();
+    }
+    await page.keyboard.press('Control+Space');
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    await page.keyboard.press('Control+Space');
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
+    await page.keyboard.press('Alt+2');
+    await lab.grid('Hosts').waitFor();
+    await page.keyboard.press('Control+f');
+    await page.keyboard.type('NODE03');
+    await expect(lab.grid('Hosts').getByRole('row')).toHaveCount(2);
+    const stops = new Set<string>();
+    for (let i = 0; i < 5; i += 1) {
+      await page.keyboard.press('F6');
+      stops.add((await focus(page)).role);
+    }
+    expect(stops).toContain('treeitem');
+    expect(stops).toContain('grid');
+    await page.keyboard.press('F1');
+    await expect(page.getByRole('dialog', { name: 'Keyboard' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  });
 
-test('given only a keyboard, when views, panes and time are used, then each is reached', async ({ page }) => {
-  const lab = await Lab.open(page);
-  for (const [key, title] of [
-    ['2', 'Hosts'],
-    ['4', 'Storage'],
-    ['6', 'Jobs'],
-    ['5', 'Map'],
-    ['1', 'Overview'],
-  ]) {
-    await page.keyboard.press(`Alt+${key}`);
-    await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible();
-  }
-  await page.keyboard.press('Control+Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await page.keyboard.press('Control+Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
-  await page.keyboard.press('Alt+2');
-  await lab.grid('Hosts').waitFor();
-  await page.keyboard.press('Control+f');
-  await page.keyboard.type('NODE03');
-  await expect(lab.grid('Hosts').getByRole('row')).toHaveCount(2);
-  const stops = new Set<string>();
-  for (let i = 0; i < 5; i += 1) {
-    await page.keyboard.press('F6');
-    stops.add((await focus(page)).role);
-  }
-  expect(stops).toContain('treeitem');
-  expect(stops).toContain('grid');
-  await page.keyboard.press('F1');
-  await expect(page.getByRole('dialog', { name: 'Keyboard' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await test.step('a VM is migrated over the context menu', async () => {
+    await page.keyboard.press('Alt+3');
+    await lab.grid('Virtual Machines').waitFor();
+    await tabTo(page, ({ role }) => role === 'grid');
+    await page.keyboard.type('VM-SQL01');
+    await expect(lab.row('Virtual Machines', 'VM-SQL01')).toHaveAttribute('aria-selected', 'true');
+    await page.keyboard.press('Shift+F10');
+    const entry = page.getByRole('menuitem', { name: /^Migrate/ });
+    await entry.waitFor();
+    await pressTo(page, 'ArrowDown', ({ text }) => text.startsWith('Migrate'));
+    await page.keyboard.press('ArrowRight');
+    await expect.poll(async () => (await focus(page)).text).toMatch(/^HVNODE/);
+    await page.keyboard.press('Enter');
+    const dialog = page.getByRole('dialog', { name: /^Migrate / });
+    await dialog.getByRole('radio').first().waitFor();
+    await tabTo(page, ({ type }) => type === 'radio');
+    const wanted = dialog.getByRole('radio', { name: /HVNODE04/ });
+    for (let i = 0; i < 4 && !(await wanted.isChecked()); i += 1) await page.keyboard.press('ArrowDown');
+    await expect(wanted).toBeChecked();
+    await tabTo(page, ({ role, text }) => role === 'BUTTON' && text.startsWith('Migrate'));
+    await page.keyboard.press('Enter');
+    await dialog.waitFor({ state: 'hidden' });
+    await lab.advance(300_000);
+    await expect.poll(() => lab.cell('Virtual Machines', 'VM-SQL01', 'Host')).toBe('HVNODE04');
+  });
 });

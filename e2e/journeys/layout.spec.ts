@@ -7,7 +7,6 @@ import { layoutFaults } from '../layout.ts';
 import { WINDOWS } from '../screens/windows.ts';
 
 test.use({ viewport: WINDOWS.small });
-test.describe.configure({ timeout: 240_000 });
 
 const LISTS = ['Hosts', 'Virtual Machines', 'Storage', 'Jobs', 'Events', 'Outages'] as const;
 const OTHERS = ['Overview', 'Map', 'Validation'] as const;

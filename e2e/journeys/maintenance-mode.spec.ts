@@ -3,81 +3,77 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { pressTo } from '../keys.ts';
 
-test('given a node of R2, when maintenance mode is started, then its machines go live where the dialog said', async ({
+test('given nodes of 2008 and of R2, when they are emptied for maintenance, then the dialog said what happens to each machine', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  await lab.openDatacenter('2008 R2 with Cluster Shared Volumes');
-  await lab.show('Hosts');
-  await lab.select('Hosts', 'R2NODE01');
-  await lab.act('Start maintenance mode…');
-  const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on R2NODE01' });
-  const told = dialog.getByRole('table', { name: 'Virtual machines on R2NODE01' });
-  await expect(told.getByRole('row', { name: /^R2-SQL01 Live migration to R2NODE03 .* 1 s$/ })).toBeVisible();
-  const leaving = await told.getByRole('row', { name: /Live migration to/ }).allInnerTexts();
-  await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
-  await dialog.waitFor({ state: 'hidden' });
-  await lab.setSpeed('100');
-  await expect
-    .poll(() => lab.cell('Hosts', 'R2NODE01', 'Host Status'), { timeout: 30_000 })
-    .toBe('In Maintenance Mode');
   await lab.pause();
-  await lab.show('Virtual Machines');
-  for (const line of leaving) {
-    const [, vm, to] = /^(\S+)\s+Live migration to (\S+)/.exec(line)!;
-    expect(await lab.cell('Virtual Machines', vm, 'Host')).toBe(to);
-    expect(await lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
-  }
-});
 
-test('given a node of 2008, when maintenance mode has saved everything, then it says so everywhere, and a key ends it', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Hosts');
-  await lab.select('Hosts', 'HVNODE01');
-  await lab.act('Start maintenance mode…');
-  const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on HVNODE01' });
-  await expect(dialog.getByText(/^HVNODE01 is not a node of a 2008 R2 cluster/)).toBeVisible();
-  await expect(dialog.getByRole('row', { name: /State is saved/ }).first()).toBeVisible();
-  await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
-  await lab.setSpeed('100');
-  await expect
-    .poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status'), { timeout: 30_000 })
-    .toBe('In Maintenance Mode');
-  await lab.pause();
-  await lab.show('Map');
-  await expect(page.getByRole('button', { name: /^HVNODE01, In Maintenance Mode/ })).toBeVisible();
-  await lab.show('Overview');
-  await expect(page.getByText('is in maintenance mode').first()).toBeVisible();
-  await lab.show('Hosts');
-  await lab.select('Hosts', 'HVNODE01');
-  await page.keyboard.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Stop maintenance mode' }).waitFor();
-  await pressTo(page, 'ArrowDown', ({ text }) => text === 'Stop maintenance mode');
-  await page.keyboard.press('Enter');
-  await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('OK');
-});
+  await test.step('2008 saves everything, says so everywhere, and a key ends it', async () => {
+    await lab.show('Hosts');
+    await lab.select('Hosts', 'HVNODE01');
+    await lab.act('Start maintenance mode…');
+    const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on HVNODE01' });
+    await expect(dialog.getByText(/^HVNODE01 is not a node of a 2008 R2 cluster/)).toBeVisible();
+    await expect(dialog.getByRole('row', { name: /State is saved/ }).first()).toBeVisible();
+    await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await lab.advance(1_200_000);
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('In Maintenance Mode');
+    await lab.show('Map');
+    await expect(page.getByRole('button', { name: /^HVNODE01, In Maintenance Mode/ })).toBeVisible();
+    await lab.show('Overview');
+    await expect(page.getByText('is in maintenance mode').first()).toBeVisible();
+    await lab.show('Hosts');
+    await lab.select('Hosts', 'HVNODE01');
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menuitem', { name: 'Stop maintenance mode' }).waitFor();
+    await pressTo(page, 'ArrowDown', ({ text }) => text === 'Stop maintenance mode');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('OK');
+  });
 
-test('given a node of 2008, when it is evacuated, then it is paused, and nothing runs on it once the job was let end', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Hosts');
-  await lab.select('Hosts', 'HVNODE01');
-  await lab.act('Evacuate node…');
-  const dialog = page.getByRole('dialog', { name: 'Evacuate HVNODE01' });
-  await expect(dialog.getByRole('row', { name: /Quick migration to/ }).first()).toBeVisible();
-  await dialog.getByRole('button', { name: 'Evacuate HVNODE01' }).click();
-  await dialog.waitFor({ state: 'hidden' });
-  await lab.show('Jobs');
-  await lab.select('Jobs', 'Evacuate node');
-  await lab.act('Cancel job');
-  await expect(lab.row('Jobs', 'Evacuate node')).toContainText('Canceled');
-  await lab.act('Restart job');
-  await expect(lab.row('Jobs', 'Evacuate node').first()).toContainText('Running');
-  await lab.show('Hosts');
-  await lab.setSpeed('100');
-  await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'VMs'), { timeout: 30_000 }).toBe('0');
-  expect(await lab.cell('Hosts', 'HVNODE01', 'Node State')).toBe('Paused');
+  await test.step('2008 evacuates and pauses a node, in a job that is canceled and restarted', async () => {
+    await lab.show('Hosts');
+    await lab.select('Hosts', 'HVNODE02');
+    await lab.act('Evacuate node…');
+    const dialog = page.getByRole('dialog', { name: 'Evacuate HVNODE02' });
+    await expect(dialog.getByRole('row', { name: /Quick migration to/ }).first()).toBeVisible();
+    await dialog.getByRole('button', { name: 'Evacuate HVNODE02' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await lab.show('Jobs');
+    await lab.select('Jobs', 'Evacuate node');
+    await lab.act('Cancel job');
+    await expect(lab.row('Jobs', 'Evacuate node')).toContainText('Canceled');
+    await lab.act('Restart job');
+    await expect(lab.row('Jobs', 'Evacuate node').first()).toContainText('Running');
+    await lab.show('Hosts');
+    await lab.advance(1_200_000);
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE02', 'VMs')).toBe('0');
+    expect(await lab.cell('Hosts', 'HVNODE02', 'Node State')).toBe('Paused');
+  });
+
+  await test.step('R2 moves its machines live to where the dialog said', async () => {
+    await lab.openDatacenter('2008 R2 with Cluster Shared Volumes');
+    await lab.pause();
+    await lab.show('Hosts');
+    await lab.select('Hosts', 'R2NODE01');
+    await lab.act('Start maintenance mode…');
+    const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on R2NODE01' });
+    const told = dialog.getByRole('table', { name: 'Virtual machines on R2NODE01' });
+    await expect(
+      told.getByRole('row', { name: /^R2-SQL01 Live migration to R2NODE03 .* 1 s$/ }),
+    ).toBeVisible();
+    const leaving = await told.getByRole('row', { name: /Live migration to/ }).allInnerTexts();
+    await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await lab.advance(1_200_000);
+    await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'Host Status')).toBe('In Maintenance Mode');
+    await lab.show('Virtual Machines');
+    for (const line of leaving) {
+      const [, vm, to] = /^(\S+)\s+Live migration to (\S+)/.exec(line)!;
+      expect(await lab.cell('Virtual Machines', vm, 'Host')).toBe(to);
+      expect(await lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
+    }
+  });
 });

@@ -33,56 +33,56 @@ test('given a new user, when three hosts, ten machines and Fibre Channel are ope
   await expect(page.getByRole('heading', { level: 1, name: 'Branch office' })).toBeVisible();
   await expect(lab.statusBar.getByText(/^10 of 10 virtual machines/)).toBeVisible();
 
+  await lab.pause();
   await lab.show('Virtual Machines');
   const host = await lab.cell('Virtual Machines', 'VM-SQL01', 'Host');
   await lab.killNode(host);
   await expect(lab.statusBar.getByText(/^[5-7] of 10 virtual machines/)).toBeVisible();
-  await lab.setSpeed('20');
-  await expect(lab.statusBar.getByText(/^10 of 10 virtual machines/)).toBeVisible({ timeout: 40_000 });
+  await lab.advance(600_000);
+  await expect(lab.statusBar.getByText(/^10 of 10 virtual machines/)).toBeVisible();
   expect(await lab.cell('Virtual Machines', 'VM-SQL01', 'Host')).not.toBe(host);
 });
 
-test('given a new datacenter without any action, when a sample is opened, then only the new one is kept', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  const dialog = await openForm(page);
-  await page.keyboard.type('Branch office');
-  await dialog.getByRole('button', { name: 'Open Branch office' }).click();
-  await dialog.waitFor({ state: 'hidden' });
-  await lab.openDatacenter('Two nodes on a shared SAS array');
-  await lab.choose('File', /^My datacenters/);
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/^Branch office/]);
-});
-
-test('given the keyboard alone, when a datacenter is made, then it is opened and can be changed', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await page.getByRole('treeitem').first().focus();
-  await page.keyboard.press('Control+k');
-  await lab.search.fill('new cluster');
-  await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: 'New datacenter' });
-  await expect(dialog.getByRole('textbox', { name: 'Name' })).toBeFocused();
-  await page.keyboard.type('Keys');
-  await dialog.getByRole('button', { name: 'Open Keys' }).press('Enter');
-  await expect(page.getByRole('heading', { level: 1, name: 'Keys' })).toBeVisible();
-  await lab.choose('File', /^Change this datacenter/);
-  await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys');
-});
-
-test('given a small screen, when the dialog is open, then every field is seen and axe finds nothing', async ({
+test('given a small screen and the keyboard alone, when a datacenter is made, then it is opened, kept and can be changed', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await Lab.open(page);
-  const dialog = await openForm(page);
-  await dialog.getByRole('spinbutton', { name: 'Exchange 2007 mailbox' }).fill('20');
-  await expect(dialog.getByText(/^No host has room for/)).toBeVisible();
-  for (const field of await dialog.getByRole('spinbutton').all()) await expect(field).toBeInViewport();
-  expect(await axeFindings(page, { within: '.ui-dialog' })).toEqual([]);
-  await dialog.getByRole('tab', { name: 'File' }).click();
-  await dialog.getByRole('textbox', { name: 'Datacenter file' }).fill('{\n "name": 1 2\n}');
-  await expect(dialog.getByRole('button', { name: 'Line 2' })).toBeVisible();
+  const lab = await Lab.open(page);
+  await test.step('it is made by keyboard', async () => {
+    await page.getByRole('treeitem').first().focus();
+    await page.keyboard.press('Control+k');
+    await lab.search.fill('new cluster');
+    await page.keyboard.press('Enter');
+    const dialog = page.getByRole('dialog', { name: 'New datacenter' });
+    await expect(dialog.getByRole('textbox', { name: 'Name' })).toBeFocused();
+    await page.keyboard.type('Keys');
+    await dialog.getByRole('button', { name: 'Open Keys' }).press('Enter');
+    await expect(page.getByRole('heading', { level: 1, name: 'Keys' })).toBeVisible();
+  });
+
+  await test.step('it can be changed', async () => {
+    await lab.choose('File', /^Change this datacenter/);
+    await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys');
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  });
+
+  await test.step('without any action, it is kept and the sample is not', async () => {
+    await lab.openDatacenter('Two nodes on a shared SAS array');
+    await lab.choose('File', /^My datacenters/);
+    await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/^Keys/]);
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  });
+
+  await test.step('every field is seen and axe finds nothing', async () => {
+    const dialog = await openForm(page);
+    await dialog.getByRole('spinbutton', { name: 'Exchange 2007 mailbox' }).fill('20');
+    await expect(dialog.getByText(/^No host has room for/)).toBeVisible();
+    for (const field of await dialog.getByRole('spinbutton').all()) await expect(field).toBeInViewport();
+    expect(await axeFindings(page, { within: '.ui-dialog' })).toEqual([]);
+    await dialog.getByRole('tab', { name: 'File' }).click();
+    await dialog.getByRole('textbox', { name: 'Datacenter file' }).fill('{\n "name": 1 2\n}');
+    await expect(dialog.getByRole('button', { name: 'Line 2' })).toBeVisible();
+  });
 });

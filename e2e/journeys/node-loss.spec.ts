@@ -4,65 +4,69 @@ import { Lab } from '../console.ts';
 
 const ON_NODE_2 = ['VM-DC02', 'VM-SQL01', 'VM-WEB02', 'VM-LGY01'];
 
-test('given a running datacenter, when a node is killed, then its VMs boot elsewhere and carry the mark', async ({
+test('given a running datacenter, when a node is killed, then its VMs boot elsewhere, and the console says why and what the next loss would do', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  await lab.killNode('HVNODE02');
-  await lab.setSpeed('20');
-  await lab.show('Virtual Machines');
-  for (const vm of ON_NODE_2)
-    await expect(lab.row('Virtual Machines', vm).getByText('cold boot, memory lost')).toBeVisible({
-      timeout: 40_000,
-    });
-  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible({
-    timeout: 40_000,
+  await test.step('its VMs boot elsewhere and carry the mark', async () => {
+    await lab.killNode('HVNODE02');
+    await lab.advance(300_000);
+    await lab.show('Virtual Machines');
+    for (const vm of ON_NODE_2)
+      await expect(lab.row('Virtual Machines', vm).getByText('cold boot, memory lost')).toBeVisible();
+    await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
+    for (const vm of ON_NODE_2) {
+      expect(await lab.cell('Virtual Machines', vm, 'Host')).toMatch(/^HVNODE0[134]$/);
+      expect(await lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
+    }
+    await expect(
+      page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 1 more vote and stay up' }),
+    ).toBeVisible();
   });
-  for (const vm of ON_NODE_2) {
-    expect(await lab.cell('Virtual Machines', vm, 'Host')).toMatch(/^HVNODE0[134]$/);
-    expect(await lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
-  }
-  await expect(
-    page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 1 more vote and stay up' }),
-  ).toBeVisible();
-});
 
-test('given a VM that went down, when one asks why, then the chain of causes is told from its root', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.killNode('HVNODE02');
-  await lab.setSpeed('100');
-  await expect(page.getByText(/available again after/)).toBeVisible({ timeout: 40_000 });
-  await page.getByRole('button', { name: /^Why was VM-DC02 down/ }).click();
-  const told = lab.details.getByRole('region', { name: 'What took it down' });
-  await expect(told).toContainText('A fault was injected on HVNODE02: Node power loss');
-  await expect(told).toContainText('VM-DC02 on HVNODE02 went down');
-  await expect(lab.details.getByRole('region', { name: 'How it came back' })).toContainText('1135');
-  await expect(lab.details.getByRole('region', { name: 'What would have helped' })).toBeVisible();
+  await test.step('the chain of causes is told from its root', async () => {
+    await lab.show('Overview');
+    await page.getByRole('button', { name: /^Why was VM-DC02 down/ }).click();
+    const told = lab.details.getByRole('region', { name: 'What took it down' });
+    await expect(told).toContainText('A fault was injected on HVNODE02: Node power loss');
+    await expect(told).toContainText('VM-DC02 on HVNODE02 went down');
+    await expect(lab.details.getByRole('region', { name: 'How it came back' })).toContainText('1135');
+    await expect(lab.details.getByRole('region', { name: 'What would have helped' })).toBeVisible();
+  });
+
+  await test.step('the dialog says what the next loss would do, and restores power', async () => {
+    await lab.show('Overview');
+    await page.getByRole('button', { name: 'Kill a node…' }).click();
+    const dialog = page.getByRole('dialog', { name: /Kill node/ });
+    await expect(dialog.getByRole('button', { name: 'Kill HVNODE02' })).toBeDisabled();
+    await expect(dialog.getByText(/2 nodes left, 2 of 5 votes, 3 needed|keeps quorum/).first()).toBeVisible();
+    await dialog.getByRole('button', { name: 'Restore power: HVNODE02' }).click();
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    await lab.advance(600_000);
+    await expect(lab.healthyHosts).toHaveCount(4);
+  });
 });
 
 // Four nodes and a witness disk are five votes, three are needed: two losses are survived, the third is not.
 test('given four nodes and a witness, when they are killed one by one, then the third loss stops the cluster, and healing brings all back', async ({
   page,
 }) => {
-  test.setTimeout(120_000);
   const lab = await Lab.open(page);
   const cluster = page.getByRole('region', { name: 'Quorum' });
-  await lab.setSpeed('100');
+  await lab.pause();
   for (const [node, votes, sentence] of [
     ['HVNODE02', '4 of 5 votes, 3 needed', 'HVCLUSTER01 can lose 1 more vote and stay up'],
     ['HVNODE01', '3 of 5 votes, 3 needed', 'HVCLUSTER01 goes down if it loses one more vote'],
   ]) {
     await lab.killNode(node);
-    await expect(page.getByText(/available again after/)).toBeVisible({ timeout: 40_000 });
+    await lab.advance(300_000);
+    await expect(page.getByText(/available again after/)).toBeVisible();
     await expect(cluster.getByText(votes)).toBeVisible();
     await expect(page.getByRole('treeitem', { name: sentence })).toBeVisible();
-    await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible({
-      timeout: 40_000,
-    });
+    await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
   }
   await lab.killNode('HVNODE03');
+  await lab.advance(60_000);
   await expect(page.getByRole('treeitem', { name: /HVCLUSTER01 is down:/ })).toBeVisible();
   await expect(lab.statusBar.getByText('0 of 16 virtual machines available')).toBeVisible();
   await lab.show('Hosts');
@@ -72,29 +76,10 @@ test('given four nodes and a witness, when they are killed one by one, then the 
   await expect(lab.details.getByRole('gridcell', { name: '1177' }).first()).toBeVisible();
 
   for (const node of ['HVNODE01', 'HVNODE02', 'HVNODE03']) await lab.restorePower(node);
-  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible({
-    timeout: 60_000,
-  });
+  await lab.advance(1_200_000);
+  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
   await expect(
     page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 2 more votes and stay up' }),
-  ).toBeVisible({
-    timeout: 40_000,
-  });
+  ).toBeVisible();
   await expect(cluster.getByText('5 of 5 votes, 3 needed')).toBeVisible();
-});
-
-test('given a killed node, when its dialog is opened again, then it says what the next loss would do', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.setSpeed('100');
-  await lab.killNode('HVNODE02');
-  await expect(page.getByText(/available again after/)).toBeVisible({ timeout: 40_000 });
-  await page.getByRole('button', { name: 'Kill a node…' }).click();
-  const dialog = page.getByRole('dialog', { name: /Kill node/ });
-  await expect(dialog.getByRole('button', { name: 'Kill HVNODE02' })).toBeDisabled();
-  await expect(dialog.getByText(/2 nodes left, 2 of 5 votes, 3 needed|keeps quorum/).first()).toBeVisible();
-  await dialog.getByRole('button', { name: 'Restore power: HVNODE02' }).click();
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await expect(lab.healthyHosts).toHaveCount(4, { timeout: 40_000 });
 });

@@ -5,19 +5,17 @@ import { Lab } from '../console.ts';
 test('given a failure and a migration after it, when all outages are listed, then the failure is still explained, and its events are found', async ({
   page,
 }) => {
-  test.setTimeout(120_000);
   const lab = await Lab.open(page);
   await lab.killNode('HVNODE02');
-  await lab.setSpeed('100');
-  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible({
-    timeout: 40_000,
-  });
+  await lab.advance(300_000);
+  await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
   await lab.show('Virtual Machines');
   const host = await lab.cell('Virtual Machines', 'VM-WEB02', 'Host');
   await lab.quickMigrate('VM-WEB02', host === 'HVNODE03' ? 'HVNODE04' : 'HVNODE03');
+  await lab.advance(300_000);
   await lab.select('Virtual Machines', 'VM-WEB02');
   await lab.details.getByRole('tab', { name: 'Why' }).click();
-  await expect(lab.details.getByText(/was unavailable .* was planned/)).toBeVisible({ timeout: 40_000 });
+  await expect(lab.details.getByText(/was unavailable .* was planned/)).toBeVisible();
 
   await lab.details.getByRole('button', { name: 'All outages' }).click();
   const outages = lab.grid('Outages').getByRole('row', { name: /VM-WEB02/ });

@@ -2,15 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test.describe.configure({ timeout: 120_000 });
-
 test.use({
-  // Only the machine's own address is trusted without https; this name leads there and isn't trusted.
-  launchOptions: ({ launchOptions }, provide) =>
-    provide({
-      ...launchOptions,
-      args: [...(launchOptions.args ?? []), '--host-resolver-rules=MAP lab.test 127.0.0.1'],
-    }),
   baseURL: ({ baseURL }, provide) => provide(baseURL!.replace('127.0.0.1', 'lab.test')),
 });
 

@@ -5,9 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Lab } from '../console.ts';
 
-// Each journey starts one or two consoles from nothing, on machines that may be busy.
-test.describe.configure({ timeout: 120_000 });
-
 test.describe('where site data is blocked', () => {
   const blocked = test.extend<{ context: BrowserContext }>({
     context: async ({ playwright, launchOptions, baseURL, viewport }, provide) => {
@@ -23,31 +20,6 @@ test.describe('where site data is blocked', () => {
     },
   });
 
-  blocked('given no storage, when the whole console is used, then all of it works', async ({ page }) => {
-    const errors: string[] = [];
-    page.on('pageerror', ({ message }) => errors.push(message));
-    const lab = await Lab.open(page);
-    await expect(page.evaluate(() => localStorage.length)).rejects.toThrow(/denied/);
-
-    await lab.pauseVm('VM-WEB01');
-    await page.getByRole('menuitem', { name: 'View' }).click();
-    await page.getByRole('menuitem', { name: 'Theme' }).press('ArrowRight');
-    await page.getByRole('menuitemradio', { name: 'Dark' }).click();
-    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    const bar = page.getByRole('separator', { name: 'Size of the navigation pane' });
-    await bar.focus();
-    const size = await bar.getAttribute('aria-valuenow');
-    await bar.press('ArrowRight');
-    await expect(bar).not.toHaveAttribute('aria-valuenow', size!);
-    for (const view of ['Hosts', 'Storage', 'Map', 'Jobs', 'Validation', 'Overview'] as const)
-      await lab.show(view);
-    await lab.killNode('HVNODE02');
-    await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
-      'HVNODE02 lost power',
-    );
-    expect(errors).toEqual([]);
-  });
-
   /** Nothing is replaced by the first press, and the second one says what it costs. */
   const expectQuestion = async (lab: Lab, dialog: Locator, button: string) => {
     const heading = lab.page.getByRole('heading', { level: 1, includeHidden: true });
@@ -60,10 +32,30 @@ test.describe('where site data is blocked', () => {
   };
 
   blocked(
-    'given no storage, when another datacenter is opened, then the user is asked first',
+    'given no storage, when the whole console is used, then all of it works, and the user is asked before a datacenter is replaced',
     async ({ page }) => {
+      const errors: string[] = [];
+      page.on('pageerror', ({ message }) => errors.push(message));
       const lab = await Lab.open(page);
+      await expect(page.evaluate(() => localStorage.length)).rejects.toThrow(/denied/);
+
       await lab.pauseVm('VM-WEB01');
+      await page.getByRole('menuitem', { name: 'View' }).click();
+      await page.getByRole('menuitem', { name: 'Theme' }).press('ArrowRight');
+      await page.getByRole('menuitemradio', { name: 'Dark' }).click();
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+      const bar = page.getByRole('separator', { name: 'Size of the navigation pane' });
+      await bar.focus();
+      const size = await bar.getAttribute('aria-valuenow');
+      await bar.press('ArrowRight');
+      await expect(bar).not.toHaveAttribute('aria-valuenow', size!);
+      for (const view of ['Hosts', 'Storage', 'Map', 'Jobs', 'Validation', 'Overview'] as const)
+        await lab.show(view);
+      await lab.killNode('HVNODE02');
+      await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
+        'HVNODE02 lost power',
+      );
+
       await lab.choose('File', /Sample datacenters/);
       const other = page.getByRole('dialog', { name: 'Sample datacenters' });
       await other.getByRole('radio', { name: /^Two nodes on a shared SAS array/ }).check();
@@ -78,6 +70,7 @@ test.describe('where site data is blocked', () => {
       await made.getByRole('textbox', { name: 'Name', exact: true }).fill('Branch');
       await expectQuestion(lab, made, 'Open Branch');
       await expect(page.getByRole('heading', { level: 1, name: 'Branch' })).toBeVisible();
+      expect(errors).toEqual([]);
     },
   );
 });
@@ -96,34 +89,19 @@ test.describe('where the service worker does not control the page', () => {
     }, count);
 
   /** An action is answered first: by then the API has started, and a reload that it causes has begun. */
-  const expectTypedTextToStay = async (lab: Lab) => {
-    await lab.pauseVm('VM-WEB01');
+  const expectTypedTextToStay = async (lab: Lab, vm: string) => {
+    await lab.pauseVm(vm);
     await lab.page.keyboard.press('Control+k');
     await lab.search.fill('typed by hand');
     await drawFrames(lab.page, 120);
     await expect(lab.search).toHaveValue('typed by hand');
   };
 
-  test('given a hard reload, when the user acts and types, then the page does not reload again', async ({
+  test('given "Bypass for network" in a second tab and then a hard reload, when the user acts and types, then the page does not reload by itself', async ({
     page,
     context,
   }) => {
     // MSW removes its registration with the last page, so another one stays open.
-    await Lab.open(page);
-    const lab = await Lab.another(context);
-    await lab.read('/transport');
-    const loads = countLoads(lab.page);
-    const browser = await context.newCDPSession(lab.page);
-    await browser.send('Page.reload', { ignoreCache: true });
-    await expect.poll(loads).toBe(1);
-    await expectTypedTextToStay(lab);
-    expect(loads()).toBe(1);
-  });
-
-  test('given "Bypass for network" in a second tab, when the user acts and types, then the page does not reload', async ({
-    page,
-    context,
-  }) => {
     const first = await Lab.open(page);
     await first.read('/transport');
     const second = await context.newPage();
@@ -131,8 +109,15 @@ test.describe('where the service worker does not control the page', () => {
     const browser = await context.newCDPSession(second);
     await browser.send('Network.enable');
     await browser.send('Network.setBypassServiceWorker', { bypass: true });
-    await expectTypedTextToStay(await Lab.open(second));
+    const lab = await Lab.open(second);
+    await expectTypedTextToStay(lab, 'VM-WEB01');
     expect(loads()).toBe(1);
+
+    await browser.send('Network.setBypassServiceWorker', { bypass: false });
+    await browser.send('Page.reload', { ignoreCache: true });
+    await expect.poll(loads).toBe(2);
+    await expectTypedTextToStay(lab, 'VM-WEB02');
+    expect(loads()).toBe(2);
   });
 });
 

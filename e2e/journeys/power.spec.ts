@@ -1,6 +1,7 @@
 /** What hosts draw: an idle one of R2 parks its processors, until its power plan forbids it. */
 import { expect, test, type Page } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { sample } from '../datacenters.ts';
 
 const property = (page: Page, name: string) =>
   page.getByRole('region', { name: 'Details' }).locator('dt', { hasText: name }).locator('+ dd');
@@ -9,7 +10,7 @@ test('given a node of R2, when it has been evacuated, then it parks its processo
   page,
 }) => {
   const lab = await Lab.open(page);
-  await lab.openDatacenter('2008 R2 with Cluster Shared Volumes');
+  await lab.runFile(sample('r2-shared-volumes'), 1_000);
   await lab.show('Hosts');
   await lab.select('Hosts', 'R2NODE01');
   const draws = property(page, 'Power consumption');
@@ -19,9 +20,9 @@ test('given a node of R2, when it has been evacuated, then it parks its processo
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByText(/parks 14 of its 16 logical processors and consumes \d+ W/)).toBeVisible();
   await dialog.getByRole('button', { name: 'Evacuate R2NODE01' }).click();
-  await lab.setSpeed('100');
-  await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'VMs'), { timeout: 30_000 }).toBe('0');
-  await lab.pause();
+  await dialog.waitFor({ state: 'hidden' });
+  await lab.advance(600_000);
+  await expect.poll(() => lab.cell('Hosts', 'R2NODE01', 'VMs')).toBe('0');
   await expect(property(page, 'Parked')).toHaveText('14 of 16');
   const idle = Number.parseInt(await draws.innerText(), 10);
   expect(idle).toBeLessThan(busy);

@@ -33,17 +33,19 @@ const phases = async (lab: Lab) => {
   };
 };
 
-for (const [vm, to] of [
-  ['VM-SQL01', 'HVNODE03'],
-  ['VM-LGY01', 'HVNODE04'],
-] as const)
-  test(`given ${vm}, when it is quick-migrated, then its phases take what the model says and it lands on ${to}`, async ({
-    page,
-  }) => {
-    const lab = await Lab.open(page);
+test('given two virtual machines, when each is quick-migrated, then its phases take what the model says and it lands where it was sent', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.pause();
+  for (const [vm, to] of [
+    ['VM-SQL01', 'HVNODE03'],
+    ['VM-LGY01', 'HVNODE04'],
+  ] as const) {
     await lab.quickMigrate(vm, to);
-    await lab.setSpeed('20');
-    await expect.poll(() => lab.cell('Virtual Machines', vm, 'Host'), { timeout: 30_000 }).toBe(to);
+    const row = lab.row('Virtual Machines', vm);
+    await lab.advance(300_000);
+    await expect.poll(() => lab.cell('Virtual Machines', vm, 'Host')).toBe(to);
     await expect.poll(() => lab.cell('Virtual Machines', vm, 'Status')).toBe('Running');
 
     const { items: vms } = await lab.read<VmAnswer>(`/virtual-machines?filter=name:${vm}`);
@@ -62,61 +64,61 @@ for (const [vm, to] of [
     // Nothing was booted: it goes on where it left off, and users noticed a gap that somebody asked for.
     await lab.openTab('Why');
     await expect(lab.details.getByText('Planned downtime')).toBeVisible();
-    await expect(lab.row('Virtual Machines', vm)).toBeInViewport();
+    await expect(row).toBeInViewport();
     await lab.show('Jobs');
     await expect(lab.grid('Jobs').getByRole('row').filter({ hasText: vm })).toContainText('Completed');
+  }
+});
+/** Long after both have saved, and before VM-SQL01 has read its memory again. */
+const RESTORING_AT_MS = 44_000;
+
+test('given moves that share a link and a node that is paused, when machines are migrated, then rates and refusals are shown', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await test.step('two that save from one host get half of its link each', async () => {
+    await lab.pause();
+    await lab.quickMigrate('VM-SQL01', 'HVNODE03');
+    await lab.quickMigrate('VM-DC02', 'HVNODE03');
+    await lab.advance(3_000);
+    const rate = async (vm: string) =>
+      Number(
+        /Saving \d+ %, (\d+) MB\/s/.exec(await lab.row('Virtual Machines', vm).innerText())?.[1] ??
+          Number.NaN,
+      );
+    await expect.poll(() => rate('VM-SQL01')).toBe(85);
+    expect(await rate('VM-DC02')).toBe(85);
+
+    // What is told of their jobs stays within the card, on a small screen too.
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await lab.show('Overview');
+    const jobs = page.getByRole('region', { name: 'Jobs', exact: true });
+    await expect(jobs.getByText(/Save the state/)).toHaveCount(2);
+    expect(await jobs.evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);
+
+    await lab.show('Virtual Machines');
+    await lab.advance(RESTORING_AT_MS - 3_000);
+    await expect(
+      lab.row('Virtual Machines', 'VM-SQL01').getByText(/Restoring \d+ %, \d+ MB\/s/),
+    ).toBeVisible();
+    await lab.advance(300_000);
   });
 
-test('given a VM with much memory, when it moves, then its row tells progress and MB/s both ways', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.quickMigrate('VM-EX01', 'HVNODE03');
-  await lab.setSpeed('5');
-  const row = lab.row('Virtual Machines', 'VM-EX01');
-  await expect(row.getByText(/Saving \d+ %, \d+ MB\/s/)).toBeVisible();
-  await expect(row.getByText(/Restoring \d+ %, \d+ MB\/s/)).toBeVisible({ timeout: 30_000 });
-});
-
-test('given two that move at once, when both save from one host, then each gets half of the link', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.pause();
-  await lab.quickMigrate('VM-SQL01', 'HVNODE03');
-  await lab.quickMigrate('VM-DC02', 'HVNODE03');
-  await lab.setSpeed('1');
-  await lab.play();
-  const rate = async (vm: string) =>
-    Number(/(\d+) MB\/s/.exec(await lab.row('Virtual Machines', vm).innerText())?.[1] ?? Number.NaN);
-  await expect.poll(() => rate('VM-SQL01')).toBe(85);
-  expect(await rate('VM-DC02')).toBe(85);
-
-  // What is told of their jobs stays within the card, on a small screen too.
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await lab.show('Overview');
-  const jobs = page.getByRole('region', { name: 'Jobs', exact: true });
-  await expect(jobs.getByText(/Save the state/)).toHaveCount(2);
-  expect(await jobs.evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);
-});
-
-test('given a paused node, when a machine is dragged to it, then that node is refused with the reason', async ({
-  page,
-}) => {
-  const lab = await Lab.open(page);
-  await lab.show('Hosts');
-  await lab.select('Hosts', 'HVNODE03');
-  await lab.act('Pause node');
-  await page
-    .getByRole('dialog', { name: /^Pause/ })
-    .getByRole('button', { name: 'Pause HVNODE03' })
-    .click();
-  await expect.poll(() => lab.cell('Hosts', 'HVNODE03', 'Node State')).toContain('Paused');
-  await lab.show('Virtual Machines');
-  await lab.row('Virtual Machines', 'VM-SQL01').dragTo(page.getByRole('treeitem', { name: /^HVNODE03/ }));
-  const button = page
-    .getByRole('dialog', { name: 'Migrate VM-SQL01' })
-    .getByRole('button', { name: 'Migrate to HVNODE03' });
-  await expect(button).toBeDisabled();
-  await expect(button).toHaveAccessibleDescription(/^HVNODE03 is Paused, so nothing can be moved to it/);
+  await test.step('a machine that is dragged to a paused node is refused with the reason', async () => {
+    await lab.show('Hosts');
+    await lab.select('Hosts', 'HVNODE04');
+    await lab.act('Pause node');
+    await page
+      .getByRole('dialog', { name: /^Pause/ })
+      .getByRole('button', { name: 'Pause HVNODE04' })
+      .click();
+    await expect.poll(() => lab.cell('Hosts', 'HVNODE04', 'Node State')).toContain('Paused');
+    await lab.show('Virtual Machines');
+    await lab.row('Virtual Machines', 'VM-SQL01').dragTo(page.getByRole('treeitem', { name: /^HVNODE04/ }));
+    const button = page
+      .getByRole('dialog', { name: 'Migrate VM-SQL01' })
+      .getByRole('button', { name: 'Migrate to HVNODE04' });
+    await expect(button).toBeDisabled();
+    await expect(button).toHaveAccessibleDescription(/^HVNODE04 is Paused, so nothing can be moved to it/);
+  });
 });

@@ -14,9 +14,8 @@ test('given the link of a question, when its failure is reported, then the repor
     .getByText(/^0 of 4/)
     .first()
     .waitFor();
-  await lab.setSpeed('100');
-  await expect.poll(() => lab.seconds()).toBeGreaterThan(8 * 3_600 + 120);
   await lab.pause();
+  await lab.advance(120_000);
   const hash = await lab.hash();
 
   const report = await openReport(lab);

@@ -3,56 +3,57 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { tabTo } from '../keys.ts';
 
-test('given a node without its virtual network, when its cluster is validated, then the report leads there and passes once it is healed', async ({
+test('given a cluster, when it is validated, then the report is read by keyboard, printed, and leads to what it finds', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  const verdict = page.getByRole('article').getByRole('status');
-  await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
-  await lab.act('Validate This Cluster');
-  await expect(verdict).toContainText('The configuration is suitable for clustering.');
+  await test.step('it is read, narrowed and printed as one page', async () => {
+    await page.keyboard.press('Alt+7');
+    const report = page.getByRole('article', { name: 'Validation report of HVCLUSTER01' });
+    await report.waitFor();
+    await page.keyboard.press('F6');
+    await page.keyboard.press('F6');
+    await expect(report).toBeFocused();
+    await tabTo(page, ({ text }) => text === 'Network');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: 'Network', exact: true })).toBeFocused();
 
-  await page.keyboard.press('Control+i');
-  await lab.injectChosen('virtual network', { Host: 'HVNODE03' }, 'Delete the virtual network of HVNODE03');
-  await lab.act('Validate again');
-  await expect(verdict).toContainText('not suitable for clustering');
-  const found = page.getByRole('listitem').filter({
-    has: page.getByRole('heading', { name: 'Virtual networks on all nodes' }),
+    await page.getByRole('checkbox', { name: 'Show only findings' }).press('Space');
+    await expect(report.getByRole('heading', { name: 'Number of nodes' })).toBeHidden();
+    await page.keyboard.press('Space');
+    await expect(report.getByRole('heading', { name: 'Number of nodes' })).toBeVisible();
+
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.getByRole('navigation', { name: 'Navigation' })).toBeHidden();
+    await expect(page.getByRole('complementary', { name: 'Actions' })).toBeHidden();
+    expect(await report.evaluate((paper) => paper.scrollHeight - paper.clientHeight)).toBe(0);
+    await page.emulateMedia({ media: 'screen' });
   });
-  await expect(found).toContainText('HVNODE03 does not have the virtual network that virtual machines use');
-  await found.getByRole('button', { name: 'HVNODE03' }).click();
-  await expect(lab.row('Hosts', 'HVNODE03')).toHaveAttribute('aria-selected', 'true');
 
-  // Back leads to the report, and that looks anew.
-  await lab.statusBar.getByRole('button', { name: '1 active fault' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Heal everything' }).click();
-  await page.keyboard.press('Escape');
-  await expect(lab.statusBar).toContainText('No active faults');
-  await page.goBack();
-  await expect(verdict).toContainText('The configuration is suitable for clustering.');
-});
+  await test.step('it leads to a node without its virtual network, and passes once that is healed', async () => {
+    await lab.show('Overview');
+    const verdict = page.getByRole('article').getByRole('status');
+    await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
+    await lab.act('Validate This Cluster');
+    await expect(verdict).toContainText('The configuration is suitable for clustering.');
 
-test('given only a keyboard, when the report is opened, then it is read, narrowed and printed as one page', async ({
-  page,
-}) => {
-  await Lab.open(page);
-  await page.keyboard.press('Alt+7');
-  const report = page.getByRole('article', { name: 'Validation report of HVCLUSTER01' });
-  await report.waitFor();
-  await page.keyboard.press('F6');
-  await page.keyboard.press('F6');
-  await expect(report).toBeFocused();
-  await tabTo(page, ({ text }) => text === 'Network');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'Network', exact: true })).toBeFocused();
+    await page.keyboard.press('Control+i');
+    await lab.injectChosen('virtual network', { Host: 'HVNODE03' }, 'Delete the virtual network of HVNODE03');
+    await lab.act('Validate again');
+    await expect(verdict).toContainText('not suitable for clustering');
+    const found = page.getByRole('listitem').filter({
+      has: page.getByRole('heading', { name: 'Virtual networks on all nodes' }),
+    });
+    await expect(found).toContainText('HVNODE03 does not have the virtual network that virtual machines use');
+    await found.getByRole('button', { name: 'HVNODE03' }).click();
+    await expect(lab.row('Hosts', 'HVNODE03')).toHaveAttribute('aria-selected', 'true');
 
-  await page.getByRole('checkbox', { name: 'Show only findings' }).press('Space');
-  await expect(report.getByRole('heading', { name: 'Number of nodes' })).toBeHidden();
-  await page.keyboard.press('Space');
-  await expect(report.getByRole('heading', { name: 'Number of nodes' })).toBeVisible();
-
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.getByRole('navigation', { name: 'Navigation' })).toBeHidden();
-  await expect(page.getByRole('complementary', { name: 'Actions' })).toBeHidden();
-  expect(await report.evaluate((paper) => paper.scrollHeight - paper.clientHeight)).toBe(0);
+    // Back leads to the report, and that looks anew.
+    await lab.statusBar.getByRole('button', { name: '1 active fault' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Heal everything' }).click();
+    await page.keyboard.press('Escape');
+    await expect(lab.statusBar).toContainText('No active faults');
+    await page.goBack();
+    await expect(verdict).toContainText('The configuration is suitable for clustering.');
+  });
 });

@@ -1,12 +1,13 @@
 /** A machine that serves its users gets a second disk, and loses it again. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { sample } from '../datacenters.ts';
 
 test('given a machine of 2008 R2 that runs, when a disk is added, then it is written, attached and shown', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
-  await lab.openDatacenter('2008 R2 with Cluster Shared Volumes');
+  await lab.runFile(sample('r2-shared-volumes'), 1_000);
   await lab.show('Virtual Machines');
   await lab.select('Virtual Machines', 'R2-SQL01');
   await lab.openTab('Storage');
@@ -30,11 +31,12 @@ test('given a machine of 2008 R2 that runs, when a disk is added, then it is wri
   await add.click();
   await lab.form.waitFor({ state: 'hidden' });
 
+  await lab.advance(5_000);
   await expect(disk('Data')).toContainText('Creating');
   await expect(lab.row('Virtual Machines', 'R2-SQL01')).toContainText(/Creating a disk \d+ %/);
   await expect(lab.row('Virtual Machines', 'R2-SQL01')).toContainText('Running');
-  await lab.setSpeed('100');
-  await expect(disk('Data')).not.toContainText('Creating', { timeout: 30_000 });
+  await lab.advance(1_800_000);
+  await expect(disk('Data')).not.toContainText('Creating');
   await expect(disk('Data')).toContainText('SCSI 0:0');
   await expect(disk('Data')).toContainText('Volume2');
 
@@ -49,6 +51,7 @@ test('given a machine of 2008 R2 that runs, when a disk is added, then it is wri
   await expect(lab.form.getByRole('combobox', { name: 'Disk' })).toHaveValue('Data');
   await page.locator('[type=submit]').click();
   await lab.form.waitFor({ state: 'hidden' });
+  await lab.advance(60_000);
   await lab.openTab('Storage');
   await expect(disk('Data')).toHaveCount(0);
   await expect(disk('R2-SQL01')).toHaveCount(1);

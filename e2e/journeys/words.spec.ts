@@ -9,7 +9,6 @@ const explanation = (page: Page): Locator => page.getByRole('tooltip');
 test('given only a keyboard, when words are asked about, then each is explained and nothing else happens', async ({
   page,
 }) => {
-  test.setTimeout(180_000);
   const lab = await Lab.open(page);
   // They come after the first picture.
   await expect(page.locator('p[role=status][aria-live=polite]').first()).toBeAttached();
@@ -55,10 +54,20 @@ test('given only a keyboard, when words are asked about, then each is explained 
   await expect(explanation(page)).toContainText('More than half of all votes.');
 });
 
-test('given a small window, when each word in sight is clicked, then its explanation is whole and beside it', async ({
+/** Those furthest to each side, where an explanation has least room. */
+const outermost = async (words: Locator): Promise<Locator[]> => {
+  const places = await words.evaluateAll((all) =>
+    (['x', 'y'] as const).flatMap((axis) => {
+      const at = all.map((word) => word.getBoundingClientRect()[axis]);
+      return [at.indexOf(Math.min(...at)), at.indexOf(Math.max(...at))];
+    }),
+  );
+  return [...new Set(places)].map((place) => words.nth(place));
+};
+
+test('given a small window, when the words nearest to its edges are clicked, then each explanation is whole and beside its word', async ({
   page,
 }) => {
-  test.setTimeout(180_000);
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
   await lab.pause();
@@ -69,7 +78,7 @@ test('given a small window, when each word in sight is clicked, then its explana
       await lab.details.getByRole('tab').first().waitFor();
     }
     await page.locator('.ui-explained').last().waitFor();
-    for (const word of await page.locator('.ui-explained').all()) {
+    for (const word of await outermost(page.locator('.ui-explained'))) {
       await word.click();
       await expect(explanation(page)).toBeInViewport({ ratio: 1 });
       const [shown, asked] = [(await explanation(page).boundingBox())!, (await word.boundingBox())!];

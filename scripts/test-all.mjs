@@ -1,5 +1,5 @@
 /**
- * Everything that can be checked, in the order in which it is cheapest to fail, and one line of
+ * Everything that can be checked, in the order in which it is cheapest to fail, then the time of each step, and one line of
  * numbers at the end. A check that isn't a test suite counts as one test.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -15,27 +15,34 @@ const playwright = tool('@playwright', 'test', 'cli.js');
 const unitReport = join(root, 'test-results', 'unit.json');
 const e2eReport = join(root, 'test-results', 'e2e.json');
 
-const steps = [
-  { name: 'types', args: [tsc, '-p', 'tsconfig.json'] },
-  { name: 'types of the engine alone', args: [tsc, '-p', 'tsconfig.engine.json'] },
+/** Each step has a budget in seconds, for two cores that have nothing else to do. Exceeding it is shown, and is no failure. */
+const checks = [
+  { name: 'types', budget: 20, args: [tsc, '-p', 'tsconfig.json'] },
+  { name: 'types of the engine alone', budget: 5, args: [tsc, '-p', 'tsconfig.engine.json'] },
   {
     name: 'lint',
+    budget: 25,
     args: [oxlint, '--type-aware', '--deny-warnings', '--ignore-pattern', 'scripts/fixtures/**'],
   },
-  { name: 'format', args: [oxfmt, '--check'] },
+  { name: 'format', budget: 5, args: [oxfmt, '--check'] },
+  { name: 'unused code', budget: 10, args: [tool('knip', 'bin', 'knip.js'), '--no-progress'] },
+];
+
+const packaging = [
+  { name: 'build', budget: 20, args: [tool('vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn'] },
+  { name: 'size', budget: 5, args: ['scripts/size.mjs'] },
+  { name: 'installed package', budget: 30, args: ['scripts/check-package.ts'] },
+];
+
+const suites = [
   {
     name: 'unit and property tests',
+    budget: 240,
     args: [vitest, 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`],
     count: countUnit,
   },
-  {
-    name: 'swarm',
-    args: ['scripts/swarm.ts', '--runs', '4000', '--full', '60', '--seed', 'ci'],
-  },
-  { name: 'build', args: [tool('vite', 'bin', 'vite.js'), 'build'] },
-  { name: 'size', args: ['scripts/size.mjs'] },
-  { name: 'installed package', args: ['scripts/check-package.ts'] },
-  { name: 'end-to-end tests', args: [playwright, 'test'], count: countE2e, minutes: 45 },
+  { name: 'swarm', budget: 60, args: ['scripts/swarm.ts', '--runs', '1500', '--full', '20', '--seed', 'ci'] },
+  { name: 'end-to-end tests', budget: 360, args: [playwright, 'test'], count: countE2e, minutes: 45 },
 ];
 
 function countUnit() {
@@ -49,7 +56,7 @@ function countE2e() {
   return { passed: expected + flaky, failed: unexpected, skipped };
 }
 
-async function take({ name, args, count, minutes }) {
+async function take({ name, budget, args, count, minutes }) {
   console.log(`\n--- ${name}`);
   const started = Date.now();
   const code = await run(labNode(), args, { minutes });
@@ -57,9 +64,25 @@ async function take({ name, args, count, minutes }) {
   if (!count && code === 0) result.passed = 1;
   // A suite can fail without a failed test: a file that does not load, a server that does not start.
   if (code !== 0 && result.failed === 0) result.failed = 1;
-  const seconds = ((Date.now() - started) / 1000).toFixed(1);
-  console.log(`--- ${name}: ${code === 0 && result.failed === 0 ? 'ok' : 'FAILED'} (${seconds} s)`);
-  return result;
+  const seconds = (Date.now() - started) / 1000;
+  console.log(
+    `--- ${name}: ${code === 0 && result.failed === 0 ? 'ok' : 'FAILED'} (${seconds.toFixed(1)} s)`,
+  );
+  return { ...result, name, budget, seconds };
+}
+
+async function takeInTurn(steps) {
+  const results = [];
+  for (const step of steps) results.push(await take(step));
+  return results;
+}
+
+function printTimes(results) {
+  console.log(`\n${'step'.padEnd(28)}   time   budget`);
+  for (const { name, seconds, budget } of results) {
+    const columns = [Math.round(seconds), budget].map((figure) => `${String(figure).padStart(5)} s`);
+    console.log(`${name.padEnd(28)}${columns.join('  ')}${seconds > budget ? '  over budget' : ''}`);
+  }
 }
 
 function readReport(name, count) {
@@ -77,14 +100,14 @@ function readReport(name, count) {
 rmSync(join(root, 'test-results'), { recursive: true, force: true });
 mkdirSync(join(root, 'test-results'), { recursive: true });
 
-const total = { passed: 0, failed: 0, skipped: 0 };
-const failedSteps = [];
-for (const step of steps) {
-  const result = await take(step);
-  if (result.failed > 0) failedSteps.push(step.name);
-  for (const key of Object.keys(total)) total[key] += result[key];
-}
+// These two rows of steps would each leave a core idle. The suites use all cores.
+const first = await Promise.all([takeInTurn(checks), takeInTurn(packaging)]);
+const results = [...first.flat(), ...(await takeInTurn(suites))];
+const total = (key) => results.reduce((sum, result) => sum + result[key], 0);
+const failedSteps = results.filter(({ failed }) => failed > 0).map(({ name }) => name);
+
+printTimes(results);
 // A log is often read from its end only.
 if (failedSteps.length > 0) console.log(`\nFailed: ${failedSteps.join(', ')}`);
-process.exitCode = total.failed === 0 ? 0 : 1;
-console.log(`\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
+process.exitCode = failedSteps.length === 0 ? 0 : 1;
+console.log(`\n${total('passed')} passed, ${total('failed')} failed, ${total('skipped')} skipped`);

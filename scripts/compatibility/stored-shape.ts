@@ -25,7 +25,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const fromDisk: ReadFile = (path) => readFileSync(join(root, path), 'utf8');
 
 /** Where the types of stored things begin. */
-export const ROOTS: readonly (readonly [file: string, type: string])[] = [
+const ROOTS: readonly (readonly [file: string, type: string])[] = [
   ['src/engine/stored/form.ts', 'StoredWorld'],
   ['src/worker/journal.ts', 'Stored'],
   ['src/protocol/saved.ts', 'Saved'],

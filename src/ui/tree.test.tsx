@@ -120,4 +120,25 @@ describe('a tree', () => {
     fireEvent.click(item('SRV9').querySelector('.ui-tree-toggle')!);
     expect(onSelect).toHaveBeenLastCalledWith('lone');
   });
+
+  it('given 200 hosts, when its handlers change, then no line is drawn, and when the selection moves, only two', () => {
+    const drawn = new Set<string>();
+    const hosts = Array.from({ length: 200 }, (_, i): TreeItem => ({
+      id: `n${i}`,
+      icon: 'host',
+      get label() {
+        drawn.add(this.id);
+        return this.id;
+      },
+    }));
+    const tree = (selected: string) => (
+      <Tree label="Hosts" items={hosts} selected={selected} onSelect={(id) => onSelect(id)} />
+    );
+    const { rerender } = render(tree('n1'));
+    drawn.clear();
+    rerender(tree('n1'));
+    expect([...drawn]).toEqual([]);
+    rerender(tree('n150'));
+    expect([...drawn]).toEqual(['n1', 'n150']);
+  });
 });

@@ -1,4 +1,4 @@
-import { useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
+import { memo, useMemo, useRef, useState, type DragEvent, type KeyboardEvent, type MouseEvent } from 'react';
 import { draggedIds } from './dragging.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { StatusShape, type Status } from './status-badge.tsx';
@@ -63,12 +63,15 @@ const blocksOf = (lines: readonly Line[]): { from: number; lines: readonly Line[
 const holds = (item: TreeItem, id: string): boolean =>
   item.children?.some((child) => child.id === id || holds(child, id)) ?? false;
 
+const isOnToggle = ({ target }: MouseEvent): boolean =>
+  (target as Element).closest('.ui-tree-toggle') !== null;
+
 /** One tab stop; arrows walk and open, as in Explorer. The tree is drawn flat, levels are told by attribute. */
 export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeProps) {
   const [target, setTarget] = useState<string | null>(null);
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const root = useRef<HTMLDivElement>(null);
-  const lines = flatten(items, closed);
+  const lines = useMemo(() => flatten(items, closed), [items, closed]);
   const current = Math.max(
     0,
     lines.findIndex(({ item }) => item.id === selected),
@@ -121,9 +124,23 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
     event.preventDefault();
     act();
   };
-  const onDrag = (event: DragEvent, id: string) => {
+  const lineOf = ({ target }: MouseEvent): Line | undefined =>
+    lines[Number((target as Element).closest<HTMLElement>('[data-line]')?.dataset.line)];
+  const onClick = (event: MouseEvent) => {
+    const line = lineOf(event);
+    if (line && isOnToggle(event) && line.item.children?.length) setOpen(line.item, !line.open);
+    else if (line) onSelect(line.item.id);
+  };
+  const onDoubleClick = (event: MouseEvent) => {
+    const line = lineOf(event);
+    if (!line || isOnToggle(event)) return;
+    if (line.item.children?.length) setOpen(line.item, !line.open);
+    else onOpen?.(line.item.id);
+  };
+  const onDrag = (event: DragEvent) => {
+    const id = lineOf(event)?.item.id;
     const rows = draggedIds(event);
-    if (!onDrop || rows.length === 0) return;
+    if (!onDrop || id === undefined || rows.length === 0) return;
     event.preventDefault();
     setTarget(event.type === 'drop' ? null : id);
     if (event.type === 'drop') onDrop(rows, id);
@@ -132,61 +149,84 @@ export function Tree({ label, items, selected, onSelect, onOpen, onDrop }: TreeP
   return (
     // Its items take the focus in turn.
     // oxlint-disable-next-line jsx-a11y/interactive-supports-focus
-    <div ref={root} role="tree" aria-label={label} className="ui-tree" onKeyDown={onKeyDown}>
-      {blocksOf(lines).map((block) => (
-        <div
-          key={block.from}
-          role="presentation"
-          className="ui-tree-block"
-          style={{ '--lines': block.lines.length } as React.CSSProperties}
-        >
-          {block.lines.map(({ item, level, open, place, siblings }, index) => (
-            // The tree's keys are handled by the tree; the pointer has this.
-            // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
-            <div
-              key={item.id}
-              role="treeitem"
-              aria-level={level}
-              aria-posinset={place}
-              aria-setsize={siblings}
-              aria-selected={item.id === selected}
-              aria-expanded={item.children && item.children.length > 0 ? open : undefined}
-              aria-label={item.note ? `${item.label}, ${item.note}` : item.label}
-              title={item.note}
-              tabIndex={block.from + index === current ? 0 : -1}
-              className={item.id === selected ? 'ui-tree-item ui-selected' : 'ui-tree-item'}
-              style={{ paddingInlineStart: (level - 1) * 11 }}
-              onClick={() => onSelect(item.id)}
-              onDoubleClick={() => (item.children?.length ? setOpen(item, !open) : onOpen?.(item.id))}
-              data-target={item.id === target || undefined}
-              onDragOver={(event) => onDrag(event, item.id)}
-              onDrop={(event) => onDrag(event, item.id)}
-              onDragLeave={() => setTarget(null)}
-            >
-              <span
-                className="ui-tree-toggle"
-                aria-hidden="true"
-                onClick={(event) => {
-                  if (!item.children?.length) return;
-                  event.stopPropagation();
-                  setOpen(item, !open);
-                }}
-                onDoubleClick={(event) => event.stopPropagation()}
-              >
-                {item.children && item.children.length > 0 && (
-                  <Icon name={open ? 'chevron-down' : 'chevron-right'} size={12} />
-                )}
-              </span>
-              {item.status && item.status !== 'ok' && item.note ? (
-                <StatusShape status={item.status} title={item.note} />
-              ) : (
-                <Icon name={item.icon} className="ui-quiet" />
-              )}
-              <span className="ui-tree-label">{item.label}</span>
-            </div>
-          ))}
-        </div>
-      ))}
+    <div
+      ref={root}
+      role="tree"
+      aria-label={label}
+      className="ui-tree"
+      onKeyDown={onKeyDown}
+      onClick={onClick}
+      onDoubleClick={onDoubleClick}
+      onDragOver={onDrag}
+      onDrop={onDrag}
+      onDragLeave={() => setTarget(null)}
+    >
+      <Blocks lines={lines} selected={selected} current={current} target={target} />
     </div>
   );
 }
+
+type BlocksProps = {
+  lines: readonly Line[];
+  selected: string | null;
+  current: number;
+  target: string | null;
+};
+
+/** Lines have no handlers of their own: those change with every address, and would draw a thousand hosts again. */
+const Blocks = memo(function Blocks({ lines, selected, current, target }: BlocksProps) {
+  return blocksOf(lines).map((block) => (
+    <div
+      key={block.from}
+      role="presentation"
+      className="ui-tree-block"
+      style={{ '--lines': block.lines.length } as React.CSSProperties}
+    >
+      {block.lines.map((line, index) => (
+        <TreeLine
+          key={line.item.id}
+          {...line}
+          index={block.from + index}
+          isSelected={line.item.id === selected}
+          isCurrent={block.from + index === current}
+          isTarget={line.item.id === target}
+        />
+      ))}
+    </div>
+  ));
+});
+
+type LineProps = Line & { index: number; isSelected: boolean; isCurrent: boolean; isTarget: boolean };
+
+const TreeLine = memo(function TreeLine(props: LineProps) {
+  'use no memo'; // It is drawn only when it differs, and a cache for each of a thousand lines would only take memory.
+  const { item, level, open, place, siblings, index, isSelected, isCurrent, isTarget } = props;
+  const hasChildren = (item.children?.length ?? 0) > 0;
+  return (
+    <div
+      role="treeitem"
+      aria-level={level}
+      aria-posinset={place}
+      aria-setsize={siblings}
+      aria-selected={isSelected}
+      aria-expanded={hasChildren ? open : undefined}
+      aria-label={item.note ? `${item.label}, ${item.note}` : item.label}
+      title={item.note}
+      tabIndex={isCurrent ? 0 : -1}
+      className={isSelected ? 'ui-tree-item ui-selected' : 'ui-tree-item'}
+      style={{ paddingInlineStart: (level - 1) * 11 }}
+      data-line={index}
+      data-target={isTarget || undefined}
+    >
+      <span className="ui-tree-toggle" aria-hidden="true">
+        {hasChildren && <Icon name={open ? 'chevron-down' : 'chevron-right'} size={12} />}
+      </span>
+      {item.status && item.status !== 'ok' && item.note ? (
+        <StatusShape status={item.status} title={item.note} />
+      ) : (
+        <Icon name={item.icon} className="ui-quiet" />
+      )}
+      <span className="ui-tree-label">{item.label}</span>
+    </div>
+  );
+});

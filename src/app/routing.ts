@@ -64,13 +64,17 @@ const navigate = (to: string, replace: boolean): void => {
   dispatchEvent(new HashChangeEvent('hashchange'));
 };
 
+/**
+ * Another view is a step that Back undoes; a selection or a letter in the search box is not. It is one function for all
+ * addresses, so that the menus and panes that hold it are not drawn again with each selection.
+ */
+const go = (next: Partial<Place>): void => {
+  const place = readPlace(location.hash.slice(1));
+  const to = { ...place, ...next };
+  navigate(writePlace(to), to.view === place.view);
+};
+
 export const usePlace = () => {
   const [hash] = useHashLocation();
-  const place = readPlace(hash);
-  /** Another view is a step that Back undoes; a selection or a letter in the search box is not. */
-  const go = (next: Partial<Place>) => {
-    const to = { ...place, ...next };
-    navigate(writePlace(to), to.view === place.view);
-  };
-  return { place, go };
+  return { place: readPlace(hash), go };
 };

@@ -22,18 +22,21 @@ function naturalKey(text: string): string {
   return key;
 }
 
-/** Ascending; numbers before texts. */
-export function compareValues(a: GridValue, b: GridValue): number {
-  if (a === b) return 0;
-  if (typeof a === 'number' && typeof b === 'number') return a - b;
-  if (typeof a === 'string' && typeof b === 'string') return compareTexts(a, b);
-  if (typeof a === typeof b) return Number(a) - Number(b);
-  return typeof a === 'string' ? 1 : -1;
+export type OrderKey = string | number | undefined;
+
+/** What a value is compared by; undefined for no value. */
+export function orderKey(value: GridValue): OrderKey {
+  if (value === null || value === undefined) return undefined;
+  return typeof value === 'string' ? naturalKey(value) : Number(value);
 }
 
-function compareTexts(a: string, b: string): number {
-  const keyA = naturalKey(a);
-  const keyB = naturalKey(b);
-  if (keyA === keyB) return 0;
-  return keyA < keyB ? -1 : 1;
+/** Ascending; numbers before texts. */
+export function compareKeys(a: string | number, b: string | number): number {
+  if (a === b) return 0;
+  if (typeof a !== typeof b) return typeof a === 'string' ? 1 : -1;
+  return a < b ? -1 : 1;
+}
+
+export function compareTexts(a: string, b: string): number {
+  return compareKeys(naturalKey(a), naturalKey(b));
 }

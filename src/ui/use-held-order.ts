@@ -22,16 +22,10 @@ export function useHeldOrder(asked: string) {
   };
 }
 
-/** A stable sort: what the order does not know stays in its sequence, at the end. */
-export function inOrder<T>(items: readonly T[], order: HeldOrder, idOf: (item: T) => string): readonly T[] {
-  if (order === null) return items;
-  const place = (item: T) => order.get(idOf(item)) ?? order.size;
-  let last = -1;
-  // Mostly nothing has moved.
-  const stands = items.every((item) => {
-    const before = last;
-    last = place(item);
-    return before <= last;
-  });
-  return stands ? items : items.toSorted((a, b) => place(a) - place(b));
+/** What the order does not know comes last. */
+export const placeIn = (order: NonNullable<HeldOrder>, id: string): number => order.get(id) ?? order.size;
+
+/** A stable sort: what the order does not know stays in its sequence. */
+export function inOrder<T extends { id: string }>(items: readonly T[], order: HeldOrder): readonly T[] {
+  return order === null ? items : items.toSorted((a, b) => placeIn(order, a.id) - placeIn(order, b.id));
 }

@@ -5,7 +5,7 @@ import type { AnyId } from '../../domain/ids.ts';
 import type { DatacenterStore, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn, tableOf } from '../../store/name-of.ts';
 import { useDerived } from '../../store/rows.ts';
-import { compareValues } from '../../ui/natural-order.ts';
+import { compareTexts } from '../../ui/natural-order.ts';
 
 export type Option = { id: string; label: string };
 
@@ -43,7 +43,7 @@ const optionsIn = (store: DatacenterStore, kind: string): readonly Option[] => {
   const before = cache.get(kind);
   if (before?.key === key) return before.options;
   const options = toldApart([...ids].map((id) => ({ id, label: labelOf(state.tables, id) }))).toSorted(
-    (a, b) => compareValues(a.label, b.label),
+    (a, b) => compareTexts(a.label, b.label),
   );
   cache.set(kind, { key, options });
   return options;

@@ -1,18 +1,13 @@
 import { columnText, type GridColumn } from './grid-types.ts';
 
-/** Every word has to be found somewhere in the row. */
-export function filterRows<Row>(
-  rows: readonly Row[],
-  columns: readonly GridColumn<Row>[],
-  filterText: string,
-  textOf: (row: Row) => string,
-): readonly Row[] {
+/** Returns whether a row passes the filter: every word has to be found somewhere in its text. */
+export function filterBy<Row>(filterText: string, textOf: (row: Row) => string): (row: Row) => boolean {
   const words = filterText.toLowerCase().split(/\s+/).filter(Boolean);
-  if (words.length === 0 || columns.length === 0) return rows;
-  return rows.filter((row) => {
+  if (words.length === 0) return () => true;
+  return (row) => {
     const text = textOf(row);
     return words.every((word) => text.includes(word));
-  });
+  };
 }
 
 /** The searchable text of a row, kept as long as the row's object lives. */

@@ -1,37 +1,77 @@
-/** Sorts rows by columns; rows that were sorted before are taken in that order, so that little is left to do. */
+/** Keeps rows filtered and sorted while a few of thousands change. */
+import { compareKeys, orderKey, type OrderKey } from '../natural-order.ts';
 import type { GridValue } from './grid-types.ts';
-import { compareValues } from '../natural-order.ts';
 
 export type SortKey<Row> = { value: (row: Row) => GridValue; descending: boolean };
 
-const byKey = <Row>({ value, descending }: SortKey<Row>, a: Row, b: Row): number => {
-  const one = value(a) ?? undefined;
-  const other = value(b) ?? undefined;
-  // What has no value comes last either way.
-  if (one === undefined || other === undefined)
-    return Number(one === undefined) - Number(other === undefined);
-  const order = one === other ? 0 : compareValues(one, other);
-  return descending ? -order : order;
-};
+/** A key with what each row has for it, by the place of the row. */
+type Filled<Row> = SortKey<Row> & { of: OrderKey[] };
+type Compare = (a: number, b: number) => number;
 
-/** Equal ones stay in the order of `rows`. */
-export const sortedRows = <Row>(
-  rows: readonly Row[],
-  keys: readonly SortKey<Row>[],
-  getRowId: (row: Row) => string,
-  before: readonly Row[],
-): readonly Row[] => {
-  if (keys.length === 0) return rows;
-  const places = new Map(rows.map((row, place) => [getRowId(row), place]));
-  const known = before.flatMap((row) => places.get(getRowId(row)) ?? []);
-  const seen = new Set(known);
-  const order = [...known, ...rows.flatMap((_, place) => (seen.has(place) ? [] : [place]))];
-  order.sort((a, b) => {
-    for (const key of keys) {
-      const found = byKey(key, rows[a], rows[b]);
-      if (found !== 0) return found;
+/** Compares two places. A row without a value comes last either way, and equal rows stay in their order. */
+const comparing =
+  <Row>(keys: readonly Filled<Row>[]): Compare =>
+  (a, b) => {
+    for (const { of, descending } of keys) {
+      const one = of[a];
+      const other = of[b];
+      if (one === other) continue;
+      if (one === undefined || other === undefined) return one === undefined ? 1 : -1;
+      return descending ? compareKeys(other, one) : compareKeys(one, other);
     }
     return a - b;
-  });
-  return order.map((place) => rows[place]);
+  };
+
+/** Merges two sorted lists. Each of the few is placed by bisection, so most of the many are never compared. */
+const merged = (many: readonly number[], few: readonly number[], compare: Compare): number[] => {
+  const all: number[] = [];
+  let taken = 0;
+  for (const place of few) {
+    let [low, high] = [taken, many.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (compare(many[middle], place) < 0) low = middle + 1;
+      else high = middle;
+    }
+    while (taken < low) all.push(many[taken++]);
+    all.push(place);
+  }
+  return all.concat(many.slice(taken));
+};
+
+/**
+ * Returns a function from rows to the places of those that pass, in their order. It reads only the rows that have changed
+ * since its last call, and answers with the same array if none of them has moved.
+ */
+export const createSorter = <Row>(passes: (row: Row) => boolean, wanted: readonly SortKey<Row>[]) => {
+  const keys = wanted.map((key): Filled<Row> => ({ ...key, of: [] }));
+  const compare = comparing(keys);
+  const passed: boolean[] = [];
+  let count = 0;
+  let order: readonly number[] = [];
+
+  /** Notes what decides where a row stands, and returns whether that is different. */
+  const hasMoved = (row: Row, place: number): boolean => {
+    const isShown = passes(row);
+    let isDifferent = place >= count || isShown !== passed[place];
+    passed[place] = isShown;
+    for (const { value, of } of keys) {
+      const key = isShown ? orderKey(value(row)) : undefined;
+      isDifferent ||= key !== of[place];
+      of[place] = key;
+    }
+    return isDifferent;
+  };
+
+  return (rows: readonly Row[], changed: readonly number[]): readonly number[] => {
+    const moved = changed.filter((place) => hasMoved(rows[place], place));
+    if (moved.length > 0 || rows.length < count) {
+      const leaves = new Uint8Array(count).fill(1, rows.length);
+      for (const place of moved) leaves[place] = 1;
+      const staying = order.filter((place) => leaves[place] === 0);
+      order = merged(staying, moved.filter((place) => passed[place]).sort(compare), compare);
+    }
+    count = rows.length;
+    return order;
+  };
 };

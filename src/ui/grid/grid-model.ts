@@ -1,0 +1,91 @@
+/** The lines of a grid: its rows filtered, sorted and grouped. */
+import { inOrder, placeIn, type HeldOrder } from '../use-held-order.ts';
+import { createSorter, type SortKey } from './grid-sort.ts';
+import { columnText, type GridColumn, type GridEntry, type GridSort, type GridValue } from './grid-types.ts';
+
+export type Arrangement<Row> = {
+  columns: readonly GridColumn<Row>[];
+  getRowId: (row: Row) => string;
+  passes: (row: Row) => boolean;
+  sort: GridSort | null;
+  groupBy: string | null;
+  collapsed: ReadonlySet<string>;
+  heldOrder: HeldOrder;
+};
+
+type RowEntry<Row> = Extract<GridEntry<Row>, { kind: 'row' }>;
+/** `group`: its value in the column that the rows are grouped by. */
+type Line<Row> = RowEntry<Row> & { group: GridValue };
+
+/** Groups stand in the order of what they are grouped by. Within them, a held order comes before the column that is sorted. */
+const sortKeys = <Row>({ columns, getRowId, sort, groupBy, heldOrder }: Arrangement<Row>): SortKey<Row>[] => {
+  const keyOf = (id: string | null | undefined): SortKey<Row>[] => {
+    const column = columns.find((one) => one.id === id);
+    return column ? [{ value: column.value, descending: sort?.column === id && sort!.descending }] : [];
+  };
+  const held = heldOrder && { value: (row: Row) => placeIn(heldOrder, getRowId(row)), descending: false };
+  return [...keyOf(groupBy), ...(held ? [held] : []), ...keyOf(sort?.column)];
+};
+
+const withHeadings = <Row>(
+  lines: readonly Line<Row>[],
+  column: GridColumn<Row>,
+  { collapsed, heldOrder }: Arrangement<Row>,
+): GridEntry<Row>[] => {
+  const groups = [...Map.groupBy(lines, ({ group }) => group)].map(([value, members]) => ({
+    id: `group ${column.id}:${value}`,
+    members,
+  }));
+  const entries: GridEntry<Row>[] = [];
+  for (const { id, members } of inOrder(groups, heldOrder)) {
+    const text = columnText(column, members[0].row) || '(none)';
+    entries.push({ kind: 'group', id, text, count: members.length, collapsed: collapsed.has(id) });
+    if (!collapsed.has(id)) for (const member of members) entries.push(member);
+  }
+  return entries;
+};
+
+/** The places at which a list has other rows than the list before it. */
+const changedPlaces = <Row>(rows: readonly Row[], before: readonly Row[]): number[] => {
+  const places: number[] = [];
+  // With `!==`, V8 reads each row to check its type, and thousands of rows are not in the processor's cache.
+  for (let place = 0; place < rows.length; place += 1)
+    if (place >= before.length || !Object.is(rows[place], before[place])) places.push(place);
+  return places;
+};
+
+/** For each place of a row, where it stands in the order; -1 if it is not shown. */
+const positionsIn = (order: readonly number[], count: number): Int32Array => {
+  const positions = new Int32Array(count).fill(-1);
+  for (let position = 0; position < order.length; position += 1) positions[order[position]] = position;
+  return positions;
+};
+
+/** Returns a function from rows to lines. Of the rows of its last call it compares only the identity, and reads none. */
+export const createGridModel = <Row>(arrangement: Arrangement<Row>) => {
+  const { columns, getRowId, passes, groupBy } = arrangement;
+  const grouped = columns.find(({ id }) => id === groupBy);
+  const sorted = createSorter(passes, sortKeys(arrangement));
+  const lines: Line<Row>[] = [];
+  let before: readonly Row[] = [];
+  let order: readonly number[] | undefined;
+  let positions: Int32Array;
+  let shown: Line<Row>[] = [];
+  return (rows: readonly Row[]): readonly GridEntry<Row>[] => {
+    const changed = changedPlaces(rows, before);
+    for (const place of changed) {
+      const row = rows[place];
+      lines[place] = { kind: 'row', id: getRowId(row), row, group: grouped?.value(row) ?? undefined };
+    }
+    const next = sorted(rows, changed);
+    if (next === order) {
+      shown = shown.slice();
+      for (const place of changed) if (positions[place] >= 0) shown[positions[place]] = lines[place];
+    } else {
+      positions = positionsIn(next, rows.length);
+      shown = next.map((place) => lines[place]);
+    }
+    [before, order] = [rows, next];
+    return grouped ? withHeadings(shown, grouped, arrangement) : shown;
+  };
+};

@@ -8,14 +8,7 @@ import { parseSync, Visitor } from 'vite';
 
 type Layer = { folders: readonly string[]; packages: readonly string[] };
 
-const components = [
-  'react',
-  'react-dom',
-  '@base-ui/react',
-  '@tanstack/react-table',
-  '@tanstack/react-virtual',
-  'recharts',
-];
+const components = ['react', 'react-dom', '@base-ui/react', '@tanstack/react-table', 'recharts'];
 const views = [...components, '@tanstack/react-query', 'zustand', 'wouter', 'zod'];
 
 /** What a folder may import besides itself. */

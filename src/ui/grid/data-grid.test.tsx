@@ -116,6 +116,60 @@ describe('walking by keyboard', () => {
   });
 });
 
+describe('a list of 5,000 rows', () => {
+  const many = Array.from({ length: 5_000 }, (_, index) => vm(`VM${index}`, index));
+  const ROW = 26;
+  /** Room for the header and ten lines. */
+  const laidOut = (given: Given = {}) => {
+    vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(11 * ROW);
+    return focused({ rows: many, ...given });
+  };
+  const drawn = () => [...theGrid().querySelectorAll('[data-entry]')];
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('when it is scrolled, then the lines in sight are drawn with eight around them, and the current one', () => {
+    laidOut();
+    fireEvent.scroll(theGrid(), { target: { scrollTop: 1_000 * ROW + 5 } });
+    expect(lines()).toEqual(['VM0', ...many.slice(992, 1_018).map(({ name }) => name)]);
+  });
+
+  it('when the keyboard leaves the lines in sight, then it scrolls no further than needed', () => {
+    laidOut();
+    const after = (...keys: string[]) => {
+      for (const key of keys) press(key);
+      return theGrid().scrollTop / ROW;
+    };
+    expect(after('PageDown')).toBe(0);
+    expect(after('ArrowDown')).toBe(1);
+    expect(after('End')).toBe(4_990);
+    expect(after('PageUp')).toBe(4_990);
+    expect(after('ArrowUp')).toBe(4_989);
+  });
+
+  it('given its end in sight, when a filter leaves a few rows, then they are drawn at once', () => {
+    const { again } = laidOut();
+    press('End');
+    again({ filterText: 'vm123' });
+    expect(lines()).toHaveLength(11);
+  });
+
+  it('when it is sorted, then the elements of the lines are used again', () => {
+    laidOut();
+    const before = drawn();
+    fireEvent.click(screen.getByRole('columnheader', { name: 'Memory' }));
+    expect(lines()[0]).toBe('VM4999');
+    expect(before.every((line) => line.isConnected)).toBe(true);
+  });
+
+  it('when a row in sight and one out of sight change, then one line is drawn again', () => {
+    const cell = vi.fn<(row: Vm) => string>(({ name }) => name);
+    const { again } = laidOut({ columns: [{ ...columns[0], render: cell }] });
+    cell.mockClear();
+    again({ rows: many.with(3, vm('VM3', 1)).with(3_000, vm('VM3000', 1)) });
+    expect(cell.mock.calls.map(([{ name }]) => name)).toEqual(['VM3']);
+  });
+});
+
 describe('selecting', () => {
   it('follows what the parent holds', () => {
     const onSelectionChange = vi.fn<(ids: ReadonlySet<string>) => void>();

@@ -22,6 +22,7 @@ import { useGridColumns } from './use-grid-columns.ts';
 import { useArrivals, useCount, useFirstSelected, useReveal } from './use-grid-effects.ts';
 import { useGridModel } from './use-grid-model.ts';
 import { useGridWindow } from './use-grid-window.ts';
+import { useLineKeys } from './use-line-keys.ts';
 import { useHeldOrder } from '../use-held-order.ts';
 import { useTypeahead } from '../typeahead.ts';
 import './data-grid.css';
@@ -46,7 +47,8 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   const [anchor, setAnchor] = useState<string | null>(null);
   const [headerColumn, setHeaderColumn] = useState<number | null>(null);
 
-  const held = useHeldOrder(JSON.stringify([sort, groupBy, filterText]));
+  const asked = JSON.stringify([sort, groupBy, filterText]);
+  const held = useHeldOrder(asked);
   const typeahead = useTypeahead();
   const entries = useGridModel({
     rows,
@@ -61,11 +63,9 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   const current = headerColumn === null ? locate(entries, cursor) : -1;
   const grid = useGridWindow(frame, entries.length, current);
   const { columns, widths } = useGridColumns(props, sizing, grid);
-  useArrivals(
-    gridId,
-    props,
-    grid.indexes.map((index) => entries[index].id),
-  );
+  const drawn = grid.indexes.map((index) => entries[index].id);
+  const keys = useLineKeys(drawn, asked);
+  useArrivals(gridId, props, drawn);
   useReveal(grid.isMeasured ? props.revealId : null, entries, (index) => {
     setCursor({ id: entries[index].id, index });
     grid.scrollTo(index);
@@ -115,6 +115,8 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
     });
 
   const typeTo = (event: KeyboardEvent) => {
+    // Shift and Tab need no list of all names.
+    if (event.key.length > 1) return;
     const names = entries.map((entry) => nameOf(entry, columns[0]));
     const index = typeahead(event, names, current);
     if (index !== null) moveTo(index, 'only');
@@ -217,9 +219,9 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
         className="ui-grid-body"
         style={entries.length > 0 ? { height: `calc(${entries.length} * var(--row-height))` } : undefined}
       >
-        {grid.indexes.map((index) => (
+        {grid.indexes.map((index, at) => (
           <GridLine
-            key={entries[index].id}
+            key={keys[at]}
             gridId={gridId}
             entry={entries[index]}
             columns={columns}

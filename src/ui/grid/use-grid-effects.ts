@@ -8,14 +8,17 @@ export function useReveal<Row>(
   entries: readonly GridEntry<Row>[],
   show: (index: number) => void,
 ): void {
-  const index = id ? entries.findIndex((entry) => entry.id === id) : -1;
-  const there = index >= 0;
-  const reveal = useEffectEvent(() => {
-    if (there) show(index);
-  });
+  const shown = useRef<typeof id>(null);
+  const place = useRef(-1);
+  const reveal = useEffectEvent(show);
   useEffect(() => {
-    if (id && there) reveal();
-  }, [id, there]);
+    // The line is searched for only when it is no longer at its place.
+    if (!id) place.current = -1;
+    else if (entries[place.current]?.id !== id) place.current = entries.findIndex((entry) => entry.id === id);
+    const found = place.current >= 0 ? id : null;
+    if (found && found !== shown.current) reveal(place.current);
+    shown.current = found;
+  }, [id, entries]);
 }
 
 /** Selects the first row if nothing is selected or a new filter hides the selection. Live data never changes a selection. */

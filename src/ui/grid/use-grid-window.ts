@@ -1,16 +1,11 @@
-import { observeElementRect, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useEffect, useEffectEvent, useLayoutEffect, useState, type RefObject } from 'react';
+import { flushSync } from 'react-dom';
 
 const OVERSCAN = 8;
 /** `--row-height` at the type size for which the widths of columns are given. */
 const BASE_ROW_HEIGHT = 26;
-const UNMEASURED = { width: 800, height: 400 };
-
 /** A frame without a height is not laid out (yet): lines are drawn all the same, for whoever reads instead of looks. */
-const observeFrame = (
-  virtual: Virtualizer<HTMLDivElement, Element>,
-  tell: (rect: { width: number; height: number }) => void,
-) => observeElementRect(virtual, (rect) => tell(rect.height > 0 ? rect : UNMEASURED));
+const UNMEASURED_HEIGHT = 400;
 
 /** Measured before the first paint, so that columns do not jump. The width is 0 while the frame is not laid out. */
 function useMeasures(frame: RefObject<HTMLDivElement | null>) {
@@ -32,36 +27,57 @@ function useMeasures(frame: RefObject<HTMLDivElement | null>) {
   return { width, height, rowHeight };
 }
 
-/** Which lines are in sight, and how to bring one into sight. The current line is always drawn: focus points at it. */
+/** The lines to draw. `top` is the first line in sight, and `room` the number of lines that fit below the header. */
+const linesAround = (top: number, room: number, count: number): number[] => {
+  // The browser scrolls back only after a list has become shorter.
+  const first = Math.max(0, Math.min(top, count - room));
+  const from = Math.max(0, first - OVERSCAN);
+  return Array.from({ length: Math.min(count, first + room + OVERSCAN) - from }, (_, i) => from + i);
+};
+
+/**
+ * Which lines are in sight, and how to bring one into sight. The current line is always drawn: focus points at it. Header
+ * and lines all have one height, so drawing needs no measurement, which would make the browser lay out the page at once.
+ */
 export function useGridWindow(frame: RefObject<HTMLDivElement | null>, count: number, current: number) {
-  'use no memo'; // The virtualizer is one object that changes inside; the compiler would not see it.
   const { width, height, rowHeight } = useMeasures(frame);
-  // oxlint-disable-next-line react/incompatible-library -- left out of the compiler above
-  const virtual = useVirtualizer({
-    count,
-    getScrollElement: () => frame.current,
-    estimateSize: () => rowHeight,
-    // The header is as high as a row. A new padding also makes the virtualizer place its lines again.
-    paddingStart: rowHeight,
-    scrollPaddingStart: rowHeight,
-    overscan: OVERSCAN,
-    initialRect: UNMEASURED,
-    observeElementRect: observeFrame,
-  });
+  const [top, setTop] = useState(0);
+  useLayoutEffect(() => {
+    const element = frame.current!;
+    const follow = () => setTop(Math.floor(element.scrollTop / rowHeight));
+    // Before the next paint, or fast scrolling would show empty lines.
+    const onScroll = () => flushSync(follow);
+    follow();
+    element.addEventListener('scroll', onScroll, { passive: true });
+    return () => element.removeEventListener('scroll', onScroll);
+  }, [frame, rowHeight]);
+
+  /** Scrolls no further than needed, and returns the first line in sight. */
+  const reveal = (index: number): number => {
+    const element = frame.current;
+    if (!element?.clientHeight) return top;
+    const [least, most] = [(index + 2) * rowHeight - element.clientHeight, index * rowHeight];
+    const wanted = Math.min(most, Math.max(least, element.scrollTop));
+    if (wanted !== element.scrollTop) element.scrollTo({ top: wanted });
+    return Math.floor(wanted / rowHeight);
+  };
   // Details that expand must not cover the row that they are about.
-  const keepInSight = useEffectEvent(() => current >= 0 && virtual.scrollToIndex(current, { align: 'auto' }));
+  const keepInSight = useEffectEvent(() => current >= 0 && reveal(current));
   useEffect(() => {
     if (height > 0) keepInSight();
   }, [height]);
-  const indexes = virtual.getVirtualItems().map((item) => item.index);
-  if (current >= 0 && current < count && !indexes.includes(current)) indexes.push(current);
+
+  const fitting = (height || UNMEASURED_HEIGHT) / rowHeight;
+  const indexes = linesAround(top, Math.ceil(fitting) - 1, count);
+  const isElsewhere = current >= 0 && current < count && !indexes.includes(current);
   return {
-    indexes: indexes.filter((index) => index < count).toSorted((a, b) => a - b),
+    indexes: isElsewhere ? [...indexes, current].toSorted((a, b) => a - b) : indexes,
     isMeasured: width !== null,
     width: width ?? 0,
     /** Type grows in step with the rows. */
     scale: rowHeight / BASE_ROW_HEIGHT,
-    pageSize: () => Math.max(1, Math.floor((height || UNMEASURED.height) / rowHeight) - 2),
-    scrollTo: (index: number) => virtual.scrollToIndex(index, { align: 'auto' }),
+    pageSize: () => Math.max(1, Math.floor(fitting) - 2),
+    /** The lines are drawn with the selection, not once more after the scroll event. */
+    scrollTo: (index: number) => setTop(reveal(index)),
   };
 }

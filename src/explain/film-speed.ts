@@ -1,5 +1,7 @@
 /** The speed at which a film would show this instant: slow while something is decided, fast while machines boot. */
+import { isServing } from '../domain/vm-status.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
+import { recordsWhere } from '../store/records-where.ts';
 import { recoveryOf, type Recovery } from './recovery.ts';
 
 type FilmSpeed = 1 | 5 | 20 | 100;
@@ -19,13 +21,15 @@ const speedOf = ({ word, leftMs }: Recovery, isPlanned: boolean): FilmSpeed => {
   return word === 'Switching' || (word === 'Moving disk' && !isPlanned) ? 1 : 5;
 };
 
+const unsettled = recordsWhere('vms', (vm) => vm.migration !== null || !isServing(vm));
+
 /** Returns null while nothing is under way. */
 export const filmSpeed = (state: DatacenterState): FilmSpeed | null => {
   const { tables, at } = state;
   if (isDeciding(tables)) return 1;
   const wanted = new Set<FilmSpeed>();
   const left: number[] = [];
-  for (const vm of tables.vms.values()) {
+  for (const vm of unsettled(state)) {
     const recovery = recoveryOf(vm, state, at);
     if (!recovery || recovery.word === 'Down') continue;
     wanted.add(speedOf(recovery, vm.outage?.planned !== false));

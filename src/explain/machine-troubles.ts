@@ -5,6 +5,7 @@ import { groupState } from '../domain/records/groups.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { lunAccess } from '../store/lun-rows.ts';
+import { recordsWhere } from '../store/records-where.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
 import { formatQuantity } from '../ui/format.ts';
 import type { Around, Remedy, Trouble } from './trouble.ts';
@@ -32,13 +33,10 @@ const textOf = (vm: Vm, tables: Tables): string => {
   return failed ? 'has failed and is unavailable' : 'is unavailable';
 };
 
-const ofFailures = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
-  const { tables } = state;
-  // Mostly there is none, and nobody has to look for it among thousands.
-  if (allVmsIn(state).failed === 0) return [];
-  const down = [...tables.vms.values()].filter(
-    ({ id, outage }) => outage && !outage.planned && !explained.has(id),
-  );
+const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
+
+const ofFailures = (state: DatacenterState, { tables }: Around, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const down = failedVms(state).filter(({ id }) => !explained.has(id));
   const sinceOf = ({ outage }: Vm): number => outage?.from ?? 0;
   const alone = down.length > MOST ? [] : down;
   const stuck = alone.length > 0 ? [] : down.filter((vm) => remedyFor(vm, tables) !== null).slice(0, MOST);
@@ -74,17 +72,17 @@ const STOPPED: Partial<Record<Vm['phase']['kind'], string>> = {
   paused: 'paused',
 };
 
+const stoppedVms = recordsWhere(
+  'vms',
+  ({ phase, job, migration, outage }) =>
+    phase.kind in STOPPED && job === null && migration === null && outage?.planned !== false,
+);
+
 /** What an administrator has stopped stays so until an administrator starts it. */
-const ofStopped = (state: DatacenterState, { tables }: Around): Trouble[] => {
+const ofStopped = (state: DatacenterState): Trouble[] => {
   const { vms, serving, failed } = allVmsIn(state);
   if (vms === serving + failed) return [];
-  const by = new Map<string, Vm[]>();
-  for (const vm of tables.vms.values()) {
-    const how = STOPPED[vm.phase.kind];
-    const isMoving = vm.job !== null || vm.migration !== null;
-    if (how && !isMoving && (vm.outage === null || vm.outage.planned))
-      by.set(how, [...(by.get(how) ?? []), vm]);
-  }
+  const by = Map.groupBy(stoppedVms(state), ({ phase }) => STOPPED[phase.kind]!);
   return [...by].map(([how, all]): Trouble => {
     const [{ id }] = all;
     return {
@@ -106,4 +104,4 @@ export const machineTroubles = (
   state: DatacenterState,
   around: Around,
   explained: ReadonlySet<AnyId>,
-): Trouble[] => [...ofFailures(state, explained), ...ofStopped(state, around)];
+): Trouble[] => [...ofFailures(state, around, explained), ...ofStopped(state)];

@@ -10,6 +10,7 @@ import type { SimMs } from '../domain/units.ts';
 import { clusterHealthIn } from '../store/cluster-health.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
+import { recordsWhere } from '../store/records-where.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
 
@@ -41,14 +42,16 @@ type Hit = { vm: Vm; outage: VmOutage };
 export const lastUnplanned = ({ outage, pastOutages }: Vm): VmOutage | undefined =>
   outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
 
+const everHit = recordsWhere('vms', (vm) => lastUnplanned(vm) !== undefined);
+
 /** Those that overlap with one that is open or news; `begins`: of the whole chain of them. */
 const overlapping = (
-  tables: Tables,
+  vms: readonly Vm[],
   now: SimMs,
   first: SimMs | null,
 ): { hits: Hit[]; begins: SimMs | null } => {
   const all: Hit[] = [];
-  for (const vm of tables.vms.values()) {
+  for (const vm of vms) {
     const outage = lastUnplanned(vm);
     if (outage && (outage.to ?? now) >= now - NEWS_MS) all.push({ vm, outage });
   }
@@ -137,7 +140,7 @@ const WITHOUT_QUORUM =
 const outageOf = (state: DatacenterState): Outage | null => {
   const { tables, facts, at } = state;
   const latest = latestLoss(state);
-  const { hits, begins } = overlapping(tables, at, latest?.at ?? null);
+  const { hits, begins } = overlapping(everHit(state), at, latest?.at ?? null);
   if (begins === null) return null;
   const loss = latest && latest.at >= begins ? latest : undefined;
   const causes = causesOf(hits, loss, state);

@@ -1,10 +1,10 @@
-/** How a cluster stands, in numbers and in one sentence. */
+/** How the quorum of a cluster stands, in numbers and in one sentence. */
 import type { ClusterId } from '../domain/ids.ts';
-import type { QuorumModel } from '../domain/records/failover-cluster.ts';
+import type { Cluster, QuorumModel } from '../domain/records/failover-cluster.ts';
 import { countVotes, survivesMore, witnessName } from '../domain/quorum.ts';
-import type { DatacenterState } from './datacenter-store.ts';
-import { stableRows } from './stable-rows.ts';
-import { vmCountsIn } from './vm-rows.ts';
+import type { DatacenterState, DatacenterStore } from './datacenter-store.ts';
+import { followedRows } from './followed.ts';
+import { membershipIn } from './host-rows.ts';
 
 export type ClusterHealth = {
   id: ClusterId;
@@ -21,8 +21,6 @@ export type ClusterHealth = {
   need: number;
   witness: 'none' | 'votes' | 'does not vote';
   survives: number;
-  vms: number;
-  serving: number;
   sentence: string;
 };
 
@@ -43,40 +41,44 @@ const sentenceOf = (health: Omit<ClusterHealth, 'sentence'>): string => {
     : `${health.name} can lose ${plural(health.survives, `more ${what}`)} and stay up`;
 };
 
-export const clusterHealthIn = (state: DatacenterState): ClusterHealth[] => {
-  const { tables } = state;
-  const counts = vmCountsIn(state);
-  return [...tables.clusters.values()].map((cluster) => {
-    const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
-    const waiting = cluster.nodes.filter((id) => tables.nodes.get(id)?.phase.kind !== 'stopped').length;
-    const members = component?.members.length ?? 0;
-    const witness = cluster.witness === null ? undefined : tables.resources.get(cluster.witness);
-    const count = countVotes(
-      cluster.quorumModel,
-      cluster.nodes.length,
-      component ? members : waiting,
-      component !== undefined && witness?.state === 'Online',
-    );
-    const phase = component?.phase.kind;
-    const health: Omit<ClusterHealth, 'sentence'> = {
-      id: cluster.id,
-      name: cluster.name,
-      model: cluster.quorumModel,
-      up: component !== undefined,
-      forced: component !== undefined && cluster.forced === component.id,
-      deciding: phase === 'regrouping' ? 'regroup' : phase === 'arbitrating' ? 'arbitration' : null,
-      nodes: cluster.nodes.length,
-      members,
-      votes: count.votes,
-      total: count.total,
-      need: count.need,
-      witness: cluster.witness === null ? 'none' : count.witnessVotes ? 'votes' : 'does not vote',
-      survives: component ? survivesMore(cluster.quorumModel, count, members) : 0,
-      vms: counts.get(cluster.id)?.vms ?? 0,
-      serving: counts.get(cluster.id)?.serving ?? 0,
-    };
-    return { ...health, sentence: sentenceOf(health) };
-  });
+const healthOf = (cluster: Cluster, { tables }: DatacenterState): ClusterHealth => {
+  const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
+  const waiting = cluster.nodes.filter((id) => tables.nodes.get(id)?.phase.kind !== 'stopped').length;
+  const members = component?.members.length ?? 0;
+  const witness = cluster.witness === null ? undefined : tables.resources.get(cluster.witness);
+  const count = countVotes(
+    cluster.quorumModel,
+    cluster.nodes.length,
+    component ? members : waiting,
+    component !== undefined && witness?.state === 'Online',
+  );
+  const phase = component?.phase.kind;
+  const health: Omit<ClusterHealth, 'sentence'> = {
+    id: cluster.id,
+    name: cluster.name,
+    model: cluster.quorumModel,
+    up: component !== undefined,
+    forced: component !== undefined && cluster.forced === component.id,
+    deciding: phase === 'regrouping' ? 'regroup' : phase === 'arbitrating' ? 'arbitration' : null,
+    nodes: cluster.nodes.length,
+    members,
+    votes: count.votes,
+    total: count.total,
+    need: count.need,
+    witness: cluster.witness === null ? 'none' : count.witnessVotes ? 'votes' : 'does not vote',
+    survives: component ? survivesMore(cluster.quorumModel, count, members) : 0,
+  };
+  return { ...health, sentence: sentenceOf(health) };
 };
 
-export const clusterHealth = stableRows(clusterHealthIn);
+export const clusterHealthIn = followedRows('clusters', {
+  shared: membershipIn,
+  touched: ({ tables }, { resources = [] }) => {
+    const changed = new Set(resources);
+    return [...tables.clusters.values()].filter(({ witness }) => changed.has(witness!)).map(({ id }) => id);
+  },
+  rowOf: healthOf,
+});
+
+export const clusterHealth = (store: DatacenterStore): readonly ClusterHealth[] =>
+  clusterHealthIn(store.getState());

@@ -1,10 +1,10 @@
-/** Hosts as every view lists them; `measured-hosts.ts` has their memory, too. */
+/** Hosts as every view lists them; `measured-hosts.ts` adds what changes with every migration. */
 import type { ClusterId, HostId } from '../domain/ids.ts';
 import type { Node, NodeState } from '../domain/records/failover-cluster.ts';
 import { type Host } from '../domain/records/hardware.ts';
-import type { DatacenterState, Tables } from './datacenter-store.ts';
+import type { DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
+import { followed, followedRows } from './followed.ts';
 import { shownState } from './node-state.ts';
-import { stableRows } from './stable-rows.ts';
 import { storagePaths } from './storage-paths.ts';
 
 /** The console's words for how a host answers its management server. */
@@ -23,13 +23,11 @@ export type HostRow = {
   jobStatus: string;
   cluster: ClusterId | null;
   clusterName: string;
-  vms: number;
   ramMB: number;
   logicalCpus: number;
   /** Working ways to shared storage, and how many there are. */
   paths: number;
   ofPaths: number;
-  disks: number;
   model: string;
   install: string;
 };
@@ -74,12 +72,10 @@ const made = (host: Host, around: Around): HostRow => {
     maintenance: maintenanceOf(host),
     evacuating: host.evacuation !== null,
     cluster: host.cluster,
-    vms: host.vms.length,
     ramMB: host.ramMB,
     logicalCpus: host.logicalCpus,
     paths: paths.up,
     ofPaths: paths.of,
-    disks: host.mounted.length,
     model: host.model,
     install: host.install === 'Core' ? 'Server Core' : 'Full installation',
   };
@@ -102,30 +98,38 @@ const rowOf = (host: Host, around: Around): HostRow => {
   return next;
 };
 
-const rowsOf = (tables: Tables): HostRow[] => {
-  const newest = new Map<HostId, string>();
-  const hit = hitHosts(tables);
-  for (const job of tables.jobs.values())
+/** The state of the newest job of each host that has one. */
+const jobStates = ({ jobs }: Tables): Partial<Record<HostId, string>> => {
+  const newest: Partial<Record<HostId, string>> = {};
+  for (const job of jobs.values())
     if (job.host !== null && job.vm === null)
-      newest.set(job.host, job.state[0].toUpperCase() + job.state.slice(1));
-  return [...tables.hosts.values()].map((host) => {
+      newest[job.host] = job.state[0].toUpperCase() + job.state.slice(1);
+  return newest;
+};
+
+const lookUps = followed(
+  ({ tables }) => ({ jobs: jobStates(tables), hit: hitHosts(tables) }),
+  (_, before, { jobs, faults }) => (jobs?.length || faults?.length ? null : before),
+);
+
+/** Changes with anything that the state of a node depends on. Migrations change none of it. */
+export const membershipIn = ({ versions: { nodes, clusters, components } }: DatacenterState): number =>
+  nodes + clusters + components;
+
+export const hostRowsIn = followedRows('hosts', {
+  shared: (state) => [membershipIn(state), state.versions.faults, lookUps(state).jobs],
+  touched: (_, { hosts = [] }) => hosts,
+  rowOf: (host, state) => {
+    const { tables } = state;
+    const { jobs, hit } = lookUps(state);
     const node = host.node === null ? undefined : tables.nodes.get(host.node);
     return rowOf(host, {
       node: node ? shownState(node, tables) : null,
-      jobStatus: newest.get(host.id) ?? '',
+      jobStatus: jobs[host.id] ?? '',
       clusterName: host.cluster === null ? '' : (tables.clusters.get(host.cluster)?.name ?? ''),
       isHit: hit.has(host.id) || (node !== undefined && isSilent(node)),
     });
-  });
-};
+  },
+});
 
-const last = new WeakMap<Tables, { frames: number; rows: readonly HostRow[] }>();
-
-/** Once for a frame, however many derive something from it. */
-export const hostRowsIn = ({ tables, frames }: DatacenterState): readonly HostRow[] => {
-  let found = last.get(tables);
-  if (found?.frames !== frames) last.set(tables, (found = { frames, rows: rowsOf(tables) }));
-  return found.rows;
-};
-
-export const hostRows = stableRows(hostRowsIn);
+export const hostRows = (store: DatacenterStore): readonly HostRow[] => hostRowsIn(store.getState());

@@ -6,7 +6,8 @@ import type { ResourceState } from '../domain/records/groups.ts';
 import type { Host, Lun, StorageArray, VolumeAccess, VolumeKind } from '../domain/records/hardware.ts';
 import type { SimMs } from '../domain/units.ts';
 import { arrayFailure } from './array-health.ts';
-import type { DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
+import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
+import { followed } from './followed.ts';
 import { useDerived } from './rows.ts';
 import { same } from './same.ts';
 import { storagePaths } from './storage-paths.ts';
@@ -182,7 +183,6 @@ const hostText = (host: Host): string => {
 };
 
 type Cache = Parts & {
-  frames: number;
   /** If this changes, any row may have changed. */
   said: string;
   rows: readonly LunRow[];
@@ -194,14 +194,13 @@ const saidIn = ({ names, versions: { arrays, faults, guestClusters } }: Datacent
   [names, arrays, faults, guestClusters].join();
 
 const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
-  const { tables, frames } = state;
+  const { tables } = state;
   const parts = partsOf(tables);
   const luns = [...tables.luns.values()];
   const rows = luns.map((lun, i) => keptOr(before?.rows[i], made(lun, parts)));
   const isSame = rows.length === before?.rows.length && rows.every((row, i) => row === before.rows[i]);
   return {
     ...parts,
-    frames,
     said: saidIn(state),
     rows: isSame ? before.rows : rows,
     places: new Map(luns.map(({ id }, i) => [id, i])),
@@ -212,9 +211,9 @@ const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
 const keptOr = (old: LunRow | undefined, row: LunRow): LunRow => (old && same(old, row) ? old : row);
 
 /** Updates the rows after one frame. Returns null if more than a few rows may have changed. */
-const followed = (state: DatacenterState, before: Cache): Cache | null => {
-  const { tables, frames, changed } = state;
-  if (changed === null || frames !== before.frames + 1 || saidIn(state) !== before.said) return null;
+const afterFrame = (state: DatacenterState, before: Cache, changed: ChangedIds): Cache | null => {
+  const { tables } = state;
+  if (saidIn(state) !== before.said) return null;
   for (const id of changed.hosts ?? []) {
     const host = tables.hosts.get(id);
     if (!host || hostText(host) !== before.hosts.get(id)) return null;
@@ -233,21 +232,13 @@ const followed = (state: DatacenterState, before: Cache): Cache | null => {
     const row = keptOr(before.rows[place], made(lun, before));
     if (row !== before.rows[place]) (rows ??= [...before.rows])[place] = row;
   }
-  return { ...before, frames, rows: rows ?? before.rows };
+  return { ...before, rows: rows ?? before.rows };
 };
 
-/** One cache for each set of tables, which lives as long as the store. */
-const caches = new WeakMap<Tables, Cache>();
+const upToDate = followed(allAnew, afterFrame);
 
 /** Updates only the rows that a frame changed, because there can be thousands. Returns the same array if nothing changed. */
-export const lunRowsIn = (state: DatacenterState): readonly LunRow[] => {
-  let cache = caches.get(state.tables);
-  if (cache?.frames !== state.frames) {
-    cache = (cache && followed(state, cache)) ?? allAnew(state, cache);
-    caches.set(state.tables, cache);
-  }
-  return cache.rows;
-};
+export const lunRowsIn = (state: DatacenterState): readonly LunRow[] => upToDate(state).rows;
 
 export const lunRows = (store: DatacenterStore): readonly LunRow[] => lunRowsIn(store.getState());
 export const useLunRows = (): readonly LunRow[] => useDerived(lunRows);

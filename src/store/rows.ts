@@ -1,9 +1,10 @@
 /** Hooks over the derived rows that the first picture needs; others stand beside their rows and come with the views that show them. */
-import { useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import { clusterHealth, type ClusterHealth } from './cluster-health.ts';
 import type { DatacenterStore } from './datacenter-store.ts';
 import { useDatacenter, useStore } from './hooks.tsx';
 import { hostRows, type HostRow } from './host-rows.ts';
+import { rowsWhere } from './rows-where.ts';
 import { vmRows, type VmRow } from './vm-rows.ts';
 
 /** The function must answer with what it answered before while nothing is different. */
@@ -12,7 +13,15 @@ export const useDerived = <T>(derive: (store: DatacenterStore) => T): T => {
   return useSyncExternalStore(store.subscribe, () => derive(store));
 };
 
-export const useVmRows = (): readonly VmRow[] => useDerived(vmRows);
+export const vmRowsWhere = (test: (row: VmRow) => boolean): typeof vmRows => {
+  const filter = rowsWhere(test);
+  return (store) => filter(vmRows(store));
+};
+
+/** The rows that pass a test. Keep the test between renders, or all rows are tested again. */
+export const useVmRows = (test: (row: VmRow) => boolean): readonly VmRow[] =>
+  useDerived(useMemo(() => vmRowsWhere(test), [test]));
+
 export const useHostRows = (): readonly HostRow[] => useDerived(hostRows);
 export const useClusterHealth = (): readonly ClusterHealth[] => useDerived(clusterHealth);
 

@@ -7,7 +7,11 @@ export const same = (a: unknown, b: unknown): boolean => {
       Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => same(item, b[i]))
     );
   }
-  const keys = Object.keys(a);
-  if (keys.length !== Object.keys(b).length) return false;
-  return keys.every((key) => key in b && same(a[key as keyof typeof a], b[key as keyof typeof b]));
+  // Without lists of keys: every record of every frame passes here.
+  let count = 0;
+  for (const key in a) {
+    if (!same(a[key as keyof typeof a], b[key as keyof typeof b]) || !(key in b)) return false;
+    count += 1;
+  }
+  return count === Object.keys(b).length;
 };

@@ -8,21 +8,39 @@ import { same } from './same.ts';
 type Row = { id: string };
 
 /** The parts of the state that a derivation has looked at, as they were then. */
-type Read = Map<keyof DatacenterState, unknown>;
+type Read = Map<Part, unknown>;
+type Part = keyof DatacenterState | ((state: DatacenterState) => unknown);
 
-/** Tables are changed in place: their versions tell. */
-const partOf = (state: DatacenterState, part: keyof DatacenterState): unknown =>
-  part === 'tables' ? state.versions : state[part];
+const partOf = (state: DatacenterState, part: Part): unknown => {
+  if (typeof part === 'function') return part(state);
+  // Tables are changed in place: their versions tell.
+  return part === 'tables' ? state.versions : state[part];
+};
+
+const watches = new WeakMap<DatacenterState, { plain: DatacenterState; read: Read }>();
 
 /** Notes what is looked at, so that nobody has to list it and can list it wrongly. */
-const watched = (state: DatacenterState, read: Read): DatacenterState =>
-  new Proxy(state, {
+const watched = (state: DatacenterState, read: Read): DatacenterState => {
+  const proxy = new Proxy(state, {
     get: (target, key) => {
       const part = key as keyof DatacenterState;
       read.set(part, partOf(target, part));
       return target[part];
     },
   });
+  watches.set(proxy, { plain: state, read });
+  return proxy;
+};
+
+/** For a function that keeps its own answer: what is derived from it depends on that answer, not on all that it looked at. */
+export const asPart =
+  <T>(derive: (state: DatacenterState) => T) =>
+  (state: DatacenterState): T => {
+    const watch = watches.get(state);
+    const answer = derive(watch?.plain ?? state);
+    watch?.read.set(derive, answer);
+    return answer;
+  };
 
 const isUnchanged = (read: Read, state: DatacenterState): boolean => {
   for (const [part, then] of read) if (partOf(state, part) !== then) return false;
@@ -49,22 +67,27 @@ const memoized = <T>(
 export const stableRows = <R extends Row>(
   make: (state: DatacenterState) => readonly R[],
 ): ((store: DatacenterStore) => readonly R[]) => {
-  return memoized<readonly R[]>((state, before = []) => {
-    /** Mostly a row stands where it stood; only others are looked for by their id. */
-    let byId: Map<string, R> | null = null;
-    const oldOf = ({ id }: R, i: number): R | undefined => {
-      if (before[i]?.id === id) return before[i];
-      byId ??= new Map(before.map((row) => [row.id, row]));
-      return byId.get(id);
-    };
-    const rows = make(state).map((row, i) => {
-      if (row === before[i]) return row;
-      const old = oldOf(row, i);
-      return old && same(old, row) ? old : row;
-    });
-    const isSame = rows.length === before.length && rows.every((row, i) => row === before[i]);
-    return isSame ? before : rows;
-  });
+  const derive = memoized<{ made: readonly R[]; rows: readonly R[] }>(
+    (state, last = { made: [], rows: [] }) => {
+      const before = last.rows;
+      /** Mostly a row stands where it stood; only others are looked for by their id. */
+      let byId: Map<string, R> | null = null;
+      const oldOf = ({ id }: R, i: number): R | undefined => {
+        if (before[i]?.id === id) return before[i];
+        byId ??= new Map(before.map((row) => [row.id, row]));
+        return byId.get(id);
+      };
+      const made = make(state);
+      const rows = made.map((row, i) => {
+        if (row === last.made[i]) return before[i];
+        const old = oldOf(row, i);
+        return old && same(old, row) ? old : row;
+      });
+      const isSame = rows.length === before.length && rows.every((row, i) => row === before[i]);
+      return { made, rows: isSame ? before : rows };
+    },
+  );
+  return (store) => derive(store).rows;
 };
 
 /** One derived value, kept while it says the same. */

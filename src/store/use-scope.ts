@@ -1,8 +1,8 @@
 /** What the choice in the tree leaves of the virtual machines. */
 import { useMemo } from 'react';
 import { useEntity, useNameOf } from './hooks.tsx';
-import { useVmRows } from './rows.ts';
-import type { VmRow } from './vm-rows.ts';
+import { useDerived, vmRowsWhere } from './rows.ts';
+import { vmRows, type VmRow } from './vm-rows.ts';
 import type { AnyId, ArrayId, LunId } from '../domain/ids.ts';
 
 const lies = (row: VmRow, within: string, luns: ReadonlySet<LunId>): boolean =>
@@ -11,17 +11,23 @@ const lies = (row: VmRow, within: string, luns: ReadonlySet<LunId>): boolean =>
   row.cluster === within ||
   row.luns.some((lun) => luns.has(lun));
 
-/** The rows of a cluster, of a host or on an array, or one alone, and how to say where that is. */
-export const useScope = (within: string | null): { rows: readonly VmRow[]; where: string } => {
-  const all = useVmRows();
+export type Scope = { rowsIn: typeof vmRows; where: string };
+
+/** How to get the rows of a cluster, of a host or on an array, or one alone, and how to say where that is. */
+export const useScopeOf = (within: string | null): Scope => {
   // Not of every LUN there is: they change all the time.
   const array = useEntity('arrays', within as ArrayId | null);
   const nameOf = useNameOf();
-  const onArray = useMemo(() => new Set(array?.luns), [array?.luns]);
-  const rows = useMemo(
-    () => (within === null ? all : all.filter((row) => lies(row, within, onArray))),
-    [all, within, onArray],
-  );
+  const luns = array?.luns;
+  const rowsIn = useMemo(() => {
+    const onArray = new Set(luns);
+    return within === null ? vmRows : vmRowsWhere((row) => lies(row, within, onArray));
+  }, [within, luns]);
   // An id out of the address may be anything; what has no name is shown as it stands there.
-  return { rows, where: within === null ? '' : nameOf(within as AnyId) };
+  return { rowsIn, where: within === null ? '' : nameOf(within as AnyId) };
+};
+
+export const useScope = (within: string | null): { rows: readonly VmRow[]; where: string } => {
+  const { rowsIn, where } = useScopeOf(within);
+  return { rows: useDerived(rowsIn), where };
 };

@@ -1,6 +1,6 @@
 /** The Virtual Machines grid's rows. */
 import { APPS, GUESTS } from '../domain/guests.ts';
-import type { ClusterId, HostId, LunId, VmId } from '../domain/ids.ts';
+import type { ClusterId, HostId, JobId, LunId, VmId } from '../domain/ids.ts';
 import type { NameOf } from '../domain/fact-text.ts';
 import type { GuestCluster } from '../domain/guest-clusters.ts';
 import type { Group } from '../domain/records/groups.ts';
@@ -8,7 +8,8 @@ import type { Job } from '../domain/records/management.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import { isServing, vmHost, vmStatus, type VmStatus } from '../domain/vm-status.ts';
-import type { DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
+import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
+import { followed, numberOf } from './followed.ts';
 import { activityOf, activityProgress, activityText, coldBootText } from './vm-activity.ts';
 import { roleText } from './guest-role.ts';
 import { nameOfIn } from './name-of.ts';
@@ -86,19 +87,33 @@ type Given = {
   names: number;
 };
 /** A row with what it was made from; one that moves says something else at another instant. */
-type Kept = Given & { row: VmRow; moves: boolean };
+type Kept = { given: Given; row: VmRow; moves: boolean };
 type Parts = { tables: Tables; at: SimMs; nameOf: NameOf };
 
-const made = (given: Given, { tables, at, nameOf }: Parts): Kept => {
+/** The cells that can change while the records of a machine stay the same. */
+const passing = ({ vm, group, job }: Given, { tables, at }: Parts) => {
+  const activity = activityOf(vm, tables, at);
+  const status = statusOf(vm, group?.owner ? tables.nodes.get(group.owner)?.host : undefined, tables);
+  const mark = coldBootText(vm, at);
+  return {
+    status,
+    mark,
+    activity: activityText(activity) || (waitsItsTurn(job) ? 'Waiting for live migration' : ''),
+    progress: activityProgress(activity),
+    moves: activity.kind !== 'none' || mark !== '' || status === LOST_HOST,
+  };
+};
+
+const made = (given: Given, parts: Parts): Kept => {
   const { vm, group, job, guests } = given;
+  const { tables, nameOf } = parts;
   const host = vmHost(vm.phase);
   const owner = group?.owner ? tables.nodes.get(group.owner) : undefined;
-  const activity = activityOf(vm, tables, at);
-  const mark = coldBootText(vm, at);
+  const { status, activity, progress, mark, moves } = passing(given, parts);
   const row: VmRow = {
     id: vm.id,
     name: vm.name,
-    status: statusOf(vm, owner?.host, tables),
+    status,
     serving: isServing(vm),
     jobStatus: jobText(job),
     host,
@@ -106,8 +121,8 @@ const made = (given: Given, { tables, at, nameOf }: Parts): Kept => {
     ownerName: owner?.name ?? '',
     place: host ?? owner?.host ?? vm.lastHost,
     cluster: group?.cluster ?? null,
-    activity: activityText(activity) || (waitsItsTurn(job) ? 'Waiting for live migration' : ''),
-    progress: activityProgress(activity),
+    activity,
+    progress,
     mark,
     ramMB: vm.ramMB,
     dynamicMemory: vm.dynamicMemory !== null,
@@ -119,11 +134,18 @@ const made = (given: Given, { tables, at, nameOf }: Parts): Kept => {
     downSince: vm.outage?.from ?? null,
     failed: vm.outage !== null && !vm.outage.planned,
   };
-  return { ...given, row, moves: activity.kind !== 'none' || mark !== '' || row.status === LOST_HOST };
+  return { given, row, moves };
 };
 
-const holds = (kept: Kept, { vm, group, guests, job, names }: Given): boolean =>
-  !kept.moves &&
+/** The row of the same records at another instant. */
+const retimed = ({ given, row }: Kept, parts: Parts): Kept => {
+  const { status, activity, progress, mark, moves } = passing(given, parts);
+  const isSame =
+    status === row.status && activity === row.activity && progress === row.progress && mark === row.mark;
+  return { given, moves, row: isSame ? row : { ...row, status, activity, progress, mark } };
+};
+
+const holds = (kept: Given, { vm, group, guests, job, names }: Given): boolean =>
   kept.vm === vm &&
   kept.group === group &&
   kept.guests === guests &&
@@ -146,7 +168,6 @@ const countIn = (counts: Map<ClusterId | null, VmCount>, row: VmRow, by: 1 | -1)
 };
 
 type Cache = {
-  frames: number;
   at: SimMs;
   names: number;
   rows: readonly VmRow[];
@@ -155,7 +176,7 @@ type Cache = {
   places: ReadonlyMap<VmId, number>;
   /** Whose rows say something else at another instant. */
   moving: Set<VmId>;
-  newest: ReadonlyMap<VmId, Job>;
+  newest: Map<VmId, Job>;
   /** Kept up with the rows, so that nobody counts thousands again because of a few. */
   counts: Map<ClusterId | null, VmCount>;
   largestMB: number;
@@ -171,13 +192,13 @@ const givenFor = (vm: Vm, newest: ReadonlyMap<VmId, Job>, { tables, names }: Dat
 
 /** The very same row while it says the same. */
 const keptFor = (given: Given, one: Kept | undefined, parts: Parts, isBack = false): Kept => {
-  if (one && !isBack && holds(one, given)) return one;
+  if (one && holds(one.given, given)) return one.moves || isBack ? retimed(one, parts) : one;
   const next = made(given, parts);
   return one && same(one.row, next.row) ? { ...next, row: one.row } : next;
 };
 
 const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
-  const { tables, at, names, frames } = state;
+  const { tables, at, names } = state;
   const parts = { tables, at, nameOf: nameOfIn(tables) };
   const newest = newestJobs(tables);
   // An instant before the last one may have marks that were gone already.
@@ -198,7 +219,6 @@ const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
   const isSame = rows.length === before?.rows.length && rows.every((row, i) => row === before.rows[i]);
   const largestMB = rows.reduce((most, { ramMB }) => Math.max(most, ramMB), 0);
   return {
-    frames,
     at,
     names,
     largestMB,
@@ -211,60 +231,67 @@ const allAnew = (state: DatacenterState, before: Cache | undefined): Cache => {
   };
 };
 
-/** Whose newest job is another one than before. */
-const withOtherJobs = (newest: ReadonlyMap<VmId, Job>, before: ReadonlyMap<VmId, Job>): VmId[] => [
-  ...[...newest].filter(([vm, job]) => before.get(vm) !== job).map(([vm]) => vm),
-  ...[...before.keys()].filter((vm) => !newest.has(vm)),
-];
+/** Brings the newest job of each machine up to date, and returns the machines for which that is another one. */
+const followJobs = (newest: Map<VmId, Job>, changed: readonly JobId[], tables: Tables): VmId[] => {
+  const jobs = changed.flatMap((id) => tables.jobs.get(id) ?? []);
+  const vms: VmId[] = [];
+  // Old jobs are dropped, and a machine may be left with an earlier one.
+  const isDropped = jobs.length < changed.length;
+  if (isDropped)
+    for (const [vm, job] of newest)
+      if (!tables.jobs.has(job.id)) {
+        newest.delete(vm);
+        vms.push(vm);
+      }
+  for (const job of isDropped ? tables.jobs.values() : jobs) {
+    const known = job.vm && newest.get(job.vm);
+    if (job.vm === null || known === job || (known && numberOf(known.id) > numberOf(job.id))) continue;
+    newest.set(job.vm, job);
+    vms.push(job.vm);
+  }
+  return vms;
+};
 
-/** Machines whose row may say something else after the last frame. */
-const touched = ({ tables, changed }: DatacenterState, before: Cache, newest: Cache['newest']): Set<VmId> => {
-  const vms = new Set(before.moving);
-  for (const id of changed?.vms ?? []) vms.add(id);
-  for (const id of withOtherJobs(newest, before.newest)) vms.add(id);
-  for (const group of changed?.groups ?? [])
+/** Machines whose records the last frame changed. */
+const touched = (tables: Tables, changed: ChangedIds, newest: Cache['newest']): Set<VmId> => {
+  const vms = new Set([...(changed.vms ?? []), ...followJobs(newest, changed.jobs ?? [], tables)]);
+  for (const group of changed.groups ?? [])
     for (const id of tables.groups.get(group)?.resources ?? []) {
       const vm = tables.resources.get(id)?.vm;
       if (vm) vms.add(vm);
     }
-  for (const id of changed?.guestClusters ?? [])
+  for (const id of changed.guestClusters ?? [])
     for (const { vm } of tables.guestClusters.get(id)?.members ?? []) vms.add(vm);
   return vms;
 };
 
 /** After one frame; null when it may have changed more than some rows. */
-const followed = (state: DatacenterState, before: Cache): Cache | null => {
-  const { tables, at, names, frames, changed } = state;
-  const isNext = changed !== null && frames === before.frames + 1 && at >= before.at;
-  if (!isNext || names !== before.names || tables.vms.size !== before.rows.length) return null;
+const afterFrame = (state: DatacenterState, before: Cache, changed: ChangedIds): Cache | null => {
+  const { tables, at, names } = state;
+  if (at < before.at || names !== before.names || tables.vms.size !== before.rows.length) return null;
   const parts = { tables, at, nameOf: nameOfIn(tables) };
-  const newest = newestJobs(tables);
+  const { newest, kept, moving } = before;
+  const others = touched(tables, changed, newest);
   let rows: VmRow[] | null = null;
-  for (const id of touched(state, before, newest)) {
-    const vm = tables.vms.get(id);
-    const place = before.places.get(id);
-    // One is gone and another one came.
-    if (vm === undefined || place === undefined) return null;
-    // Another virtual machine may be the largest now.
-    if (vm.ramMB !== before.rows[place].ramMB) return null;
-    const one = keptFor(givenFor(vm, newest, state), before.kept.get(id), parts);
-    before.kept.set(id, one);
-    if (one.moves) before.moving.add(id);
-    else before.moving.delete(id);
-    const old = before.rows[place];
+  for (const id of [...others, ...[...moving].filter((one) => !others.has(one))]) {
+    const was = kept.get(id);
+    const vm = others.has(id) ? tables.vms.get(id) : was?.given.vm;
+    // One is gone and another one came, or another virtual machine may be the largest now.
+    if (vm === undefined || vm.ramMB !== was?.row.ramMB) return null;
+    const one = keptFor(others.has(id) ? givenFor(vm, newest, state) : was.given, was, parts);
+    kept.set(id, one);
+    if (one.moves) moving.add(id);
+    else moving.delete(id);
+    const old = was.row;
     if (one.row === old) continue;
-    (rows ??= [...before.rows])[place] = one.row;
+    (rows ??= before.rows.slice())[before.places.get(id)!] = one.row;
     countIn(before.counts, old, -1);
     countIn(before.counts, one.row, 1);
   }
-  return { ...before, frames, at, rows: rows ?? before.rows, newest };
+  return { ...before, at, rows: rows ?? before.rows };
 };
 
-const updated = (state: DatacenterState, before: Cache | undefined): Cache =>
-  (before && followed(state, before)) ?? allAnew(state, before);
-
-/** By its tables: they live as long as the mirror does. */
-const caches = new WeakMap<Tables, Cache>();
+const upToDate = followed(allAnew, afterFrame);
 
 export const vmRowIn = (state: DatacenterState, id: VmId): VmRow | undefined =>
   upToDate(state).kept.get(id)?.row;
@@ -286,15 +313,6 @@ export const allVmsIn = (state: DatacenterState): VmCount => {
     all.dynamic += dynamic;
   }
   return all;
-};
-
-const upToDate = (state: DatacenterState): Cache => {
-  let cache = caches.get(state.tables);
-  if (cache?.frames !== state.frames) {
-    cache = updated(state, cache);
-    caches.set(state.tables, cache);
-  }
-  return cache;
 };
 
 /**

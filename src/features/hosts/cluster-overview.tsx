@@ -3,6 +3,7 @@ import { OS_NAMES } from '../../domain/cluster-os.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
+import { useCountedClusters } from '../../store/counted-clusters.ts';
 import { useAll, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Explained } from '../../ui/explained.tsx';
 import { formatQuantity } from '../../ui/format.ts';
@@ -95,13 +96,14 @@ function Configuration({ health }: { health: ClusterHealth }) {
   const nameOf = useNameOf();
   const networks = useAll('networks').filter(({ id }) => cluster?.networks.includes(id));
   const hosts = useAll('hosts').filter((host) => host.cluster === health.id);
-  if (!cluster) return null;
+  const counts = useCountedClusters().find(({ id }) => id === health.id);
+  if (!cluster || !counts) return null;
   return (
     <PropertyList
       title="Cluster"
       properties={[
         { name: 'Nodes', word: 'node', value: `${health.members} of ${health.nodes} active` },
-        { name: 'Virtual machines', value: `${health.serving} of ${health.vms} available` },
+        { name: 'Virtual machines', value: `${counts.serving} of ${counts.vms} available` },
         { name: 'Core group', word: 'group', value: core?.owner ? `On ${nameOf(core.owner)}` : 'No owner' },
         { name: 'Heartbeat', word: 'heartbeat', value: beatText(cluster.heartbeat) },
         ...(crossesSubnets(networks, hosts)

@@ -1,7 +1,10 @@
+import { useCallback } from 'react';
 import { nodeStateSince } from '../../domain/records/failover-cluster.ts';
+import type { Group } from '../../domain/records/groups.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { HostRow } from '../../store/host-rows.ts';
-import { useAll, useEntity } from '../../store/hooks.tsx';
+import { useEntity } from '../../store/hooks.tsx';
+import { useRecordsWhere } from '../../store/records-where.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { NODE_STATES } from './host-columns.tsx';
@@ -10,7 +13,9 @@ import { NODE_STATES } from './host-columns.tsx';
 export function HostNode({ row }: { row: HostRow }) {
   const host = useEntity('hosts', row.id);
   const node = useEntity('nodes', host?.node);
-  const groups = useAll('groups').filter(({ owner }) => owner !== null && owner === node?.id);
+  const id = node?.id;
+  const isOwned = useCallback(({ owner }: Group) => owner === id, [id]);
+  const groups = useRecordsWhere('groups', isOwned);
   const clock = useClockText();
   if (!node || row.node === null)
     return (

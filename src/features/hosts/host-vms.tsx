@@ -1,3 +1,4 @@
+import { useCallback } from 'react';
 import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import type { HostMemory } from '../../store/host-memory.ts';
 import type { HostRow } from '../../store/host-rows.ts';
@@ -68,7 +69,7 @@ const emptyText = ({ status, node }: HostRow): string => {
 
 /** Virtual machines that are running on the host, and those that are off and would start there. */
 export function HostVms({ host, goTo }: Pick<ViewProps, 'goTo'> & { host: HostRow }) {
-  const vms = useVmRows().filter(({ place }) => place === host.id);
+  const vms = useVmRows(useCallback(({ place }: VmRow) => place === host.id, [host.id]));
   const memory = useHostMemory(host.id);
   const isDynamic = vms.some(({ dynamicMemory }) => dynamicMemory);
   return (

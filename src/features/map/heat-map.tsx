@@ -1,10 +1,10 @@
 /** More than 16 hosts: one box for each, in the color of its state. */
 import { memo } from 'react';
 import type { Host } from '../../domain/records/hardware.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
-import { useNameOf } from '../../store/hooks.tsx';
-import { useDerived } from '../../store/rows.ts';
-import { stableRows } from '../../store/stable-rows.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { followedRows } from '../../store/followed.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { membershipIn } from '../../store/host-rows.ts';
 import { formatQuantity } from '../../ui/format.ts';
 import { FrameHead } from './frame-head.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
@@ -15,7 +15,7 @@ import type { Frame } from '../../explain/picture/topology.ts';
 import './heat-map.css';
 
 /** Without a time, so that hundreds of boxes are not made again with each frame; the text has no percentage. */
-const rowOf = (host: Host, tables: Tables) => {
+const rowOf = (host: Host, { tables }: DatacenterState) => {
   const { tone, text } = hostLook(host, tables, null);
   const vms = host.vms.length;
   return {
@@ -27,14 +27,18 @@ const rowOf = (host: Host, tables: Tables) => {
   };
 };
 
-const heatRows = stableRows(({ tables }) => [...tables.hosts.values()].map((host) => rowOf(host, tables)));
+const heatRows = followedRows('hosts', {
+  shared: membershipIn,
+  touched: (_, { hosts = [] }) => hosts,
+  rowOf,
+});
 
 /** Room for the shape and the number of virtual machines. */
 const BESIDE_NAME = 52;
 
 export function HeatMap({ frames, pane, small }: { frames: readonly Frame[]; pane: Pane; small: boolean }) {
   const nameOf = useNameOf();
-  const rows = new Map(useDerived(heatRows).map((row) => [row.id, row]));
+  const rows = new Map(useDatacenter(heatRows).map((row) => [row.id, row]));
   const names = small ? [] : frames.flatMap(({ hosts }) => hosts.map(nameOf));
   return (
     <div

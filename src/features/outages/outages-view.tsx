@@ -59,13 +59,13 @@ const useOutages = (within: string | null) => {
   const newest = useDatacenter((state) => state.facts.at(-1)?.id ?? 0);
   const { rows: all, page, ...list } = useAllOutages(vm, newest);
   const { rows: machines, where } = useScope(within);
-  const rows = useMemo(() => {
-    const ids = new Set<string>(machines.map(({ id }) => id));
-    return (within === null || vm !== null ? [...all] : all.filter((row) => ids.has(row.vm))).sort(
-      newestFirst,
-    );
-  }, [all, machines, within, vm]);
   const isWhole = within === null || vm !== null;
+  const sorted = useMemo(() => all.toSorted(newestFirst), [all]);
+  const rows = useMemo(() => {
+    if (isWhole) return sorted;
+    const ids = new Set<string>(machines.map(({ id }) => id));
+    return sorted.filter((row) => ids.has(row.vm));
+  }, [sorted, machines, isWhole]);
   return { ...list, rows, where, sum: isWhole && page !== null ? page.downtime : sumOf(rows) };
 };
 

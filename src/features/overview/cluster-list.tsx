@@ -1,8 +1,7 @@
 /** How each cluster stands, and who votes. Of many clusters, those that are missing something come first. */
 import { useState } from 'react';
-import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
-import { useClusterHealth } from '../../store/rows.ts';
+import { useCountedClusters, type CountedCluster } from '../../store/counted-clusters.ts';
 import { useVoters, type Voter } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -13,10 +12,10 @@ import { Section } from './section.tsx';
 
 const MOST = 3;
 
-const missing = ({ total, votes, vms, serving }: ClusterHealth): number => total - votes + vms - serving;
+const missing = ({ total, votes, vms, serving }: CountedCluster): number => total - votes + vms - serving;
 
 export function ClusterList({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const clusters = useClusterHealth();
+  const clusters = useCountedClusters();
   const [showsAll, showAll] = useState(false);
   if (clusters.length === 0) return null;
   const hasMore = clusters.length > MOST;
@@ -37,7 +36,7 @@ const statusOf = ({ state }: Voter): Status => {
   return state === 'Joining' || state === 'Coming online' ? 'busy' : 'error';
 };
 
-function Cluster({ health, goTo }: { health: ClusterHealth } & Pick<ViewProps, 'goTo'>) {
+function Cluster({ health, goTo }: { health: CountedCluster } & Pick<ViewProps, 'goTo'>) {
   const { id, name, up, members, nodes, votes, total, need, serving, vms } = health;
   const voters = useVoters(id);
   const troubled = voters.filter((voter) => !voter.votes || voter.state === 'No heartbeat');

@@ -1,9 +1,11 @@
+import { useCallback } from 'react';
 import type { HostId, LunId } from '../../domain/ids.ts';
 import type { Resource } from '../../domain/records/groups.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useAll, useEntity, useNameOf } from '../../store/hooks.tsx';
+import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import type { LunRow } from '../../store/lun-rows.ts';
+import { useRecordsWhere } from '../../store/records-where.ts';
 import { formatMB } from '../../ui/format.ts';
 import { Explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -118,8 +120,10 @@ function Access({ row }: { row: LunRow }) {
   return row.accessSince === null ? row.access : `${row.access}, since ${clock(row.accessSince)}`;
 }
 
-const useDisk = (lun: LunId): Resource | undefined =>
-  useAll('resources').find((resource) => resource.type === 'Physical Disk' && resource.lun === lun);
+const useDisk = (lun: LunId): Resource | undefined => {
+  const isDisk = useCallback((one: Resource) => one.type === 'Physical Disk' && one.lun === lun, [lun]);
+  return useRecordsWhere('resources', isDisk)[0];
+};
 
 const NO_DISK: Record<LunRow['kind'], string> = {
   plain: 'Not clustered: this disk cannot fail over',

@@ -1,3 +1,4 @@
+import { useCallback } from 'react';
 import { diskName } from '../../domain/disk-places.ts';
 import { allFilesMB } from '../../domain/file-sizes.ts';
 import type { LunId, VmId } from '../../domain/ids.ts';
@@ -42,7 +43,7 @@ const columnsFor = (goTo: ViewProps['goTo'], lun: LunId): TableColumn<VmRow>[] =
 export function LunVms({ row, goTo }: LunVmsProps) {
   const nameOf = useNameOf();
   const cluster = useEntity('clusters', row.cluster);
-  const vms = useVmRows().filter(({ luns }) => luns.includes(row.id));
+  const vms = useVmRows(useCallback(({ luns }: VmRow) => luns.includes(row.id), [row.id]));
   const others = [...new Set(vms.flatMap(({ luns }) => luns))].filter((lun) => lun !== row.id).map(nameOf);
   const { risky, text } = sharingOf({
     name: row.name,

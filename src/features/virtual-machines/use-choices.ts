@@ -3,7 +3,7 @@ import { useMigrationTargets } from '../../client/queries.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { freeMemory, memoryOn } from '../../store/host-memory.ts';
-import { useAll, useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { shownState } from '../../store/node-state.ts';
 import type { Kind } from './phases.ts';
 import { plansOf, type Plans } from './plans.ts';
@@ -25,6 +25,19 @@ const circumstances =
     return [machines.join(';'), nodes, quorum, [...tables.faults.keys()], others].join('|');
   };
 
+/** The machines that would go along to any of the targets. */
+const alongIn = (targets: Parameters<typeof plansOf>[1]): VmId[] =>
+  targets.flat().flatMap(({ along }) => along.map(({ vm }) => vm));
+
+/** The memory that a machine has moves with it, not the memory that it would start with. */
+const sizesOf = (ids: readonly VmId[], { tables, at }: DatacenterState) =>
+  [...new Set(ids)].flatMap((id) => {
+    const vm = tables.vms.get(id);
+    const host = vm?.dynamicMemory && tables.hosts.get(vm.lastHost);
+    const memory = host ? memoryOn(host, tables, at)[id] : undefined;
+    return memory ? { id, ramMB: memory.assignedMB } : (vm ?? []);
+  });
+
 export type Ways = { quick: Plans; live: Plans };
 
 /** The possible targets of these machines, by either way; null while they are not known yet. */
@@ -35,22 +48,16 @@ export const useChoices = (ids: readonly VmId[]) => {
   const [last, keep] = useState(answer);
   if (answer !== null && answer !== last) keep(answer);
   const targets = answer ?? last;
-  const all = useAll('vms');
-  const { tables, at } = useStore().getState();
+  const state = useDatacenter((all) => all);
   const vms = ids.flatMap((id) => {
-    const vm = tables.vms.get(id);
-    return vm ? { ...vm, antiAffinity: vm.group ? tables.groups.get(vm.group)?.antiAffinity : [] } : [];
+    const vm = state.tables.vms.get(id);
+    return vm ? { ...vm, antiAffinity: vm.group ? state.tables.groups.get(vm.group)?.antiAffinity : [] } : [];
   });
   const free = (id: HostId) => {
-    const host = tables.hosts.get(id);
-    return host?.power.kind === 'on' ? Math.max(0, freeMemory(host, tables)) : null;
+    const host = state.tables.hosts.get(id);
+    return host?.power.kind === 'on' ? Math.max(0, freeMemory(host, state.tables)) : null;
   };
-  // What it has goes along, not what it would start with.
-  const sized = all.map((vm) => {
-    const host = vm.dynamicMemory && tables.hosts.get(vm.lastHost);
-    const memory = host ? memoryOn(host, tables, at)[vm.id] : undefined;
-    return memory ? { id: vm.id, ramMB: memory.assignedMB } : vm;
-  });
+  const sized = sizesOf([...ids, ...alongIn(targets ?? [])], state);
   const complete = targets !== null && vms.length === ids.length;
   const by = (kind: Kind): Plans => plansOf(vms, targets ?? [], free, sized, kind);
   const ways: Ways | null = complete ? { quick: by('quick'), live: by('live') } : null;

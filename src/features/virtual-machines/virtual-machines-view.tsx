@@ -1,11 +1,12 @@
 /** Every virtual machine: what it does, what can be done with it, and all about the chosen one. */
-import { useState, type ReactNode } from 'react';
+import { useState, type ComponentProps, type ReactNode } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
 import type { VmId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { useScope } from '../../store/use-scope.ts';
+import { useDerived } from '../../store/rows.ts';
+import { useScopeOf, type Scope } from '../../store/use-scope.ts';
 import { largestVmMB, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { formatCount, formatQuantity } from '../../ui/format.ts';
@@ -37,7 +38,8 @@ type VirtualMachinesProps = ViewProps & {
 export function VirtualMachinesView(props: VirtualMachinesProps) {
   const { selected, onSelect, tab, onTab, query, onQuery, within, goTo, slots } = props;
   const { onInject, onCommand } = props;
-  const { rows, where } = useScope(within);
+  const { rowsIn, where } = useScopeOf(within);
+  const count = useDerived((store) => rowsIn(store).length);
   const { selection, revealId, change: setSelection } = useSelection(selected, onSelect);
   const [dialog, setDialog] = useState<VmDialogOf | null>(null);
   const [shown, setShown] = useState(0);
@@ -60,7 +62,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
       <ViewLayout
         title="Virtual Machines"
         rows={room}
-        count={countText(shown, rows.length, where)}
+        count={countText(shown, count, where)}
         tools={
           <>
             <SearchBox value={query} onChange={onQuery} />
@@ -69,10 +71,10 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
           </>
         }
         main={
-          <PersistentGrid
+          <LiveGrid
             label="Virtual machines"
             memory={memory}
-            rows={rows}
+            rowsIn={rowsIn}
             getRowId={rowId}
             selection={selection}
             onSelectionChange={setSelection}
@@ -112,6 +114,13 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
       )}
     </>
   );
+}
+
+type LiveGridProps = Omit<ComponentProps<typeof PersistentGrid<VmRow>>, 'rows'> & Pick<Scope, 'rowsIn'>;
+
+/** Rows change with nearly every frame. Only this part follows them, so the panes around it are not drawn again. */
+function LiveGrid({ rowsIn, ...props }: LiveGridProps) {
+  return <PersistentGrid {...props} rows={useDerived(rowsIn)} />;
 }
 
 type DetailParts = Pick<VirtualMachinesProps, 'selected' | 'tab' | 'onTab' | 'goTo' | 'slots'> & {

@@ -15,8 +15,6 @@ export const healthOf = (number: number, more: Partial<ClusterHealth> = {}): Clu
   need: 3,
   witness: 'votes',
   survives: 2,
-  vms: 4,
-  serving: 4,
   sentence: `CLUSTER${number} can lose 2 more votes and stay up`,
   ...more,
 });

@@ -1,0 +1,23 @@
+/**
+ * Returns a filter for a list of which few rows change at a time. It tests only rows that are other objects than in its last
+ * call, and answers with the same array while those that pass are the same.
+ */
+export const rowsWhere = <Row>(test: (row: Row) => boolean): ((rows: readonly Row[]) => readonly Row[]) => {
+  const passed: boolean[] = [];
+  let before: readonly Row[] = [];
+  let found: readonly Row[] = [];
+  return (rows) => {
+    if (rows === before) return found;
+    let isDifferent = passed.splice(rows.length).includes(true);
+    for (let place = 0; place < rows.length; place += 1) {
+      // With `===`, V8 reads each row to check its type.
+      if (Object.is(rows[place], before[place])) continue;
+      const passes = test(rows[place]);
+      isDifferent ||= passes || passed[place];
+      passed[place] = passes;
+    }
+    before = rows;
+    if (isDifferent) found = rows.filter((_, place) => passed[place]);
+    return found;
+  };
+};

@@ -53,6 +53,8 @@ export type DatacenterInfo = {
 };
 
 export type Changed = { [K in Kind]?: EntityOf<K>[] };
+/** Of each record its id, and the fields that are different from what was sent last. */
+export type Patched = { [K in Kind]?: (Partial<EntityOf<K>> & { id: IdOf<K> })[] };
 export type Removed = { [K in Kind]?: IdOf<K>[] };
 
 /** How many events a window mirrors. A new window gets as many, so that all windows derive the same from them. */
@@ -67,6 +69,8 @@ export type Frame = Partial<Viewpoint> & {
   at: SimMs;
   transport: Transport;
   changed: Changed;
+  /** Changed records that are not sent whole. Never in a full frame. */
+  patched?: Patched;
   removed: Removed;
   /** New facts, oldest first; in a full frame the newest `FACTS_KEPT`. */
   facts: Fact[];

@@ -9,7 +9,7 @@ import type { SimMs } from '../domain/units.ts';
 import type { DatacenterInfo, Frame, Transport, Viewpoint } from '../protocol/frames.ts';
 import { FACTS_KEPT } from '../protocol/frames.ts';
 import type { LinkStatus } from '../protocol/messages.ts';
-import { same } from './same.ts';
+import { same } from '../domain/same.ts';
 
 export type Tables = { [K in Kind]: Map<IdOf<K>, EntityOf<K>> };
 
@@ -95,6 +95,12 @@ const applyKind = <K extends Kind>(table: Map<IdOf<K>, EntityOf<K>>, frame: Fram
     if (frame.full) table.delete(entity.id);
     table.set(entity.id, isSame ? before : entity);
     if (!isSame) note(entity.id, before, entity);
+  }
+  for (const patch of (frame.patched?.[kind] ?? []) as { id: IdOf<K> }[]) {
+    const before = table.get(patch.id)!;
+    const entity = { ...before, ...patch };
+    table.set(patch.id, entity);
+    note(patch.id, before, entity);
   }
   return different;
 };

@@ -1,7 +1,7 @@
 /** Values that are kept up frame by frame, so that a frame costs what it changed and not what exists. */
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { ChangedIds, DatacenterState, Tables } from './datacenter-store.ts';
-import { same } from './same.ts';
+import { same } from '../domain/same.ts';
 import { asPart } from './stable-rows.ts';
 
 export type Derive<T> = (state: DatacenterState) => T;

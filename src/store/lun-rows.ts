@@ -9,7 +9,7 @@ import { arrayFailure } from './array-health.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
 import { followed } from './followed.ts';
 import { useDerived } from './rows.ts';
-import { same } from './same.ts';
+import { same } from '../domain/same.ts';
 import { storagePaths } from './storage-paths.ts';
 
 export type LunRow = {

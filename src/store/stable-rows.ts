@@ -3,7 +3,7 @@
  * again only the rows that changed.
  */
 import type { DatacenterState, DatacenterStore } from './datacenter-store.ts';
-import { same } from './same.ts';
+import { same } from '../domain/same.ts';
 
 type Row = { id: string };
 

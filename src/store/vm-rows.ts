@@ -13,7 +13,7 @@ import { followed, numberOf } from './followed.ts';
 import { activityOf, activityProgress, activityText, coldBootText } from './vm-activity.ts';
 import { roleText } from './guest-role.ts';
 import { nameOfIn } from './name-of.ts';
-import { same } from './same.ts';
+import { same } from '../domain/same.ts';
 
 export type VmRow = {
   id: VmId;

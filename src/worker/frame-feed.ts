@@ -3,6 +3,7 @@ import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } fr
 import { fullContent } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock } from './environment.ts';
+import { createPatcher } from './patches.ts';
 import type { Windows } from './windows.ts';
 
 /** Ten frames per second. Views calculate movement between frames from the times in the objects. */
@@ -40,6 +41,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
   let postedAt = Number.NEGATIVE_INFINITY;
   let posted: { at: number; now?: number; transport: Transport } | null = null;
   let waiting = false;
+  let patch = createPatcher();
 
   const delta = ({ engine, transport, tree, epoch, past }: FrameSource): Frame | null => {
     const { changed, removed, facts } = engine.takeChanges();
@@ -60,7 +62,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
       full: false,
       at,
       transport,
-      changed,
+      ...patch(changed, removed),
       removed,
       facts,
       datacenter: null,
@@ -110,6 +112,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
     flush,
     reset: () => {
       posted = null;
+      patch = createPatcher();
       for (const window of windows.awake()) window.needsFull = true;
     },
   };

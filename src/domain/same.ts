@@ -1,4 +1,4 @@
-/** Whether two pieces of plain data say the same: then the old one stays, and nothing that shows it is drawn again. */
+/** Whether two pieces of plain data say the same. */
 export const same = (a: unknown, b: unknown): boolean => {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,5 +1,5 @@
 /** Every virtual machine: what it does, what can be done with it, and all about the chosen one. */
-import { useState, type ComponentProps, type ReactNode } from 'react';
+import { useDeferredValue, useState, type ComponentProps } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
 import type { VmId } from '../../domain/ids.ts';
@@ -11,7 +11,7 @@ import { largestVmMB, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { formatCount, formatQuantity } from '../../ui/format.ts';
 import { later } from '../../ui/later.tsx';
-import { DialogPart } from '../../ui/part.tsx';
+import { AboutProvider, DialogPart } from '../../ui/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
@@ -90,7 +90,18 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             emptyText={<NoMachines where={where} goTo={goTo} />}
           />
         }
-        details={details({ selected, of: selection.size, tab, onTab, goTo, slots })}
+        details={
+          selected === null ? null : (
+            <Details
+              selected={selected}
+              of={selection.size}
+              tab={tab}
+              onTab={onTab}
+              goTo={goTo}
+              slots={slots}
+            />
+          )
+        }
         longDetails={tab?.startsWith('why')}
         sections={[
           {
@@ -123,13 +134,25 @@ function LiveGrid({ rowsIn, ...props }: LiveGridProps) {
   return <PersistentGrid {...props} rows={useDerived(rowsIn)} />;
 }
 
-type DetailParts = Pick<VirtualMachinesProps, 'selected' | 'tab' | 'onTab' | 'goTo' | 'slots'> & {
+type DetailsProps = Pick<VirtualMachinesProps, 'tab' | 'onTab' | 'goTo' | 'slots'> & {
+  selected: string;
   of: number;
 };
 
-const details = ({ selected, ...rest }: DetailParts): ReactNode =>
+/** The details of another row are drawn after its selection is painted, so that the list answers a key at once. */
+function Details({ selected, of, tab, onTab, goTo, slots }: DetailsProps) {
+  const earlier = useDeferredValue(selected);
+  // A link to a tab can name an outage, which must not meet the machine before.
+  const isSameTab = useDeferredValue(tab) === tab;
   // An id out of the address may be anything; details say so when there is no such machine.
-  selected === null ? null : <VmDetails id={selected as VmId} {...rest} />;
+  const id = (isSameTab ? earlier : selected) as VmId;
+  return (
+    // An error in a tab is left behind when these details change, which is later than the address.
+    <AboutProvider value={`${id} ${tab}`}>
+      <VmDetails id={id} of={of} tab={tab} onTab={onTab} goTo={goTo} slots={slots} />
+    </AboutProvider>
+  );
+}
 
 const countText = (shown: number, all: number, where: string): string => {
   const count = shown === all ? formatCount(all) : `${formatCount(shown)} of ${formatCount(all)}`;

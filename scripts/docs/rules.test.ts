@@ -54,6 +54,11 @@ describe('the rules', () => {
     const wrong = RULES.filter(({ shownBy }) => shownBy.length === 0 || !shownBy.every(shows));
     expect(wrong.map(({ number }) => number)).toEqual([]);
   });
+
+  it('name every scenario', () => {
+    const named = new Set(RULES.flatMap(({ shownBy }) => shownBy));
+    expect(caseNames().filter((name) => !named.has(name))).toEqual([]);
+  });
 });
 
 describe('what always holds', () => {

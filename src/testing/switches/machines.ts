@@ -209,6 +209,21 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     idle,
   ),
   off(
+    'R-710',
+    'the group of a migration stays where it is',
+    'quick-migration',
+    ['cluster/group.ts', 'ownerChanges'],
+    idle,
+  ),
+  off(
+    'R-05',
+    'a migration is never refused',
+    'refused',
+    ['orders/vm-checks.ts', 'checkMigration'],
+    always(null),
+  ),
+  off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
+  off(
     'F-33',
     'a machine is connected wherever it is',
     'virtual-network-missing',

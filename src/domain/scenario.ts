@@ -61,8 +61,8 @@ export type ScenarioHost = {
   nics: ScenarioNic[];
   /** At the start: on and, in a cluster, Up; or off. */
   power: 'on' | 'off';
-  /** How long a shutdown waits for what runs on it. */
-  shutdownGraceMs: number;
+  /** How long a shutdown waits for what runs on it. Left out: as long as Windows does by default. */
+  shutdownGraceMs?: number;
 };
 
 export type ScenarioLun = {

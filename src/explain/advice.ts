@@ -70,6 +70,10 @@ const ofRecovery = (find: Find): string[] => {
     found.push(
       `${formatMB(number(failed, 'needMB'))} of memory was needed, but only ${formatMB(number(failed, 'freeMB'))} was free. On the other nodes, keep enough memory free for the virtual machines of one lost node: the cluster ignores memory when it chooses a node.`,
     );
+  if (find('hostForcedOff'))
+    found.push(
+      'The host reached its shutdown timeout before all virtual machines had stopped, and powered off. Evacuate a node before you shut it down, or set a longer "shutdownGrace" in the datacenter file.',
+    );
   if (find('vmTerminated'))
     found.push(
       'The guest did not shut down within three minutes. Set the offline action to Save, which needs no response from the guest.',

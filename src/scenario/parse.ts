@@ -66,7 +66,10 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   startsAt: file.startsAt,
   timing: file.timing,
   networks: file.networks,
-  hosts: file.hosts.map(({ shutdownGrace, ...host }) => ({ ...host, shutdownGraceMs: shutdownGrace })),
+  hosts: file.hosts.map(({ shutdownGrace, ...host }) => ({
+    ...host,
+    ...(shutdownGrace !== undefined && { shutdownGraceMs: shutdownGrace }),
+  })),
   arrays: file.arrays,
   clusters: file.clusters.map(({ heartbeat, crossSubnet, ...cluster }) => ({
     ...cluster,

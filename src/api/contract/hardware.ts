@@ -115,7 +115,10 @@ export const hostSchema = shows<Host>()({
     .object({ since: simMs, until: simMs })
     .nullable()
     .meta({ description: 'The shutdown in progress, and the latest time at which the host powers off' }),
-  shutdownGraceMs: z.int(),
+  shutdownGraceMs: z.int().meta({ description: 'How long a shutdown waits for the virtual machines' }),
+  shutdownGraceIsSet: z
+    .boolean()
+    .meta({ description: 'Whether the datacenter file sets that time instead of the default of Windows' }),
   vms: z.array(vmId).meta({ description: 'Virtual machines that currently use its memory' }),
   mounted: z.array(lunId).meta({ description: 'Volumes that are currently mounted on the host' }),
 }).meta({ id: 'Host' });

@@ -126,6 +126,8 @@ export type Host = {
   evacuation: Evacuation | null;
   /** How long a shutdown waits for what runs on the host. */
   shutdownGraceMs: number;
+  /** The datacenter file sets that time; otherwise it follows from the memory and the cluster of the host. */
+  shutdownGraceIsSet: boolean;
   /** The jobs under way on it. */
   jobs: JobId[];
   /** VMs that use its memory now. */

@@ -2,6 +2,7 @@
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import type { ScenarioCluster } from '../../domain/scenario.ts';
 import { sharePath } from '../../domain/witness-share.ts';
+import { adoptShutdownTimeout } from '../cluster/shutdown-timeout.ts';
 import { addNetworkLinks } from '../hardware/links.ts';
 import type { World } from '../kernel/world.ts';
 import { newCluster, newComponent, newNode } from '../records/clusters.ts';
@@ -14,6 +15,7 @@ export const addCluster = (world: World, scenario: ScenarioCluster, names: Names
   names.cluster.set(scenario.name, id);
   const component = `component:${newNumber(world, 'component')}` as const;
   const nodes = scenario.nodes.map((name, i) => addNode(world, id, name, i + 1, component, names));
+  for (const node of nodes) adoptShutdownTimeout(world.hosts[world.nodes[node].host], scenario.os ?? '2008');
   if (scenario.os === '2008R2') for (const node of nodes) addNetworkLinks(world, world.nodes[node].host);
   const members = nodes.filter((node) => world.nodes[node].phase.kind === 'active');
   const networks = Object.values(world.networks).filter((network) =>

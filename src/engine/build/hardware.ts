@@ -2,6 +2,7 @@
 import { CONTROLLERS } from '../../domain/controllers.ts';
 import type { HostId, LunId } from '../../domain/ids.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { defaultShutdownMs } from '../../domain/shutdown-timeout.ts';
 import { addArrayLinks, addHostLinks } from '../hardware/links.ts';
 import { timingOf } from '../kernel/timing.ts';
 import type { World } from '../kernel/world.ts';
@@ -15,6 +16,8 @@ export const addHosts = (world: World, scenario: Scenario, names: Names): void =
     world.hosts[id] = newHost({
       ...host,
       id,
+      shutdownGraceMs: host.shutdownGraceMs ?? defaultShutdownMs(host.ramMB, null),
+      shutdownGraceIsSet: host.shutdownGraceMs !== undefined,
       power: power === 'on' ? { kind: 'on', since: 0 } : { kind: 'off', since: 0, because: 0 },
       nics: nics.map(({ name, purpose, network, subnet = null, team = null }) =>
         newNic({

@@ -13,6 +13,7 @@ import { nodeIsAvailable } from './failback.ts';
 import { watchForced } from './meeting.ts';
 import { votesOf } from './quorum.ts';
 import { hasRoute } from './routes.ts';
+import { adoptShutdownTimeout } from './shutdown-timeout.ts';
 import { lacksDisk } from './witness-reach.ts';
 
 /** As long as any join (rule R-16). */
@@ -91,6 +92,7 @@ const addNode = (ctx: Ctx, clusterId: ClusterId, host: HostId): void => {
   const edited = ctx.edit('hosts', host);
   edited.node = id;
   edited.cluster = clusterId;
+  adoptShutdownTimeout(edited, ctx.world.clusters[clusterId].os);
   const byNumber = (a: NodeId, b: NodeId) => ctx.world.nodes[a].number - ctx.world.nodes[b].number;
   const cluster = ctx.edit('clusters', clusterId);
   cluster.nodes = [...cluster.nodes, id].sort(byNumber);

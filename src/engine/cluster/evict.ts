@@ -7,6 +7,7 @@ import { writeDatabase } from './database.ts';
 import { keepToBudget } from './failover-budget.ts';
 import { votesOf } from './quorum.ts';
 import { lookAround } from './service.ts';
+import { adoptShutdownTimeout } from './shutdown-timeout.ts';
 
 /** Out of what groups and resources remember of it. */
 const forgetOwner = (ctx: Ctx, cluster: ClusterId, gone: NodeId): void => {
@@ -52,6 +53,7 @@ const removeNode = (ctx: Ctx, id: NodeId, cause: CauseId): void => {
   const host = ctx.edit('hosts', hostId);
   host.node = null;
   host.cluster = null;
+  adoptShutdownTimeout(host, null);
   ctx.remove('nodes', id);
   const { total, need } = votesOf(ctx.world, clusterId, [], false);
   const told = ctx.tell(

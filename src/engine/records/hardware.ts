@@ -52,6 +52,7 @@ export const newHost = (
   otherOs: given.otherOs ?? false,
   otherUpdates: given.otherUpdates ?? false,
   shutdownGraceMs: given.shutdownGraceMs,
+  shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
 });
 
 export const newNic = (given: Given<Nic, 'name' | 'purpose' | 'network'>): Nic => ({

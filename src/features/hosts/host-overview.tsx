@@ -42,6 +42,7 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
               { name: 'Installation', value: `${OS_NAMES[cluster?.os ?? '2008']}, ${row.install}` },
               { name: 'Edition', value: host.edition },
               { name: 'Model', value: row.model },
+              { name: 'Shutdown timeout', value: timeoutText(host) },
             ]}
           />
           <HostPower host={host} />
@@ -56,11 +57,16 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
   );
 }
 
-const powerText = ({ power }: Host, now: number, clock: ClockText): string => {
+const timeoutText = ({ shutdownGraceMs, shutdownGraceIsSet }: Host): string =>
+  `${formatDuration(shutdownGraceMs)} (${shutdownGraceIsSet ? 'set in the datacenter file' : 'default'})`;
+
+const powerText = ({ power, goingDown }: Host, now: number, clock: ClockText): string => {
   const since = `since ${clock(power.since)} (${formatDuration(now - power.since)})`;
   switch (power.kind) {
     case 'on':
-      return `On ${since}`;
+      return goingDown === null
+        ? `On ${since}`
+        : `Shutting down; powers off at ${clock(goingDown.until)} at the latest`;
     case 'booting':
       return `Booting ${since}, ready in about ${formatDuration(Math.max(0, power.until - now))}`;
     case 'off':

@@ -222,6 +222,13 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['orders/vm-checks.ts', 'checkMigration'],
     always(null),
   ),
+  off(
+    'R-302',
+    'every host waits 20 minutes',
+    'much-memory-more-patience',
+    ['../domain/shutdown-timeout.ts', 'defaultShutdownMs'],
+    always(1_200_000),
+  ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
   off(
     'F-33',

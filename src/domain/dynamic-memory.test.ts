@@ -25,6 +25,8 @@ const machine = (n: number, settings: Settings = {}, other: Partial<Machine> = {
     integrationServices: true,
     ramMB,
     heldMB: null,
+    memoryFileMB: maximumMB,
+    memoryFileGrows: true,
     phase: running(),
     dynamicMemory: { maximumMB, weight, bufferPercent, demandMB: [needs] },
     ...other,

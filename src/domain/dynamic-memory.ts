@@ -23,7 +23,10 @@ export type MemoryState = {
 };
 
 type Machine = Readonly<
-  Pick<Vm, 'id' | 'guest' | 'integrationServices' | 'ramMB' | 'heldMB'> & {
+  Pick<
+    Vm,
+    'id' | 'guest' | 'integrationServices' | 'ramMB' | 'heldMB' | 'memoryFileMB' | 'memoryFileGrows'
+  > & {
     phase: { readonly kind: Vm['phase']['kind']; readonly guest?: { readonly kind: GuestPhase['kind'] } };
     dynamicMemory:
       | (Readonly<Omit<DynamicMemory, 'demandMB'>> & { readonly demandMB: readonly number[] })
@@ -79,6 +82,20 @@ export const shareOut = (freeMB: number, needs: readonly Need[]): number[] => {
 const within = (mb: number, { ramMB, dynamicMemory }: Machine): number =>
   Math.max(ramMB, Math.min(dynamicMemory!.maximumMB, mb));
 
+const withBuffer = (demandMB: number, bufferPercent: number): number =>
+  Math.ceil((demandMB * (100 + bufferPercent)) / 100);
+
+/** Whether its memory, and with it its memory file, follows what its guest needs at the moment. */
+export const isAdjusting = (vm: Machine): boolean => vm.memoryFileGrows && vm.heldMB === null && tells(vm);
+
+/** What a virtual machine with Dynamic Memory asks for at an instant: demand and buffer, within its settings. */
+export const requestedMB = (vm: Machine, at: SimMs): number =>
+  within(withBuffer(demandAt(vm.dynamicMemory!.demandMB, at), vm.dynamicMemory!.bufferPercent), vm);
+
+/** No more memory is assigned than its file could hold in a save. */
+const beyondStartup = (mb: number, vm: Machine): number =>
+  Math.min(within(mb, vm), vm.memoryFileGrows ? (vm.memoryFileMB ?? vm.ramMB) : Infinity) - vm.ramMB;
+
 const overheadMB = (ramMB: number): number => vmMemoryMB(ramMB) - ramMB;
 
 const statusOf = (assignedMB: number, demandMB: number, wantedMB: number): MemoryStatus =>
@@ -98,10 +115,10 @@ export const balanceMemory = (
     .map((vm) => {
       const { demandMB: hours, bufferPercent, weight } = vm.dynamicMemory!;
       const demandMB = tells(vm) ? demandAt(hours, now) : null;
-      const wantedMB = demandMB === null ? 0 : Math.ceil((demandMB * (100 + bufferPercent)) / 100);
+      const wantedMB = demandMB === null ? 0 : withBuffer(demandMB, bufferPercent);
       const takes = demandMB !== null && vm.heldMB === null;
-      const needMB = takes ? within(demandMB, vm) - vm.ramMB : 0;
-      const moreMB = takes ? within(wantedMB, vm) - vm.ramMB - needMB : 0;
+      const needMB = takes ? beyondStartup(demandMB, vm) : 0;
+      const moreMB = takes ? beyondStartup(wantedMB, vm) - needMB : 0;
       return { vm, demandMB, wantedMB, weight, needMB, moreMB };
     });
   const overheads = all.reduce(

@@ -57,7 +57,7 @@ const DOCUMENTED: Record<WindowsEvent['log'], Partial<Record<Level, readonly num
     info: [21119, 21120],
   },
   'Hyper-V-Worker': {
-    error: [3050, 12010, 12030],
+    error: [3050, 3322, 12010, 12030],
     info: [18500, 18502, 18504, 18508, 18510, 18512, 18514, 18516, 18518],
   },
   'Hyper-V-VMMS': {

@@ -10,6 +10,7 @@ import { awaitWindows } from './build/failback.ts';
 import { addGuestCluster } from './build/guest-clusters.ts';
 import { awaitGrowth } from './build/growth.ts';
 import { addArrays, addHosts } from './build/hardware.ts';
+import { fitMemoryFiles } from './build/memory-files.ts';
 import { found, newNumber, type Names } from './build/names.ts';
 import { addServers } from './build/servers.ts';
 import { addVm } from './build/virtual-machines.ts';
@@ -73,6 +74,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   startSeries(world);
   awaitWindows(world);
   awaitGrowth(world);
+  fitMemoryFiles(world);
   return world;
 };
 

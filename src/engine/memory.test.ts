@@ -1,13 +1,18 @@
 /** Dynamic Memory where machines are kept, moved and looked at. */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../domain/scenario.ts';
+import { commandRules } from './commands.ts';
+import { engineOn } from './core.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { assignedMB } from './hyperv/memory.ts';
 import { checkInvariants } from './invariants.ts';
 import { stateHash } from './kernel/hash.ts';
 import { answer } from './queries.ts';
+import { storedForm } from './stored/form.ts';
+import { readWorld } from './stored/read.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { accepted, factsOf, inject } from './testing/run.ts';
+import { wiring } from './wiring.ts';
 
 const vm = 'vm:1';
 const MINUTE = 60_000;
@@ -64,15 +69,65 @@ describe('a checkpoint of a machine with Dynamic Memory', () => {
   });
 });
 
-it('given a LUN without room for all of it, when the machine is saved, then its guest gives back the rest', () => {
+it('given a LUN that is almost full, when the machine is saved, then its file has room for all of its memory', () => {
   const engine = opened();
   const { luns } = engine.world.vms[vm]!;
   inject(engine, { kind: 'lunFill', lun: luns[0]!, freeMB: 500 });
   accepted(engine, 'saveVm', { vm });
-  expect(assignedMB(engine.world, vm)).toBe(1_524);
-  expect(factsOf(engine, 'vmSaving').map(({ data }) => data!.megabytes)).toEqual([1_219]);
+  expect(assignedMB(engine.world, vm)).toBe(2_400);
+  expect(factsOf(engine, 'vmSaving').map(({ data }) => data!.megabytes)).toEqual([1_920]);
   wait(engine, MINUTE);
   expect(engine.world.vms[vm]!.phase.kind).toBe('saved');
+});
+
+describe('the memory file', () => {
+  const lunOf = ({ world }: Engine) => world.luns[world.vms[vm]!.luns[0]!]!;
+
+  it('given a machine that is turned off, then all that its file had grown to is free again', () => {
+    const engine = opened();
+    const used = lunOf(engine).usedMB;
+    accepted(engine, 'turnOffVm', { vm });
+    wait(engine, MINUTE);
+    expect(used - lunOf(engine).usedMB).toBe(2_400);
+  });
+
+  it('given a LUN with 500 MB free, when the buffer is doubled, then memory grows by 300 MB and is Low', () => {
+    const engine = opened();
+    inject(engine, { kind: 'lunFill', lun: lunOf(engine).id, freeMB: 500 });
+    const dynamicMemory = { maximumMB: 8_192, bufferPercent: 40, weight: 5_000 };
+    accepted(engine, 'configureMemory', { vm, dynamicMemory });
+    wait(engine, MINUTE);
+    expect(answer(engine, 'memory', { vm })).toMatchObject({ assignedMB: 2_700, status: 'Low' });
+    expect(factsOf(engine, 'memoryFileFull').map(({ data }) => data)).toEqual([
+      { fileMB: 2_700, needMB: 2_800 },
+    ]);
+  });
+
+  it('given a machine that version 15 stored, then its memory is not limited by its file until its next cold start', () => {
+    const stored = { ...storedForm(opened().world), version: 15 };
+    const engine = engineOn(readWorld(stored, null), wiring, () => commandRules);
+    const seen = () => [assignedMB(engine.world, vm), engine.world.vms[vm]!.memoryFileMB];
+    expect(seen()).toEqual([2_400, null]);
+    for (const order of ['turnOffVm', 'startVm'] as const) {
+      accepted(engine, order, { vm });
+      wait(engine, 5 * MINUTE);
+    }
+    expect(seen()).toEqual([2_400, 2_400]);
+  });
+
+  it.each(['a', 'b', 'c'])(
+    'given the varying demand of seed %s and room on the LUN, then the file never holds memory back, and stops growing after a day',
+    (seed) => {
+      const engine = createEngine(datacenterWithJitter(), { seed });
+      for (let minute = 0; minute < 25 * 60; minute += 1) {
+        engine.runUntil(minute * MINUTE);
+        expect(answer(engine, 'memory', { vm })!.status).toBe('OK');
+      }
+      const { dynamicMemory, memoryFileMB } = engine.world.vms[vm]!;
+      expect(memoryFileMB).toBe(Math.ceil((Math.max(...dynamicMemory!.demandMB) * 120) / 100));
+      expect(engine.nextAt()).toBeNull();
+    },
+  );
 });
 
 it('given a live migration that fails, then what it held on to is shared out again', () => {

@@ -60,6 +60,7 @@ import { checkpointWritten } from './hyperv/checkpoints.ts';
 import { diskWritten } from './hyperv/added-disks.ts';
 import { diskDone } from './hyperv/disk-work.ts';
 import { fileWorkBreaks, filesFollow } from './hyperv/file-work.ts';
+import { memoryOutgrowsFile } from './hyperv/memory-file.ts';
 import { mergeEnds, mergeLook } from './hyperv/merge.ts';
 import { shutDownStalls, transferStalls, transferWaits } from './hyperv/pending-timeout.ts';
 import { startWithHost } from './hyperv/start-with-host.ts';
@@ -382,6 +383,7 @@ export const wiring: Wiring = {
     'hyperv.dieWithHost': dieWithHost,
     'hyperv.dieWithService': dieWithService,
     'hyperv.watchSpace': watchSpace,
+    'hyperv.memoryOutgrowsFile': memoryOutgrowsFile,
     'hyperv.spacePolled': spacePolled,
     'hyperv.disksGrow': disksGrow,
     'hyperv.growthChanges': growthChanges,

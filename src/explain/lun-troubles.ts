@@ -1,5 +1,6 @@
 /** LUNs that hosts cannot use, where something runs from them or should. */
 import type { AnyId } from '../domain/ids.ts';
+import { listed } from '../domain/listed.ts';
 import type { Lun } from '../domain/records/hardware.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { lunRowsIn } from '../store/lun-rows.ts';
@@ -28,6 +29,17 @@ const textOf = (lun: Lun, tables: Tables): Told => {
   if (stolen) return serious('was reserved by a host outside the cluster');
   return space === 'enough' ? warning('is failing over to another path') : spaceEffect(lun, tables);
 };
+
+/** Virtual machines whose Dynamic Memory waits for space. A fault that filled the LUN does not say this. */
+export const memoryTroubles = (state: DatacenterState): Trouble[] =>
+  lunRowsIn(state).flatMap(({ id, name, access }): Trouble[] => {
+    // Such a LUN is low on space, so the thousands that are in order need no look.
+    const waiting = access === '' ? [] : (state.tables.luns.get(id)?.memoryWaits ?? []);
+    if (waiting.length === 0) return [];
+    const names = listed(waiting.map((vm) => state.tables.vms.get(vm)?.name ?? vm));
+    const text = `cannot get more memory until space is freed on ${name}`;
+    return [{ id: `memory ${id}`, on: waiting[0], name: names, since: null, remedy: null, ...warning(text) }];
+  });
 
 export const lunTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
   const { tables } = state;

@@ -11,7 +11,7 @@ import { stableRows } from '../store/stable-rows.ts';
 import { clusterTroubles } from './cluster-troubles.ts';
 import { networkEffects, nodeEffects } from './host-effects.ts';
 import { hostTroubles } from './host-troubles.ts';
-import { lunTroubles } from './lun-troubles.ts';
+import { lunTroubles, memoryTroubles } from './lun-troubles.ts';
 import { directoryEffects, hyperVEffects } from './machine-effects.ts';
 import { machineTroubles } from './machine-troubles.ts';
 import { storageEffects } from './storage-effects.ts';
@@ -60,6 +60,7 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     ...ofFaults,
     ...hostTroubles(around, explained),
     ...lunTroubles(state, explained),
+    ...memoryTroubles(state),
     ...machineTroubles(state, around, explained),
   ].toSorted((a, b) => RANK[a.severity] - RANK[b.severity]);
 };

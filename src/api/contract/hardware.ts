@@ -208,6 +208,9 @@ export const lunSchema = shows<Lun>()({
     .number()
     .meta({ description: 'The volume is dirty: duration of Chkdsk the next time it is mounted' }),
   fillMB: z.number().meta({ description: 'Size of the files that a fault put on it, in MiB' }),
+  memoryWaits: z.array(vmId).readonly().meta({
+    description: 'Virtual machines whose Dynamic Memory cannot grow until the LUN has more free space',
+  }),
   space: z
     .enum(['enough', 'low', 'critical'])
     .meta({ description: 'Result of the last check of its free space' }),

@@ -129,6 +129,14 @@ export const vmSchema = shows<Vm>()({
     description:
       'With Dynamic Memory: assigned memory in MiB while it cannot change, for example in a saved state',
   }),
+  memoryFileMB: z.number().nullable().meta({
+    description:
+      'With Dynamic Memory: size in MiB that the memory file has grown to, which limits the assigned memory; null: it has not grown',
+  }),
+  memoryFileGrows: z.boolean().meta({
+    description:
+      'False until the next cold start if an earlier version stored the datacenter: the memory file does not limit the assigned memory',
+  }),
   usedMB: z.number().meta({ description: 'Memory in MiB that is written when the state is saved' }),
   vcpus: z.int(),
   luns: z.array(lunId),

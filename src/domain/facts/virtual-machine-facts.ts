@@ -121,6 +121,19 @@ export const virtualMachineFacts = {
   },
 
   memoryConfigured: { area: 'vm', level: 'info', text: 'the memory settings of {vm} were changed ({what})' },
+  memoryFileFull: {
+    area: 'vm',
+    level: 'error',
+    text: 'the memory of {vm} cannot grow from {fileMB} MB to {needMB} MB: {lun} has no space for a larger memory file',
+    event: { id: 3322, log: 'Hyper-V-Worker' },
+    rule: 'R-515',
+  },
+  memoryFileExtended: {
+    area: 'vm',
+    level: 'info',
+    text: 'the memory of {vm} can grow again: its memory file on {lun} has {fileMB} MB',
+    rule: 'R-515',
+  },
   vmReset: {
     area: 'vm',
     level: 'info',

@@ -254,6 +254,8 @@ export type Lun = {
   checkMs: SimMs;
   /** Files that a fault has put there, MiB; part of `usedMB`. */
   fillMB: number;
+  /** Virtual machines with Dynamic Memory whose memory file found no room to grow, the longest waiting first. */
+  memoryWaits: readonly VmId[];
   /** What the last poll found: under 2048 MB free it warns, under 200 MB virtual machines are paused. */
   space: 'enough' | 'low' | 'critical';
   /** A disk of a virtual machine by itself, without a file system of the hosts. */

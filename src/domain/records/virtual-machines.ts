@@ -149,6 +149,10 @@ export type Vm = {
   dynamicMemory: DynamicMemory | null;
   /** With Dynamic Memory: what it has while that can't change, MiB, as when it is saved or migrated. */
   heldMB: number | null;
+  /** With Dynamic Memory: the size that its memory file has grown to, MiB; null: that of `heldMB` if saved, else `ramMB`. */
+  memoryFileMB: number | null;
+  /** False from a datacenter stored before version 16 until the next cold start: the file neither grows nor limits memory. */
+  memoryFileGrows: boolean;
   /** Memory that a save writes, MiB; of one that has more than `ramMB`, in proportion. */
   usedMB: number;
   vcpus: number;

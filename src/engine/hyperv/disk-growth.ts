@@ -8,6 +8,7 @@ import { growthMBh } from '../../domain/virtual-disks.ts';
 import { freeSpaceMB, grownMB, levelOf, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { spaceChanged } from './disk-space.ts';
+import { extendWaitingFiles } from './memory-file.ts';
 
 /** What is displayed is brought up to date each time so much was written. */
 const STEP_MB = 1_024;
@@ -75,5 +76,6 @@ export const growthChanges: Rule = (ctx, ids) => {
 /** Rule: files were put on a LUN, or taken off. */
 export const watchSpace: Rule = (ctx, ids) => {
   settleGrowth(ctx, ids.lun!);
+  extendWaitingFiles(ctx, ids.lun!);
   spaceChanged(ctx, ids.lun!, ctx.cause);
 };

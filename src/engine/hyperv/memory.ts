@@ -65,13 +65,17 @@ export const balloonedMB = (world: ReadWorld, host: HostId): number => {
   return sum;
 };
 
+/** Whether the memory file has the memory in it, or is being written or read. */
+export const holdsState = (kind: VmPhase['kind']): boolean =>
+  kind === 'saving' || kind === 'saved' || kind === 'restoring';
+
 /** The file beside a machine that holds its memory when it is saved: it is there from the start, so that there is room. */
 export const stateFileMB = (
-  vm: Pick<Vm, 'ramMB' | 'heldMB'> & { phase: { kind: VmPhase['kind'] } },
+  vm: Pick<Vm, 'ramMB' | 'heldMB' | 'memoryFileMB'> & { phase: { kind: VmPhase['kind'] } },
 ): number => {
   const { kind } = vm.phase;
   if (kind === 'off') return 0;
-  return kind === 'saving' || kind === 'saved' || kind === 'restoring' ? keptMB(vm) : vm.ramMB;
+  return holdsState(kind) ? keptMB(vm) : (vm.memoryFileMB ?? vm.ramMB);
 };
 
 const GIVES: ReadonlySet<string> = new Set(['booting', 'applicationStarting', 'ready', 'applicationFailed']);
@@ -86,8 +90,8 @@ const heldIn = (world: ReadWorld, vm: Vm, phase: VmPhase): number | null => {
   if (phase.kind === 'running' && GIVES.has(phase.guest.kind)) return null;
   const heldMB = assignedMB(world, vm.id);
   if (phase.kind !== 'saving') return heldMB;
-  // The file grows with what there is to write; what it has no room for its guest gives back before.
-  return Math.min(heldMB, vm.ramMB + Math.max(0, freeSpaceMB(world, vm.luns[0])));
+  // A file that did not grow with the memory (`memoryFileGrows`) does so now; the guest gives back what finds no room.
+  return Math.min(heldMB, stateFileMB(vm) + Math.max(0, freeSpaceMB(world, vm.luns[0])));
 };
 
 /** Of one with Dynamic Memory: what its host keeps for it changes. */

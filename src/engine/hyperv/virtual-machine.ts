@@ -22,6 +22,7 @@ import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import { shift } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import { newOutage } from '../records/virtual-machines.ts';
+import { extendMemoryFile, keepMemoryFile } from './memory-file.ts';
 import { assignedMB, holdFor, holdMemory, memoryOf, stateFileMB } from './memory.ts';
 
 const RUNNING_AS: Record<GuestPhase['kind'], VmStateClass> = {
@@ -69,8 +70,10 @@ export const setPhase = (ctx: Ctx, id: VmId, phase: VmPhase, because: FactId, pl
   vm.timer = null;
   vm.lastFact = because;
   moveMemory(ctx, vm, from, to);
+  if (vm.dynamicMemory !== null) keepMemoryFile(ctx, vm, fileMB);
   const moreMB = stateFileMB(vm) - fileMB;
   if (moreMB !== 0) reserveState(ctx, vm, moreMB, because);
+  if (vm.dynamicMemory !== null) extendMemoryFile(ctx, id, because);
   if ((was === 'running') !== (is === 'running') && vm.luns.some((it) => ctx.world.luns[it].growth !== null))
     ctx.after(0, 'hyperv.growthChanges', { vm: id }, { class: 7, cause: because });
   // The poll that found its LUN full passed it over, as it did not run then.
@@ -160,7 +163,9 @@ export const reserveShell = (ctx: Ctx, id: VmId, host: HostId, reserve: boolean)
   edited.shells = reserve ? [...edited.shells, id] : edited.shells.filter((other) => other !== id);
   const size = vmMemoryMB(keptMB(ctx.world.vms[id]));
   shift(ctx.world as World, memoryOf(host), reserve ? size : -size);
-  if (isDynamic && !reserve) holdFor(ctx, ctx.edit('vms', id), ctx.world.vms[id].phase as VmPhase);
+  if (!isDynamic || reserve) return;
+  holdFor(ctx, ctx.edit('vms', id), ctx.world.vms[id].phase as VmPhase);
+  extendMemoryFile(ctx, id, ctx.cause);
 };
 
 const hasState = ({ kind }: VmPhase): boolean => kind === 'saved' || kind === 'restoring';

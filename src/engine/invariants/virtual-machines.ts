@@ -3,8 +3,10 @@ import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
 import { placeOf } from '../../domain/disk-places.ts';
 import { FILE_WORK, isServing, vmHost } from '../../domain/vm-status.ts';
 import { VM_STATE_CLASSES } from '../../protocol/queries.ts';
-import { balloonedMB } from '../hyperv/memory.ts';
+import { outgrowsFile, roomForMemoryMB } from '../hyperv/memory-file.ts';
+import { assignedMB, balloonedMB, stateFileMB } from '../hyperv/memory.ts';
 import { stateClass } from '../hyperv/virtual-machine.ts';
+import { pending } from '../kernel/queue.ts';
 import { latest } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import type { Check } from './check.ts';
@@ -59,6 +61,20 @@ const elsewhere = (world: World, host: World['hosts'][string]): string[] =>
       if (phase.component !== world.clusters[cluster].component || (decides && isLost)) return [];
     }
     return owner === host.node ? [] : [`I-07 ${name} is on ${host.name}, its group is owned by ${owner}`];
+  });
+
+/** I-37: memory fits into its file, and a file is too small only while it waits for space that its LUN does not have. */
+export const memoryFiles: Check = (world) =>
+  Object.values(world.vms).flatMap((vm) => {
+    if (vm.dynamicMemory === null || !vm.memoryFileGrows) return [];
+    const lun = world.luns[vm.luns[0]];
+    const isFull = roomForMemoryMB(world, lun.id) === 0;
+    if (assignedMB(world, vm.id) > stateFileMB(vm) && vm.phase.kind !== 'off')
+      return [`I-37 ${vm.name} has more memory than its file holds`];
+    const isDue = () => pending(world.queue).some(({ at, ids }) => at === world.now && ids.vm === vm.id);
+    return outgrowsFile(vm, world.now) && !(isFull && (lun.memoryWaits.includes(vm.id) || isDue()))
+      ? [`I-37 the memory file of ${vm.name} is too small, and does not wait for space on a full LUN`]
+      : [];
   });
 
 /** Counts kept in series agree with the VMs. */

@@ -4,6 +4,7 @@ import type { VmId } from '../../domain/ids.ts';
 import { STANDARD_MOST_MB } from '../../domain/limits.ts';
 import { vmStatus } from '../../domain/vm-status.ts';
 import type { Args, Reply } from '../../protocol/commands.ts';
+import { extendMemoryFile } from '../hyperv/memory-file.ts';
 import { withDemand } from '../hyperv/memory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { follow } from '../vmm/job.ts';
@@ -111,6 +112,7 @@ export const configureMemory: CommandRule<'configureMemory'> = (ctx, { vm: id, .
     { data: { what: sentence({ ramMB, dynamic }) }, cause },
   );
   vm.lastFact = told;
+  extendMemoryFile(ctx, id, told);
   follow(ctx, job, 'memoryConfigured', told);
   return { ok: true, value: { job } };
 };

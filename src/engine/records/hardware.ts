@@ -129,6 +129,7 @@ export const newLun = (
   preferredController: given.preferredController ?? given.controller,
   witness: given.witness ?? false,
   fillMB: given.fillMB ?? 0,
+  memoryWaits: given.memoryWaits ?? NONE,
   passThrough: given.passThrough ?? false,
 });
 

@@ -40,6 +40,8 @@ export const newVm = (
   app: given.app,
   guest: given.guest,
   heldMB: given.heldMB ?? null,
+  memoryFileMB: given.memoryFileMB ?? null,
+  memoryFileGrows: given.memoryFileGrows ?? true,
   vcpus: given.vcpus,
   diskMB: given.diskMB,
   checkpoints: given.checkpoints ?? [],

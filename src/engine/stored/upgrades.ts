@@ -59,10 +59,25 @@ const fromVersion12 = (state: StoredWorld12): StoredWorld => {
   return { ...state, version: 13, records: { ...records, vms }, outages };
 };
 
+/**
+ * Memory files did not grow, and the used space of LUNs must stay as it was shown: each file keeps its size until its virtual
+ * machine next boots.
+ */
+const fromVersion15 = (state: StoredWorld): StoredWorld => {
+  const { records } = state;
+  const vms = records.vms.map((vm) => ({
+    ...vm,
+    memoryFileMB: null,
+    memoryFileGrows: vm.dynamicMemory === null,
+  }));
+  return { ...state, records: { ...records, vms } };
+};
+
 /** From the version that is its key to the next one; each takes what that version stored. */
 const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   11: fromVersion11,
   12: fromVersion12,
+  15: fromVersion15,
 };
 
 /** What pending entries, flows and the history call by a name that is another one today: the old one, then the new one. */

@@ -227,6 +227,16 @@ const setMemory = ({ hosts, clusters, vms }: Scenario, dice: Dice): void => {
       };
 };
 
+/** Some LUNs have room for the disks and the startup RAM of their virtual machine, and little for more memory. */
+const tightenLuns = ({ arrays, vms }: Scenario, dice: Dice): void => {
+  for (const vm of vms) {
+    const lun = arrays[0]!.luns.find(({ name }) => name === vm.luns[0])!;
+    const isAlone = vms.every((other) => other === vm || !other.luns.includes(lun.name));
+    if (vm.dynamicMemory && !vm.disks && isAlone && dice.roll() < 0.4)
+      lun.sizeMB = vm.diskMB + vm.ramMB + dice.pick([512, 3_072]);
+  }
+};
+
 /** Virtual machines have a switch of their own, which the cluster does not look at, over a team of adapters. */
 const addGuestNetwork = ({ networks, hosts }: Scenario): void => {
   const name = 'VMs';
@@ -275,6 +285,7 @@ export const randomScenario = (seed: string, size: Size = 'small'): Scenario => 
   if (ways.roll() < 0.5) setPolicies(scenario, ways);
   const memory = diceOf(`${seed}/memory`);
   if (memory.roll() < 0.6) setMemory(scenario, memory);
+  tightenLuns(scenario, diceOf(`${seed}/memory files`));
   if (diceOf(`${seed}/networks`).roll() < 0.3) addGuestNetwork(scenario);
   const processors = diceOf(`${seed}/processors`);
   if (processors.roll() < 0.2) renewProcessors(scenario, processors);

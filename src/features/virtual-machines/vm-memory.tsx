@@ -1,8 +1,11 @@
 /** Dynamic Memory, in the words of Hyper-V Manager. */
 import type { MemoryState, MemoryStatus } from '../../domain/dynamic-memory.ts';
 import { GUESTS } from '../../domain/guests.ts';
+import { keptMB } from '../../domain/memory.ts';
+import type { Lun } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { vmHost } from '../../domain/vm-status.ts';
+import { useEntity } from '../../store/hooks.tsx';
 import { useHostMemory } from '../../store/use-memory.ts';
 import { formatMB } from '../../ui/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
@@ -46,7 +49,26 @@ const now = (vm: Vm, state: MemoryState | undefined) =>
             ]),
       ];
 
+/** The file that limits its memory (R-515). A virtual machine that is off has none. */
+const file = (vm: Vm, lun: Lun | undefined) => {
+  if (!lun || vm.phase.kind === 'off') return [];
+  const size = `${formatMB(vm.memoryFileMB ?? keptMB(vm))} on ${lun.name}`;
+  const value = lun.memoryWaits.includes(vm.id) ? (
+    <>
+      <StatusBadge status="warning" text={size} />
+      <br />
+      <span className="ui-muted">
+        Memory cannot grow beyond this file, and the LUN is full. Free up space on {lun.name}.
+      </span>
+    </>
+  ) : (
+    size
+  );
+  return [{ name: 'Memory file', value }];
+};
+
 export function VmMemory({ vm }: { vm: Vm }) {
+  const lun = useEntity('luns', vm.luns[0]);
   const state = useHostMemory(vmHost(vm.phase))[vm.id];
   if (vm.dynamicMemory === null) return null;
   const { maximumMB, bufferPercent, weight } = vm.dynamicMemory;
@@ -55,6 +77,7 @@ export function VmMemory({ vm }: { vm: Vm }) {
       title="Dynamic Memory"
       properties={[
         ...now(vm, state),
+        ...file(vm, lun),
         { name: 'Startup RAM', value: `${formatMB(vm.ramMB)}, which is also the minimum` },
         { name: 'Maximum RAM', value: formatMB(maximumMB) },
         { name: 'Memory buffer', value: `${bufferPercent} %` },

@@ -110,6 +110,26 @@ export const STORAGE_BREACHES: readonly Breach[] = [
     { randomizeOwners: true, vmsPerNode: 3 },
   ),
   breach(
+    'I-37',
+    'a memory file keeps waiting when there is space again',
+    ['hyperv/memory-file.ts', 'extendWaitingFiles'],
+    idle,
+    first(
+      inject({ kind: 'lunFill', lun: 'lun:2', freeMB: 3_000 }),
+      order('startVm', { vm: 'vm:1' }),
+      after(600_000),
+      order('healEverything', {}),
+    ),
+    {
+      os: '2008R2',
+      vm: () => ({
+        state: 'off',
+        ramMB: 1_024,
+        dynamicMemory: { maximumMB: 8_192, bufferPercent: 20, weight: 5_000, demandMB: 4_000 },
+      }),
+    },
+  ),
+  breach(
     'I-36',
     'nobody asks the witness share for the newest database',
     ['cluster/database.ts', 'isStale'],

@@ -229,6 +229,20 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['../domain/shutdown-timeout.ts', 'defaultShutdownMs'],
     always(1_200_000),
   ),
+  off(
+    'R-515',
+    'memory grows without its file',
+    'a-memory-file-without-room',
+    ['../domain/dynamic-memory.ts', 'balanceMemory'],
+    forEach((vm) => ({ ...vm, memoryFileMB: Infinity })),
+  ),
+  off(
+    'R-515',
+    'space that is freed reaches no memory file',
+    'a-memory-file-without-room',
+    ['hyperv/memory-file.ts', 'extendWaitingFiles'],
+    idle,
+  ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
   off(
     'F-33',

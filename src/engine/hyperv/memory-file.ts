@@ -1,0 +1,103 @@
+/**
+ * The memory file of a virtual machine grows with Dynamic Memory, and memory cannot grow without it (R-515; Microsoft KB
+ * 2504962). Assigned memory changes every minute without an entry in the queue, so the file is simplified: it is extended for
+ * what the guest asks for until the next full hour, whether or not its host has that much, and shrinks only when the virtual
+ * machine stops. A guest whose demand varies therefore costs a few entries on its first day, and none afterward.
+ */
+import { isAdjusting, requestedMB } from '../../domain/dynamic-memory.ts';
+import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
+import { freeSpaceMB, PAUSE_BELOW_MB } from '../hardware/lun-space.ts';
+import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
+import { holdsState, stateFileMB } from './memory.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+const nextHour = (now: SimMs): SimMs => (Math.floor(now / HOUR) + 1) * HOUR;
+
+/** Space that memory files may take. They leave what keeps the other virtual machines of the LUN from being paused. */
+export const roomForMemoryMB = (world: ReadWorld, lun: LunId): number =>
+  Math.max(0, freeSpaceMB(world, lun) - PAUSE_BELOW_MB);
+
+/** Whether its guest asks for more memory than its file can hold. */
+export const outgrowsFile = (vm: Machine, at: SimMs): boolean =>
+  isAdjusting(vm) && requestedMB(vm, at) > stateFileMB(vm);
+
+/** How much the file of a virtual machine that is adjusting its memory grows now, MiB. */
+export const extensionMB = (world: ReadWorld, vm: Machine): number => {
+  const neededMB = Math.max(requestedMB(vm, world.now), requestedMB(vm, nextHour(world.now)));
+  return Math.min(Math.max(0, neededMB - stateFileMB(vm)), roomForMemoryMB(world, vm.luns[0]));
+};
+
+/** The first minute at which the guest asks for more than its file holds; null: never. Demand is linear within an hour. */
+export const outgrownAt = (vm: Machine, now: SimMs): SimMs | null => {
+  const hour = vm
+    .dynamicMemory!.demandMB.map((_, i) => nextHour(now) + i * HOUR)
+    .find((at) => outgrowsFile(vm, at));
+  if (hour === undefined) return null;
+  let at = hour;
+  while (at - MINUTE > now && outgrowsFile(vm, at - MINUTE)) at -= MINUTE;
+  return at;
+};
+
+const isWaiting = (world: ReadWorld, { id, luns }: Machine): boolean =>
+  world.luns[luns[0]].memoryWaits.includes(id);
+
+const stopWaiting = (ctx: Ctx, vm: Machine): void => {
+  if (!isWaiting(ctx.world, vm)) return;
+  const lun = ctx.edit('luns', vm.luns[0]);
+  lun.memoryWaits = lun.memoryWaits.filter((other) => other !== vm.id);
+};
+
+/** Logs once that the file cannot grow, and waits for space. */
+const waitForSpace = (ctx: Ctx, vm: Machine, cause: CauseId): void => {
+  if (isWaiting(ctx.world, vm)) return;
+  const lun = ctx.edit('luns', vm.luns[0]);
+  lun.memoryWaits = [...lun.memoryWaits, vm.id];
+  const data = { fileMB: stateFileMB(vm), needMB: requestedMB(vm, ctx.world.now) };
+  ctx.tell('memoryFileFull', { vm: vm.id, lun: lun.id }, { data, cause });
+};
+
+/** Extends the file as far as it is needed and possible, and arranges for the next extension. */
+export const extendMemoryFile = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { world } = ctx;
+  if (!isAdjusting(world.vms[id])) return;
+  const vm = ctx.edit('vms', id);
+  const [lun] = vm.luns;
+  const moreMB = extensionMB(world, vm);
+  if (moreMB > 0) {
+    vm.memoryFileMB = stateFileMB(vm) + moreMB;
+    ctx.edit('luns', lun).usedMB += moreMB;
+    ctx.after(0, 'hyperv.watchSpace', { lun }, { class: 7, cause });
+  }
+  if (outgrowsFile(vm, world.now)) return waitForSpace(ctx, vm, cause);
+  if (isWaiting(world, vm))
+    ctx.tell('memoryFileExtended', { vm: id, lun }, { data: { fileMB: stateFileMB(vm) }, cause });
+  stopWaiting(ctx, vm);
+  const at = outgrownAt(vm, world.now);
+  if (at !== null) ctx.after(at - world.now, 'hyperv.memoryOutgrowsFile', { vm: id }, { class: 7, cause });
+};
+
+/** Carries the file of `beforeMB` into the phase that the virtual machine has just entered. */
+export const keepMemoryFile = (ctx: Ctx, vm: Vm, beforeMB: number): void => {
+  const { kind } = vm.phase;
+  const executes = kind !== 'off' && kind !== 'starting' && !holdsState(kind);
+  if (kind === 'starting') vm.memoryFileGrows = true;
+  vm.memoryFileMB = vm.memoryFileGrows && executes && beforeMB > vm.ramMB ? beforeMB : null;
+  if (!executes) stopWaiting(ctx, vm);
+};
+
+/** Rule: demand has risen. Of several entries for one virtual machine, only the first finds anything to do. */
+export const memoryOutgrowsFile: Rule = (ctx, ids) => {
+  if (outgrowsFile(ctx.world.vms[ids.vm!], ctx.world.now)) extendMemoryFile(ctx, ids.vm!, ctx.cause);
+};
+
+/** Gives space that became free on a LUN to the memory files that wait for it. A guest that is paused asks again later. */
+export const extendWaitingFiles = (ctx: Ctx, lun: LunId): void => {
+  for (const id of ctx.world.luns[lun].memoryWaits) {
+    if (roomForMemoryMB(ctx.world, lun) === 0) return;
+    if (isAdjusting(ctx.world.vms[id])) extendMemoryFile(ctx, id, ctx.cause);
+    else stopWaiting(ctx, ctx.world.vms[id]);
+  }
+};

@@ -108,7 +108,11 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     const [name = ''] = /^\{\w+\}/.exec(CLAUSES[fault]) ?? [];
     return { id, at, fault, ids, text, sentence: text.replace(/^the /, 'The '), subject: filled(name) };
   }
-  const first = chain.find(({ kind }) => FACTS[kind].area !== 'order') ?? root;
+  // A move that went as planned is not what is wrong with a virtual machine on another subnet.
+  const first =
+    chain.find(({ kind }) => kind === 'vmStaysUnreachable') ??
+    chain.find(({ kind }) => FACTS[kind].area !== 'order') ??
+    root;
   return {
     id,
     at,

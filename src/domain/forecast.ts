@@ -21,8 +21,11 @@ export type Forecast = Span & { parts?: MigrationParts };
 /** What becomes of a virtual machine whose host loses power. */
 export type Restart = {
   vm: VmId;
-  /** `uncertain`: chance decides whether it restarts. `unknown`: it cannot be predicted. */
-  outcome: 'restarts' | 'staysDown' | 'uncertain' | 'unknown';
+  /**
+   * `uncertain`: chance decides whether it restarts. `unreachable`: it restarts, but may do so where users cannot reach it.
+   * `unknown`: it cannot be predicted.
+   */
+  outcome: 'restarts' | 'staysDown' | 'uncertain' | 'unreachable' | 'unknown';
   /** Its new host, where that is certain. */
   to: HostId | null;
   /** From the power loss until it is available; null unless it restarts. */

@@ -25,20 +25,21 @@
  * | L-03 to L-05 what is pending ends                | here, as "nothing will end it"; `testing/recovered.ts`       |
  * | L-01, L-02, L-06, L-08 to L-10 recovery          | `testing/recovered.ts`, after every fault is healed         |
  * | I-34 an evicted node appears nowhere             | `invariants/nodes.ts`                                       |
- * | I-37 memory files                                | `invariants/virtual-machines.ts`                            |
+ * | I-37 memory files, I-38 connections              | `invariants/virtual-machines.ts`                            |
  */
 import type { Check } from './invariants/check.ts';
 import { groups, membership, services } from './invariants/cluster.ts';
 import { guestClusters } from './invariants/guest-clusters.ts';
 import { controllers, mountPoints, storage, time } from './invariants/hardware.ts';
 import { evicted } from './invariants/nodes.ts';
-import { counts, memoryFiles, records, vmsAndHosts } from './invariants/virtual-machines.ts';
+import { connections, counts, memoryFiles, records, vmsAndHosts } from './invariants/virtual-machines.ts';
 import type { World } from './kernel/world.ts';
 
 const CHECKS: readonly Check[] = [
   time,
   vmsAndHosts,
   memoryFiles,
+  connections,
   storage,
   controllers,
   mountPoints,

@@ -184,6 +184,7 @@ export const wiring: Wiring = {
     vmShutDownInside: [guest],
     vmDisconnected: [guest],
     vmWithoutLink: [guest],
+    vmOnOtherSubnet: [guest],
     vmConnected: [guest],
     guestBooted: [guest],
     guestHung: [guest],

@@ -1,5 +1,7 @@
 /** What a virtual machine that is down waits for at this moment, and what an administrator can do about it. */
+import { addressWorks, guestSubnets } from '../domain/adapters.ts';
 import type { LunId, VmId } from '../domain/ids.ts';
+import { listed } from '../domain/listed.ts';
 import { witnessName } from '../domain/quorum.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
 import { groupState, type Group } from '../domain/records/groups.ts';
@@ -113,6 +115,17 @@ const ofStopped = (vm: Vm, { tables, nameOf }: Words): string | null => {
 /** Why users cannot reach a machine that is running. */
 const ofConnection = (vm: Vm, host: Host | undefined, { tables, nameOf }: Words): string => {
   if (!host) return 'The virtual machine is running without a network connection.';
+  const subnetsOf = ({ nics }: Host) => guestSubnets(nics, (id) => tables.networks.get(id)?.subnet ?? '');
+  if (!addressWorks(vm.subnet, subnetsOf(host))) {
+    const homes = [...tables.hosts.values()].filter(
+      (other) => other.cluster === host.cluster && addressWorks(vm.subnet, subnetsOf(other)),
+    );
+    const back =
+      homes.length === 0
+        ? ''
+        : ` Migrate it to ${homes.length > 1 ? 'one of ' : ''}${listed(homes.map(({ name }) => name))}.`;
+    return `${vm.name} has an address in ${vm.subnet}, but the network for virtual machines on ${host.name} is ${subnetsOf(host)[0]}.${back}`;
+  }
   const orMove = vm.group === null ? '' : ', or move the virtual machine to another node';
   if (!host.guestNetwork) return `${host.name} has no virtual network. Create it again${orMove}.`;
   const networks = host.nics.filter(({ purpose }) => purpose === 'guest').map(({ network }) => network);

@@ -47,7 +47,7 @@ const port = z.strictObject({
     .meta({ description: 'The network that the port is connected to; null: none' }),
   subnet: subnet.nullable().default(null).meta({
     description:
-      'The subnet at the site of this host, if the network spans several sites; null: the subnet of the network',
+      'The subnet at the site of this host, if the network spans several sites; null: the subnet of the network. A virtual machine has a static address on the subnet of the first port for guests of its first host, and cannot be reached on a host without that subnet',
   }),
 });
 

@@ -44,9 +44,9 @@ export type MigrationForecast = z.infer<typeof migrationForecastSchema>;
 export const restartSchema = z
   .object({
     vm: vmId,
-    outcome: z.enum(['restarts', 'staysDown', 'uncertain', 'unknown']).meta({
+    outcome: z.enum(['restarts', 'staysDown', 'uncertain', 'unknown', 'unreachable']).meta({
       description:
-        'If uncertain, chance decides whether the virtual machine restarts. If unknown, the outcome cannot be predicted',
+        'If uncertain, chance decides whether the virtual machine restarts. If unreachable, it restarts, but may do so on a node where users cannot reach it. If unknown, the outcome cannot be predicted',
     }),
     to: hostId.nullable().meta({ description: 'The new host; null if it is not certain' }),
     downtime: spanSchema.nullable().meta({

@@ -172,9 +172,13 @@ export const vmSchema = shows<Vm>()({
   guestCluster: guestClusterId
     .nullable()
     .meta({ description: 'Guest cluster in which the virtual machine is a node' }),
-  connected: z
-    .boolean()
-    .meta({ description: 'Whether its network adapter is connected to a virtual network' }),
+  connected: z.boolean().meta({
+    description: 'Whether its network adapter is connected to a virtual network on which its address works',
+  }),
+  subnet: z
+    .string()
+    .nullable()
+    .meta({ description: 'Subnet of its static IP address; null: the address works on every host' }),
   integrationServices: z.boolean(),
   checkHeartbeat: z
     .boolean()

@@ -45,6 +45,12 @@ export const virtualMachineFacts = {
   vmDied: { area: 'vm', level: 'critical', text: '{vm} on {host} went down: {how}', rule: 'R-50' },
   guestBooted: { area: 'vm', level: 'info', text: 'the guest of {vm} has booted' },
   applicationReady: { area: 'vm', level: 'info', text: '{vm} is available' },
+  applicationUnreachable: {
+    area: 'vm',
+    level: 'warning',
+    text: '{vm} has finished starting, but users cannot reach it',
+    rule: 'R-105',
+  },
   vmSaving: { area: 'vm', level: 'info', text: 'the state of {vm} is being saved on {host}: {megabytes} MB' },
   vmSaved: {
     area: 'vm',
@@ -226,6 +232,18 @@ export const virtualMachineFacts = {
     level: 'warning',
     text: '{vm} cannot be reached over the network: {host} has no working link for virtual machines',
     rule: 'R-105',
+  },
+  vmOnOtherSubnet: {
+    area: 'vm',
+    level: 'warning',
+    text: '{vm} cannot be reached on {host}: its address is in {subnet}, but the network for virtual machines there is {offered}',
+    rule: 'R-107',
+  },
+  vmStaysUnreachable: {
+    area: 'vm',
+    level: 'error',
+    text: '{vm} was moved to {host}, where its address does not work',
+    rule: 'R-107',
   },
   vmConnected: {
     area: 'vm',

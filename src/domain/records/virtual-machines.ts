@@ -173,8 +173,10 @@ export type Vm = {
   resource: ResourceId | null;
   /** The failover cluster that its guest is a node of, if any; hosts know nothing of it. */
   guestCluster: GuestClusterId | null;
-  /** Its network adapter has a port on a virtual network. */
+  /** Its network adapter has a port on a virtual network with a link, and its address works there. */
   connected: boolean;
+  /** The subnet of its static address; null: its first host has no port for guests, and the address works anywhere. */
+  subnet: string | null;
   /** Whether it was started with the instructions that some processors lack (rule R-81). */
   cpuUses: boolean;
   /** The processors that its guest found when it started; it may use every instruction that these offer. */

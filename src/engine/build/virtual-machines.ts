@@ -9,6 +9,7 @@ import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { GuestPhase, VmPhase } from '../../domain/records/virtual-machines.ts';
 import { layDisks } from '../../domain/virtual-disks.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
+import { guestSubnetsOn } from '../hardware/network.ts';
 import { withDemand } from '../hyperv/memory.ts';
 import type { World } from '../kernel/world.ts';
 import { newDisk, newVm } from '../records/virtual-machines.ts';
@@ -47,6 +48,7 @@ export const addVm = (world: World, scenario: ScenarioVm, names: Names, leader: 
     id,
     phase,
     lastHost: host.id,
+    subnet: guestSubnetsOn(world, host)[0],
     luns,
     dynamicMemory: dynamicMemoryOf(world, id, scenario),
     usedMB: scenario.usedMB ?? Math.round(scenario.ramMB * GUESTS[scenario.guest].memoryFraction),

@@ -23,6 +23,12 @@ const restartOf = (world: World, id: VmId, ends: readonly { vm: Vm; facts: reado
   });
   if (back.length === 0 || back.length < ends.length) {
     const down = ends.filter(({ vm }) => !isActive(vm.phase)).length;
+    const cutOff = ends.filter(({ vm }) => isActive(vm.phase) && !vm.connected);
+    if (down === 0 && cutOff.length > 0) {
+      const to = cutOff[0].vm.lastHost;
+      const isCertain = ends.every(({ vm }) => vm.lastHost === to);
+      return { ...NO_RESTART, vm: id, outcome: 'unreachable', to: isCertain ? to : null };
+    }
     const outcome = down === 0 ? 'unknown' : down === ends.length ? 'staysDown' : 'uncertain';
     return { ...NO_RESTART, vm: id, outcome };
   }

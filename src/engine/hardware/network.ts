@@ -1,4 +1,5 @@
 /** Adapters, switches and what lies between hosts. Facts tell the floors above that something can be reached or not. */
+import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
 import type { CauseId, HostId, NetworkId } from '../../domain/ids.ts';
 import { listed } from '../../domain/listed.ts';
 import type { Cut } from '../../domain/records/hardware.ts';
@@ -14,6 +15,22 @@ export const hasLink = (world: ReadWorld, host: HostId, network: NetworkId): boo
 /** Are virtual machines reached on this host? */
 export const reachesGuests = ({ guestNetwork, guestLink }: ReadWorld['hosts'][string]): boolean =>
   guestNetwork && guestLink;
+
+type HostAsRead = ReadWorld['hosts'][string];
+
+export const guestSubnetsOn = (world: ReadWorld, { nics }: HostAsRead): string[] =>
+  guestSubnets(nics, (network) => world.networks[network].subnet);
+
+/** Whether the address of a virtual machine belongs to the network for guests of a host. */
+export const hasSubnetOf = (
+  world: ReadWorld,
+  host: HostAsRead,
+  { subnet }: ReadWorld['vms'][string],
+): boolean => subnet === null || addressWorks(subnet, guestSubnetsOn(world, host));
+
+/** Is this virtual machine reached on this host? */
+export const reachesGuest = (world: ReadWorld, host: HostAsRead, vm: ReadWorld['vms'][string]): boolean =>
+  reachesGuests(host) && hasSubnetOf(world, host, vm);
 
 const isOn = (cut: Cut, to: HostId, network: NetworkId | null): boolean =>
   (cut.other === null || cut.other === to) && (cut.network === null || cut.network === network);

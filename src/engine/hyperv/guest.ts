@@ -121,10 +121,11 @@ const startApplication = (ctx: Ctx, id: VmId, ms: number, cause: CauseId): void 
   ctx.after(ms, 'hyperv.applicationReady', { vm: id }, { class: 7, owner: { kind: 'vms', id }, cause });
 };
 
-/** Rule: users are served again. */
+/** Rule: users are served again, if they can reach the virtual machine. */
 export const applicationReady: Rule = (ctx, ids) => {
   if (hasToWait(ctx.world, ctx.world.vms[ids.vm!])) return startApplication(ctx, ids.vm!, SECOND, ctx.cause);
-  const told = ctx.tell('applicationReady', { vm: ids.vm });
+  const says = ctx.world.vms[ids.vm!].connected ? 'applicationReady' : 'applicationUnreachable';
+  const told = ctx.tell(says, { vm: ids.vm });
   setGuest(ctx, ids.vm!, { kind: 'ready', since: ctx.world.now }, told);
 };
 

@@ -14,7 +14,7 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { SeriesKey, VmStateClass } from '../../protocol/queries.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import { pollSpace } from '../hardware/lun-space.ts';
-import { reachesGuests } from '../hardware/network.ts';
+import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../hardware/network.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { takeOut } from '../kernel/list.ts';
@@ -214,19 +214,26 @@ const count = (world: World, from: VmStateClass, to: VmStateClass): void => {
 /** Where it comes to, its adapter gets a port on the virtual network, if that is there; the VM runs without one too. */
 const plugIn = (ctx: Ctx, vm: Vm, from: HostId | null, to: HostId | null, cause: FactId): void => {
   if (to === null || from === to) return;
-  vm.connected = reachesGuests(ctx.world.hosts[to]);
+  vm.connected = reachesGuest(ctx.world, ctx.world.hosts[to], vm);
   if (!vm.connected) vm.lastFact = tellPlug(ctx, vm, to, cause);
 };
 
-const tellPlug = (ctx: Ctx, { id: vm, connected }: Vm, host: HostId, cause: FactId): FactId => {
-  const lost = ctx.world.hosts[host].guestNetwork ? 'vmWithoutLink' : 'vmDisconnected';
-  return ctx.tell(connected ? 'vmConnected' : lost, { vm, host }, { cause });
+/** The wrong subnet is named before a missing link or network, because repairing those would not help. */
+const tellPlug = (ctx: Ctx, vm: Vm, host: HostId, cause: FactId): FactId => {
+  const on = ctx.world.hosts[host];
+  const ids = { vm: vm.id, host };
+  if (!hasSubnetOf(ctx.world, on, vm)) {
+    const data = { subnet: vm.subnet!, offered: guestSubnetsOn(ctx.world, on)[0] };
+    return ctx.tell('vmOnOtherSubnet', ids, { data, cause });
+  }
+  const lost = on.guestNetwork ? 'vmWithoutLink' : 'vmDisconnected';
+  return ctx.tell(vm.connected ? 'vmConnected' : lost, ids, { cause });
 };
 
 /** The virtual network under running VMs is deleted or there again, or the ports that it leads out by. */
 export const replug = (ctx: Ctx, host: HostId, cause: FactId): void => {
-  const connected = reachesGuests(ctx.world.hosts[host]);
   for (const id of activeOn(ctx, host)) {
+    const connected = reachesGuest(ctx.world, ctx.world.hosts[host], ctx.world.vms[id]);
     if (ctx.world.vms[id].connected === connected) continue;
     const vm = ctx.edit('vms', id);
     const served = isServing(vm);
@@ -245,6 +252,16 @@ export const guestLinksChange: Rule = (ctx, { host }) => {
 const isUnplugged = ({ phase, connected }: Vm): boolean =>
   !connected && phase.kind === 'running' && phase.guest.kind === 'ready';
 
+/**
+ * Returns the event that makes a planned outage an unplanned one when the guest is ready. On another subnet, nothing has
+ * failed that could explain it, so it gets an event of its own.
+ */
+const tellStranded = (ctx: Ctx, vm: Vm, cause: FactId): FactId => {
+  if (hasSubnetOf(ctx.world, ctx.world.hosts[vm.lastHost], vm)) return cause;
+  vm.lastFact = ctx.tell('vmStaysUnreachable', { vm: vm.id, host: vm.lastHost }, { cause });
+  return vm.lastFact;
+};
+
 /** Opens and closes outages: a VM serves while it runs with its application ready, and is reached. */
 const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned: boolean): void => {
   const serves = isServing(vm);
@@ -257,7 +274,7 @@ const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned
     );
     vm.outage = null;
   } else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {
-    vm.outage = { ...vm.outage, planned: false, because };
+    vm.outage = { ...vm.outage, planned: false, because: planned ? tellStranded(ctx, vm, because) : because };
   }
   const { outage, phase } = vm;
   if (outage && !outage.memory && (phase.kind === 'off' || guestIs(phase, 'booting')))

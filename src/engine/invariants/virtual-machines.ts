@@ -1,4 +1,5 @@
 /** Of virtual machines, and of what is kept about them. */
+import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
 import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
 import { placeOf } from '../../domain/disk-places.ts';
 import { FILE_WORK, isServing, vmHost } from '../../domain/vm-status.ts';
@@ -75,6 +76,18 @@ export const memoryFiles: Check = (world) =>
     return outgrowsFile(vm, world.now) && !(isFull && (lun.memoryWaits.includes(vm.id) || isDue()))
       ? [`I-37 the memory file of ${vm.name} is too small, and does not wait for space on a full LUN`]
       : [];
+  });
+
+/** I-38: a virtual machine is connected exactly where its host has a network, a link and the subnet of its address. */
+export const connections: Check = (world) =>
+  Object.values(world.vms).flatMap(({ name, phase, connected, subnet }) => {
+    const on = vmHost(phase);
+    if (on === null) return [];
+    const { guestNetwork, guestLink, nics } = world.hosts[on];
+    const offered = guestSubnets(nics, (id) => world.networks[id].subnet);
+    return connected === (guestNetwork && guestLink && addressWorks(subnet, offered))
+      ? []
+      : [`I-38 ${name} is ${connected ? '' : 'not '}connected on ${world.hosts[on].name}`];
   });
 
 /** Counts kept in series agree with the VMs. */

@@ -31,9 +31,10 @@ export const addDowntime = (
 
 /**
  * Of a chain of causes, what its cause can be told from when the rest is forgotten: the root, which may be an action of an
- * administrator, what happened first because of it, and the loss of quorum.
+ * administrator, what happened first because of it, the loss of quorum, and a move to another subnet.
  */
-const namesCause = ({ kind }: Fact, place: number): boolean => place < 2 || kind === 'quorumLost';
+const namesCause = ({ kind }: Fact, place: number): boolean =>
+  place < 2 || kind === 'quorumLost' || kind === 'vmStaysUnreachable';
 
 /** Adds an outage that is over. One that began and ended at the same instant was none. */
 export const listOutage = (

@@ -4,7 +4,7 @@ import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/memory.ts';
 import type { RefusalCode } from '../../domain/refusals.ts';
 import { rivals } from '../cluster/failover-policy.ts';
 import { isActiveNode } from '../cluster/resource.ts';
-import { reachesGuests } from '../hardware/network.ts';
+import { hasSubnetOf, reachesGuest } from '../hardware/network.ts';
 import { assignedMB, balloonedMB, freeMemoryMB } from '../hyperv/memory.ts';
 import { travellers } from '../hyperv/migration-forecast.ts';
 import { isFull } from '../hyperv/virtual-machine.ts';
@@ -66,13 +66,16 @@ export const whyNotTo = (world: ReadWorld, host: HostId, refusal: NonNullable<Ch
  */
 export const whyUnfit = (world: ReadWorld, id: VmId, host: HostId): string | null => {
   const target = world.hosts[host];
-  const { name, lastHost } = world.vms[id];
+  const vm = world.vms[id];
+  const { name, lastHost } = vm;
   // Until the others have missed its heartbeats, its cluster takes it for Up.
   if (target.power.kind !== 'on') return null;
   const lun = lunNotReached(world, travellers(world, id), host);
   if (lun !== null) return `${target.name} cannot reach ${world.luns[lun].name}`;
   // Where its users can't reach it now, they lose nothing.
-  if (reachesGuests(target) || !reachesGuests(world.hosts[lastHost])) return null;
+  if (reachesGuest(world, target, vm) || !reachesGuest(world, world.hosts[lastHost], vm)) return null;
+  if (!hasSubnetOf(world, target, vm))
+    return `${target.name} is not on the subnet ${vm.subnet}, so users could not reach ${name} there`;
   return `${target.name} has no ${target.guestNetwork ? 'working' : 'virtual'} network for ${name}`;
 };
 

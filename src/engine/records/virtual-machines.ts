@@ -26,6 +26,7 @@ export const newVm = (
   ramMB: given.ramMB,
   frozenSince: given.frozenSince ?? null,
   connected: given.connected ?? true,
+  subnet: given.subnet ?? null,
   fileWork: given.fileWork ?? null,
   checkpoint: given.checkpoint ?? null,
   disks: given.disks,

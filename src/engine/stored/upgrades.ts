@@ -2,6 +2,7 @@
  * What completing records can't do for a datacenter of an older version: fields that have another name or another meaning
  * now, and rules that pending entries call by another name. Fields that were only added need nothing here.
  */
+import { guestSubnets } from '../../domain/adapters.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { chainOf, factOf, historyOf, type History } from '../kernel/history.ts';
@@ -61,14 +62,17 @@ const fromVersion12 = (state: StoredWorld12): StoredWorld => {
 
 /**
  * Memory files did not grow, and the used space of LUNs must stay as it was shown: each file keeps its size until its virtual
- * machine next boots.
+ * machine next boots. Guests had no address and were reached anywhere, so each gets one on the subnet of its present host.
  */
 const fromVersion15 = (state: StoredWorld): StoredWorld => {
   const { records } = state;
+  const ports = new Map(records.hosts.map(({ id, nics }) => [id, nics]));
+  const subnets = new Map(records.networks.map(({ id, subnet }) => [id, subnet]));
   const vms = records.vms.map((vm) => ({
     ...vm,
     memoryFileMB: null,
     memoryFileGrows: vm.dynamicMemory === null,
+    subnet: guestSubnets(ports.get(vm.lastHost)!, (id) => subnets.get(id)!)[0] ?? null,
   }));
   return { ...state, records: { ...records, vms } };
 };

@@ -246,6 +246,11 @@ const addGuestNetwork = ({ networks, hosts }: Scenario): void => {
       nics.push({ name: port, purpose: 'guest', network: name, team: name });
 };
 
+/** One host is at a second site, where the network for virtual machines has another subnet. */
+const addSite = ({ hosts }: Scenario, dice: Dice): void => {
+  for (const nic of dice.pick(hosts).nics) if (nic.purpose === 'guest') nic.subnet = '10.1.20.0/24';
+};
+
 /** One host is a generation newer than the others: whatever starts there stays there, or is shown less. */
 const renewProcessors = ({ hosts }: Scenario, dice: Dice): void => {
   const host = dice.pick(hosts);
@@ -287,6 +292,8 @@ export const randomScenario = (seed: string, size: Size = 'small'): Scenario => 
   if (memory.roll() < 0.6) setMemory(scenario, memory);
   tightenLuns(scenario, diceOf(`${seed}/memory files`));
   if (diceOf(`${seed}/networks`).roll() < 0.3) addGuestNetwork(scenario);
+  const sites = diceOf(`${seed}/sites`);
+  if (sites.roll() < 0.3) addSite(scenario, sites);
   const processors = diceOf(`${seed}/processors`);
   if (processors.roll() < 0.2) renewProcessors(scenario, processors);
   return scenario;

@@ -1,8 +1,8 @@
 /** The category Network: adapters, addresses and communication between the nodes. */
 import { addressObstacle } from '../cluster/address.ts';
-import { seenByWindows } from '../../domain/adapters.ts';
+import { addressWorks, seenByWindows } from '../../domain/adapters.ts';
 import { isUnwired, networkBetween } from '../cluster/routes.ts';
-import { carries, hasLink, isPlugged } from '../hardware/network.ts';
+import { carries, guestSubnetsOn, hasLink, isPlugged } from '../hardware/network.ts';
 import { haveCommonSubnet } from '../orders/live-checks.ts';
 import { listOf } from './inventory.ts';
 import {
@@ -201,21 +201,39 @@ const communication: Look = (site) => {
   );
 };
 
+/** Nodes on which the addresses of the guests of another node would not work (R-107). */
+const guestsApart = (world: Site['world'], hosts: readonly Host[]) => {
+  const offered = hosts.map((host) => guestSubnetsOn(world, host));
+  const used = new Set(offered.flatMap((all) => all.slice(0, 1)));
+  return [...used].flatMap((subnet) => {
+    const without = hosts.filter((_, i) => !addressWorks(subnet, offered[i]));
+    return without.length === 0
+      ? []
+      : [
+          warning(
+            without,
+            `${names(without)} ${verb(without, 'has', 'have')} no network for virtual machines on ${subnet}. Guests with an address in this subnet cannot be reached there.`,
+            'Stretch one subnet for virtual machines over both sites.',
+          ),
+        ];
+  });
+};
+
 /** Uses the same function as live migration. Nodes that cannot reach each other at all are left to another test. */
 const subnets: Look = ({ world, hosts }) => {
   const apart = pairsOf(hosts).filter(
     ([a, b]) => networkBetween(world, a.id, b.id) !== undefined && !haveCommonSubnet(world, a.id, b.id),
   );
-  return seen(
-    'Any two nodes share a subnet.',
-    bundled(apart).map(({ one, others }) =>
+  return seen('Any two nodes share a subnet.', [
+    ...bundled(apart).map(({ one, others }) =>
       warning(
         [...(one === null ? [] : [one]), ...others],
         `${one === null ? `${names(others)} do not share a subnet` : `${one.name} does not share a subnet with ${names(others)}`}, so live migration between them is not possible.`,
         'Extend one subnet to both sites, or use quick migration and change the IP addresses of the virtual machines.',
       ),
     ),
-  );
+    ...guestsApart(world, hosts),
+  ]);
 };
 
 export const network: Looks<'Network'> = {

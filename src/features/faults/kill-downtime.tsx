@@ -33,6 +33,14 @@ function Slowest({ host, hasBar }: { host: HostId; hasBar: boolean }) {
   const uncertain = restarts.find(({ outcome }) => outcome === 'uncertain');
   if (uncertain)
     return <Outlook>{nameOf(uncertain.vm)} may stay down, depending on where the others restart.</Outlook>;
+  const cutOff = restarts.find(({ outcome }) => outcome === 'unreachable');
+  if (cutOff)
+    return (
+      <Outlook>
+        {nameOf(cutOff.vm)} {cutOff.to ? `will restart on ${nameOf(cutOff.to)},` : 'may restart on a node'}{' '}
+        where users cannot reach it.
+      </Outlook>
+    );
   const back = restarts.filter(({ downtime }) => downtime !== null);
   if (back.length === 0) return <Outlook>No virtual machine will restart.</Outlook>;
   const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));

@@ -68,7 +68,9 @@ function Fate({ vm, host, goTo }: IfHostFailsProps) {
       {to ? <LinkButton onClick={() => goTo('hosts', to)}>{nameOf(to)}</LinkButton> : 'another node'}
       {downtime
         ? `. It is available again in ${loss.downtimeText(downtime)}.`
-        : ', but only if the other virtual machines leave enough memory.'}
+        : outcome === 'unreachable'
+          ? `, where users ${to ? 'cannot' : 'may not be able to'} reach it. Give all nodes the same virtual network and subnet.`
+          : ', but only if the other virtual machines leave enough memory.'}
     </p>
   );
 }

@@ -127,6 +127,7 @@ function VmConfiguration({ vm, goTo }: VmOverviewProps) {
         },
         { name: 'Operating system', value: GUESTS[vm.guest].label },
         { name: 'Application', value: APPS[vm.app].label },
+        ...(vm.subnet === null ? [] : [{ name: 'IP address', value: `Static, in ${vm.subnet}` }]),
         {
           name: 'Integration components',
           word: 'integrationComponents',

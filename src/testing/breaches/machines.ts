@@ -20,6 +20,13 @@ export const MACHINE_BREACHES: readonly Breach[] = [
     first(order('saveVm', { vm: 'vm:1' }), aMinute),
   ),
   breach(
+    'I-38',
+    'a machine is connected wherever it arrives',
+    ['hardware/network.ts', 'reachesGuest'],
+    always(true),
+    first(inject({ kind: 'virtualNetworkMissing', host: 'host:2' }), migrate),
+  ),
+  breach(
     'I-07',
     'memory is read where it was written',
     ['hyperv/saved-state.ts', 'startRestore'],

@@ -243,6 +243,13 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['hyperv/memory-file.ts', 'extendWaitingFiles'],
     idle,
   ),
+  off(
+    'R-107',
+    'an address works on every subnet',
+    'an-address-from-the-other-site',
+    ['../domain/adapters.ts', 'addressWorks'],
+    always(true),
+  ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
   off(
     'F-33',

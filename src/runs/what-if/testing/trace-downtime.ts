@@ -42,8 +42,8 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
       'applicationCrashed',
     ],
   ],
-  [{ isReady: true }, ['applicationReady']],
-  [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink']],
+  [{ isReady: true }, ['applicationReady', 'applicationUnreachable']],
+  [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink', 'vmOnOtherSubnet']],
   [{ isConnected: true }, ['vmConnected', 'vmStarting', 'vmRestoring', 'liveMigrationCompleted']],
 ];
 

@@ -70,6 +70,10 @@ const ofRecovery = (find: Find): string[] => {
     found.push(
       `${formatMB(number(failed, 'needMB'))} of memory was needed, but only ${formatMB(number(failed, 'freeMB'))} was free. On the other nodes, keep enough memory free for the virtual machines of one lost node: the cluster ignores memory when it chooses a node.`,
     );
+  if (find('vmLacksProcessors'))
+    found.push(
+      'A virtual machine cannot start on a node with fewer logical processors than it has virtual ones. Remove such nodes from its possible owners.',
+    );
   if (find('vmOnOtherSubnet') || find('vmStaysUnreachable'))
     found.push(
       'A guest keeps its static IP address when it moves, and the cluster does not check whether that address works on the new node. Stretch one subnet for virtual machines over both sites, or limit the possible owners to one site.',

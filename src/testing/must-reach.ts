@@ -54,6 +54,8 @@ const NEVER_TOLD: ReadonlySet<FactName> = new Set<FactName>([
   'nameNotRefreshed',
   // More machines on one host than a small datacenter has.
   'vmTooMany',
+  // Every guest has one virtual processor.
+  'vmLacksProcessors',
   // No guest is a domain controller.
   'domainClockBehind',
   // Of earlier versions.

@@ -35,6 +35,13 @@ export const virtualMachineFacts = {
     resourceEvent: 21107,
     rule: 'R-505',
   },
+  vmLacksProcessors: {
+    area: 'vm',
+    level: 'error',
+    text: '{vm} could not be started on {host}: it has {vcpus} virtual processors, and the host has only {logicalCpus|logical processor|logical processors}',
+    resourceEvent: 21107,
+    rule: 'R-516',
+  },
   vmRestoreFailed: {
     area: 'vm',
     level: 'error',

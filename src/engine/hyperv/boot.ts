@@ -17,7 +17,7 @@ import { timingOf } from '../kernel/timing.ts';
 import { startBoot, unbooted } from './guest.ts';
 import { startRestore } from './saved-state.ts';
 import { freeMemoryMB } from './memory.ts';
-import { offersWhatItUses } from './processors.ts';
+import { hasProcessorsFor, offersWhatItUses } from './processors.ts';
 import { homeLun, isFull, runningLimit, setPhase } from './virtual-machine.ts';
 
 /** Rule: the cluster brings the Virtual Machine resource online: restore when there is a saved state, else start. */
@@ -52,6 +52,10 @@ export const powerUp = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void 
   if (obstacle === 'lost') return failToStart(ctx, id, host, 'vmVolumeMissing', {}, cause);
   if (isFull(ctx.world, on))
     return failToStart(ctx, id, host, 'vmTooMany', { most: runningLimit(ctx.world, on) }, cause);
+  if (!hasProcessorsFor(on, vm)) {
+    const data = { vcpus: vm.vcpus, logicalCpus: on.logicalCpus };
+    return failToStart(ctx, id, host, 'vmLacksProcessors', data, cause);
+  }
   const needMB = vmMemoryMB(keptMB(vm));
   const freeMB = freeMemoryMB(ctx, host, HOST_RESERVE_MB);
   if (needMB > freeMB)
@@ -174,6 +178,7 @@ export const reportFailedStart = (ctx: Ctx, id: VmId, told: CauseId): void => {
 const FAILED_BECAUSE = {
   vmStartFailed: 'not enough memory on the host',
   vmTooMany: 'the host already runs its maximum number of virtual machines',
+  vmLacksProcessors: 'the host has too few logical processors',
   vmStateNotReserved: 'not enough space on its LUN for its saved state',
   vmRestoreFailed: 'its saved state is not compatible with the processor of the host',
   vmWorkerCrashed: 'its worker process crashed',

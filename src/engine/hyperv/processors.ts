@@ -16,3 +16,9 @@ export const offersWhatItUses = (
   cpu.vendor === startedOn.vendor &&
   !(cpuUses && cpuLacks) &&
   (cpuCompatibility || offersAllOf(cpu, startedOn));
+
+/** Hyper-V runs no virtual machine with more virtual processors than its host has logical ones. */
+export const hasProcessorsFor = (
+  { logicalCpus }: { logicalCpus: number },
+  { vcpus }: { vcpus: number },
+): boolean => vcpus <= logicalCpus;

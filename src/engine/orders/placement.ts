@@ -7,6 +7,7 @@ import { isActiveNode } from '../cluster/resource.ts';
 import { hasSubnetOf, reachesGuest } from '../hardware/network.ts';
 import { assignedMB, balloonedMB, freeMemoryMB } from '../hyperv/memory.ts';
 import { travellers } from '../hyperv/migration-forecast.ts';
+import { hasProcessorsFor } from '../hyperv/processors.ts';
 import { isFull } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { busyWith, checkLive, processorsFit } from './live-checks.ts';
@@ -72,6 +73,8 @@ export const whyUnfit = (world: ReadWorld, id: VmId, host: HostId): string | nul
   if (target.power.kind !== 'on') return null;
   const lun = lunNotReached(world, travellers(world, id), host);
   if (lun !== null) return `${target.name} cannot reach ${world.luns[lun].name}`;
+  if (!travellers(world, id).every((one) => hasProcessorsFor(target, world.vms[one])))
+    return `${target.name} has too few logical processors`;
   // Where its users can't reach it now, they lose nothing.
   if (reachesGuest(world, target, vm) || !reachesGuest(world, world.hosts[lastHost], vm)) return null;
   if (!hasSubnetOf(world, target, vm))

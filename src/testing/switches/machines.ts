@@ -250,6 +250,13 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['../domain/adapters.ts', 'addressWorks'],
     always(true),
   ),
+  off(
+    'R-516',
+    'any host has enough processors',
+    'a-node-with-too-few-processors',
+    ['hyperv/processors.ts', 'hasProcessorsFor'],
+    always(true),
+  ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
   off(
     'F-33',

@@ -65,6 +65,15 @@ export const BAD_BODIES: BadRequest[] = [
     body: { checkpoint: '\u200B' },
     says: '422 invalid-body checkpoint: "checkpoint" is "\\u200b"; it must be a name without invisible characters.',
   },
+  ...[
+    ['a checkpoint', 'POST /virtual-machines/vm:1/create-checkpoint', 'checkpoint'],
+    ['a branch', 'POST /branches', 'name'],
+  ].map(([what, request, field]) => ({
+    given: `${what} whose name has no readable character`,
+    request,
+    body: { [field]: '\u2800' },
+    says: `422 invalid-body ${field}: "${field}" is "\u2800"; it must be a name with at least one letter, digit or symbol.`,
+  })),
   {
     given: 'a checkpoint whose description has half a character',
     request: 'POST /virtual-machines/vm:1/create-checkpoint',

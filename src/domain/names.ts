@@ -33,6 +33,18 @@ const withoutInvisible = (name: string): string => name.replaceAll(INVISIBLE, ''
 
 export const isVisible = (name: string): boolean => withoutInvisible(name) === name;
 
+/** Characters that count as letters or symbols but show nothing: the empty Braille cell, and placeholders. */
+const BLANK = /[\u2800\uFFFC\u{1D159}]/gu;
+
+export const READABLE_RULE = 'a name with at least one letter, digit or symbol';
+
+/**
+ * Whether a name shows anything that could be read in a list. Spaces, accents without a letter and invisible characters do
+ * not. Only new names are checked, because earlier versions stored such names.
+ */
+export const isReadable = (name: string): boolean =>
+  /[\p{L}\p{N}\p{P}\p{S}]/u.test(withoutInvisible(name).replaceAll(BLANK, ''));
+
 /** Whether a value would be a name if it had no invisible characters. */
 export const isNameButInvisible = (value: unknown): boolean =>
   typeof value === 'string' && !isVisible(value) && NAME_PATTERN.test(cleanName(withoutInvisible(value)));

@@ -8,7 +8,7 @@ import { counted } from '../domain/listed.ts';
 import { MINUTE, type SimMs } from '../domain/units.ts';
 import type { Saved } from '../protocol/saved.ts';
 import { parseDuration } from '../scenario/duration.ts';
-import { datacenterAsMeant, parseScenario } from '../scenario/parse.ts';
+import { datacenterAsMeant, parseNewScenario } from '../scenario/parse.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
@@ -29,7 +29,7 @@ const readGiven = (args: RunArguments, outside: Outside): Given => {
     );
   if (args.command !== 'resume' && saved !== null)
     throw new BadInput(`${args.file} is a saved datacenter. To continue it, use resume.`);
-  const read = saved ?? { past: null, ...parseScenario(datacenterAsMeant(file)) };
+  const read = saved ?? { past: null, ...parseNewScenario(datacenterAsMeant(file)) };
   if (!read.ok) throw refusedFile(args.file, read.problems);
   return read;
 };

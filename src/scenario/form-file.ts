@@ -17,7 +17,7 @@ import {
 import type { Scenario } from '../domain/scenario.ts';
 import { readJsonText } from './json-file.ts';
 import { linesIn } from './json-lines.ts';
-import { datacenterAsMeant, parseScenario } from './parse.ts';
+import { datacenterAsMeant, parseNewScenario, parseScenario } from './parse.ts';
 import { fieldOf } from './problems.ts';
 
 const among = <T>(options: readonly T[], value: unknown, otherwise: T): T =>
@@ -91,7 +91,7 @@ export const readFormText = (typed: string): ReadText => {
       ok: false,
       problems: json.problems.map((problem) => ({ ...problem, line: lineOfMistake(text) })),
     };
-  const parsed = parseScenario(datacenterAsMeant(json.file));
+  const parsed = parseNewScenario(datacenterAsMeant(json.file));
   if (!parsed.ok) {
     const lineOf = linesIn(
       text,

@@ -4,6 +4,7 @@ import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/shown.ts';
 import { asMeant } from './as-meant.ts';
 import { usualModel } from './check-guest-clusters.ts';
+import { unreadableNames } from './check-readable.ts';
 import { checkFile } from './check.ts';
 import { parseDuration } from './duration.ts';
 import { datacenterFile, type DatacenterFile } from './file-schema.ts';
@@ -122,6 +123,13 @@ export const parseScenario = (file: unknown): Parsed => {
     : read.error.issues.flatMap((issue) => problemsOf(issue, file));
   if (problems.length > 0) return { ok: false, problems: problems.slice(0, MOST_PROBLEMS) };
   return { ok: true, scenario: toScenario(read.data!) };
+};
+
+/** Reads a datacenter that a user gives. Unlike one that an earlier version stored, it must have readable names. */
+export const parseNewScenario = (file: unknown): Parsed => {
+  const read = parseScenario(file);
+  const problems = read.ok ? unreadableNames(read.scenario).slice(0, MOST_PROBLEMS) : [];
+  return problems.length > 0 ? { ok: false, problems } : read;
 };
 
 /** Reads one of the project's own datacenter files, whose values must be spelled as in the schema. */

@@ -3,9 +3,11 @@ import {
   cleanLine,
   cleanName,
   isNameButInvisible,
+  isReadable,
   isVisible,
   LINE_PATTERN,
   LINE_RULE,
+  READABLE_RULE,
 } from '../../domain/names.ts';
 import { SHARE_PATTERN, SHARE_RULE } from '../../domain/witness-share.ts';
 import { z } from './schema.ts';
@@ -17,7 +19,8 @@ const LINE_WORDS = `a name: ${LINE_RULE}`;
 export const line = z
   .string({ error: LINE_WORDS })
   .overwrite(cleanLine)
-  .regex(LINE_PATTERN, { error: LINE_WORDS });
+  .regex(LINE_PATTERN, { error: LINE_WORDS })
+  .refine((text) => !LINE_PATTERN.test(text) || isReadable(text), { error: READABLE_RULE });
 
 const shareWords = ({ input }: { input?: unknown }): string =>
   isNameButInvisible(input) ? VISIBLE_WORDS : SHARE_RULE;
@@ -38,5 +41,6 @@ export const newName = (most: number) => {
     .overwrite(cleanName)
     .min(1, { error })
     .max(most, { error })
-    .refine(isVisible, { error: VISIBLE_WORDS });
+    .refine(isVisible, { error: VISIBLE_WORDS })
+    .refine((name) => name === '' || !isVisible(name) || isReadable(name), { error: READABLE_RULE });
 };

@@ -1,4 +1,5 @@
 /** Going back in time, and branches. Like the clock, they belong to the lab and are not part of the simulated history. */
+import { isReadable, READABLE_RULE } from '../../domain/names.ts';
 import { LONGEST_BRANCH_NAME } from '../../domain/timeline.ts';
 import { pageOf } from './collections.ts';
 import { operation } from './operation.ts';
@@ -23,7 +24,12 @@ const actions = wholeNumber('a whole number, 0 or more')
   .meta({ description: 'Number of actions carried out since the start. Default: all until `asOf`' });
 
 const NAME = { error: `text of 1 to ${LONGEST_BRANCH_NAME} characters` };
-const name = z.string(NAME).trim().min(1, NAME).max(LONGEST_BRANCH_NAME, NAME);
+const name = z
+  .string(NAME)
+  .trim()
+  .min(1, NAME)
+  .max(LONGEST_BRANCH_NAME, NAME)
+  .refine((text) => text === '' || isReadable(text), { error: READABLE_RULE });
 const onBranch = z.strictObject({
   id: z.string().regex(/^[\w-]{1,64}$/, { error: 'the id of a branch, such as main' }),
 });

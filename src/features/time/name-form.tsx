@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { isReadable } from '../../domain/names.ts';
 import { branchNameProblem, type BranchInfo } from '../../domain/timeline.ts';
 import './branches.css';
 
@@ -14,7 +15,9 @@ type NameFormProps = {
 export function NameForm({ id, label, first, others, onName }: NameFormProps) {
   const problemId = useId();
   const [text, setText] = useState(first);
-  const problem = branchNameProblem(text.trim(), others);
+  const problem =
+    branchNameProblem(text.trim(), others) ??
+    (isReadable(text) ? null : 'The name needs a letter, digit or symbol.');
   return (
     <form
       id={id}

@@ -5,7 +5,7 @@ import { indexOf } from '../../scenario/check.ts';
 import { kindProblem, STORY_FORMAT } from '../../scenario/file-kind.ts';
 import { datacenterFile } from '../../scenario/file-schema.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';
-import { datacenterAsMeant, parseScenario, type Parsed } from '../../scenario/parse.ts';
+import { datacenterAsMeant, parseNewScenario, type Parsed } from '../../scenario/parse.ts';
 import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
 import { checkStory } from './check.ts';
 import { storyFile, type StoryFile } from './schema.ts';
@@ -47,7 +47,7 @@ const ownActions = (scenario: Scenario): ScenarioProblem[] =>
 /** Reads the datacenter of a story, and checks the story against it. */
 export const withDatacenter = (story: StoryFile, typed: unknown): Parsed => {
   const datacenter = datacenterAsMeant(typed);
-  const read = parseScenario(datacenter);
+  const read = parseNewScenario(datacenter);
   const ofDatacenter = read.ok ? ownActions(read.scenario) : read.problems;
   if (ofDatacenter.length > 0)
     return refused(

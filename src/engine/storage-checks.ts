@@ -1,5 +1,5 @@
 /** What the storage of a virtual machine says to an order. */
-import type { HostId, LunId, VmId } from '../domain/ids.ts';
+import type { GroupId, HostId, LunId, VmId } from '../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import { chainOf, reaches } from './hardware/lun-access.ts';
 import { freeSpaceMB, PAUSE_BELOW_MB } from './hardware/lun-space.ts';
@@ -8,10 +8,10 @@ import type { ReadWorld } from './kernel/context.ts';
 
 type Check = Refusal | null;
 
-const refuse = (because: RefusalCode, facts: Refusal['facts']): Refusal => ({
+const refuse = (because: RefusalCode, facts: Refusal['facts'], field = 'vm'): Refusal => ({
   ok: false,
   because,
-  field: 'vm',
+  field,
   facts,
 });
 
@@ -19,18 +19,44 @@ const refuse = (because: RefusalCode, facts: Refusal['facts']): Refusal => ({
 const fullLun = (world: ReadWorld, id: VmId): LunId | null =>
   world.vms[id].luns.find((lun) => freeSpaceMB(world, lun) < PAUSE_BELOW_MB) ?? null;
 
-/** A LUN with files of these machines that a host has no way to. The cluster would move them there, and they would not start. */
-export const lunNotReached = (world: ReadWorld, vms: readonly VmId[], host: HostId): LunId | null => {
-  for (const vm of vms)
-    for (const id of world.vms[vm].luns)
-      if (isShared(world.luns[id])) {
-        if ((accessOf(world.luns[id], host)?.how ?? 'lost') === 'lost') return id;
-      } else {
-        const missing = chainOf(world, id).find((lun) => !reaches(world, host, world.luns[lun]));
-        if (missing !== undefined) return missing;
-      }
+/** A Cluster Shared Volume needs no path from the host: its I/O can be redirected, or waits for a coordinator. */
+const reachesVolume = (world: ReadWorld, host: HostId, lun: ReadWorld['luns'][string]): boolean =>
+  (accessOf(lun, host)?.how ?? 'lost') !== 'lost' && (lun.kind === 'csv' || reaches(world, host, lun));
+
+/** A LUN with files of a virtual machine that a host has no way to. */
+const lunNotReached = (world: ReadWorld, vm: VmId, host: HostId): LunId | null => {
+  for (const id of world.vms[vm].luns)
+    if (isShared(world.luns[id])) {
+      if (!reachesVolume(world, host, world.luns[id])) return id;
+    } else {
+      const missing = chainOf(world, id).find((lun) => !reaches(world, host, world.luns[lun]));
+      if (missing !== undefined) return missing;
+    }
   return null;
 };
+
+/** Refuses the move of what runs from a LUN that the target cannot reach: it would stop, fail there and come back. */
+export const storageReached = (world: ReadWorld, id: GroupId, to: HostId): Check => {
+  const { name: host, power } = world.hosts[to];
+  // Until the others have missed its heartbeats, a dead node counts as Up.
+  if (power.kind !== 'on') return null;
+  const { resources, kind } = world.groups[id];
+  for (const resource of resources) {
+    const { state, vm, lun, type } = world.resources[resource];
+    if (state !== 'Online') continue;
+    const missing = type === 'Virtual Machine' ? lunNotReached(world, vm!, to) : null;
+    if (missing !== null) return filesMissing(world, host, missing, vm!);
+    if (lun === null || reaches(world, to, world.luns[lun])) continue;
+    const { name, vms, witness } = world.luns[lun];
+    if (witness) return refuse('lun-not-reached', { host, lun: name }, 'to');
+    // The coordinator of a shared volume needs a path itself.
+    if (kind === 'csv') return filesMissing(world, host, lun, vms[0]);
+  }
+  return null;
+};
+
+const filesMissing = (world: ReadWorld, host: string, lun: LunId, vm: VmId): Refusal =>
+  refuse('files-not-reached', { host, lun: world.luns[lun].name, vm: world.vms[vm].name }, 'to');
 
 /** Outside of a cluster nothing brings a disk online before its virtual machine. */
 export const disksMounted = (world: ReadWorld, id: VmId): Check => {

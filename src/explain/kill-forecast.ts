@@ -6,13 +6,12 @@ import type { HostId, NodeId, VmId } from '../domain/ids.ts';
 import { vmMemoryMB } from '../domain/memory.ts';
 import { countVotes, judge, witnessKind, type WitnessView } from '../domain/quorum.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
-import type { Host, Lun } from '../domain/records/hardware.ts';
+import type { Host } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { isActive } from '../domain/vm-status.ts';
-import { arrayFailure } from '../store/array-health.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { freeMemory } from '../store/host-memory.ts';
-import { storagePaths } from '../store/storage-paths.ts';
+import { reachesLun } from '../store/storage-paths.ts';
 
 /** kept: at once. challenged: after the witness was won. alone: nobody is left to decide anything. */
 export type Quorum = 'unaffected' | 'kept' | 'challenged' | 'lost' | 'alone';
@@ -96,18 +95,6 @@ const witnessFor = (
   const state =
     witness?.state === 'Online' ? 'online' : !witness || witness.state === 'Failed' ? 'failed' : 'claiming';
   return { view: { state, defended: held && reachable, reachable }, held };
-};
-
-/** Whether a host has a way to a LUN, and the array presents it. */
-const reachesLun = (tables: Tables, host: Host, lun: Lun): boolean => {
-  const array = tables.arrays.get(lun.array);
-  return (
-    !lun.lost &&
-    array !== undefined &&
-    arrayFailure(array) === null &&
-    !lun.unreachableFrom.includes(host.id) &&
-    storagePaths(host).up > 0
-  );
 };
 
 /** Whether a node would find the files of a machine. A volume that all nodes share is reached through any of them. */

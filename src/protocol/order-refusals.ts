@@ -21,6 +21,8 @@ export type TargetRefusal =
   | 'target-paused'
   | 'target-leaving'
   | 'target-not-possible-owner'
+  | 'files-not-reached'
+  | 'lun-not-reached'
   | 'service-hung';
 export type VmRefusal = 'unknown-vm' | ClusterIsDown | 'operation-pending' | 'vmms-stopped';
 

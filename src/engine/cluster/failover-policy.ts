@@ -117,10 +117,18 @@ export const targetAfterFailure = (world: ReadWorld, group: GroupId, from: NodeI
 };
 
 /** "Best possible": the highest preferred owner other than the present one, else the order of a resource failure. */
-export const bestTarget = (world: ReadWorld, group: GroupId): NodeId | null => {
+export const bestTarget = (
+  world: ReadWorld,
+  group: GroupId,
+  suits: (node: NodeId) => boolean = () => true,
+): NodeId | null => {
   const { owner, preferredOwners } = world.groups[group];
   const preferred = preferredOwners.filter((node) => node !== owner);
-  return firstFit(world, group, [...preferred, ...candidatesAfter(nodeList(world, group), owner)]);
+  return firstFit(
+    world,
+    group,
+    [...preferred, ...candidatesAfter(nodeList(world, group), owner)].filter(suits),
+  );
 };
 
 /**

@@ -257,6 +257,6 @@ it('given a node that lost its way to storage, then no evacuation plans to send 
   expect(told.map(({ to }) => to)).not.toContain(cut);
   for (const { vm } of told) {
     const target = answer(engine, 'migrationTargets', { vm })!.find((one) => one.host === cut)!;
-    expect(target.unfit).toMatch(/^HVNODE03 cannot reach /);
+    expect(target.refusal).toMatchObject({ because: 'files-not-reached', facts: { host: 'HVNODE03' } });
   }
 });

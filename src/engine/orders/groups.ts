@@ -1,5 +1,5 @@
 /** Orders to whole groups: move, offline, online (R-88, R-401). */
-import type { CauseId, ClusterId, GroupId, HostId, ResourceId } from '../../domain/ids.ts';
+import type { CauseId, ClusterId, GroupId, HostId, NodeId, ResourceId } from '../../domain/ids.ts';
 import { groupState, unsettledAs } from '../../domain/records/groups.ts';
 import { FILE_WORK, isActive, vmStatus } from '../../domain/vm-status.ts';
 import type { Reply } from '../../protocol/commands.ts';
@@ -14,6 +14,7 @@ import { isActiveNode, isPending, placedIn, resourcesOf, vmsOf } from '../cluste
 import { setWanted } from '../cluster/wanted.ts';
 import { answers } from '../hardware/directory.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { storageReached } from '../storage-checks.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
 const stateOf = (world: ReadWorld, id: GroupId) =>
@@ -97,9 +98,13 @@ export const checkTarget = (world: ReadWorld, id: GroupId, to: HostId, subject: 
   if (node.hungUntil !== null) return refuse('service-hung', 'to', { host: host.name });
   if (node.leaving !== null) return refuse('target-leaving', 'to', { host: host.name });
   return isPossibleOwner(world, id, host.node)
-    ? null
+    ? storageReached(world, id, to)
     : refuse('target-not-possible-owner', 'to', { host: host.name, group: group.name });
 };
+
+/** The best possible node, of those that reach the storage of the group. */
+const chosenTarget = (world: ReadWorld, id: GroupId): NodeId | null =>
+  bestTarget(world, id, (node) => storageReached(world, id, world.nodes[node].host) === null);
 
 export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
   const { world } = ctx;
@@ -109,12 +114,12 @@ export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
     () => (to === null ? null : knownHost(world, to, 'to')),
     () => (to === null ? null : checkTarget(world, id, to, world.groups[id].name)),
     () =>
-      to === null && bestTarget(world, id) === null
+      to === null && chosenTarget(world, id) === null
         ? refuse('no-eligible-node', 'to', { group: world.groups[id].name })
         : null,
   );
   if (refusal) return refusal as Reply<'moveGroup'>;
-  const target = to === null ? bestTarget(world, id)! : world.hosts[to].node!;
+  const target = to === null ? chosenTarget(world, id)! : world.hosts[to].node!;
   const { cause, job } = accept(ctx, 'moveGroup', { group: id, target: world.nodes[target].host });
   if (to !== null) adviseApart(ctx, id, target, cause);
   beginMove(ctx, id, target, 'move', cause);

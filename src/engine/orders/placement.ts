@@ -12,7 +12,6 @@ import { isFull } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { busyWith, checkLive, processorsFit } from './live-checks.ts';
 import type { Check } from './order.ts';
-import { lunNotReached } from '../storage-checks.ts';
 import { checkMigration } from './vm-checks.ts';
 
 /** Machines that are placed already and not there yet: the memory that they will take, MiB, and where their groups go. */
@@ -59,7 +58,9 @@ const OF_NODE: Partial<Record<RefusalCode, string>> = {
 export const whyNotTo = (world: ReadWorld, host: HostId, refusal: NonNullable<Check>): string =>
   refusal.field === 'vm'
     ? whyStays(refusal)
-    : `${world.hosts[host].name} is ${OF_NODE[refusal.because] ?? 'not available'}`;
+    : 'lun' in refusal.facts
+      ? `${world.hosts[host].name} cannot reach ${refusal.facts.lun}`
+      : `${world.hosts[host].name} is ${OF_NODE[refusal.because] ?? 'not available'}`;
 
 /**
  * Why a machine would not run on a node, or not be reached there, although the cluster would move it: completes "It stays,
@@ -71,8 +72,6 @@ export const whyUnfit = (world: ReadWorld, id: VmId, host: HostId): string | nul
   const { name, lastHost } = vm;
   // Until the others have missed its heartbeats, its cluster takes it for Up.
   if (target.power.kind !== 'on') return null;
-  const lun = lunNotReached(world, travellers(world, id), host);
-  if (lun !== null) return `${target.name} cannot reach ${world.luns[lun].name}`;
   if (!travellers(world, id).every((one) => hasProcessorsFor(target, world.vms[one])))
     return `${target.name} has too few logical processors`;
   // Where its users can't reach it now, they lose nothing.

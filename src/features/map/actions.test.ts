@@ -68,6 +68,15 @@ describe('what can be done with a host', () => {
 });
 
 describe('what can be done with a virtual machine', () => {
+  it('given a node that has lost its storage, then the menu says so and the machine cannot be dropped there', () => {
+    const lab = opened();
+    const [vm, host] = [vmNamed(lab.engine, 'VM01'), hostNamed(lab.engine, 'NODE3')];
+    accepted(lab.engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host } });
+    lab.after(1_000);
+    expect(lab.named(vm, 'Quick-migrate to').items![2].disabled).toMatch(/^NODE3 cannot reach LUN/);
+    expect(carriedOf(lab.state().tables, vm)?.targets).toEqual(['host:2', 'host:4']);
+  });
+
   it('given it runs, then it can go to every other node and not be started', () => {
     const lab = opened();
     const vm = vmNamed(lab.engine, 'VM01');

@@ -1,11 +1,13 @@
 /** What can be done with what is selected, as facts; the words and orders are made of them elsewhere. */
+import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
 import { hostWithoutPower } from '../../domain/faults/power.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Node, NodeState } from '../../domain/records/failover-cluster.ts';
-import { type Host } from '../../domain/records/hardware.ts';
+import { type Host, type Lun } from '../../domain/records/hardware.ts';
 import { type Vm } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { shownState } from '../../store/node-state.ts';
+import { reachesLun } from '../../store/storage-paths.ts';
 import { obstacles, obstacleText } from '../../store/vm-obstacles.ts';
 import { VM_ORDER_NAMES, type VmOrder } from '../../store/vm-orders.ts';
 import { lookUp } from '../../explain/picture/topology.ts';
@@ -36,14 +38,31 @@ export type Choices =
     }
   | { kind: 'storage'; id: LunId | ArrayId; name: string };
 
+/** Whether a virtual machine could use a LUN from a host. I/O to a Cluster Shared Volume can be redirected. */
+const canUse = (host: Host, lun: Lun, tables: Tables): boolean => {
+  const isOpen = lun.access.some((access) => access.host === host.id && access.how !== 'lost');
+  return lun.kind === 'csv' ? isOpen : reachesLun(tables, host, lun) && (lun.kind === 'plain' || isOpen);
+};
+
+/** Why it would not run on a host, or not be reached there. A dead node that still counts as Up tells nothing (R-106). */
+const whyUnfit = (vm: Vm, host: Host, tables: Tables): string | undefined => {
+  if (host.power.kind !== 'on') return undefined;
+  const luns = vm.luns.flatMap((id) => tables.luns.get(id) ?? []);
+  const missing = luns.find((lun) => !canUse(host, lun, tables));
+  if (missing) return `${host.name} cannot reach ${missing.name}.`;
+  const offered = guestSubnets(host.nics, (id) => tables.networks.get(id)?.subnet ?? '');
+  return !vm.connected || addressWorks(vm.subnet, offered)
+    ? undefined
+    : `${host.name} is not on the subnet ${vm.subnet}, so users could not reach ${vm.name} there.`;
+};
+
 const whyNot = (vm: Vm, node: Node, tables: Tables): string | undefined => {
   if (vm.group !== null && tables.groups.get(vm.group)?.owner === node.id)
     return `${vm.name} is already on ${node.name}.`;
   const state = shownState(node, tables);
   if (state !== 'Up') return `${node.name} is ${state}.`;
-  return tables.hosts.get(node.host)?.maintenance === null
-    ? undefined
-    : `${node.name} is in maintenance mode.`;
+  const host = tables.hosts.get(node.host);
+  return host?.maintenance === null ? whyUnfit(vm, host, tables) : `${node.name} is in maintenance mode.`;
 };
 
 /** Every node of its cluster. One that left the list would move the next one under the pointer of whoever clicks. */

@@ -191,6 +191,22 @@ const GROUPS: RefusedOrder[] = [
       { before: [fault('nodePowerLoss', { host: 'NODE1' })] },
     ),
   ),
+  refused(
+    'a target that has lost its storage',
+    { do: 'moveGroup', group: 'SQL01', to: 'NODE3' },
+    'files-not-reached to',
+    {
+      before: [fault('hostStorageLoss', { host: 'NODE3' })],
+    },
+  ),
+  refused(
+    'a target without the witness disk',
+    { do: 'moveGroup', group: 'Cluster Group', to: 'NODE3' },
+    'lun-not-reached to',
+    {
+      before: [fault('hostStorageLoss', { host: 'NODE3' })],
+    },
+  ),
   refused('nowhere to move to', { do: 'moveGroup', group: 'SQL01' }, 'no-eligible-node to', {
     before: ['NODE2', 'NODE3'].map((node) => ({ do: 'pauseNode', host: node })),
   }),

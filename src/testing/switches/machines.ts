@@ -257,6 +257,13 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     ['hyperv/processors.ts', 'hasProcessorsFor'],
     always(true),
   ),
+  off(
+    'R-91',
+    'a group is sent to a node without its storage',
+    'no-move-to-a-node-without-storage',
+    ['storage-checks.ts', 'storageReached'],
+    always(null),
+  ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),
   off(
     'F-33',

@@ -102,8 +102,8 @@ export const groupRefusals = {
   },
   'no-eligible-node': {
     title: 'No suitable node',
-    reason: '{group} has no other possible owner that is Up and not Paused.',
-    next: 'Start or resume one of its possible owners, then try again.',
+    reason: 'No other node can take {group}: {reasons}.',
+    next: 'Start, resume or repair one of its possible owners, or add a possible owner, then try again.',
   },
   'group-is-online': {
     title: 'Already Online',

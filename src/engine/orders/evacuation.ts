@@ -17,7 +17,8 @@ import { startSave } from '../hyperv/saved-state.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { endJob } from '../vmm/job.ts';
 import type { Check } from './order.ts';
-import { passes, placeVm, whyStays } from './placement.ts';
+import { passes, placeVm } from './placement.ts';
+import { whyStays } from './reasons.ts';
 import { isRunning, vmChecks } from './vm-checks.ts';
 import { stopAsAsked } from './stop.ts';
 

@@ -16,6 +16,7 @@ import { answers } from '../hardware/directory.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { storageReached } from '../storage-checks.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
+import { whyNotTo } from './reasons.ts';
 
 const stateOf = (world: ReadWorld, id: GroupId) =>
   groupState(resourcesOf(world, world.groups[id]).map((it) => it.state));
@@ -106,6 +107,21 @@ export const checkTarget = (world: ReadWorld, id: GroupId, to: HostId, subject: 
 const chosenTarget = (world: ReadWorld, id: GroupId): NodeId | null =>
   bestTarget(world, id, (node) => storageReached(world, id, world.nodes[node].host) === null);
 
+/** Each other node with its reason. One that could be named but is not chosen is on the other side of a partition. */
+const whyNoTarget = (world: ReadWorld, id: GroupId): string => {
+  const { cluster, owner, name } = world.groups[id];
+  const reasons = world.clusters[cluster].nodes
+    .filter((node) => node !== owner)
+    .map((node) => {
+      const { host } = world.nodes[node];
+      const refusal = checkTarget(world, id, host, name);
+      return refusal === null
+        ? `${world.hosts[host].name} is not an active member`
+        : whyNotTo(world, host, refusal);
+    });
+  return reasons.join('; ') || 'its cluster has only one node';
+};
+
 export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
   const { world } = ctx;
   const refusal = groupChecks(
@@ -115,7 +131,7 @@ export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
     () => (to === null ? null : checkTarget(world, id, to, world.groups[id].name)),
     () =>
       to === null && chosenTarget(world, id) === null
-        ? refuse('no-eligible-node', 'to', { group: world.groups[id].name })
+        ? refuse('no-eligible-node', 'to', { group: world.groups[id].name, reasons: whyNoTarget(world, id) })
         : null,
   );
   if (refusal) return refusal as Reply<'moveGroup'>;

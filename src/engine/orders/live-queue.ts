@@ -9,7 +9,8 @@ import { beginLive } from '../hyperv/live-migration.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { endJob } from '../vmm/job.ts';
 import { busyWith, checkLive } from './live-checks.ts';
-import { passes, whyNotTo } from './placement.ts';
+import { passes } from './placement.ts';
+import { whyNotTo } from './reasons.ts';
 
 const FIRST_MS = 10 * SECOND;
 const MOST_MS = 2 * MINUTE;

@@ -12,6 +12,7 @@ import { isFull } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { busyWith, checkLive, processorsFit } from './live-checks.ts';
 import type { Check } from './order.ts';
+import { whyNotTo, whyStays } from './reasons.ts';
 import { checkMigration } from './vm-checks.ts';
 
 /** Machines that are placed already and not there yet: the memory that they will take, MiB, and where their groups go. */
@@ -27,40 +28,6 @@ const PASSES: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'no-directory-to-form',
 ]);
 export const passes = (refusal: Check): boolean => refusal !== null && PASSES.has(refusal.because);
-
-/** Of the machine, whatever the node: completes "it stays, since …". */
-const OF_MACHINE: Partial<Record<RefusalCode, string>> = {
-  'vmms-stopped': 'the Virtual Machine Management service on its host is not running',
-  'service-hung': 'the cluster service on its host is not responding',
-  'vm-not-running': 'the virtual machine is not running',
-  'group-not-online': 'some resources of its group are not Online',
-  'several-in-group': 'its group contains other virtual machines',
-};
-export const whyStays = ({ because }: NonNullable<Check>): string =>
-  OF_MACHINE[because] ?? 'no action on the virtual machine is possible now';
-
-/** The same of one node: completes "NODE2 is …". */
-const OF_NODE: Partial<Record<RefusalCode, string>> = {
-  'target-paused': 'paused',
-  'already-there': 'already its host',
-  'target-down': 'down',
-  'target-not-in-cluster': 'not a node of its cluster',
-  'target-leaving': 'stopping its cluster service',
-  'service-hung': 'not responding',
-  'target-not-possible-owner': 'not a possible owner',
-  'target-in-maintenance': 'in maintenance mode',
-  'processor-unfit': 'missing processor features that the virtual machine uses',
-  'network-not-there': 'missing the virtual network',
-  'no-common-subnet': 'on another subnet',
-};
-
-/** Why a machine does not go to a node; the whole sentences of refusals are not there when the simulation starts. */
-export const whyNotTo = (world: ReadWorld, host: HostId, refusal: NonNullable<Check>): string =>
-  refusal.field === 'vm'
-    ? whyStays(refusal)
-    : 'lun' in refusal.facts
-      ? `${world.hosts[host].name} cannot reach ${refusal.facts.lun}`
-      : `${world.hosts[host].name} is ${OF_NODE[refusal.because] ?? 'not available'}`;
 
 /**
  * Why a machine would not run on a node, or not be reached there, although the cluster would move it: completes "It stays,

@@ -28,6 +28,7 @@ const REFUSAL_STATUS: Record<RefusalCode, 404 | 409> = {
   'cluster-full': 409,
   'node-not-reached': 409,
   'other-os': 409,
+  'edition-cannot-cluster': 409,
   'host-still-on': 409,
   'no-directory': 409,
   'unknown-checkpoint': 404,

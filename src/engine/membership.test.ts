@@ -18,6 +18,15 @@ const places = (engine: Engine): Record<string, string> =>
     ]),
   );
 
+it('given a host of the Standard edition, when it is added to a cluster, then this is refused', () => {
+  const scenario = datacenter({ nodes: 3, vmsPerNode: 0 });
+  scenario.clusters[0]!.nodes.pop();
+  scenario.hosts[2]!.edition = 'Standard';
+  expect(createEngine(scenario).order('addNode', { cluster: 'cluster:1', host: 'host:3' })).toMatchObject({
+    because: 'edition-cannot-cluster',
+  });
+});
+
 describe('forming', () => {
   it('given all hosts get power at one instant, when they have booted, then all become Up together (R-16)', () => {
     const engine = createEngine(datacenter({ nodes: 5, vmsPerNode: 1, quorumModel: 'NM' }));

@@ -205,6 +205,7 @@ export type Commands = {
       | 'cluster-full'
       | 'fault-in-the-way'
       | 'other-os'
+      | 'edition-cannot-cluster'
       | 'no-directory'
       | 'node-not-reached'
       | 'lun-not-reached';

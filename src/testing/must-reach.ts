@@ -32,6 +32,8 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'no-letter-left',
   // All guests of a random datacenter that are clustered are nodes of the one guest cluster.
   'not-a-guest-node',
+  // Every host has the Enterprise edition.
+  'edition-cannot-cluster',
   // They take sixteen nodes, or fifty checkpoints of one machine.
   'cluster-full',
   'too-many-checkpoints',

@@ -95,6 +95,11 @@ export const clusterRefusals = {
     reason: '{host} runs {os}, but the nodes of {cluster} do not.',
     next: 'Install the same version as on the nodes of {cluster}, then try again.',
   },
+  'edition-cannot-cluster': {
+    title: 'No failover clustering in this edition',
+    reason: '{host} runs the Standard edition of Windows Server, which does not include failover clustering.',
+    next: 'Choose a host with the Enterprise or Datacenter edition.',
+  },
   'only-node': {
     title: 'The only node',
     reason: '{host} is the only node of {cluster}.',

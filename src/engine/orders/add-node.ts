@@ -1,5 +1,6 @@
 /** The order to add a node to a cluster that runs. */
 import type { ClusterId, HostId } from '../../domain/ids.ts';
+import { canCluster } from '../../domain/limits.ts';
 import type { Reply } from '../../protocol/commands.ts';
 import { deafTo, JOINS_MS, MOST_NODES } from '../cluster/add-node.ts';
 import { otherOs } from '../cluster/start-failure.ts';
@@ -22,6 +23,11 @@ const isFree = (world: ReadWorld, id: HostId): Check => {
   return jobs.some((job) => world.jobs[job].kind === 'addNode')
     ? refuse('operation-pending', 'host', { group: name, state: 'being added to a cluster' })
     : null;
+};
+
+const hasClustering = (world: ReadWorld, id: HostId): Check => {
+  const { name, edition } = world.hosts[id];
+  return canCluster(edition) ? null : refuse('edition-cannot-cluster', 'host', { host: name });
 };
 
 const hasRoom = (world: ReadWorld, id: ClusterId): Check => {
@@ -62,6 +68,7 @@ export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
     knownHost(world, host, 'host') ??
     knownCluster(world, cluster) ??
     isFree(world, host) ??
+    hasClustering(world, host) ??
     isAlike(world, cluster, host) ??
     clusterIsUp(world, cluster, 'cluster') ??
     isDecided(world, cluster, 'cluster') ??

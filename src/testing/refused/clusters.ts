@@ -106,6 +106,9 @@ const MEMBERS: RefusedOrder[] = [
     changes: ALONE_IS_OFF,
     before: [fault('mixedVersionJoin', { host: 'ALONE' }), { at: '2s', do: 'startHost', host: 'ALONE' }],
   }),
+  refused('a host of the Standard edition', add('ALONE'), 'edition-cannot-cluster host', {
+    changes: [['hosts[3].edition', 'Standard']],
+  }),
   refused('a seventeenth node', add('MORE14'), 'cluster-full cluster', {
     changes: Array.from({ length: 14 }, (_, i): [string, unknown] => [
       `hosts[${i + 4}]`,

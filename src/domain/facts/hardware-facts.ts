@@ -7,6 +7,12 @@ export const hardwareFacts = {
   faultInjected: { area: 'order', level: 'warning', text: 'a fault was injected on {subject}: {fault}' },
   faultHealed: { area: 'order', level: 'info', text: 'a fault was healed on {subject}: {fault}' },
 
+  memoryFilesGrew: {
+    area: 'disk',
+    level: 'info',
+    text: 'memory files on {lun} grew: {freeMB} MB free',
+    rule: 'R-515',
+  },
   disksGrew: {
     area: 'disk',
     level: 'info',

@@ -1,6 +1,6 @@
 /** Memory files of virtual machines that use Dynamic Memory from the start. */
 import { isAdjusting } from '../../domain/dynamic-memory.ts';
-import type { Ids } from '../../domain/ids.ts';
+import type { Ids, LunId } from '../../domain/ids.ts';
 import { extensionMB, outgrownAt, outgrowsFile } from '../hyperv/memory-file.ts';
 import { stateFileMB } from '../hyperv/memory.ts';
 import { push } from '../kernel/queue.ts';
@@ -15,15 +15,17 @@ const queue = (world: World, at: number, rule: string, ids: Ids): void => {
 /** Extends each file as far as there is room. The first instant logs what did not fit, and LUNs that became full. */
 export const fitMemoryFiles = (world: World): void => {
   const { now } = world;
+  const grown = new Set<LunId>();
   for (const vm of Object.values(world.vms)) {
     if (!isAdjusting(vm)) continue;
     const moreMB = extensionMB(world, vm);
     if (moreMB > 0) {
       vm.memoryFileMB = stateFileMB(vm) + moreMB;
       world.luns[vm.luns[0]].usedMB += moreMB;
-      queue(world, now, 'hyperv.watchSpace', { lun: vm.luns[0] });
+      grown.add(vm.luns[0]);
     }
     const at = outgrowsFile(vm, now) ? now : outgrownAt(vm, now);
     if (at !== null) queue(world, at, 'hyperv.memoryOutgrowsFile', { vm: vm.id });
   }
+  for (const lun of grown) queue(world, now, 'hyperv.watchSpace', { lun });
 };

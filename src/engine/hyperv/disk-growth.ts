@@ -77,5 +77,9 @@ export const growthChanges: Rule = (ctx, ids) => {
 export const watchSpace: Rule = (ctx, ids) => {
   settleGrowth(ctx, ids.lun!);
   extendWaitingFiles(ctx, ids.lun!);
-  spaceChanged(ctx, ids.lun!, ctx.cause);
+  const freeMB = freeSpaceMB(ctx.world, ids.lun!);
+  if (levelOf(freeMB) === ctx.world.luns[ids.lun!].space) return;
+  // Only the demand of a guest takes space without an event before it.
+  const cause = ctx.cause || ctx.tell('memoryFilesGrew', { lun: ids.lun }, { data: { freeMB } });
+  spaceChanged(ctx, ids.lun!, cause);
 };

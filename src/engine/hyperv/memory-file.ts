@@ -72,7 +72,7 @@ export const extendMemoryFile = (ctx: Ctx, id: VmId, cause: CauseId): void => {
     ctx.after(0, 'hyperv.watchSpace', { lun }, { class: 7, cause });
   }
   if (outgrowsFile(vm, world.now)) return waitForSpace(ctx, vm, cause);
-  if (isWaiting(world, vm))
+  if (moreMB > 0 && isWaiting(world, vm))
     ctx.tell('memoryFileExtended', { vm: id, lun }, { data: { fileMB: stateFileMB(vm) }, cause });
   stopWaiting(ctx, vm);
   const at = outgrownAt(vm, world.now);

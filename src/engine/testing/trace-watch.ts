@@ -19,6 +19,8 @@ const ROOTS: ReadonlySet<FactName> = new Set<FactName>([
   'faultHealed',
   // What guests write comes from inside.
   'disksGrew',
+  'memoryFilesGrew',
+  'memoryFileFull',
   // Of a group that was away from its best owner at the start.
   'failbackWindowOpened',
 ]);

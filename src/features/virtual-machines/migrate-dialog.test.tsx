@@ -169,7 +169,7 @@ describe('migrating one machine', () => {
 
   it.each<[string, (engine: Engine, host: HostId) => void, RegExp]>([
     ['is paused', (engine, host) => accepted(engine, 'pauseNode', { host }), /^NODE2NODE2 is Paused/],
-    ['has no way to storage', cutStorage, /^NODE2NODE2 cannot reach LUN01\.$/],
+    ['has no way to storage', cutStorage, /^NODE2NODE2 cannot reach LUN01, which holds files of VM01\.$/],
     ['lacks the virtual network', loseNetwork, /^NODE2NODE2 has no virtual network for VM01\.$/],
     [
       'is in maintenance mode',

@@ -120,7 +120,7 @@ export const parseScenario = (file: unknown): Parsed => {
   const read = datacenterFile.safeParse(file, { error: needed });
   const problems = read.success
     ? checkFile(read.data)
-    : read.error.issues.flatMap((issue) => problemsOf(issue, file));
+    : read.error.issues.slice(0, MOST_PROBLEMS).flatMap((issue) => problemsOf(issue, file));
   if (problems.length > 0) return { ok: false, problems: problems.slice(0, MOST_PROBLEMS) };
   return { ok: true, scenario: toScenario(read.data!) };
 };

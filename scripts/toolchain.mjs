@@ -119,6 +119,7 @@ const sources = [
   'mocks',
   'public',
   'scripts/stubs',
+  'scripts/list-files.ts',
   'index.html',
   'vite.config.ts',
   'package-lock.json',

@@ -92,9 +92,12 @@ it('given a renamed entry that is open as version 15 stored it, when it is left 
   });
 });
 
-it('given a name that a file cannot contain, when an entry is renamed, then it is refused and nothing changes', async () => {
-  const { tab, id } = await withEntry();
-  const before = await tab.files.mine.list();
-  await expect(tab.files.mine.rename(id, 'a\u202Eb')).rejects.toThrow(/^A name must be one line/);
-  expect(await tab.files.mine.list()).toEqual(before);
-});
+it.each(['a\u202Eb', '\u200B'])(
+  'given the name %j, when an entry is renamed, then it is refused and nothing changes',
+  async (name) => {
+    const { tab, id } = await withEntry();
+    const before = await tab.files.mine.list();
+    await expect(tab.files.mine.rename(id, name)).rejects.toThrow(/^A name must be one line/);
+    expect(await tab.files.mine.list()).toEqual(before);
+  },
+);

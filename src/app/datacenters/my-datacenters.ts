@@ -2,7 +2,7 @@
  * My datacenters. Before another datacenter replaces the open one, that one is kept here. While the datacenter of an entry
  * is open, the entry is out of date, so nothing may read it: the worker has the present state and knows the entry's id.
  */
-import { cleanLine, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
+import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
 import type { LinkError } from '../../protocol/messages.ts';
@@ -83,7 +83,8 @@ export class MyDatacenters {
 
   async rename(id: number, typed: string): Promise<void> {
     const name = cleanLine(typed);
-    if (!LINE_PATTERN.test(name)) throw new Error(`A name must be ${LINE_RULE}. Enter another name.`);
+    if (!LINE_PATTERN.test(name) || !isReadable(name))
+      throw new Error(`A name must be ${LINE_RULE}, with a letter, digit or symbol. Enter another name.`);
     const open = await this.#open();
     if (open?.id === id) valueOf(await this.#link.timeline('label', { run: open.run, keptAs: id, name }));
     await this.#shelf.rename(id, name);

@@ -41,6 +41,12 @@ describe('a saved datacenter as a file', () => {
     });
   });
 
+  it('given a name that shows nothing, when it is read, then it is refused in a new file and kept in a saved one', async () => {
+    const name = '\u200B';
+    expect(await readFile({ ...toFile(scenario), name })).toMatchObject({ problems: [{ field: 'name' }] });
+    expect(await readFile(fileWith('datacenter.name', name))).toMatchObject({ ok: true });
+  });
+
   it('given a plain datacenter file, when it is read, then nothing has happened to it', async () => {
     expect(await readFile(toFile(scenario))).toEqual({ ok: true, scenario, past: null });
   });

@@ -5,7 +5,7 @@
 import type { Scenario } from '../../domain/scenario.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import type { Saved } from '../../protocol/saved.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseNewScenario, parseScenario } from '../../scenario/parse.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { createMisfit, type Misfit } from '../timeline/misfit.ts';
@@ -91,6 +91,6 @@ export const readSavedFile = (file: SavedFile, looked: Misfit): ReadFile => {
 /** Reads a datacenter or saved datacenter from a value that `JSON.parse` returned. */
 export const readFile = async (file: unknown): Promise<ReadFile> => {
   if (isSavedFile(file)) return readSavedFile(file, await shapes());
-  const read = parseScenario(file);
+  const read = parseNewScenario(file);
   return read.ok ? { ...read, past: null } : read;
 };

@@ -26,7 +26,6 @@ test('given a service worker that comes and goes, when orders are given, then al
   page,
   context,
 }) => {
-  const stray = strayRequests(page);
   const lab = await Lab.open(page);
   await lab.show('Virtual Machines');
   const browser = await context.newCDPSession(page);
@@ -41,6 +40,9 @@ test('given a service worker that comes and goes, when orders are given, then al
     await expect.poll(() => workerAnswered('/api/v1/transport')).toBe(true);
     expect(await workerAnswered('/favicon.svg')).toBe(false);
   });
+
+  // Only from here on: the step above asks the server until the service worker answers.
+  const stray = strayRequests(page);
 
   await test.step('it is stopped between clicks', async () => {
     for (let i = 0; i < 2; i += 1) {

@@ -13,7 +13,7 @@ import type { ViewProps } from '../ui/view-props.ts';
 import { useFolded } from '../ui/use-media.ts';
 import { later, useTheRestLater } from '../ui/later.tsx';
 import { AboutProvider, DialogPart, Part } from '../ui/part.tsx';
-import type { DatacenterFiles } from './datacenters/datacenter-files.ts';
+import { chooseFile } from './datacenters/choose-file.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { useDroppedFile, useOpenedLink } from './datacenters/incoming.ts';
 import type { Opened } from './dialogs.tsx';
@@ -65,13 +65,13 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     inject: () => inject(null),
   });
 
-  const withFiles = (act: (its: DatacenterFiles) => unknown) => () =>
+  const save = () =>
     void files()
-      .then(act)
+      .then(({ download }) => download())
       .catch((error: Error) =>
-        notify({ kind: 'error', title: 'The file could not be opened or saved', text: error.message }),
+        notify({ kind: 'error', title: 'The datacenter could not be saved', text: error.message }),
       );
-  const openFile = withFiles((its) => its.choose(read));
+  const openFile = () => chooseFile(read);
 
   const heal = (host: HostId) => {
     const fault = [...store.getState().tables.faults.values()].find(
@@ -110,7 +110,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     goTo: props.goTo,
     onOpen: open,
     onFile: openFile,
-    onSave: withFiles((its) => its.download()),
+    onSave: save,
   });
   const [isFolded, toggle, isNarrow] = useFolded('navigation', 900);
   const isColumn = useIsColumn();

@@ -1,5 +1,6 @@
 import { Suspense, use, useState, type ComponentProps } from 'react';
 import { NewDatacenterDialog } from '../../features/new-datacenter/new-datacenter-dialog.tsx';
+import { HoldInput } from '../../ui/waiting-input.ts';
 import type { FilesLater } from './files-later.ts';
 
 type Props = Omit<ComponentProps<typeof NewDatacenterDialog>, 'file'> & { files: FilesLater };
@@ -9,7 +10,7 @@ export function ChangeDialog({ files, ...props }: Props) {
   const [file] = useState(() => files().then((its) => its.file()));
   // A component that suspends before it is first shown loses its state, and would ask for the file again and again.
   return (
-    <Suspense>
+    <Suspense fallback={<HoldInput kind="dialog" />}>
       <WithFile {...props} file={file} />
     </Suspense>
   );

@@ -1,5 +1,4 @@
 /** Opens and saves datacenters: files, links, and those that are kept in this browser. */
-import { chooseFile } from './choose-file.ts';
 import { download } from './download.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
@@ -29,8 +28,6 @@ export type DatacenterFiles = {
   link: (replay?: Period) => Promise<string | NoLink>;
   /** Whether the open datacenter started as one that the app can always open again. */
   isBundled: () => Promise<boolean>;
-  /** Lets the user choose a file. Browsers allow this only after a click. */
-  choose: (take: (file: File) => void) => void;
   read: (from: Incoming) => Promise<ReadFile>;
   /** Opens another datacenter. With `keep`, stores the open one first, and rejects if the browser cannot store it. */
   open: (found: Found, keep: boolean) => Promise<{ ok: true } | LinkError>;
@@ -96,7 +93,6 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
         ? { because: 'too-large' }
         : base.href + hash + (replay ? REPLAY_MARK + replay.from : '');
     },
-    choose: chooseFile,
     read: askFiles,
     open,
     play,

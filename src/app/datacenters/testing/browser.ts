@@ -86,4 +86,3 @@ export const createProfile = () => {
     start: (build = 'first') => createLab({ disk, build }),
   };
 };
-export type Profile = ReturnType<typeof createProfile>;

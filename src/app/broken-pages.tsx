@@ -2,12 +2,12 @@
 import { useEffect, useState } from 'react';
 import type { SimMs } from '../domain/units.ts';
 import type { LinkStatus, Reproduction } from '../protocol/messages.ts';
-import { useStartAgain } from '../client/commands.ts';
 import { useClockText } from '../store/clock.ts';
 import { Button } from '../ui/button.tsx';
 import { CopyButton } from '../ui/copy-button.tsx';
 import { ReloadButton } from '../ui/reload-button.tsx';
 import { errorText, useReport } from '../ui/report.ts';
+import { StartAgainDialog } from './start-again-dialog.tsx';
 
 export function BrokenConsole({ error }: { error: unknown }) {
   const report = useReport(error);
@@ -27,7 +27,7 @@ export function BrokenConsole({ error }: { error: unknown }) {
 }
 
 export function Crashed({ status }: { status: Extract<LinkStatus, { kind: 'crashed' }> }) {
-  const startAgain = useStartAgain();
+  const [isAsking, setAsking] = useState(false);
   const clock = useClockText();
   const { message, at, reproduction } = status;
   return (
@@ -37,13 +37,12 @@ export function Crashed({ status }: { status: Extract<LinkStatus, { kind: 'crash
         <p>It was not caused by anything you did.</p>
         <pre>{message}</pre>
         <div className="app-broken-buttons">
-          <Button look="primary" onClick={() => startAgain.mutate(undefined)}>
-            Start over
-          </Button>
-          <ReloadButton />
+          <ReloadButton look="primary" />
+          <Button onClick={() => setAsking(true)}>Start over…</Button>
           {reproduction && <CopyReproduction reproduction={reproduction} at={at ?? 0} />}
         </div>
       </div>
+      {isAsking && <StartAgainDialog onClose={() => setAsking(false)} />}
     </main>
   );
 }

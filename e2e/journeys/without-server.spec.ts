@@ -31,6 +31,21 @@ const kept = (page: Page) =>
     ) as Record<string, number>;
   });
 
+test('given a visit of a few seconds, when the server is stopped, then a reload shows the same datacenter', async ({
+  page,
+}) => {
+  const { port, stop } = await startServer(DIST);
+  await page.goto(`http://127.0.0.1:${port}/lab/`);
+  const lab = new Lab(page);
+  await lab.killNode('HVNODE02');
+  // Asks what the time strip asks.
+  await lab.read('/timeline');
+  await expect.poll(() => kept(page)).toEqual({ [listIn(DIST).build]: 1 });
+  stop();
+  await page.reload();
+  await expect(lab.healthyHosts).toHaveCount(3);
+});
+
 test('given a visit, when the server is stopped, updated and replaced, then each reload shows the right page', async ({
   page,
   context,

@@ -222,7 +222,12 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const withTravel = async <T>(act: (its: Travel) => Promise<T>): Promise<T | LinkError> => {
     try {
       if (!travel) {
-        const [{ createTravel }] = await Promise.all([import('./travel/travel.ts'), parts.ready()]);
+        // A reload needs `resume.ts`, which this puts into the browser's cache: the server may be gone by then.
+        const [{ createTravel }] = await Promise.all([
+          import('./travel/travel.ts'),
+          import('./resume.ts'),
+          parts.ready(),
+        ]);
         travel ??= createTravel({ parts, clock, session, windows, playback, feed, objection, transport });
       }
     } catch {

@@ -122,6 +122,13 @@ tour('phone: links', async ({ page, lab, look }) => {
     .waitFor();
   await lab.pause();
   await look('phone-question');
+  await chooseInMenu(page, 'File', 'My datacenters');
+  await page
+    .getByRole('button', { name: /^Rename/ })
+    .first()
+    .waitFor();
+  await look('phone-kept');
+  await page.getByRole('button', { name: 'Close' }).tap();
   await page.getByRole('button', { name: /^Try/ }).tap();
   await page.getByRole('heading', { name: /downtime/ }).waitFor();
   await look('phone-question-compared');

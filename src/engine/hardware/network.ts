@@ -13,7 +13,7 @@ export const hasLink = (world: ReadWorld, host: HostId, network: NetworkId): boo
   world.hosts[host].nics.some((nic) => nic.network === network && nic.link === 'up');
 
 /** Are virtual machines reached on this host? */
-export const reachesGuests = ({ guestNetwork, guestLink }: ReadWorld['hosts'][string]): boolean =>
+const reachesGuests = ({ guestNetwork, guestLink }: ReadWorld['hosts'][string]): boolean =>
   guestNetwork && guestLink;
 
 type HostAsRead = ReadWorld['hosts'][string];

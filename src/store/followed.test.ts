@@ -5,6 +5,7 @@ import { datacenter } from '../engine/testing/datacenters.ts';
 import { randomRun } from '../engine/testing/random-run.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../engine/testing/run.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 import type { Frame } from '../protocol/frames.ts';
 import { clusterHealth } from './cluster-health.ts';
 import { countedClusters } from './counted-clusters.ts';
@@ -96,7 +97,11 @@ describe('what is kept up frame by frame', () => {
             expect(derived(store)).toEqual(derived(storeOf(engine)));
           }
       }),
-      { numRuns: 12 },
+      // In the example, a host fails again under machines that had stayed off since its first failure.
+      {
+        numRuns: sampleSize(12, 200),
+        examples: [['m', fc.sample(fc.infiniteStream(fc.constant('look' as const)), 1)[0]]],
+      },
     );
   });
 

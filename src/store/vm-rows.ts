@@ -71,12 +71,14 @@ const newestJobs = (tables: Tables): Map<VmId, Job> => {
 /** Until its cluster has it elsewhere, the manager knows only that its host is silent. */
 const LOST_HOST = 'Host Not Responding';
 
+/** Whether a failure turned it off and no other node has taken it over. Its status then depends on its host's power. */
+const isLeftBehind = (vm: Vm, owner: HostId | undefined): boolean =>
+  vm.phase.kind === 'off' && vm.outage?.planned === false && (owner ?? vm.lastHost) === vm.lastHost;
+
 /** A VM that migrates is shown as such, whatever part of it is under way. */
-const statusOf = (vm: Vm, owner: HostId | undefined, { hosts }: Tables): VmRow['status'] => {
+const statusOf = (vm: Vm, isLeft: boolean, { hosts }: Tables): VmRow['status'] => {
   if (vm.migration !== null) return 'Under Migration';
-  const isLost =
-    vm.phase.kind === 'off' && vm.outage?.planned === false && (owner ?? vm.lastHost) === vm.lastHost;
-  return isLost && hosts.get(vm.lastHost)?.power.kind !== 'on' ? LOST_HOST : vmStatus(vm.phase);
+  return isLeft && hosts.get(vm.lastHost)?.power.kind !== 'on' ? LOST_HOST : vmStatus(vm.phase);
 };
 
 type Given = {
@@ -93,14 +95,15 @@ type Parts = { tables: Tables; at: SimMs; nameOf: NameOf };
 /** The cells that can change while the records of a machine stay the same. */
 const passing = ({ vm, group, job }: Given, { tables, at }: Parts) => {
   const activity = activityOf(vm, tables, at);
-  const status = statusOf(vm, group?.owner ? tables.nodes.get(group.owner)?.host : undefined, tables);
+  const isLeft = isLeftBehind(vm, group?.owner ? tables.nodes.get(group.owner)?.host : undefined);
+  const status = statusOf(vm, isLeft, tables);
   const mark = coldBootText(vm, at);
   return {
     status,
     mark,
     activity: activityText(activity) || (waitsItsTurn(job) ? 'Waiting for live migration' : ''),
     progress: activityProgress(activity),
-    moves: activity.kind !== 'none' || mark !== '' || status === LOST_HOST,
+    moves: activity.kind !== 'none' || mark !== '' || isLeft,
   };
 };
 

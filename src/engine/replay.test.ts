@@ -11,9 +11,9 @@ import { datacenter } from './testing/datacenters.ts';
 import { diceOf } from './testing/dice.ts';
 import { randomRun } from './testing/random-run.ts';
 import { randomScenario } from './testing/random-scenario.ts';
-import { IS_THOROUGH, sampleSize } from '../testing/sample-size.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 
-const RUNS = { numRuns: sampleSize(15, 60), ...(IS_THOROUGH ? {} : { seed: 1 }) };
+const RUNS = { numRuns: sampleSize(15, 60) };
 
 type Run = { seed: string; journal: readonly JournalEntry[]; now: number };
 

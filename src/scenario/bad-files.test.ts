@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readJsonFile } from './json-file.ts';
-import { parseScenario, parseScenarioText } from './parse.ts';
+import { parseNewScenario, parseScenario, parseScenarioText } from './parse.ts';
 import { BAD_BYTES } from './testing/bad-bytes.ts';
 import { BAD_CLUSTERS } from './testing/bad-clusters.ts';
 import { BAD_GUEST_CLUSTERS } from './testing/bad-guest-clusters.ts';
@@ -104,6 +104,7 @@ describe('what can be said about a file', () => {
   it('given the sources of the reader, then each of its sentences is said about a file of the tables', () => {
     const said = [
       ...BAD_FILES.map(({ changes }) => parseScenario(fileWith(...changes))),
+      parseNewScenario(fileWith(['name', '\u200B'])),
       ...BAD_TEXTS.map(({ text }) => parseScenarioText(text)),
       ...BAD_BYTES.map(({ bytes }) => read(bytes)),
     ].flatMap((parsed) => problemsOf(parsed).flatMap(({ reason, next }) => [reason, next]));

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Scenario } from '../../domain/scenario.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { Incoming } from './datacenter-files.ts';
@@ -182,18 +183,11 @@ const expectNothingLost = async (sequence: (readonly [Step, number])[]) => {
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** `SEQUENCES=1000` plays more, and other ones each time. */
-const runs = Number(process.env.SEQUENCES ?? 0);
-
-it(
-  'given any sequence of steps, when it is played, then only Delete and Start over lose anything',
-  () =>
-    fc.assert(
-      fc.asyncProperty(sequences, (sequence) => expectNothingLost(sequence)),
-      runs > 0 ? { numRuns: runs } : { numRuns: 25, seed: 1 },
-    ),
-  120_000 + runs * 5_000,
-);
+it('given any sequence of steps, when it is played, then only Delete and Start over lose anything', () =>
+  fc.assert(
+    fc.asyncProperty(sequences, (sequence) => expectNothingLost(sequence)),
+    { numRuns: sampleSize(25, 400) },
+  ));
 
 it.each<[string, Step[]]>([
   ['its entry is opened', ['act', 'openSample', 'reopen', 'act', 'branch', 'reopen', 'openSample']],

@@ -56,8 +56,11 @@ const keep = async (isWanted) => {
   await deleteCaches(CACHE_PREFIX + build);
   const cache = await caches.open(CACHE_PREFIX + build);
   const kept = new Set((await cache.keys()).map(({ url }) => url));
-  for (const url of files.filter(isWanted).map((file) => scope + file))
+  for (const url of files.filter(isWanted).map((file) => scope + file)) {
+    // A new worker can take over only when this one has nothing left to do.
+    if (self.registration.waiting) return;
     if (!kept.has(url)) await keepFile(cache, url);
+  }
 };
 
 const WANTED = new Map([

@@ -83,7 +83,7 @@ test('given a datacenter in which something was done, when another one is opened
   await expect(lab.healthyHosts).toHaveCount(3);
   expect(await lab.hash()).toBe(hash);
 
-  await lab.pauseVm('VM-SQL01');
+  await lab.pauseVm('VM-FS01');
   const later = await lab.hash();
   await choose(page, 'My datacenters…');
   await expect(kept).toContainText('(currently open)');

@@ -147,6 +147,19 @@ describe('a worker that is gone', () => {
     await expect.poll(() => store.getState().tables).toEqual(tables);
   });
 
+  it('given a window in the past, when its worker dies, then the next one shows the same instant', async () => {
+    const { lab, clock, fake, link, store } = await createConsole();
+    await turn(clock, 5_000);
+    await link.transport({ kind: 'pause' });
+    await link.timeline('look', { asOf: 2_000 });
+    fake.nextHost((await createLab({ disk: lab.disk, clock })).host);
+    fake.killWorker();
+    await turn(clock, 500);
+    await link.ask('branches', {});
+    await turn(clock, 500);
+    expect(store.getState()).toMatchObject({ at: 2_000, past: { now: 5_000 } });
+  });
+
   it('given an order on its way, when the worker dies, then the next one carries it out once and answers', async () => {
     const { lab, clock, fake, link } = await createConsole();
     const release = lab.disk.hold();

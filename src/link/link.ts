@@ -75,6 +75,9 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
   /** Whether the next worker must get the requests that the previous one did not answer. */
   let isRepeating = false;
   let end: WorkerEnd | null = null;
+  /** The instant of the past that the window shows, and the one that the next worker has to show again. */
+  let pastAt: number | null = null;
+  let returnTo: number | null = null;
 
   const post = (message: ToWorker) => end?.post(message);
   const calls = createCalls((message) => {
@@ -132,6 +135,12 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
     seq = frame.seq;
     if (frame.full) vms = frame.changed.vms?.length ?? 0;
     for (const listener of frameListeners) listener(frame);
+    pastAt = frame.past ? frame.at : null;
+    if (returnTo !== null) {
+      const args = { asOf: returnTo };
+      returnTo = null;
+      void calls.make((call) => ({ type: 'timeline', call, name: 'look', args }));
+    }
     if (status.kind === 'connecting' && welcome?.stored) live(welcome);
   };
 
@@ -203,6 +212,8 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
     }
     calls.lose(GONE);
     isRepeating = true;
+    // Otherwise the window would jump to the present, and the next action would change that instead of a new branch.
+    returnTo ??= pastAt;
     setStatus({ kind: 'connecting' });
     connect();
   };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { storedForm } from '../engine/stored/form.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { createJournal } from './idb-journal.ts';
-import { CHECKPOINTS_KEPT, LEASE_MS, NotTheOwner, type Stored } from './journal.ts';
+import { CHECKPOINTS_KEPT, LEASE_MS, LONG_LEASE_MS, NotTheOwner, type Stored } from './journal.ts';
 import { parts } from './testing/parts.ts';
 import { twoNodes } from './testing/two-nodes.ts';
 
@@ -153,6 +153,18 @@ describe('who owns the database', () => {
     expect(await second.claim(false)).toBe(false);
     await expect(second.mark(MARK)).rejects.toThrow(NotTheOwner);
     await first.mark(MARK);
+  });
+
+  it('given an owner that was seen at work, when it stalls for some seconds, then it stays the owner, but not for ever', async () => {
+    const { first, journal, wait } = await written();
+    const second = journal();
+    await second.claim(false);
+    wait(1_000);
+    await first.mark(MARK);
+    wait(LONG_LEASE_MS);
+    expect(await second.claim(false)).toBe(false);
+    wait(1);
+    expect(await second.claim(false)).toBe(true);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 /** The journal in IndexedDB. Each function opens the database where it isn't open, so that a lost one comes back. */
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { ClockMark, Journal, Whole } from './journal.ts';
-import { CHECKPOINTS_KEPT, LEASE_MS, NotTheOwner } from './journal.ts';
+import { CHECKPOINTS_KEPT, LEASE_MS, LONG_LEASE_MS, NotTheOwner } from './journal.ts';
 import { openDatabase, readEach } from './database.ts';
 import { putTree, treeIn } from './idb-tree.ts';
 
@@ -57,6 +57,8 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
   let isOwner = false;
   /** A lock has made this worker the owner, whether or not that could be stored. */
   let hasLock = false;
+  /** The present owner as this worker first found it. */
+  let firstSeen: Owner | undefined;
 
   const forget = () => {
     open = null;
@@ -102,7 +104,9 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
       forget();
     }
     isOwner = await transact('relaxed', (owner) => {
-      const isOver = owner === undefined || now() - owner.at > LEASE_MS;
+      if (firstSeen?.id !== owner?.id) firstSeen = owner;
+      const leaseMs = firstSeen?.at === owner?.at ? LEASE_MS : LONG_LEASE_MS;
+      const isOver = owner === undefined || now() - owner.at > leaseMs;
       // Once replaced, this worker is told so even if the other one is gone: it has to read what that one stored.
       const isReplaced = isOwner && owner !== undefined && owner.id !== id;
       return force || owner?.id === id || (isOver && !isReplaced) ? now() : null;

@@ -59,6 +59,8 @@ export const CHECKPOINTS_KEPT = 3;
 
 /** If the browser has no locks, an owner that has not renewed its claim for this time has lost it. */
 export const LEASE_MS = 3_000;
+/** The same for an owner that was seen to renew its claim: its silence more likely means a busy computer than a reload. */
+export const LONG_LEASE_MS = 12_000;
 
 /** Why a write was refused. */
 export class NotTheOwner extends Error {

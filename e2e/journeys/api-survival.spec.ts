@@ -38,7 +38,8 @@ test('given a service worker that comes and goes, when orders are given, then al
       return (await response).fromServiceWorker();
     };
     await expect.poll(() => workerAnswered('/api/v1/transport')).toBe(true);
-    expect(await workerAnswered('/favicon.svg')).toBe(false);
+    // The query tells this request from the browser's own.
+    expect(await workerAnswered('/favicon.svg?probe')).toBe(false);
   });
 
   // Only from here on: the step above asks the server until the service worker answers.

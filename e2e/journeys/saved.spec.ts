@@ -136,18 +136,16 @@ test('given a file that is none, when it is dropped onto the window, then it say
   await expect(lab.healthyHosts).toHaveCount(4);
 });
 
-test('given files that are far too large, when they are dropped onto the window, then it refuses them and never stands still', async ({
+test('given files that are far too large, when they are dropped onto the window, then a worker refuses them', async ({
   page,
 }) => {
   await Lab.open(page);
-  /** The longest time in which the page could not answer, in ms. */
-  const longest = await page.evaluateHandle(() => {
-    const seen = { ms: 0 };
-    const look = (list: PerformanceObserverEntryList) => {
-      for (const { duration } of list.getEntries()) seen.ms = Math.max(seen.ms, duration);
-    };
-    new PerformanceObserver(look).observe({ type: 'longtask' });
-    return seen;
+  // The page would stand still while it read such a file itself.
+  const readInPage = await page.evaluateHandle(() => {
+    const ways: string[] = [];
+    for (const way of ['arrayBuffer', 'text', 'stream'])
+      Object.defineProperty(File.prototype, way, { value: () => ways.push(way) });
+    return ways;
   });
   for (const [text, many, reason] of [
     [' ', 64 * 1024 * 1024, 'The file is larger than 32 MB.'],
@@ -162,6 +160,5 @@ test('given files that are far too large, when they are dropped onto the window,
     await expect(dialog).toContainText(reason);
     await dialog.getByRole('button', { name: 'Close' }).click();
   }
-  // It takes a few hundredths; a busy machine may need ten times as long.
-  expect((await longest.jsonValue()).ms).toBeLessThan(1_000);
+  expect(await readInPage.jsonValue()).toEqual([]);
 });

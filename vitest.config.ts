@@ -6,7 +6,7 @@ import app from './vite.config.ts';
  * runner each use of an import calls a getter, which slows the engine down.
  */
 const LOADED_BY_NODE = [
-  /\/src\/(domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
+  /\/src\/(format|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
   /\/src\/(scenario|api|runs|worker)\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
   /\/src\/testing\/.*(?<!\.test)\.ts$/,
 ];

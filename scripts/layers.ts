@@ -11,8 +11,9 @@ type Layer = { folders: readonly string[]; packages: readonly string[] };
 const components = ['react', 'react-dom', '@base-ui/react', '@tanstack/react-table', 'recharts'];
 const views = [...components, '@tanstack/react-query', 'zustand', 'wouter', 'zod'];
 
-/** What a folder may import besides itself. */
+/** What a folder may import besides itself and `format`. */
 const layers: Record<string, Layer> = {
+  format: { folders: [], packages: [] },
   domain: { folders: [], packages: [] },
   protocol: { folders: ['domain'], packages: [] },
   engine: { folders: ['domain', 'protocol'], packages: [] },
@@ -157,6 +158,7 @@ function refuse(file: string, wanted: string): string | undefined {
   const target = posix.join(posix.dirname(file), wanted);
   if (isForTests(target)) return `imports ${wanted}, which is for tests`;
   const to = layerOf(target);
+  if (to === 'format') return undefined;
   if (to !== from) return layer.folders.includes(to) ? undefined : `${from} may not import ${to}`;
   if (from === 'engine') return refuseFloor(file, target);
   if (from === 'features') return refuseFeature(file, target);

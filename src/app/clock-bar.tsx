@@ -2,7 +2,7 @@
 import { timeText } from '../domain/clock-text.ts';
 import { dateText } from '../store/clock.ts';
 import { useDatacenter, useNow } from '../store/hooks.tsx';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 import { ToolButton } from '../ui/tool-button.tsx';
 import { useClockActions } from './use-clock-actions.ts';
 import './clock-bar.css';

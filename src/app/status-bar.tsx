@@ -3,7 +3,7 @@ import { useAll, useDatacenter } from '../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
-import { formatCount, formatQuantity } from '../ui/format.ts';
+import { formatCount, formatQuantity } from '../format/format.ts';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
 import { Part } from '../ui/part.tsx';

@@ -4,7 +4,7 @@ import type { OpenedStory } from '../features/stage/use-story.ts';
 import { isStory, openStory } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';
 import { readJsonFile } from '../scenario/json-file.ts';
-import { formatQuantity } from '../ui/format.ts';
+import { formatQuantity } from '../format/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
 const LARGEST_BYTES = 1_000_000;

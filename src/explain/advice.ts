@@ -4,7 +4,7 @@ import type { Cluster } from '../domain/records/failover-cluster.ts';
 import type { Outage, Vm } from '../domain/records/virtual-machines.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { formatDuration, formatMB, formatQuantity } from '../ui/format.ts';
+import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
 import { causeOf } from '../domain/causes.ts';
 import { PREVENTION } from './prevention.ts';
 

@@ -1,5 +1,5 @@
 /** The forecast of a kill as sentences. */
-import { formatMB, formatQuantity } from '../ui/format.ts';
+import { formatMB, formatQuantity } from '../format/format.ts';
 import type { KillForecast } from './kill-forecast.ts';
 
 const machines = (count: number): string => formatQuantity(count, 'virtual machine');

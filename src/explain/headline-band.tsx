@@ -1,7 +1,7 @@
 /** The band on top of Overview and Map: what happened, what the cluster does about it, and how long it takes. */
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { headlineOf, type Headline } from './headline.ts';
 import { currentOutage } from './outage.ts';

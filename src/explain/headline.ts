@@ -4,7 +4,7 @@ import { clusterHealthIn, type ClusterHealth } from '../store/cluster-health.ts'
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
-import { formatCount, formatDuration, formatQuantity } from '../ui/format.ts';
+import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { outageHeadline, recap } from './outage-headline.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';

@@ -3,7 +3,7 @@ import { spanText, type Span } from '../domain/forecast.ts';
 import type { HostId } from '../domain/ids.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 
 const clusterOf = (host: HostId, { hosts, clusters }: Tables) => {
   const id = hosts.get(host)?.cluster;

@@ -3,7 +3,7 @@ import type { AnyId } from '../domain/ids.ts';
 import type { Node } from '../domain/records/failover-cluster.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import { shownState } from '../store/node-state.ts';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 import type { Around, Trouble } from './trouble.ts';
 
 type Told = Pick<Trouble, 'severity' | 'text' | 'since'> & { remedy?: Trouble['remedy'] };

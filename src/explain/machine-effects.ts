@@ -2,7 +2,7 @@
 import type { DirectoryFaults } from '../domain/faults/directory-faults.ts';
 import type { HyperVFaults } from '../domain/faults/hyperv-faults.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { formatMB } from '../ui/format.ts';
+import { formatMB } from '../format/format.ts';
 import type { Effects } from './trouble.ts';
 
 /** The cluster of 2008 R2 expects heartbeats from its guest. */

@@ -7,7 +7,7 @@ import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { lunAccess } from '../store/lun-rows.ts';
 import { recordsWhere } from '../store/records-where.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
-import { formatQuantity } from '../ui/format.ts';
+import { formatQuantity } from '../format/format.ts';
 import type { Around, Remedy, Trouble } from './trouble.ts';
 
 /** One by one they would push everything else out of sight. */

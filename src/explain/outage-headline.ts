@@ -4,7 +4,7 @@ import { vmHost } from '../domain/vm-status.ts';
 import { momentText } from '../store/clock.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { formatCount, formatDuration } from '../ui/format.ts';
+import { formatCount, formatDuration } from '../format/format.ts';
 import { nextStepOf } from './next-step.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';

@@ -6,7 +6,7 @@ import type { Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import { isServing } from '../domain/vm-status.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 import { isArriving, migrationLeftMs, startupLeftMs, type Mirror } from './time-left.ts';
 
 export type Recovery = {

@@ -5,7 +5,7 @@ import type { Lun } from '../domain/records/hardware.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { witnessName } from '../domain/quorum.ts';
 import { storagePaths } from '../store/storage-paths.ts';
-import { formatDuration, formatMB, formatQuantity } from '../ui/format.ts';
+import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 
 const pathsText = ({ tables }: Around, host: HostId): Effect => {

@@ -3,7 +3,7 @@ import type { OutagePhase } from '../domain/outage-steps.ts';
 import type { VmId } from '../domain/ids.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import { formatDuration } from '../ui/format.ts';
+import { formatDuration } from '../format/format.ts';
 import { outagePhases } from './outage-phases.ts';
 import { lastUnplanned, type Outage } from './outage.ts';
 import { elapsedText, leftText, recoveryOf } from './recovery.ts';

@@ -1,6 +1,6 @@
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
-import { formatCount } from '../ui/format.ts';
+import { formatCount } from '../format/format.ts';
 import { PhaseBar } from '../ui/phase-bar.tsx';
 import { currentOutage } from './outage.ts';
 import { timeRows } from './time-rows.ts';

@@ -1,4 +1,4 @@
-import { formatDuration } from './format.ts';
+import { formatDuration } from '../format/format.ts';
 import './phase-bar.css';
 
 export type Phase = { label: string; ms: number; tone?: 'error' | 'busy' };

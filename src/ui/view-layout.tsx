@@ -3,7 +3,7 @@ import type { ActionListProps } from './action-list.tsx';
 import { ActionsPane } from './actions-pane.tsx';
 import { ActionsSheetContext, useIsColumn } from './column.ts';
 import { EmptyState } from './empty-state.tsx';
-import { formatCount } from './format.ts';
+import { formatCount } from '../format/format.ts';
 import { later } from './later.tsx';
 import { Panes } from './panes.tsx';
 import { DialogPart, Part } from './part.tsx';

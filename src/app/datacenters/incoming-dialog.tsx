@@ -5,7 +5,7 @@ import { momentText } from '../../store/clock.ts';
 import type { ReadFile } from '../../runs/files/saved-file.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { DatacenterFiles, Found, Incoming } from './datacenter-files.ts';
 import type { FilesLater } from './files-later.ts';
 import './datacenters.css';

@@ -13,7 +13,7 @@ import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatCount } from '../../ui/format.ts';
+import { formatCount } from '../../format/format.ts';
 import { readStored } from '../../ui/stored.ts';
 
 export type Listed = Kept & { isOpen: boolean };

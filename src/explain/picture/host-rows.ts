@@ -5,7 +5,7 @@ import { type Host } from '../../domain/records/hardware.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { part } from './part.ts';
 import { heartbeatsOf, type Heartbeats } from './heartbeats.ts';

@@ -5,7 +5,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasColdBootMark, isServing, vmStatus } from '../../domain/vm-status.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { part } from './part.ts';
 

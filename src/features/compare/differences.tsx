@@ -4,7 +4,7 @@ import type { Comparison, Difference, Outcome } from '../../domain/comparison.ts
 import type { SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { Button } from '../../ui/button.tsx';
-import { formatCount } from '../../ui/format.ts';
+import { formatCount } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -7,7 +7,7 @@ import { FACTS } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -3,7 +3,7 @@ import type { Comparison, Outcome, Pair, Saving } from '../../domain/comparison.
 import { SIDES } from '../../domain/comparison.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
-import { formatCount, formatDuration, formatMB, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 
 export const downtimeText = (ms: number): string => (ms === 0 ? 'none' : formatDuration(ms));
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useHeadline } from '../../explain/headline-band.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatCount } from '../../ui/format.ts';
+import { formatCount } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
 export const SIDE_NAMES = { left: 'Left', right: 'Right' };

@@ -5,7 +5,7 @@ import type { Fact } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useNameOf, useStore } from '../../store/hooks.tsx';
 import { DataGrid } from '../../ui/grid/data-grid.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { SearchBox } from '../../ui/search-box.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { targetOf } from '../../explain/event-target.ts';

@@ -9,7 +9,7 @@ import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';

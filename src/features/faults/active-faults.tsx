@@ -4,7 +4,7 @@ import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useNameOf } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { Icon } from '../../ui/icons.tsx';
 import './active-faults.css';
 

@@ -6,7 +6,7 @@ import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { ActiveFaults } from './active-faults.tsx';
 
 type FaultsPanelProps = { onInject: () => void; onClose: () => void };

@@ -1,7 +1,7 @@
 import type { ClusterId } from '../../domain/ids.ts';
 import type { Host, Network } from '../../domain/records/hardware.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { beatText, crossesSubnets } from './heartbeat-text.ts';
 import { NETWORK_ROLES, PURPOSES } from './words.ts';

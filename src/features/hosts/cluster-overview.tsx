@@ -6,7 +6,7 @@ import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts
 import { useCountedClusters } from '../../store/counted-clusters.ts';
 import { useAll, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Explained } from '../../ui/explained.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { PropertyList, type Property } from '../../ui/property-list.tsx';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

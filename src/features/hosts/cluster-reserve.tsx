@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ClusterId } from '../../domain/ids.ts';
 import { reserveOf } from '../../domain/reserve.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { explained } from '../../ui/explained.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -7,7 +7,7 @@ import type { HostRow } from '../../store/host-rows.ts';
 import { leavingFrom } from '../../store/leaving.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';

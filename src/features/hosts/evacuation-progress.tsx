@@ -9,7 +9,7 @@ import { useAll, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 

@@ -1,7 +1,7 @@
 /** How a cluster finds out that a node is lost, in a sentence. */
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host, Network } from '../../domain/records/hardware.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 
 /** Ports of its nodes on one of its networks stand in two subnets: a site of its own, mostly. */
 export const crossesSubnets = (networks: readonly Network[], hosts: readonly Host[]): boolean =>

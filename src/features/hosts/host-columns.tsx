@@ -4,7 +4,7 @@ import type { HostStatus } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
 import { Bar } from '../../ui/bar.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';

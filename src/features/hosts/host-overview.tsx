@@ -5,7 +5,7 @@ import { useClockText, type ClockText } from '../../store/clock.ts';
 
 import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
-import { formatDuration, formatMB } from '../../ui/format.ts';
+import { formatDuration, formatMB } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -2,7 +2,7 @@ import type { HostId } from '../../domain/ids.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

@@ -5,7 +5,7 @@ import type { HostRow } from '../../store/host-rows.ts';
 import { useVmRows } from '../../store/rows.ts';
 import { useHostMemory } from '../../store/use-memory.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

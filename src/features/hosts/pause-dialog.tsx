@@ -8,7 +8,7 @@ import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { noPause } from './host-offers.ts';
 import { freeForFailover, useClusterLoad, withPaused } from './reserve.ts';

@@ -4,7 +4,7 @@ import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/power.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { useDraws, type DrawRow } from '../../store/host-draw.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
-import { formatCount, formatPercent } from '../../ui/format.ts';
+import { formatCount, formatPercent } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { LoadBar } from './load-bar.tsx';
 

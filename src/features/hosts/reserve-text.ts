@@ -1,7 +1,7 @@
 /** Texts about the memory reserve of a cluster: how many nodes it can lose. */
 import { listed } from '../../domain/listed.ts';
 import type { ClusterLoad, Reserve } from '../../domain/reserve.ts';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 
 /** The estimate never tries the loss of more than three nodes. */
 const COUNTS = ['no node', 'one node', 'two nodes', 'three nodes'];

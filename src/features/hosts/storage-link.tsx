@@ -3,7 +3,7 @@ import { MPIO_NAMES } from '../../domain/mpio.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Flow } from '../../domain/records/virtual-machines.ts';
 import { useAll } from '../../store/hooks.tsx';
-import { formatRate } from '../../ui/format.ts';
+import { formatRate } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 
 /** The rate of all transfers of a kind in MB/s. The rates of flows are per millisecond. */

@@ -5,7 +5,7 @@ import type { HostId, JobId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { useAll, useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

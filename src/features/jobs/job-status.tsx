@@ -1,5 +1,5 @@
 import type { JobRow } from '../../store/job-rows.ts';
-import { formatPercent } from '../../ui/format.ts';
+import { formatPercent } from '../../format/format.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 

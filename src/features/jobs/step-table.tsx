@@ -2,7 +2,7 @@ import type { JobStep } from '../../domain/records/management.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import type { Status } from '../../ui/status-badge.tsx';
 import { JOB_STATES, JobStatus } from './job-status.tsx';

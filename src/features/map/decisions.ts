@@ -4,7 +4,7 @@ import type { ClusterId } from '../../domain/ids.ts';
 import { witnessName } from '../../domain/quorum.ts';
 import type { Cluster, Component, RegroupStage } from '../../domain/records/failover-cluster.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 
 type Span = { since: number; until: number };
 

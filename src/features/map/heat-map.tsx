@@ -5,7 +5,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { followedRows } from '../../store/followed.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { membershipIn } from '../../store/host-rows.ts';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { FrameHead } from './frame-head.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
 import { widest, type Pane } from './layout.ts';

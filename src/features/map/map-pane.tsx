@@ -1,6 +1,6 @@
 /** The Map below its band: the votes and tools, the picture, and the layers below it. */
 import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { DetailsLine } from './details-line.tsx';

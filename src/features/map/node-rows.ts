@@ -5,7 +5,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf } from '../../store/vm-activity.ts';
-import { formatMB, formatQuantity } from '../../ui/format.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
 import { hostRowOf, type HostRow } from '../../explain/picture/host-rows.ts';
 import { lunRowOf, type LunRow } from './lun-rows.ts';
 import { whereIs, type Move } from '../../explain/picture/moves.ts';

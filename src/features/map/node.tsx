@@ -2,7 +2,7 @@
 import { memo, useContext } from 'react';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { Bar } from '../../ui/bar.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
 import type { Layout } from './layout.ts';

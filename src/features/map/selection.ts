@@ -5,7 +5,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { memoryOn } from '../../store/host-memory.ts';
-import { formatDuration, formatMB } from '../../ui/format.ts';
+import { formatDuration, formatMB } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
 import { lunRowOf } from './lun-rows.ts';

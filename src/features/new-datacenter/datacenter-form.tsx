@@ -17,7 +17,7 @@ import {
 } from '../../domain/new-datacenter/values.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { Choice, Count, Section } from './fields.tsx';
 
 type FormProps = {

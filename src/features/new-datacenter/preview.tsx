@@ -4,7 +4,7 @@ import { listed } from '../../domain/listed.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/memory.ts';
 import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-datacenter/forecast.ts';
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
-import { formatMB, formatQuantity } from '../../ui/format.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
 const votesText = ({ canLose, quorum: { total, need } }: Forecast): string => {

@@ -10,7 +10,7 @@ import { useScope } from '../../store/use-scope.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatCount, formatDuration, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';

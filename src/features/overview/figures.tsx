@@ -14,7 +14,7 @@ import { stableValue } from '../../store/stable-rows.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
-import { formatCount, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 

@@ -2,7 +2,7 @@ import { elapsedText } from '../../explain/recovery.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
-import { formatSpent } from '../../ui/format.ts';
+import { formatSpent } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusShape, type Status } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

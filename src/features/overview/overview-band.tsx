@@ -8,7 +8,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/button.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
 const firstVictim = stableValue(({ tables, facts }: DatacenterState): Host | undefined => {

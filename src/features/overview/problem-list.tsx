@@ -8,7 +8,7 @@ import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusShape, type Status } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

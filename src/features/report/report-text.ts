@@ -3,7 +3,7 @@ import { changePhrase, CHANGES } from '../../domain/changes.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
 import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { stampOf } from './periods.ts';
 
 export type Table = { columns: string[]; rows: string[][] };

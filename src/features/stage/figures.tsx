@@ -1,6 +1,6 @@
 import type { Figure, Money } from '../../domain/story.ts';
 import { Bar } from '../../ui/bar.tsx';
-import { formatCount, formatDuration } from '../../ui/format.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
 import type { ShownFigure } from './use-caption.ts';
 
 /** So many characters fit at full size; a gap between two figures counts as one. */

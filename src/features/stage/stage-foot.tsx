@@ -1,7 +1,7 @@
 /** The bottom of the stage: where the talk is, and how fast time runs. */
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/bar.tsx';
-import { formatCount } from '../../ui/format.ts';
+import { formatCount } from '../../format/format.ts';
 import type { Position, Talk } from './talk.ts';
 
 const speedText = (speed: number | 'max', isFilm: boolean): string =>

@@ -6,7 +6,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatCount } from '../../ui/format.ts';
+import { formatCount } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
 

@@ -2,7 +2,7 @@ import type { ArrayId } from '../../domain/ids.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import { useAll, useDatacenter, useEntity } from '../../store/hooks.tsx';
-import { formatCount, formatMB, formatRate } from '../../ui/format.ts';
+import { formatCount, formatMB, formatRate } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { Tabs } from '../../ui/tabs.tsx';

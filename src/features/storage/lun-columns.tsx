@@ -1,6 +1,6 @@
 /** The columns of the Storage grid. */
 import type { LunRow } from '../../store/lun-rows.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';

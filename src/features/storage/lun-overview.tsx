@@ -6,7 +6,7 @@ import { useClockText } from '../../store/clock.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import type { LunRow } from '../../store/lun-rows.ts';
 import { useRecordsWhere } from '../../store/records-where.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { Explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';

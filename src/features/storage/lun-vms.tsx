@@ -6,7 +6,7 @@ import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import type { LunRow } from '../../store/lun-rows.ts';
 import { useVmRows } from '../../store/rows.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

@@ -1,7 +1,7 @@
 import type { BranchInfo, Lane, Outline, Stretch } from '../../domain/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { roundStep } from './scale.ts';
 import { presentOf } from './use-outline.ts';
 

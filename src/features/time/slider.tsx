@@ -4,7 +4,7 @@ import { useSwitchBranch } from '../../client/timeline.ts';
 import { momentText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { ClosedDrawing, LANES_HEIGHT, LANES_TOP, OpenDrawing } from './drawing.tsx';
 import { narrowOutageAt, roundStep, timeAt, xOf, type Scale } from './scale.ts';
 import type { Strip } from './use-strip.ts';

@@ -1,7 +1,7 @@
 import type { MigrationForecast } from '../../client/queries.ts';
 import { spanText, type MigrationParts } from '../../domain/forecast.ts';
 import { useNameOf } from '../../store/hooks.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
 import { fits, type Choice } from './choices.ts';

@@ -9,7 +9,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PhaseBar } from '../../ui/phase-bar.tsx';
 

@@ -7,7 +7,7 @@ import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { formatCount, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import type { MemoryLoss } from './selection-actions.ts';
 

@@ -9,7 +9,7 @@ import { Button } from '../../ui/button.tsx';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatQuantity } from '../../ui/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { useChoice } from '../../ui/use-choice.ts';
 import { useMigrationForecasts, type MigrationForecast } from '../../client/queries.ts';
 import { obstacleTo, type Choice } from './choices.ts';

@@ -7,7 +7,7 @@ import { freeMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
 import type { VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ableTo, offersFor, type Offer } from './offers.ts';
 import { entryOf } from './vm-actions.ts';

@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, type KeyboardEvent } from 'react';
 import type { MigrationForecast } from '../../client/queries.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useNameOf } from '../../store/hooks.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { fits, refusedText, type Choice } from './choices.ts';
 import { seconds, type Kind } from './phases.ts';

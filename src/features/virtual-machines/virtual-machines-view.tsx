@@ -9,7 +9,7 @@ import { useDerived } from '../../store/rows.ts';
 import { useScopeOf, type Scope } from '../../store/use-scope.ts';
 import { largestVmMB, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatCount, formatQuantity } from '../../ui/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { later } from '../../ui/later.tsx';
 import { AboutProvider, DialogPart } from '../../ui/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';

@@ -3,7 +3,7 @@ import type { Checkpoint, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { explained } from '../../ui/explained.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';
 
 /** The tree from the first one down, each with its depth; deleted ones stand there until they are merged. */

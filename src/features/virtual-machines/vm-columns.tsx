@@ -2,7 +2,7 @@
 import { statusText, VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import type { ClockText } from '../../store/clock.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 

@@ -3,7 +3,7 @@ import { allFilesMB } from '../../domain/file-sizes.ts';
 import type { Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
 import { canGrow, DISK_TYPES } from '../../domain/virtual-disks.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';
 
 const WORK = { convert: 'Converting', expand: 'Expanding' } as const;

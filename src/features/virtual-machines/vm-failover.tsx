@@ -4,7 +4,7 @@ import type { NodeId } from '../../domain/ids.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 
 export function VmFailover({ vm }: { vm: Vm }) {

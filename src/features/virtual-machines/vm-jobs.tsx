@@ -5,7 +5,7 @@ import { useNow } from '../../store/hooks.tsx';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatSpent } from '../../ui/format.ts';
+import { formatSpent } from '../../format/format.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { seconds } from './phases.ts';

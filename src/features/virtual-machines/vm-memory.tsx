@@ -7,7 +7,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { vmHost } from '../../domain/vm-status.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useHostMemory } from '../../store/use-memory.ts';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 

@@ -9,7 +9,7 @@ import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.t
 import { vmRowIn, type VmRow } from '../../store/vm-rows.ts';
 import { explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
-import { formatDuration, formatMB } from '../../ui/format.ts';
+import { formatDuration, formatMB } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ActivityLine } from './activity-line.tsx';

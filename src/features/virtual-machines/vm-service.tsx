@@ -2,7 +2,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useNow } from '../../store/hooks.tsx';
-import { formatDuration, formatPercent, formatQuantity } from '../../ui/format.ts';
+import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyList, type Property } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';

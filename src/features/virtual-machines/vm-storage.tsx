@@ -1,7 +1,7 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useLunRows } from '../../store/lun-rows.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
-import { formatMB } from '../../ui/format.ts';
+import { formatMB } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';

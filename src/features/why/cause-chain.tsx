@@ -4,7 +4,7 @@ import { eventNumbers, type Fact } from '../../domain/facts.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 

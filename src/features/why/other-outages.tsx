@@ -3,7 +3,7 @@ import { useLatestOutages } from '../../client/queries.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 

@@ -6,7 +6,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
-import { formatDuration } from '../../ui/format.ts';
+import { formatDuration } from '../../format/format.ts';
 
 type Words = { name: string; nameOf: NameOf; clock: ClockText; now: SimMs };
 

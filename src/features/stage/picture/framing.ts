@@ -3,7 +3,7 @@ import { lookUp, topologyOf, type Frame } from '../../../explain/picture/topolog
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side } from '../../../domain/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { formatCount } from '../../../ui/format.ts';
+import { formatCount } from '../../../format/format.ts';
 
 export type Framed = Pick<Frame, 'cluster' | 'hosts'> & { label: string };
 

@@ -9,7 +9,7 @@ import type { Tables } from '../../../store/datacenter-store.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useClusterHealth } from '../../../store/rows.ts';
 import { useVoters } from '../../../store/voters.ts';
-import { formatQuantity } from '../../../ui/format.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { Icon } from '../../../ui/icons.tsx';
 import { PhaseBar } from '../../../ui/phase-bar.tsx';
 import type { Panel } from './panels.ts';

@@ -73,6 +73,10 @@ export const arbitrationMs = (world: ReadWorld, cluster: ClusterId): number => {
   return Math.min(Math.max(ms, world.clusters[cluster].witnessAnswerMs), arbitrationMostMs(world, cluster));
 };
 
+/** Whether the witness responds later than an arbitration may last. */
+export const isTooSlow = (world: ReadWorld, cluster: ClusterId): boolean =>
+  world.clusters[cluster].witnessAnswerMs > arbitrationMostMs(world, cluster);
+
 export const SHARE_CLOSED = 'no domain controller responded, so the file server refuses access';
 
 /** Its server is there, and cannot tell who asks for it. */
@@ -87,8 +91,7 @@ export const whyNotWon = (world: ReadWorld, cluster: ClusterId, nodes: readonly 
     return isShareClosed(world, cluster) ? SHARE_CLOSED : 'none of the remaining nodes can reach the witness';
   const lun = witnessLun(world, cluster);
   if (lun !== null && !world.arrays[lun.array].persistentReservations) return NOT_RESERVED;
-  return witnessStallMs(world, cluster) > 0 ||
-    world.clusters[cluster].witnessAnswerMs > arbitrationMostMs(world, cluster)
+  return witnessStallMs(world, cluster) > 0 || isTooSlow(world, cluster)
     ? 'the witness did not respond in time'
     : null;
 };

@@ -20,12 +20,13 @@ type LunAsRead = ReadWorld['luns'][string];
 export const isServed = (world: ReadWorld, { lost, broken, array }: LunAsRead): boolean =>
   !lost && !broken && serves(world.arrays[array]);
 
+/** Whether the host has a working way to the LUN whenever it runs. */
+export const hasPathTo = (world: ReadWorld, host: HostId, lun: LunAsRead): boolean =>
+  isServed(world, lun) && !lun.unreachableFrom.includes(host) && pathsOf(world.hosts[host]).up > 0;
+
 /** Is there a working way from the host to the LUN? */
-export const reaches = (world: ReadWorld, host: HostId, lun: LunAsRead): boolean => {
-  if (!isServed(world, lun) || lun.unreachableFrom.includes(host)) return false;
-  const from = world.hosts[host];
-  return from.power.kind === 'on' && pathsOf(from).up > 0;
-};
+export const reaches = (world: ReadWorld, host: HostId, lun: LunAsRead): boolean =>
+  world.hosts[host].power.kind === 'on' && hasPathTo(world, host, lun);
 
 /** The LUN, the one with its mount point, and so on to the root. */
 export const chainOf = (world: ReadWorld, lun: LunId): LunId[] => {

@@ -1,14 +1,11 @@
 /** Starting a VM: memory is checked, the worker process powers it on, the guest boots. */
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
 import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
 import type { FileWork } from '../../domain/records/virtual-machines.ts';
 import { resourceHasFailed } from '../cluster/failure.ts';
 import { resourceIsOnline } from '../cluster/online.ts';
-import { isCorrupt } from '../cluster/configuration.ts';
 import { setState } from '../cluster/resource.ts';
 import { isBlocked } from '../../domain/vm-status.ts';
 import { SECOND } from '../../domain/units.ts';
-import { freeSpaceMB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { isStalled } from '../hardware/lun-access.ts';
 import { volumeObstacle } from '../hardware/shared-volume.ts';
@@ -16,9 +13,8 @@ import { triggeringFact } from '../kernel/triggering-fact.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { startBoot, unbooted } from './guest.ts';
 import { startRestore } from './saved-state.ts';
-import { freeMemoryMB } from './memory.ts';
-import { hasProcessorsFor, offersWhatItUses } from './processors.ts';
-import { homeLun, isFull, runningLimit, setPhase } from './virtual-machine.ts';
+import { startFailure } from './start-checks.ts';
+import { setPhase } from './virtual-machine.ts';
 
 /** Rule: the cluster brings the Virtual Machine resource online: restore when there is a saved state, else start. */
 export const bringOnline: Rule = (ctx, ids) => {
@@ -50,23 +46,9 @@ export const powerUp = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void 
   const obstacle = volumeObstacle(ctx.world, vm, host) ?? diskObstacle(ctx.world, vm, host);
   if (obstacle === 'waiting') return askAgain(ctx, id, cause);
   if (obstacle === 'lost') return failToStart(ctx, id, host, 'vmVolumeMissing', {}, cause);
-  if (isFull(ctx.world, on))
-    return failToStart(ctx, id, host, 'vmTooMany', { most: runningLimit(ctx.world, on) }, cause);
-  if (!hasProcessorsFor(on, vm)) {
-    const data = { vcpus: vm.vcpus, logicalCpus: on.logicalCpus };
-    return failToStart(ctx, id, host, 'vmLacksProcessors', data, cause);
-  }
-  const needMB = vmMemoryMB(keptMB(vm));
-  const freeMB = freeMemoryMB(ctx, host, HOST_RESERVE_MB);
-  if (needMB > freeMB)
-    return failToStart(ctx, id, host, 'vmStartFailed', { needMB, freeMB: Math.max(0, freeMB) }, cause);
-  if (vm.phase.kind === 'saved') return restore(ctx, vm, on, vm.phase, cause);
-  const lun = homeLun(vm);
-  const space = freeSpaceMB(ctx.world, lun);
-  if (space < vm.ramMB) {
-    const data = { needMB: vm.ramMB, freeMB: space, lun: ctx.world.luns[lun].name };
-    return failToStart(ctx, id, host, 'vmStateNotReserved', data, cause);
-  }
+  const failure = startFailure(ctx.world, vm, on);
+  if (failure !== null) return failToStart(ctx, id, host, failure.how, failure.data, cause);
+  if (vm.phase.kind === 'saved') return startRestore(ctx, vm, host, vm.phase, cause);
   const told = ctx.tell('vmStarting', { vm: id, host }, { cause });
   const starting = ctx.edit('vms', id);
   starting.cpuUses = !on.cpuLacks && !vm.cpuCompatibility;
@@ -113,28 +95,6 @@ const askAgain = (ctx: Ctx, id: VmId, cause: CauseId): void => {
 export const startAgain: Rule = (ctx, ids) => {
   setState(ctx, ids.resource!, 'Offline', ctx.cause);
   ctx.after(0, 'cluster.advance', { group: ids.group! }, { class: 6 });
-};
-
-/**
- * A saved state runs only on processors of the vendor it was saved on, with every feature that was there when it was
- * started: all but those of compatibility mode, which 2008 has not (rule R-81). And it must be readable.
- */
-const restore = (
-  ctx: Ctx,
-  vm: ReadWorld['vms'][string],
-  on: ReadWorld['hosts'][string],
-  state: { cpu: { vendor: string }; guest: unknown },
-  cause: CauseId,
-): void => {
-  const { id } = vm;
-  const host = on.id;
-  const present = on.cpu.vendor;
-  const saved = state.cpu.vendor;
-  if (saved !== present) return failToStart(ctx, id, host, 'vmRestoreFailed', { saved, present }, cause);
-  if (!offersWhatItUses(on, vm)) return failToStart(ctx, id, host, 'vmStateUnfit', {}, cause);
-  if (isCorrupt(ctx.world, 'savedStateCorrupt', id))
-    return failToStart(ctx, id, host, 'vmStateUnreadable', {}, cause);
-  startRestore(ctx, vm, host, state, cause);
 };
 
 /** In the calibrated profile a host starts its VMs one after another. */

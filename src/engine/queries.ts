@@ -18,6 +18,7 @@ import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
 import { numberOf, type World } from './kernel/world.ts';
 import { outages, why } from './outage-list.ts';
+import { toldDiagnosis, toldPlan } from './recovery/told.ts';
 import { validate } from './validation/report.ts';
 
 /** Answers that need nothing but the world; `state` belongs to whoever keeps the journal. */
@@ -60,6 +61,8 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   facts: events,
   outages,
   why,
+  diagnosis: toldDiagnosis,
+  recoveryPlan: toldPlan,
   series: measurements,
   departures: (world, { host, machines }) =>
     Object.hasOwn(world.hosts, host) ? departures(world, host, machines) : null,

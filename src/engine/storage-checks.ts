@@ -16,7 +16,7 @@ const refuse = (because: RefusalCode, facts: Refusal['facts'], field = 'vm'): Re
 });
 
 /** A LUN of this VM that is too full for it to run, if any. */
-const fullLun = (world: ReadWorld, id: VmId): LunId | null =>
+export const fullLun = (world: ReadWorld, id: VmId): LunId | null =>
   world.vms[id].luns.find((lun) => freeSpaceMB(world, lun) < PAUSE_BELOW_MB) ?? null;
 
 /** A Cluster Shared Volume needs no path from the host: its I/O can be redirected, or waits for a coordinator. */

@@ -1,3 +1,5 @@
+import type { Diagnosis } from '../domain/diagnosis.ts';
+import type { Problem } from '../domain/diagnosis/problems.ts';
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
 import type { MigrationParts, Move, Restart, Span } from '../domain/forecast.ts';
 import type { GroupSettings } from '../domain/group-settings.ts';
@@ -9,8 +11,9 @@ import type { HostDraw } from '../domain/power.ts';
 import type { EntityOf, Kind } from '../domain/records.ts';
 import type { Downtime, ListedOutage } from '../domain/records/outages.ts';
 import type { Outage } from '../domain/records/virtual-machines.ts';
+import type { ToldPlan } from '../domain/recovery-plan.ts';
 import type { Refusal } from '../domain/refusals.ts';
-import type { Scenario } from '../domain/scenario.ts';
+import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { BranchInfo, Outline } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { ValidationReport } from '../domain/validation.ts';
@@ -145,6 +148,12 @@ export type Queries = {
   departures: { args: { host: HostId; machines: DepartureChoice }; answer: Departure[] | null };
   /** If the host lost power now; null: there is no such host. */
   restartForecast: { args: { host: HostId }; answer: Restart[] | null };
+  /** What is down and why, and the way back. `orders` are the steps of the plan as a datacenter file has them. */
+  diagnosis: {
+    args: Record<string, never>;
+    answer: { diagnosis: Diagnosis; problems: Problem[]; plan: ToldPlan; orders: ScenarioOrder[] };
+  };
+  recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */
   migrationForecast: { args: { way: MigrationWay; moves: readonly Move[] }; answer: MigrationForecast };

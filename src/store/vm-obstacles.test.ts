@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Refusal } from '../domain/refusals.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { KINDS } from '../domain/records.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -26,6 +27,12 @@ const judged = (engine: Engine, order: VmOrder, vm: Vm) => {
   return replies.find((reply) => reply.ok || reply.field === 'vm') ?? { ok: true as const };
 };
 
+/** Why a cluster is stopped is a matter of the diagnosis. */
+const gistOf = (refusal: Refusal | null): string =>
+  JSON.stringify(
+    refusal && [refusal.because, refusal.because === 'no-quorum' ? refusal.facts.cluster : refusal.facts],
+  );
+
 /** Where the mirror says something else than the datacenter. */
 const disagreements = (engine: Engine): string[] => {
   const tables = mirror(engine);
@@ -33,8 +40,7 @@ const disagreements = (engine: Engine): string[] => {
     VM_ORDER_NAMES.flatMap((order) => {
       const reply = judged(engine, order, vm);
       const [said] = obstacles([order], vm, tables);
-      const ours = JSON.stringify(said && [said.because, said.facts]);
-      const theirs = JSON.stringify(reply.ok ? null : [reply.because, reply.facts]);
+      const [ours, theirs] = [gistOf(said), gistOf(reply.ok ? null : reply)];
       return ours === theirs
         ? []
         : [`${order} ${vm.name} ${vm.phase.kind} at ${engine.world.now}: ${ours}, not ${theirs}`];

@@ -3,7 +3,6 @@
  * can say it before anybody tries. The API stays the judge.
  */
 import { plugObstacle } from '../domain/disk-places.ts';
-import { countVotes } from '../domain/quorum.ts';
 import { groupState, unsettledAs, type Group } from '../domain/records/groups.ts';
 import { type Vm } from '../domain/records/virtual-machines.ts';
 import { refusalText, type Refusal } from '../domain/refusals.ts';
@@ -27,12 +26,11 @@ const groupOf = (vm: Vm, { groups }: Read): Group | undefined =>
 const stateOf = (group: Group, { resources }: Read) =>
   groupState(group.resources.map((id) => resources.get(id)?.state ?? 'Offline'));
 
-const withoutQuorum = (group: Group, { clusters, nodes }: Read): Refusal | null => {
+const withoutQuorum = (group: Group, { clusters }: Read): Refusal | null => {
   const cluster = clusters.get(group.cluster);
   if (!cluster || cluster.component !== null) return null;
-  const waiting = cluster.nodes.filter((id) => nodes.get(id)?.phase.kind !== 'stopped').length;
-  const { votes, total, need } = countVotes(cluster.quorumModel, cluster.nodes.length, waiting, false);
-  return refuse('no-quorum', { cluster: cluster.name, votes, total, need });
+  const next = 'See the Overview for the reason and the recovery plan.';
+  return refuse('no-quorum', { cluster: cluster.name, why: 'has no quorum', next });
 };
 
 const TRANSIENT: ReadonlySet<Vm['phase']['kind']> = new Set(['starting', 'saving', 'restoring', 'stopping']);

@@ -4,8 +4,8 @@ import type { RefusalInfo } from './refusal-info.ts';
 export const groupRefusals = {
   'no-quorum': {
     title: 'The cluster is down',
-    reason: '{cluster} has no quorum: {votes} of {total|vote|votes} available, {need} needed.',
-    next: 'Start more nodes, or restore the network between the running ones, until the cluster has quorum. Then try again.',
+    reason: '{cluster} {why}.',
+    next: '{next}',
   },
   'no-directory-to-form': {
     title: 'No domain controller responds',

@@ -1,4 +1,5 @@
 /** Orders to whole groups: move, offline, online. */
+import { refusalOfStopped } from '../../domain/diagnosis/refusal.ts';
 import type { CauseId, ClusterId, GroupId, HostId, NodeId, ResourceId } from '../../domain/ids.ts';
 import { groupState, unsettledAs } from '../../domain/records/groups.ts';
 import { FILE_WORK, isActive, vmStatus } from '../../domain/vm-status.ts';
@@ -9,10 +10,9 @@ import { retryNow } from '../cluster/failure.ts';
 import { bestTarget, isPossibleOwner } from '../cluster/failover-policy.ts';
 import { beginOffline, beginOnline } from '../cluster/group.ts';
 import { beginMove } from '../cluster/move.ts';
-import { votesOf } from '../cluster/quorum.ts';
 import { isActiveNode, isPending, placedIn, resourcesOf, vmsOf } from '../cluster/resource.ts';
 import { setWanted } from '../cluster/wanted.ts';
-import { answers } from '../hardware/directory.ts';
+import { diagnoseStopped } from '../diagnosis/stopped-cluster.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { storageReached } from '../storage-checks.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
@@ -25,16 +25,8 @@ export const knownGroup = (world: ReadWorld, group: GroupId): Check =>
   Object.hasOwn(world.groups, group) ? null : refuse('unknown-group', 'group', { id: group });
 
 export const clusterIsUp = (world: ReadWorld, id: ClusterId, field: string): Check => {
-  const cluster = world.clusters[id];
-  if (cluster.component !== null) return null;
-  // Those that are on would be enough, and end again and again with event 1092.
-  const on = cluster.nodes.filter((node) => world.hosts[world.nodes[node].host].power.kind === 'on');
-  const able = votesOf(world, id, on, cluster.witness !== null);
-  if (able.votes >= able.need && !answers(world, 'directory'))
-    return refuse('no-directory-to-form', field, { cluster: cluster.name });
-  const waiting = cluster.nodes.filter((node) => world.nodes[node].phase.kind !== 'stopped');
-  const { votes, total, need } = votesOf(world, id, waiting, false);
-  return refuse('no-quorum', field, { cluster: cluster.name, votes, total, need });
+  const { component, name } = world.clusters[id];
+  return component === null ? refusalOfStopped(name, diagnoseStopped(world, id), field) : null;
 };
 
 /** A VM on its way between two phases makes its group busy, too, and so does a checkpoint. */

@@ -1,0 +1,178 @@
+/**
+ * What keeps clusters and virtual machines down at one instant, whatever took them down. The engine finds it with the checks
+ * of its rules; `diagnosis/` puts it into words.
+ */
+import type { Fault } from './faults.ts';
+import type { ArrayId, ClusterId, HostId, LunId, NetworkId, NodeId, ServerId, VmId } from './ids.ts';
+import type { QuorumModel } from './records/failover-cluster.ts';
+import type { SimMs } from './units.ts';
+
+/** Nodes that can all reach each other, and the votes that they have or could get. */
+export type Side = { nodes: NodeId[]; hasWitness: boolean; votes: number };
+
+export const ABSENCES = [
+  'noPower',
+  'shutDown',
+  'shuttingDown',
+  'booting',
+  'serviceStopped',
+  'serviceRestarting',
+  'serviceHung',
+  'leaving',
+  'otherOs',
+  'noDirectory',
+  'noWitnessDisk',
+  'cutOff',
+  'joining',
+  'paused',
+] as const;
+
+/** A host that cannot do its part, and why. */
+export type Absent = { host: HostId; why: (typeof ABSENCES)[number] };
+
+export const WITNESS_OBSTACLES = [
+  'shareDown',
+  'diskFailed',
+  'unreachable',
+  'noReservations',
+  'slow',
+  'newerDatabase',
+] as const;
+export type WitnessObstacle = (typeof WITNESS_OBSTACLES)[number];
+
+/** A domain controller that does not respond. `inCluster`: it is a virtual machine of the cluster that waits for it. */
+export type SilentController = {
+  server: ServerId;
+  why: 'serviceStopped' | 'inCluster' | 'down' | 'starting';
+};
+
+/** Why a cluster is not running. */
+export type Stop = {
+  /**
+   * `votes`: too few nodes are running or booting. `network`: enough are, but they cannot reach each other. `directory`: only
+   * a domain controller is missing. `time`: nothing is missing.
+   */
+  lacks: 'votes' | 'network' | 'directory' | 'time';
+  /** The faults that separate its nodes. */
+  cuts: Fault[];
+  /** What is wrong with the witness, if its vote would be enough. */
+  witness: WitnessObstacle | null;
+  /** Null while a domain controller responds. */
+  controllers: SilentController[] | null;
+  /** How many of the absent nodes would be enough for quorum; null if all of them are not. */
+  nodesShort: number | null;
+  /** When it is expected to run again, if it lacks only time. */
+  startsAt: SimMs | null;
+};
+
+export type ClusterDiagnosis = {
+  cluster: ClusterId;
+  model: QuorumModel;
+  total: number;
+  need: number;
+  /** The first one has quorum, or else the most votes. Only nodes whose cluster service runs, or is about to, belong to one. */
+  sides: Side[];
+  /** The nodes that belong to no side, and those that cannot join the running cluster. */
+  absent: Absent[];
+  /** Null while it runs. */
+  stop: Stop | null;
+  /** It still runs, but has already lost the votes that it needs. */
+  isAboutToStop: boolean;
+  /** Its witness is Failed, and Bring witness online would be accepted. */
+  canRetryWitness: boolean;
+};
+
+export type Stopped = ClusterDiagnosis & { stop: Stop };
+
+export const isStopped = (cluster: ClusterDiagnosis): cluster is Stopped => cluster.stop !== null;
+
+export const votesIn = ({ sides }: Pick<ClusterDiagnosis, 'sides'>): number => sides.at(0)?.votes ?? 0;
+
+/** Why it is stopped, as a label that the count of its votes can follow. It names the votes only if they are too few. */
+export const stopLabel = (cluster: Stopped): string => {
+  const { lacks } = cluster.stop;
+  if (lacks === 'directory') return 'No domain controller';
+  if (lacks === 'time') return 'Starting';
+  return votesIn(cluster) < cluster.need ? 'No quorum' : 'No cluster network';
+};
+
+/** Why a host cannot use a LUN. `networks`: any one of them would give it a path again. */
+export type StorageObstacle =
+  | { kind: 'array'; array: ArrayId; why: 'off' | 'dataLost' | 'noController' | 'noReservations' }
+  | { kind: 'lun'; lun: LunId; why: 'lost' | 'offline' }
+  | { kind: 'notPresented'; lun: LunId }
+  | { kind: 'noPath'; networks: NetworkId[] };
+
+/** Why a virtual machine cannot start on a host. `needMB` includes the overhead of the virtual machine. */
+export type Obstacle =
+  | StorageObstacle
+  | { kind: 'managementService' }
+  | { kind: 'configuration' }
+  | { kind: 'tooMany'; most: number }
+  | { kind: 'processors'; vcpus: number; logicalCpus: number }
+  | { kind: 'memory'; ramMB: number; needMB: number; freeMB: number }
+  | { kind: 'space'; lun: LunId; needMB: number; freeMB: number }
+  | { kind: 'savedState'; why: 'corrupt' | 'otherProcessors' };
+
+/**
+ * `hosts` have this kind of obstacle, and the figures are those of the first, which comes closest. `others`: the number of
+ * hosts that could own the virtual machine, but have other obstacles.
+ */
+export type Obstructed = { kind: 'obstacle'; obstacle: Obstacle; hosts: HostId[]; others: number };
+
+export type Blocker =
+  | Obstructed
+  | { kind: 'clusterStopped'; cluster: ClusterId }
+  /** The cluster has not yet decided what becomes of the node `host`. */
+  | {
+      kind: 'deciding';
+      cluster: ClusterId;
+      step: 'heartbeats' | 'regroup' | 'arbitration';
+      host: HostId | null;
+    }
+  /** It is off, and the next health check will find that out. */
+  | { kind: 'unnoticed' }
+  | { kind: 'serviceHung'; host: HostId; until: SimMs }
+  /** `owners` are its possible owners, none of which can take it. */
+  | { kind: 'noOwner'; owners: Absent[] }
+  | { kind: 'notClustered'; host: Absent; startsWithHost: boolean }
+  /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
+  | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null }
+  | { kind: 'applicationStopped' }
+  | { kind: 'otherSubnet'; host: HostId; subnet: string; offered: string; homes: HostId[] }
+  | { kind: 'noVirtualNetwork'; host: HostId }
+  | { kind: 'noLink'; host: HostId; network: NetworkId }
+  | { kind: 'networkDown'; network: NetworkId }
+  | { kind: 'lunFull'; lun: LunId; freeMB: number }
+  /** Nothing is in its way, but nothing starts it now. */
+  | { kind: 'idle'; why: 'failed' | 'noAutoStart' | 'notClustered' | 'hostStopped' | 'paused' }
+  /** An administrator wanted it so. */
+  | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' }
+  /** It moves because `leader`, which is on the same LUN, is being migrated. */
+  | { kind: 'sharedLun'; lun: LunId; leader: VmId }
+  | { kind: 'underWay'; doing: 'starting' | 'stopping' | 'moving' };
+
+export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
+
+/** Unavailable virtual machines that have the same blocker. */
+export type Blocked = {
+  vms: VmId[];
+  blocker: Blocker;
+  /** When the cluster will have tried all of them again; null if it has no such plan. */
+  retryAt: SimMs | null;
+  /** The action that each of them would accept now, if nothing else is in their way. */
+  remedy: (typeof REMEDIES)[number] | null;
+};
+
+/** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk. */
+export type Stalled = { vms: VmId[]; blocker: Obstructed; until: SimMs };
+
+/** `clusters` has those that are stopped, or miss a node or the vote of their witness. */
+export type Diagnosis = { clusters: ClusterDiagnosis[]; machines: Blocked[]; stalled: Stalled[] };
+
+export const HEALTHY: Diagnosis = { clusters: [], machines: [], stalled: [] };
+
+/** Blockers that are part of what an administrator asked for, or of a recovery that is going well. */
+const ORDERLY: ReadonlySet<Blocker['kind']> = new Set(['stopped', 'sharedLun', 'underWay']);
+
+export const isTrouble = ({ blocker }: Pick<Blocked, 'blocker'>): boolean => !ORDERLY.has(blocker.kind);

@@ -1,0 +1,192 @@
+/** A stopped cluster in words. */
+import { formatQuantity } from '../../format/format.ts';
+import { votesIn, type SilentController, type Stopped, type WitnessObstacle } from '../diagnosis.ts';
+import type { Fault } from '../faults.ts';
+import { listed } from '../listed.ts';
+import { networkPhrase, networksPhrase } from '../network-phrase.ts';
+import { witnessName } from '../quorum.ts';
+import {
+  absentText,
+  capitalized,
+  clauses,
+  leftText,
+  namesOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+  type Verbs,
+  type Words,
+} from './wording.ts';
+
+const cutText = (fault: Fault, words: Words): string => {
+  const { nameOf } = words;
+  const [one, two] = [verbsFor(1, words), verbsFor(2, words)];
+  switch (fault.kind) {
+    case 'nicFailure':
+      return `${nameOf(fault.host)} ${one.has} no link to ${networkPhrase(nameOf(fault.network))}`;
+    case 'split':
+      return `${namesOf(fault.hosts, words)} ${verbsFor(fault.hosts.length, words).is} split off from the others`;
+    case 'pairLoss':
+      return `no traffic ${words.isPast ? 'got' : 'gets'} through between ${nameOf(fault.host)} and ${nameOf(fault.other)}`;
+    case 'routeLoss':
+      return `${nameOf(fault.host)} and ${nameOf(fault.other)} ${two.has} no route on ${networkPhrase(nameOf(fault.network))}`;
+    default:
+      return `the trunk between the switches ${one.is} cut`;
+  }
+};
+
+/** Networks that are down and nodes that are isolated are each named together. */
+const cutsText = (cuts: readonly Fault[], words: Words): string => {
+  const networks = cuts.flatMap((cut) => (cut.kind === 'networkDown' ? [words.nameOf(cut.network)] : []));
+  const isolated = cuts.flatMap((cut) => (cut.kind === 'partition' ? [cut.host] : []));
+  const others = cuts.filter(({ kind }) => kind !== 'networkDown' && kind !== 'partition');
+  return clauses([
+    ...(networks.length > 0
+      ? [`${networksPhrase(networks)} ${verbsFor(networks.length, words).is} down`]
+      : []),
+    ...(isolated.length > 0
+      ? [`${namesOf(isolated, words)} ${verbsFor(isolated.length, words).is} isolated`]
+      : []),
+    ...new Set(others.map((cut) => cutText(cut, words))),
+  ]);
+};
+
+const repairText = (cuts: readonly Fault[], { nameOf }: Words): string => {
+  const networks = cuts.flatMap((cut) => (cut.kind === 'networkDown' ? [nameOf(cut.network)] : []));
+  if (networks.length === 0 || networks.length < cuts.length)
+    return 'Restore the connection between the nodes.';
+  return networks.length === 1
+    ? `Repair ${networkPhrase(networks[0])}.`
+    : `Repair ${networks.length === 2 ? 'either network' : 'one of these networks'}.`;
+};
+
+const WITNESS: Record<WitnessObstacle, (v: Verbs) => string> = {
+  shareDown: (v) => `its file server ${v.is} down`,
+  diskFailed: (v) => `it ${v.has} failed`,
+  unreachable: (v) => `the running nodes ${v.cannot} reach it`,
+  noReservations: (v) => `its array ${v.does} not support persistent reservations`,
+  slow: (v) => `it ${v.does} not respond in time`,
+  newerDatabase: (v) => `a node that ${v.is} down ${v.has} a newer cluster configuration`,
+};
+
+const witnessText = ({ model, stop, total, need, sides }: Stopped, words: Words): string => {
+  const v = verbsFor(1, words);
+  const isTie = model === 'NM' && 2 * votesIn({ sides }) === total && total < 2 * need;
+  if (isTie) return `There ${v.is} no witness to break the tie.`;
+  return stop.witness === null
+    ? ''
+    : `The ${witnessName(model)} ${v.cannot} add its vote because ${WITNESS[stop.witness](v)}.`;
+};
+
+const neededText = ({ total, need, sides }: Stopped, words: Words): string =>
+  `${votesIn({ sides })} of ${total} votes, and ${need} ${verbsFor(need, words).is} needed`;
+
+const ofNetwork = (cluster: Stopped, words: Words): Explanation => {
+  const { sides, stop, need } = cluster;
+  const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
+  const because = stop.cuts.length > 0 ? ` because ${cutsText(stop.cuts, words)}` : '';
+  const isAlone =
+    sides.flatMap(({ nodes }) => nodes).length +
+      cluster.absent.filter(({ why }) => why === 'booting').length <
+    2;
+  const apart = isAlone
+    ? `${name} ${v.has} no cluster network${because}.`
+    : `The nodes of ${name} ${v.cannot} ${sides.some(({ nodes }) => nodes.length > 1) && sides.length > 2 ? 'all ' : ''}reach each other${because}.`;
+  const isEven = sides.every(({ votes }) => votes === sides[0].votes);
+  const isSingly = sides.every(({ nodes }) => nodes.length === 1);
+  const who = !isEven ? 'The strongest side' : isSingly ? 'Each node' : 'Each side';
+  const isCounted = sides.length > 1 && votesIn(cluster) < need && cluster.model !== 'DO';
+  return {
+    reason: sentences(
+      apart,
+      isCounted && `${who} ${v.has} only ${neededText(cluster, words)}.`,
+      witnessText(cluster, words),
+    ),
+    next: repairText(stop.cuts, words),
+  };
+};
+
+/** With Disk Only, the disk has the only vote. */
+const countText = (cluster: Stopped, words: Words): string => {
+  const { sides, model, stop, absent } = cluster;
+  const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
+  const why = absent.length > 0 ? `: ${absentText(absent, words)}` : '';
+  if (model === 'DO' && stop.witness !== null)
+    return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v).replace(/^it /, 'that disk ')}.`;
+  if (sides.length === 0) return `No node of ${name} ${v.is} running${why}.`;
+  return sentences(`${name} ${v.has} only ${neededText(cluster, words)}${why}.`, witnessText(cluster, words));
+};
+
+const moreNodesText = ({ stop, absent, sides }: Stopped): string => {
+  if (stop.nodesShort === null) return '';
+  const more = sides.length > 0 || absent.some(({ why }) => why === 'booting') ? 'more node' : 'node';
+  return stop.nodesShort === 1
+    ? `One ${more} is enough for quorum.`
+    : `Quorum takes ${formatQuantity(stop.nodesShort, more)}.`;
+};
+
+const ofVotes = (cluster: Stopped, words: Words): Explanation => {
+  const { cuts } = cluster.stop;
+  const also = cuts.length > 0 && `Also, ${cutsText(cuts, words)}.`;
+  return { reason: sentences(countText(cluster, words), also), next: moreNodesText(cluster) };
+};
+
+const CONTROLLERS: Record<SilentController['why'], (who: string, v: Verbs, one: Verbs) => string> = {
+  serviceStopped: (who, _, one) => `the directory service on ${who} ${one.is} stopped`,
+  inCluster: (who, v) =>
+    `${who} ${v.is} ${v.it === 'it' ? 'a virtual machine' : 'virtual machines'} that the cluster itself ${verbsFor(1, { isPast: v.can === 'could' }).has} to start`,
+  down: (who, v) => `${who} ${v.is} down`,
+  starting: (who, v) => `${who} ${v.is} still starting`,
+};
+
+const controllersText = (controllers: readonly SilentController[], words: Words): string => {
+  const all = [...Map.groupBy(controllers, ({ why }) => why)].map(([why, some]) =>
+    CONTROLLERS[why](
+      listed(some.map(({ server }) => words.nameOf(server))),
+      verbsFor(some.length, words),
+      verbsFor(1, words),
+    ),
+  );
+  return clauses(all) || `this datacenter ${verbsFor(1, words).has} none`;
+};
+
+const ofDirectory = ({ cluster, stop }: Stopped, words: Words): Explanation => {
+  const controllers = stop.controllers ?? [];
+  const has = (why: SilentController['why']) => controllers.some((one) => one.why === why);
+  const next = has('starting')
+    ? 'The nodes try again every minute.'
+    : has('serviceStopped')
+      ? 'Start the directory service.'
+      : has('down')
+        ? 'Bring the domain controller back first.'
+        : '';
+  const { cannot } = verbsFor(1, words);
+  return {
+    reason: `${words.nameOf(cluster)} ${cannot} start without a domain controller, and ${controllersText(controllers, words)}.`,
+    next,
+  };
+};
+
+const ofTime = (cluster: Stopped, words: Words): Explanation => {
+  const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
+  const booting = cluster.absent.filter(({ why }) => why === 'booting');
+  const reason =
+    votesIn(cluster) >= cluster.need
+      ? `${name} ${v.has} enough votes and ${v.is} waiting for its nodes to form the cluster again.`
+      : `${name} ${v.is} stopped while ${absentText(booting, words)}.`;
+  return { reason, next: `The cluster will start in about ${leftText(cluster.stop.startsAt! - words.now)}.` };
+};
+
+const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime };
+
+export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
+  const { lacks, controllers } = cluster.stop;
+  const { reason, next } = BY_LACK[lacks](cluster, words);
+  const also =
+    controllers !== null &&
+    lacks !== 'directory' &&
+    capitalized(
+      `the cluster also ${verbsFor(1, words).needs} a domain controller, and ${controllersText(controllers, words)}.`,
+    );
+  return { reason: sentences(reason, also), next: words.isPast ? '' : next };
+};

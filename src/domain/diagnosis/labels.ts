@@ -1,0 +1,39 @@
+/** Blockers in a word or two. */
+import type { Blocker, Diagnosis, Obstacle } from '../diagnosis.ts';
+
+const OBSTACLE_LABELS: Record<Obstacle['kind'], string> = {
+  array: 'No storage',
+  lun: 'No disk',
+  notPresented: 'No disk',
+  noPath: 'No storage',
+  managementService: 'No VMMS',
+  configuration: 'Corrupt file',
+  tooMany: 'Host full',
+  processors: 'No CPUs',
+  memory: 'No memory',
+  space: 'Disk full',
+  savedState: 'Bad state',
+};
+
+const LABELS: Partial<Record<Blocker['kind'], string>> = {
+  noOwner: 'No owner',
+  notClustered: 'Not clustered',
+  guestHung: 'Hung',
+  applicationStopped: 'App down',
+  otherSubnet: 'Wrong subnet',
+  noVirtualNetwork: 'No network',
+  noLink: 'No link',
+  networkDown: 'No link',
+  lunFull: 'Disk full',
+  idle: 'Not started',
+};
+
+const LACKS = { votes: 'No quorum', network: 'No quorum', directory: 'No DC', time: 'Waiting' };
+
+/** Returns a blocker in so few letters that they fit on a tile; null if "Down" says it all. */
+export const blockerLabel = (blocker: Blocker, { clusters }: Diagnosis): string | null => {
+  if (blocker.kind === 'obstacle') return OBSTACLE_LABELS[blocker.obstacle.kind];
+  if (blocker.kind === 'idle' && blocker.why === 'paused') return 'Paused';
+  if (blocker.kind !== 'clusterStopped') return LABELS[blocker.kind] ?? null;
+  return LACKS[clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks];
+};

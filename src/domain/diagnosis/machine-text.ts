@@ -1,0 +1,222 @@
+/** What blocks virtual machines, in words. */
+import { formatMB } from '../../format/format.ts';
+import { isStopped, type Blocked, type Blocker, type Diagnosis, type Stalled } from '../diagnosis.ts';
+import { networkPhrase } from '../network-phrase.ts';
+import { witnessName } from '../quorum.ts';
+import { explainCluster } from './cluster-text.ts';
+import { explainObstacle } from './obstacle-text.ts';
+import {
+  absentText,
+  capitalized,
+  leftText,
+  machinesText,
+  namesOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+  type Words,
+} from './wording.ts';
+
+type Of<Kind> = Extract<Blocker, { kind: Kind }>;
+
+/** `who` are the virtual machines, and `v` their verbs. `short` names them again in a next step. */
+const contextOf = ({ vms }: Blocked, { clusters }: Diagnosis, words: Words) => ({
+  ...words,
+  clusters,
+  who: machinesText(vms, words),
+  short: vms.length === 1 ? words.nameOf(vms[0]) : 'these virtual machines',
+  v: verbsFor(vms.length, words),
+  one: verbsFor(1, words),
+});
+type Context = ReturnType<typeof contextOf>;
+
+const only = (reason: string): Explanation => ({ reason, next: '' });
+
+const ofDecision = (
+  { cluster: id, step, host }: Of<'deciding'>,
+  { clusters, nameOf, isPast }: Context,
+): Explanation => {
+  const cluster = clusters.find((it) => it.cluster === id);
+  const name = nameOf(id);
+  const { is, does } = verbsFor(2, { isPast });
+  const reason =
+    step === 'arbitration'
+      ? `The remaining nodes of ${name} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
+      : host === null
+        ? `The nodes of ${name} ${is} checking quorum, and ${does} not start anything until then.`
+        : `The other nodes no longer ${isPast ? 'received' : 'receive'} heartbeats from ${nameOf(host)} and ${is} checking quorum.`;
+  return { reason, next: cluster?.isAboutToStop ? ABOUT_TO_STOP : '' };
+};
+
+export const ABOUT_TO_STOP = 'The remaining votes are not a majority, so the cluster is about to stop.';
+
+const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
+  const { who, v, one } = context;
+  if (owners.length === 0)
+    return { reason: `${who} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
+  const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
+  return {
+    reason: `No possible owner ${one.can} start ${who}: ${absentText(owners, context)}.`,
+    next:
+      paused.length === 0
+        ? ''
+        : `Resume ${paused.length === 1 ? namesOf(paused, context) : 'a paused node'}.`,
+  };
+};
+
+const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Context): Explanation => {
+  const { who, v, one, short, nameOf } = context;
+  const after = startsWithHost
+    ? `${short === 'these virtual machines' ? 'They start' : `${short} starts`} with the host.`
+    : `Start ${short} when ${nameOf(host.host)} is running again.`;
+  return {
+    reason: `${who} ${v.is} not highly available, so no other host ${one.can} take ${v.them} over, and ${absentText([host], context)}.`,
+    next: after,
+  };
+};
+
+const ofHang = (
+  { isClustered, resetAt }: Of<'guestHung'>,
+  { who, v, one, short, now }: Context,
+): Explanation => {
+  if (resetAt !== null)
+    return {
+      reason: `The cluster ${one.is} receiving no heartbeat from ${who}.`,
+      next: `It will restart ${v.them} in ${leftText(resetAt - now)}.`,
+    };
+  const reason = isClustered
+    ? `The cluster ${one.does} not notice a hung guest: it ${one.checks} only that ${who} ${v.is} running.`
+    : `${who} ${v.is} not highly available, so no cluster ${one.checks} whether the guest ${one.is} hung.`;
+  return { reason, next: `Reset ${short}.` };
+};
+
+const ofSubnet = ({ host, subnet, offered, homes }: Of<'otherSubnet'>, context: Context): Explanation => {
+  const { who, v, one, nameOf } = context;
+  const to = homes.length > 1 ? `one of ${namesOf(homes, context)}` : namesOf(homes, context);
+  return {
+    reason: `${who} ${v.has} an address in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
+    next: homes.length === 0 ? '' : `Migrate ${v.them} to ${to}.`,
+  };
+};
+
+const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): Explanation => {
+  const start = `Start ${short}.`;
+  switch (why) {
+    case 'failed':
+      return {
+        reason: `The cluster ${isPast ? 'had' : 'has'} left ${who} Failed, but nothing ${isPast ? 'prevented' : 'prevents'} a start any longer.`,
+        next: `Start ${short} now.`,
+      };
+    case 'noAutoStart':
+      return { reason: `${who} ${v.is} not set to start automatically.`, next: start };
+    case 'notClustered':
+      return {
+        reason: `${who} ${v.is} not highly available, so no cluster ${isPast ? 'restarted' : 'restarts'} ${v.them}.`,
+        next: start,
+      };
+    case 'hostStopped':
+      return {
+        reason: `${who} ${v.has} not been started again since ${v.its} host was taken out of service.`,
+        next: start,
+      };
+    case 'paused':
+      return {
+        reason: `${who} ${v.is} still paused, although there ${one.is} enough disk space again.`,
+        next: `Resume ${short}.`,
+      };
+  }
+};
+
+const STOPS = { off: 'stopped', saved: 'saved', paused: 'paused' };
+
+const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Context): Explanation => {
+  const { who, v, one, short, nameOf, now, clusters } = context;
+  switch (blocker.kind) {
+    case 'clusterStopped':
+      return explainCluster(
+        clusters.filter(isStopped).find(({ cluster }) => cluster === blocker.cluster)!,
+        context,
+      );
+    case 'deciding':
+      return ofDecision(blocker, context);
+    case 'unnoticed':
+      return only(`The cluster ${one.has} not yet noticed that ${who} ${v.is} off.`);
+    case 'serviceHung':
+      return {
+        reason: `The cluster service on ${nameOf(blocker.host)} ${one.is} not responding, so it ${one.cannot} start ${who}.`,
+        next: `The node will be restarted in ${leftText(blocker.until - now)}.`,
+      };
+    case 'noOwner':
+      return ofOwners(blocker, context);
+    case 'notClustered':
+      return ofUnclustered(blocker, context);
+    case 'guestHung':
+      return ofHang(blocker, context);
+    case 'applicationStopped':
+      return {
+        reason: `${who} ${v.is} running, and a host cluster ${one.does} not notice that the application inside ${one.has} stopped.`,
+        next: 'Start the application again.',
+      };
+    case 'otherSubnet':
+      return ofSubnet(blocker, context);
+    case 'noVirtualNetwork':
+      return {
+        reason: `${nameOf(blocker.host)} ${one.has} no virtual network, so users ${v.cannot} reach ${who}.`,
+        next: 'Create the virtual network again.',
+      };
+    case 'noLink':
+      return {
+        reason: `${nameOf(blocker.host)} ${one.has} no link to ${networkPhrase(nameOf(blocker.network))}, so users ${v.cannot} reach ${who}.`,
+        next: 'Replace the network adapter.',
+      };
+    case 'networkDown':
+      return {
+        reason: capitalized(
+          `${networkPhrase(nameOf(blocker.network))} ${one.is} down, so users ${v.cannot} reach the virtual machines on any host.`,
+        ),
+        next: 'Repair its switch.',
+      };
+    case 'lunFull':
+      return {
+        reason: `${who} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
+        next: `Free up space on the LUN, then resume ${short}.`,
+      };
+    case 'idle':
+      return ofIdle(blocker, context);
+    case 'stopped':
+      return only(
+        `${who} ${verbsFor(v.it === 'it' ? 1 : 2, { isPast: true }).is} ${STOPS[blocker.state]} on purpose.`,
+      );
+    case 'sharedLun':
+      return only(
+        `${who} ${v.is} on the same LUN as ${nameOf(blocker.leader)}, ${nameOf(blocker.lun)}. Only one node ${one.can} own a LUN, so ${v.it} ${v.moves}, too.`,
+      );
+    case 'underWay':
+      return only(`${who} ${v.is} ${blocker.doing === 'moving' ? 'moving to another node' : blocker.doing}.`);
+  }
+};
+
+/** Explains one entry of a diagnosis. A retry is mentioned once nothing is in its way, since only then will it help. */
+export const explainMachines = (blocked: Blocked, diagnosis: Diagnosis, words: Words): Explanation => {
+  const { vms, blocker, retryAt, remedy } = blocked;
+  const { reason, next } =
+    blocker.kind === 'obstacle'
+      ? explainObstacle(vms, blocker, words)
+      : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
+  if (words.isPast) return { reason, next: '' };
+  if (blocker.kind !== 'idle') return { reason, next };
+  const retry = retryAt !== null && `The next automatic attempt is at ${words.clock(retryAt)}.`;
+  return { reason, next: sentences(retry, remedy !== null && next) };
+};
+
+/** Virtual machines whose I/O is paused, and what will happen to them. */
+export const explainStall = ({ vms, blocker, until }: Stalled, words: Words): Explanation => {
+  const { reason } = explainObstacle(vms, blocker, words);
+  const left = until - words.now;
+  const [who, they] = vms.length === 1 ? [words.nameOf(vms[0]), 'goes'] : ['the virtual machines', 'go'];
+  const next =
+    left > 0
+      ? `Unless storage is back within ${leftText(left)}, the disks are disconnected and ${who} ${they} down.`
+      : `The disks have been disconnected, so ${who} will go down at the next health check.`;
+  return { reason, next };
+};

@@ -1,0 +1,159 @@
+/** Why virtual machines cannot start, or reach their disks, on the hosts that could run them. */
+import { formatCount, formatMB } from '../../format/format.ts';
+import type { Obstacle, Obstructed, StorageObstacle } from '../diagnosis.ts';
+import type { VmId } from '../ids.ts';
+import { networkPhrase, networksPhrase } from '../network-phrase.ts';
+import {
+  capitalized,
+  machinesText,
+  namesOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+  type Words,
+} from './wording.ts';
+
+type Of<Kind> = Extract<Obstacle, { kind: Kind }>;
+
+/** The subjects of a sentence: the virtual machines with their verbs `v`, and the hosts with their verbs `h`. */
+const subjectsOf = (vms: readonly VmId[], { hosts }: Obstructed, words: Words) => ({
+  who: machinesText(vms, words),
+  v: verbsFor(vms.length, words),
+  where: namesOf(hosts, words),
+  h: verbsFor(hosts.length, words),
+  first: words.nameOf(hosts[0]),
+  isSeveral: hosts.length > 1,
+  each: vms.length > 1 ? 'each ' : '',
+  one: verbsFor(1, words),
+  words,
+});
+type Subjects = ReturnType<typeof subjectsOf>;
+
+const ofArray = ({ array, why }: Of<'array'>, { one, words }: Subjects): Explanation => {
+  const name = words.nameOf(array);
+  const so = `so no host ${one.can} reach its LUNs.`;
+  switch (why) {
+    case 'off':
+      return { reason: `${name} ${one.is} off, ${so}`, next: 'Turn the array on.' };
+    case 'noController':
+      return { reason: `${name} ${one.has} no working controller, ${so}`, next: 'Replace a controller.' };
+    case 'dataLost':
+      return {
+        reason: `${name} ${one.has} lost its LUNs because two of its disks failed.`,
+        next: 'Replace the disks and restore the LUNs.',
+      };
+    case 'noReservations':
+      return {
+        reason: `${name} ${one.does} not support persistent reservations, so no node ${one.can} bring its LUNs online.`,
+        next: 'Install firmware that supports them.',
+      };
+  }
+};
+
+const ofPaths = ({ networks }: Of<'noPath'>, { where, h, words }: Subjects): Explanation => {
+  const names = networks.map(words.nameOf);
+  if (names.length === 0)
+    return { reason: `${where} ${h.has} no working path to storage.`, next: 'Restore a storage path.' };
+  return {
+    reason: capitalized(
+      `${networksPhrase(names)} ${verbsFor(names.length, words).is} down, so ${where} ${h.cannot} reach storage.`,
+    ),
+    next: names.length === 1 ? `Repair ${networkPhrase(names[0])}.` : 'Repair either network.',
+  };
+};
+
+const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation => {
+  if (obstacle.kind === 'array') return ofArray(obstacle, subjects);
+  if (obstacle.kind === 'noPath') return ofPaths(obstacle, subjects);
+  const { who, where, one, words } = subjects;
+  const lun = words.nameOf(obstacle.lun);
+  if (obstacle.kind === 'notPresented')
+    return {
+      reason: `${lun}, which ${who} ${subjects.v.needs}, ${one.is} not presented to ${where}.`,
+      next: 'Present the LUN again.',
+    };
+  return obstacle.why === 'lost'
+    ? {
+        reason: `No host ${one.can} reach ${lun}, which ${who} ${subjects.v.needs}.`,
+        next: 'Present the LUN again.',
+      }
+    : {
+        reason: `The shared volume ${lun}, which ${who} ${subjects.v.needs}, ${one.is} offline.`,
+        next: 'Bring the volume online.',
+      };
+};
+
+/** Sizes are rounded, so the overhead is mentioned only where it alone makes the difference. */
+const ofMemory = (
+  { ramMB, needMB, freeMB }: Of<'memory'>,
+  { who, v, each, first, isSeveral, one }: Subjects,
+): Explanation => {
+  const isClose = freeMB >= ramMB || formatMB(freeMB) === formatMB(ramMB);
+  const [need, free] = isClose
+    ? [`${formatCount(needMB)} MB of memory including overhead`, `${formatCount(freeMB)} MB`]
+    : [`${formatMB(ramMB)} of memory`, formatMB(freeMB)];
+  const but =
+    freeMB === 0
+      ? isSeveral
+        ? `no node ${one.has} any free`
+        : `${first} ${one.has} none free`
+      : isSeveral
+        ? `no node ${one.has} more than ${free} free`
+        : `${first} ${one.has} only ${free} free`;
+  return { reason: `${who} ${each}${v.needs} ${need}, but ${but}.`, next: '' };
+};
+
+const ofSavedState = ({ why }: Of<'savedState'>, { who, where, one }: Subjects): Explanation =>
+  why === 'corrupt'
+    ? {
+        reason: `The saved state of ${who} ${one.is} corrupt.`,
+        next: 'Restore the file, or discard the saved state.',
+      }
+    : {
+        reason: `The saved state of ${who} ${one.cannot} be restored on the processors of ${where}.`,
+        next: 'Provide a node with matching processors, or discard the saved state.',
+      };
+
+const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
+  const { who, v, where, h, each, first, isSeveral, one, words } = subjects;
+  switch (obstacle.kind) {
+    case 'managementService':
+      return {
+        reason: `${who} ${v.cannot} start because the Virtual Machine Management service on ${where} ${one.is} stopped.`,
+        next: 'Start that service.',
+      };
+    case 'configuration':
+      return { reason: `The configuration file of ${who} ${one.is} corrupt.`, next: 'Restore the file.' };
+    case 'tooMany':
+      return {
+        reason: `${who} ${v.cannot} start because ${where} already ${h.runs} the maximum of ${obstacle.most} virtual machines.`,
+        next: '',
+      };
+    case 'processors':
+      return {
+        reason: `${who} ${each}${v.needs} ${obstacle.vcpus} logical processors, but ${isSeveral ? `${where} ${h.has} too few` : `${first} ${one.has} only ${obstacle.logicalCpus}`}.`,
+        next: '',
+      };
+    case 'memory':
+      return ofMemory(obstacle, subjects);
+    case 'space':
+      return {
+        reason: `${who} ${each}${v.needs} ${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
+        next: 'Free up space on the LUN.',
+      };
+    case 'savedState':
+      return ofSavedState(obstacle, subjects);
+    default:
+      return ofStorage(obstacle, subjects);
+  }
+};
+
+export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words: Words): Explanation => {
+  const subjects = subjectsOf(vms, blocker, words);
+  const { reason, next } = ofObstacle(blocker.obstacle, subjects);
+  const { can } = subjects.one;
+  return {
+    reason: sentences(reason, blocker.others > 0 && `No other node ${can} start ${subjects.who}, either.`),
+    next,
+  };
+};

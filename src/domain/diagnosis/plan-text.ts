@@ -1,0 +1,166 @@
+/** A recovery plan in words. */
+import { formatCount } from '../../format/format.ts';
+import { isTrouble } from '../diagnosis.ts';
+import type { Fault, FaultKind } from '../faults.ts';
+import type { AnyId, VmId } from '../ids.ts';
+import { networkPhrase } from '../network-phrase.ts';
+import type { PlanStep, RecoveryPlan, Stage } from '../recovery-plan.ts';
+import { explainMachines } from './machine-text.ts';
+import { aboutText, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
+
+/** The repair of each fault that lasts. Words in braces are the things that the fault names. */
+const REPAIRS: Record<FaultKind, string | null> = {
+  nodePowerLoss: 'Restore power to {host}',
+  blueScreen: null,
+  clusterServiceKill: null,
+  clusterServiceHang: null,
+  mixedVersionJoin: 'Install the right version of Windows Server on {host}',
+  patchDrift: 'Install the updates of {host} on all hosts',
+  nicFailure: 'Replace the adapter of {host} on {network}',
+  networkDown: 'Repair the switch of {network}',
+  partition: 'End the isolation of {host}',
+  split: 'Reconnect {hosts} to the other nodes',
+  trunkLoss: 'Repair the trunk at {host}',
+  pairLoss: 'Reconnect {host} and {other}',
+  routeLoss: 'Restore the route between {host} and {other} on {network}',
+  heartbeatJitter: 'Stop the loss of heartbeats of {host} on {network}',
+  storagePathLoss: 'Reconnect the storage path of {host}',
+  hostStorageLoss: 'Reconnect the storage paths of {host}',
+  lunPathLoss: 'Present {lun} to {host} again',
+  lunLost: 'Present {lun} to the hosts again',
+  arrayDown: 'Turn on {array}',
+  controllerFailover: 'Replace controller {controller} of {array}',
+  diskFailure: 'Replace the failed disk of {array}',
+  secondDiskFailure: 'Replace the disks of {array} and restore its LUNs',
+  witnessShareDown: 'Start the file server with the witness of {cluster}',
+  witnessSlow: 'Restore the normal speed of the witness of {cluster}',
+  reservationStolen: null,
+  lunFill: 'Delete the files that fill {lun}',
+  dirtyVolume: null,
+  witnessDiskFail: 'Replace the witness disk of {cluster}',
+  prUnsupported: 'Install firmware with persistent reservations on {array}',
+  vmConfigCorrupt: 'Restore the configuration file of {vm}',
+  savedStateCorrupt: 'Restore the saved state file of {vm}',
+  virtualNetworkMissing: 'Create the virtual network on {host} again',
+  hostMemoryPressure: 'Free the memory that other programs use on {host}',
+  cpuMismatch: 'Give {host} the same processors as the other hosts',
+  vmmsStop: 'Start the Virtual Machine Management service on {host}',
+  vmWorkerCrash: null,
+  resourceHang: 'Make the cluster resource of {vm} respond again',
+  guestBugcheck: null,
+  appCrash: 'Start the application on {vm}',
+  guestHang: 'Reset {vm}',
+  guestShutdown: null,
+  duplicateIP: 'Change the address of the computer that uses the IP address of {cluster}',
+  dcDown: 'Start the directory service on {server}',
+  dnsDown: 'Start the DNS service on {server}',
+  computerObjectDeleted: 'Restore the computer object of {cluster}',
+};
+
+type Names = Pick<Words, 'nameOf'>;
+
+const repairText = (fault: Fault, words: Names): string =>
+  REPAIRS[fault.kind]!.replace(/\{(\w+)\}/g, (_, field: string) => {
+    // The table names only fields that the fault has.
+    const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
+    if (field === 'controller') return String(value);
+    const names = namesOf([value].flat(), words);
+    return field === 'network' ? networkPhrase(names) : names;
+  });
+
+const ON_MACHINES = {
+  startVm: 'Start',
+  resumeVm: 'Resume',
+  resetVm: 'Reset',
+  discardSavedState: 'Discard the saved state of',
+};
+
+const textOf = (steps: readonly PlanStep[], words: Names): string => {
+  const [step] = steps;
+  const { nameOf } = words;
+  switch (step.name) {
+    case 'healFault':
+      return repairText(step.fault!, words);
+    case 'startHost':
+      return `Start ${nameOf(step.args.host)}`;
+    case 'startClusterService':
+      return `Start the cluster service on ${nameOf(step.args.host)}`;
+    case 'resumeNode':
+      return `Resume ${nameOf(step.args.host)}`;
+    case 'forceQuorum':
+      return `Force quorum on ${nameOf(step.args.host)}`;
+    case 'onlineGroup':
+      return `Bring ${nameOf(step.args.group)} online`;
+    case 'moveGroup':
+      return `Move ${nameOf(step.args.group)} to ${nameOf(step.args.to)}`;
+    default:
+      return `${ON_MACHINES[step.name]} ${machinesText(
+        steps.flatMap(({ args }) => ('vm' in args ? [args.vm] : [])),
+        words,
+      )}`;
+  }
+};
+
+const RISKS: Partial<Record<PlanStep['name'], string>> = {
+  forceQuorum:
+    'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
+  discardSavedState: 'This loses all data that was in memory, but nothing else works.',
+};
+
+export const stagesOf = (steps: readonly PlanStep[], words: Names): Omit<Stage, 'isReady'>[] => {
+  const runs: PlanStep[][] = [];
+  for (const step of steps) {
+    const last = runs.at(-1);
+    if (last?.[0].name === step.name && last[0].at === step.at && 'vm' in step.args) last.push(step);
+    else runs.push([step]);
+  }
+  return runs.map((run) => ({ steps: run, text: textOf(run, words), risk: RISKS[run[0].name] ?? null }));
+};
+
+export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
+  lost.machines.flatMap(({ vms }) => vms);
+
+const backText = (plan: RecoveryPlan, words: Words): string => {
+  const { back, steps, at, backAt } = plan;
+  if (back.length === 0) return '';
+  const isAll = lostIn(plan).length === 0;
+  const who =
+    back.length > 2 && isAll ? `All ${formatCount(back.length)} virtual machines` : machinesText(back, words);
+  return `${who} will be back ${steps.length === 0 ? 'automatically ' : ''}in about ${aboutText(backAt - at)}.`;
+};
+
+/** "One node is enough." is said where fewer hosts get their power back than have lost it. */
+const enoughText = ({ steps, leftAlone }: RecoveryPlan): string => {
+  const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
+  const restored = steps.filter(({ fault }) => isPower(fault)).length;
+  if (steps.length === 0 || leftAlone.length === 0) return '';
+  if (restored > 0 && leftAlone.some(isPower))
+    return restored === 1 ? 'One node is enough.' : `${restored} nodes are enough.`;
+  return `${leftAlone.length === 1 ? 'The remaining fault' : `The remaining ${leftAlone.length} faults`} can be repaired later.`;
+};
+
+const lostText = (plan: RecoveryPlan, words: Words): string => {
+  const { lost } = plan;
+  const vms = lostIn(plan);
+  if (vms.length === 0) return '';
+  const reasons = lost.machines
+    .filter(isTrouble)
+    .map((blocked) => explainMachines(blocked, lost, words).reason);
+  return sentences(
+    `No repair brings back ${machinesText(vms, words)}.`,
+    ...[...new Set(reasons)].slice(0, 2),
+  );
+};
+
+/** What the plan achieves, and what it cannot. */
+export const outlookText = (plan: RecoveryPlan, words: Words): string => {
+  if (!plan.isTried)
+    return 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
+  const { spared } = plan;
+  const staying =
+    spared.length > 0 && `${machinesText(spared, words)} ${verbsFor(spared.length, {}).stays} up.`;
+  return (
+    sentences(enoughText(plan), backText(plan, words), staying, lostText(plan, words)) ||
+    'Nothing has to be brought back.'
+  );
+};

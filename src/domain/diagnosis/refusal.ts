@@ -1,0 +1,26 @@
+/** The refusal of an action that needs a running cluster. */
+import { formatQuantity } from '../../format/format.ts';
+import { votesIn, type Stopped } from '../diagnosis.ts';
+import type { Refusal } from '../refusals.ts';
+
+const NEXT = {
+  votes: 'Follow the recovery plan on the Overview, then try again.',
+  network: 'Restore the network between its nodes, then try again.',
+  time: 'Wait until the cluster has started, then try again.',
+};
+
+/** `cluster` is its name. */
+export const refusalOfStopped = (cluster: string, stopped: Stopped, field: string): Refusal => {
+  const { total, need, stop } = stopped;
+  if (stop.lacks === 'directory')
+    return { ok: false, because: 'no-directory-to-form', field, facts: { cluster } };
+  const votes = votesIn(stopped);
+  const why =
+    votes < need
+      ? `has no quorum: ${votes} of ${formatQuantity(total, 'vote')} available, ${need} needed`
+      : stop.lacks === 'time'
+        ? 'has not started yet'
+        : 'has no cluster network';
+  const facts = { cluster, votes, total, need, why, next: NEXT[stop.lacks] };
+  return { ok: false, because: 'no-quorum', field, facts };
+};

@@ -1,0 +1,91 @@
+/** What the texts of a diagnosis are made of: names, times, and verbs in the right tense and number. */
+import { formatCount, formatDuration } from '../../format/format.ts';
+import type { Absent } from '../diagnosis.ts';
+import type { NameOf } from '../fact-text.ts';
+import type { AnyId, VmId } from '../ids.ts';
+import { listed } from '../listed.ts';
+import { MINUTE, SECOND, type SimMs } from '../units.ts';
+
+/** `isPast`: for a report, which tells what was in the way. It gives no next steps and no predictions. */
+export type Words = { nameOf: NameOf; now: SimMs; clock: (at: SimMs) => string; isPast?: boolean };
+
+/** Why something is down, and what happens or helps next, each as whole sentences. `next` may be empty. */
+export type Explanation = { reason: string; next: string };
+
+/** The verbs of these texts, for one and for several, in the present and in the past. */
+const VERBS = {
+  is: ['is', 'are', 'was', 'were'],
+  has: ['has', 'have', 'had', 'had'],
+  does: ['does', 'do', 'did', 'did'],
+  can: ['can', 'can', 'could', 'could'],
+  cannot: ['cannot', 'cannot', 'could not', 'could not'],
+  needs: ['needs', 'need', 'needed', 'needed'],
+  runs: ['runs', 'run', 'ran', 'ran'],
+  stays: ['stays', 'stay', 'stayed', 'stayed'],
+  moves: ['moves', 'move', 'moved', 'moved'],
+  checks: ['checks', 'check', 'checked', 'checked'],
+} as const;
+
+export type Verbs = Record<keyof typeof VERBS, string> & { it: string; its: string; them: string };
+
+/** Returns the verbs and pronouns for a subject of `count` things. */
+export const verbsFor = (count: number, { isPast }: Pick<Words, 'isPast'>): Verbs => {
+  const form = Number(count !== 1) + (isPast ? 2 : 0);
+  const verbs = Object.fromEntries(Object.entries(VERBS).map(([name, forms]) => [name, forms[form]]));
+  const [it, its, them] = count === 1 ? ['it', 'its', 'it'] : ['they', 'their', 'them'];
+  // The keys are those of the table.
+  return { ...(verbs as Record<keyof typeof VERBS, string>), it, its, them };
+};
+
+export const namesOf = (ids: readonly AnyId[], { nameOf }: Pick<Words, 'nameOf'>): string =>
+  listed(ids.map(nameOf));
+
+/** "SQL01", "SQL01 and WEB01", "16 virtual machines". */
+export const machinesText = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
+  vms.length <= 2 ? namesOf(vms, words) : `${formatCount(vms.length)} virtual machines`;
+
+export const sentences = (...parts: (string | false | null | undefined)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+/** For a clause that begins with a word of ours. A name keeps its spelling. */
+export const capitalized = (clause: string): string =>
+  clause.replace(/^(the|no) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+
+/** "a", "a, and b", "a, b, and c": clauses need the comma that names do not. */
+export const clauses = (all: readonly string[]): string =>
+  all.length < 2 ? all.join('') : `${all.slice(0, -1).join(', ')}, and ${all.at(-1)}`;
+
+/** A time that is left, in whole seconds and never as 0. */
+export const leftText = (ms: number): string => formatDuration(Math.max(1, Math.ceil(ms / SECOND)) * SECOND);
+
+/** A promised time, rounded up: to 5 s below a minute, to 30 s below 5 min, and to minutes beyond. */
+export const aboutText = (ms: number): string => {
+  const unit = ms < MINUTE ? 5 * SECOND : ms < 5 * MINUTE ? 30 * SECOND : MINUTE;
+  return formatDuration(Math.max(1, Math.ceil(ms / unit)) * unit);
+};
+
+const ABSENCES: Record<Absent['why'], (who: string, v: Verbs, one: Verbs) => string> = {
+  noPower: (who, v) => `${who} ${v.has} no power`,
+  shutDown: (who, v) => `${who} ${v.is} shut down`,
+  shuttingDown: (who, v) => `${who} ${v.is} shutting down`,
+  booting: (who, v) => `${who} ${v.is} booting`,
+  serviceStopped: (who, _, one) => `the cluster service on ${who} ${one.is} stopped`,
+  serviceRestarting: (who, _, one) => `the cluster service on ${who} ${one.has} not restarted yet`,
+  serviceHung: (who, _, one) => `the cluster service on ${who} ${one.is} not responding`,
+  leaving: (who, v) => `${who} ${v.is} leaving the cluster`,
+  otherOs: (who, v) => `${who} ${v.runs} another version of Windows Server`,
+  noDirectory: (who, v) => `${who} ${v.cannot} join without a domain controller`,
+  noWitnessDisk: (who, v) => `${who} ${v.cannot} join without a path to the witness disk`,
+  cutOff: (who, v) => `${who} ${v.is} cut off from the cluster`,
+  joining: (who, v) => `${who} ${v.is} still joining the cluster`,
+  paused: (who, v) => `${who} ${v.is} paused`,
+};
+
+/** "NODE2 and NODE4 have no power, and NODE3 is booting". */
+export const absentText = (absent: readonly Absent[], words: Words): string =>
+  clauses(
+    [...Map.groupBy(absent, ({ why }) => why)].map(([why, all]) => {
+      const hosts = all.map(({ host }) => host);
+      return ABSENCES[why](namesOf(hosts, words), verbsFor(hosts.length, words), verbsFor(1, words));
+    }),
+  );

@@ -1,0 +1,50 @@
+/** Why a host or its node cannot do its part at the moment. */
+import type { Absent } from '../../domain/diagnosis.ts';
+import type { HostId, NodeId } from '../../domain/ids.ts';
+import { livingMembers } from '../cluster/component.ts';
+import { reaches } from '../cluster/routes.ts';
+import { isUnfit } from '../cluster/start-failure.ts';
+import { lacksDisk } from '../cluster/witness-reach.ts';
+import { answers } from '../hardware/directory.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { allOf } from '../kernel/small-tables.ts';
+
+type Why = Absent['why'];
+
+/** Returns null for a host that is on and stays on. One that restarts counts as booting from the beginning. */
+export const hostAbsence = (world: ReadWorld, id: HostId): Why | null => {
+  const { power, goingDown, timer } = world.hosts[id];
+  if (power.kind === 'booting' || goingDown?.restart === true) return 'booting';
+  if (power.kind === 'on') return goingDown === null ? null : 'shuttingDown';
+  if (allOf(world.faults).some(({ fault }) => fault.kind === 'nodePowerLoss' && fault.host === id))
+    return 'noPower';
+  // The timer of a host that is off is the moment between the two halves of a restart.
+  return timer === null ? 'shutDown' : 'booting';
+};
+
+/** Returns null for a node that takes part in forming its cluster: its service runs, or restarts automatically. */
+export const serviceAbsence = (world: ReadWorld, id: NodeId): Why | null => {
+  const { host, phase } = world.nodes[id];
+  const ofHost = hostAbsence(world, host);
+  if (ofHost !== null && ofHost !== 'booting') return ofHost;
+  if (isUnfit(world, id)) return 'otherOs';
+  return ofHost ?? (phase.kind === 'stopped' && phase.restartAt === null ? 'serviceStopped' : null);
+};
+
+/** The checks of a join, in its order. */
+const joinObstacle = (world: ReadWorld, id: NodeId, members: readonly NodeId[]): Why => {
+  const { host, cluster, phase } = world.nodes[id];
+  if (phase.kind === 'active' || members.some((member) => !reaches(world, id, member))) return 'cutOff';
+  if (!answers(world, 'directory')) return 'noDirectory';
+  if (lacksDisk(world, cluster, host)) return 'noWitnessDisk';
+  return phase.kind === 'stopped' ? 'serviceRestarting' : 'joining';
+};
+
+/** Returns why a node is not a working member of its running cluster, or null. */
+export const memberAbsence = (world: ReadWorld, id: NodeId): Why | null => {
+  const { cluster, hungUntil, leaving } = world.nodes[id];
+  const members = livingMembers(world, world.clusters[cluster].component!);
+  if (!members.includes(id)) return serviceAbsence(world, id) ?? joinObstacle(world, id, members);
+  if (hungUntil !== null) return 'serviceHung';
+  return leaving === null ? null : 'leaving';
+};

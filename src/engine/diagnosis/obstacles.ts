@@ -1,0 +1,120 @@
+/** What keeps a virtual machine from starting on a host: the checks of its disks, its configuration and the start itself. */
+import type { Obstacle, Obstructed, StorageObstacle } from '../../domain/diagnosis.ts';
+import { pathsOf } from '../../domain/fabrics.ts';
+import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
+import { keptMB } from '../../domain/memory.ts';
+import { isCorrupt } from '../cluster/configuration.ts';
+import { chainOf, hasPathTo, serves } from '../hardware/lun-access.ts';
+import { canReserve } from '../hardware/lun.ts';
+import { accessOf, isShared } from '../hardware/shared-volume.ts';
+import { startFailure, type StartFailure } from '../hyperv/start-checks.ts';
+import { homeLun } from '../hyperv/virtual-machine.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+/** The storage networks that are down, if any one of them would give the host a path. */
+const networksToRepair = (world: ReadWorld, id: HostId): NetworkId[] => {
+  const host = world.hosts[id];
+  const withLink = (network: NetworkId) =>
+    host.nics.map((nic) => (nic.network === network && !nic.failed ? { ...nic, link: 'up' as const } : nic));
+  const down = host.nics.flatMap(({ network }) => (network && world.networks[network].down ? [network] : []));
+  return [...new Set(down)].filter((network) => pathsOf({ ...host, nics: withLink(network) }).up > 0);
+};
+
+/** Returns why a host has no path to a LUN, from the array outward; null if it has one. */
+export const pathObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacle | null => {
+  const lun = world.luns[id];
+  if (hasPathTo(world, host, lun)) return null;
+  const array = world.arrays[lun.array];
+  if (!serves(array))
+    return {
+      kind: 'array',
+      array: array.id,
+      why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController',
+    };
+  if (lun.lost || lun.broken) return { kind: 'lun', lun: id, why: 'lost' };
+  return pathsOf(world.hosts[host]).up > 0
+    ? { kind: 'notPresented', lun: id }
+    : { kind: 'noPath', networks: networksToRepair(world, host) };
+};
+
+/** A shared volume can be redirected, and goes offline with its coordinator. Any other disk is reserved by its owner. */
+const diskObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacle | null => {
+  const lun = world.luns[id];
+  const how = isShared(lun) ? (accessOf(lun, host)?.how ?? 'lost') : null;
+  if (how === 'direct' || how === 'redirected') return null;
+  const path = pathObstacle(world, host, id);
+  if (path !== null || how === 'waiting') return path;
+  const isReserved = lun.cluster !== null && lun.kind !== 'cluster-file-system';
+  if (isReserved && !canReserve(world, lun, host))
+    return { kind: 'array', array: lun.array, why: 'noReservations' };
+  return how === 'lost' ? { kind: 'lun', lun: id, why: 'offline' } : null;
+};
+
+export const storageObstacle = (world: ReadWorld, vm: Machine, host: HostId): StorageObstacle | null => {
+  for (const own of vm.luns)
+    for (const lun of chainOf(world, own)) {
+      const obstacle = diskObstacle(world, host, lun);
+      if (obstacle !== null) return obstacle;
+    }
+  return null;
+};
+
+const ofFailure = (vm: Machine, { how, data }: StartFailure): Obstacle => {
+  switch (how) {
+    case 'vmTooMany':
+      return { kind: 'tooMany', ...data };
+    case 'vmLacksProcessors':
+      return { kind: 'processors', ...data };
+    case 'vmStartFailed':
+      return { kind: 'memory', ramMB: keptMB(vm), ...data };
+    case 'vmStateNotReserved':
+      return { kind: 'space', lun: homeLun(vm), needMB: data.needMB, freeMB: data.freeMB };
+    default:
+      return { kind: 'savedState', why: how === 'vmStateUnreadable' ? 'corrupt' : 'otherProcessors' };
+  }
+};
+
+export const obstacleOn = (world: ReadWorld, vm: Machine, host: HostId): Obstacle | null => {
+  const storage = storageObstacle(world, vm, host);
+  if (storage !== null) return storage;
+  if (world.hosts[host].vmms === 'stopped') return { kind: 'managementService' };
+  if (isCorrupt(world, 'vmConfigCorrupt', vm.id)) return { kind: 'configuration' };
+  const failure = startFailure(world, vm, world.hosts[host]);
+  return failure && ofFailure(vm, failure);
+};
+
+/** In the order of the checks: the later an obstacle, the closer the host comes. */
+const ORDER: readonly Obstacle['kind'][] = [
+  'array',
+  'lun',
+  'noPath',
+  'notPresented',
+  'managementService',
+  'configuration',
+  'tooMany',
+  'processors',
+  'memory',
+  'space',
+  'savedState',
+];
+
+const roomOf = (obstacle: Obstacle): number => (obstacle.kind === 'memory' ? obstacle.freeMB : 0);
+
+/** Returns the obstacle of the host that comes closest, or null if one of the hosts has none. */
+export const obstructedOn = (world: ReadWorld, vm: Machine, hosts: readonly HostId[]): Obstructed | null => {
+  const found: { host: HostId; obstacle: Obstacle }[] = [];
+  for (const host of hosts) {
+    const obstacle = obstacleOn(world, vm, host);
+    if (obstacle === null) return null;
+    found.push({ host, obstacle });
+  }
+  found.sort(
+    ({ obstacle: a }, { obstacle: b }) =>
+      ORDER.indexOf(b.kind) - ORDER.indexOf(a.kind) || roomOf(b) - roomOf(a),
+  );
+  const [{ obstacle }] = found;
+  const alike = found.filter((one) => one.obstacle.kind === obstacle.kind).map(({ host }) => host);
+  return { kind: 'obstacle', obstacle, hosts: alike, others: found.length - alike.length };
+};

@@ -1,0 +1,72 @@
+/** Why users cannot reach a virtual machine that has a host. */
+import type { Blocker } from '../../domain/diagnosis.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { isStalled } from '../hardware/lun-access.ts';
+import { freeSpaceMB } from '../hardware/lun-space.ts';
+import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../hardware/network.ts';
+import { HEARTBEAT_WAIT_MS } from '../hyperv/virtual-machine.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { fullLun } from '../storage-checks.ts';
+import { pathObstacle } from './obstacles.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+/** The wrong subnet comes first, because repairing a link would not help. */
+const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
+  const host = world.hosts[id];
+  if (!hasSubnetOf(world, host, vm)) {
+    const nodes = vm.group === null ? [] : world.clusters[world.groups[vm.group].cluster].nodes;
+    const homes = nodes
+      .map((node) => world.nodes[node].host)
+      .filter((other) => hasSubnetOf(world, world.hosts[other], vm));
+    return {
+      kind: 'otherSubnet',
+      host: id,
+      subnet: vm.subnet!,
+      offered: guestSubnetsOn(world, host)[0],
+      homes,
+    };
+  }
+  if (!host.guestNetwork) return { kind: 'noVirtualNetwork', host: id };
+  const networks = host.nics.flatMap(({ purpose, network }) =>
+    purpose === 'guest' && network ? [network] : [],
+  );
+  const down = networks.find((network) => world.networks[network].down);
+  return down ? { kind: 'networkDown', network: down } : { kind: 'noLink', host: id, network: networks[0] };
+};
+
+const ofPause = (world: ReadWorld, vm: Machine, outOfSpace: boolean): Blocker => {
+  if (!outOfSpace) return { kind: 'stopped', state: 'paused' };
+  const lun = fullLun(world, vm.id);
+  return lun === null
+    ? { kind: 'idle', why: 'paused' }
+    : { kind: 'lunFull', lun, freeMB: freeSpaceMB(world, lun) };
+};
+
+const ofStall = (world: ReadWorld, { luns }: Machine, host: HostId): Blocker | null => {
+  for (const lun of luns) {
+    const obstacle = isStalled(world, host, world.luns[lun]) ? pathObstacle(world, host, lun) : null;
+    if (obstacle !== null) return { kind: 'obstacle', obstacle, hosts: [host], others: 0 };
+  }
+  return null;
+};
+
+/** Returns null if nothing holds it up. */
+export const runningBlocker = (world: ReadWorld, vm: Machine, host: HostId): Blocker | null => {
+  const { phase, silentSince, group } = vm;
+  if (phase.kind === 'paused') return ofPause(world, vm, phase.outOfSpace);
+  const guest = phase.kind === 'running' ? phase.guest.kind : null;
+  if (guest === 'hung') {
+    const resetAt = silentSince === null ? null : silentSince + HEARTBEAT_WAIT_MS;
+    return {
+      kind: 'guestHung',
+      isClustered: group !== null,
+      resetAt: (resetAt ?? 0) > world.now ? resetAt : null,
+    };
+  }
+  if (guest === 'applicationFailed') return { kind: 'applicationStopped' };
+  if (phase.kind === 'stopping' || guest === 'shuttingDown') return null;
+  const isLeaving = phase.kind === 'saving' || phase.kind === 'switching';
+  const isCutOff = !isLeaving && !reachesGuest(world, world.hosts[host], vm);
+  return ofStall(world, vm, host) ?? (isCutOff ? ofConnection(world, vm, host) : null);
+};

@@ -1,0 +1,136 @@
+/** Why a cluster does not form, or when it will. */
+import type { Absent, Side, SilentController, Stop, Stopped } from '../../domain/diagnosis.ts';
+import type { ClusterId, NodeId } from '../../domain/ids.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { votesOf } from '../cluster/quorum.ts';
+import { hasConnectivity } from '../cluster/routes.ts';
+import { arbitrationMs } from '../cluster/witness.ts';
+import { answers } from '../hardware/directory.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { pending } from '../kernel/queue.ts';
+import { timingOf } from '../kernel/timing.ts';
+import { serviceAbsence } from './absence.ts';
+import { cutsAmong, sidesAmong, witnessObstacle } from './sides.ts';
+
+const silenceOf = (world: ReadWorld, id: ClusterId, server: ReadWorld['servers'][string]) => {
+  if (server.stopped.includes('directory')) return 'serviceStopped';
+  if (server.vm === null) return 'starting';
+  const { group, phase, connected } = world.vms[server.vm];
+  if (group !== null && world.groups[group].cluster === id) return 'inCluster';
+  const step = phase.kind === 'running' ? phase.guest.kind : phase.kind;
+  return connected && ['starting', 'restoring', 'booting', 'applicationStarting'].includes(step)
+    ? 'starting'
+    : 'down';
+};
+
+const silentControllers = (world: ReadWorld, id: ClusterId): SilentController[] | null =>
+  answers(world, 'directory')
+    ? null
+    : Object.values(world.servers)
+        .filter(({ roles }) => roles.includes('directory'))
+        .map((server) => ({ server: server.id, why: silenceOf(world, id, server) }));
+
+/** When the cluster service of a node will run. */
+const readyAt = (world: ReadWorld, id: NodeId): SimMs => {
+  const { phase, host } = world.nodes[id];
+  const { power, install, goingDown } = world.hosts[host];
+  if (power.kind === 'booting') return power.until;
+  if (power.kind === 'off' || goingDown !== null) return world.now + timingOf(world).hostBoot[install];
+  return (phase.kind === 'stopped' ? phase.restartAt : null) ?? world.now;
+};
+
+/** Nodes that arbitrate for the witness, or failed to and wait for their next attempt, keep to their own times. */
+const witnessWonAt = (world: ReadWorld, id: ClusterId, from: SimMs): SimMs => {
+  const { formWait, timer } = world.clusters[id];
+  if (formWait !== null && from <= world.now) return formWait.until;
+  const again = timer === null ? undefined : pending(world.queue).find(({ seq }) => seq === timer);
+  return Math.max(from, again?.at ?? 0) + arbitrationMs(world, id);
+};
+
+/** When a side that has the votes will have formed the cluster: with its nodes alone, or earlier with the witness. */
+const formedAt = (world: ReadWorld, id: ClusterId, { nodes, hasWitness }: Side): SimMs => {
+  const ready = nodes.toSorted((a, b) => readyAt(world, a) - readyAt(world, b));
+  const times = ready.map((node, i) => {
+    const sofar = ready.slice(0, i + 1);
+    const { votes, need } = votesOf(world, id, sofar, false);
+    if (votes >= need) return readyAt(world, node);
+    const wins = hasWitness && votes + 1 >= need && witnessObstacle(world, id, sofar) === null;
+    return wins ? witnessWonAt(world, id, readyAt(world, node)) : Infinity;
+  });
+  return Math.min(...times) + timingOf(world).form;
+};
+
+/** Whether these nodes could form the cluster. */
+const suffice = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): Side | undefined => {
+  const { need } = votesOf(world, id, [], false);
+  return sidesAmong(world, id, nodes).find(
+    (side) => side.votes >= need && hasConnectivity(world, side.nodes[0]),
+  );
+};
+
+/** Returns the least number of absent nodes that is enough, whichever of them come back. */
+const nodesShort = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): number | null => {
+  const all = world.clusters[id].nodes;
+  const gone = all.filter((node) => !coming.includes(node));
+  const isEnough = (some: readonly NodeId[]) =>
+    suffice(
+      world,
+      id,
+      all.filter((node) => coming.includes(node) || some.includes(node)),
+    ) !== undefined;
+  const count = gone.findIndex((_, i) => isEnough(gone.slice(0, i + 1))) + 1;
+  // Each of them takes its turn at being the first.
+  const holdsForAny = gone.every((_, i) => isEnough([...gone, ...gone].slice(i, i + count)));
+  return count > 0 && holdsForAny ? count : null;
+};
+
+/** `coming` are the nodes whose cluster service runs or will start automatically. */
+const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) => {
+  const hasWitness = world.clusters[id].witness !== null && coming.length > 0;
+  const { votes, need } = votesOf(world, id, coming, hasWitness && !witnessObstacle(world, id, coming));
+  const [best] = sidesAmong(world, id, coming) as (Side | undefined)[];
+  const isOneShort = hasWitness && best?.hasWitness === false && best.votes + 1 >= need;
+  const isApart = votes >= need;
+  return {
+    lacks: isApart ? 'network' : 'votes',
+    cuts: cutsAmong(world, coming),
+    witness: isOneShort ? witnessObstacle(world, id, best.nodes) : null,
+    nodesShort: isApart ? null : nodesShort(world, id, coming),
+  } satisfies Partial<Stop>;
+};
+
+const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
+  const controllers = silentControllers(world, id);
+  const nothing = { cuts: [], witness: null, controllers, nodesShort: null, startsAt: null };
+  for (const node of world.clusters[id].nodes) {
+    const { phase } = world.nodes[node];
+    if (phase.kind === 'forming')
+      return { ...nothing, lacks: 'time', controllers: null, startsAt: phase.until };
+  }
+  const side = suffice(world, id, coming);
+  if (side === undefined) return { ...nothing, ...shortageOf(world, id, coming) };
+  return controllers === null
+    ? { ...nothing, lacks: 'time', startsAt: formedAt(world, id, side) }
+    : { ...nothing, lacks: 'directory' };
+};
+
+export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {
+  const { nodes } = world.clusters[id];
+  const whys = new Map(nodes.map((node) => [node, serviceAbsence(world, node)]));
+  const present = nodes.filter((node) => whys.get(node) === null);
+  const coming = nodes.filter((node) => (whys.get(node) ?? 'booting') === 'booting');
+  const { total, need } = votesOf(world, id, [], false);
+  return {
+    cluster: id,
+    model: world.clusters[id].quorumModel,
+    total,
+    need,
+    sides: sidesAmong(world, id, present),
+    absent: [...whys].flatMap(([node, why]): Absent[] =>
+      why ? [{ host: world.nodes[node].host, why }] : [],
+    ),
+    stop: stopOf(world, id, coming),
+    isAboutToStop: false,
+    canRetryWitness: false,
+  };
+};

@@ -1,0 +1,86 @@
+/** Why a virtual machine that is off or saved does not start. */
+import type { Absent, Blocker } from '../../domain/diagnosis.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { livingMembers } from '../cluster/component.ts';
+import { isEligible, isPossibleOwner } from '../cluster/failover-policy.ts';
+import { isPending, resourcesOf } from '../cluster/resource.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { hostAbsence, memberAbsence } from './absence.ts';
+import { isStoppedOnPurpose } from './intent.ts';
+import { obstructedOn } from './obstacles.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Group = ReadWorld['groups'][string];
+
+/** The hosts on which its cluster could start it now, the owner first. */
+export const candidatesOf = (world: ReadWorld, { group: id, lastHost }: Machine): HostId[] => {
+  if (id === null) return hostAbsence(world, lastHost) === null ? [lastHost] : [];
+  const { cluster, owner } = world.groups[id];
+  const { component } = world.clusters[cluster];
+  return (component === null ? [] : livingMembers(world, component))
+    .filter((node) => isEligible(world, id, node))
+    .toSorted((a, b) => Number(b === owner) - Number(a === owner))
+    .map((node) => world.nodes[node].host);
+};
+
+const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
+  const { lastHost: host, startsWithHost, outage } = vm;
+  const why = hostAbsence(world, host);
+  if (why !== null) return { kind: 'notClustered', host: { host, why }, startsWithHost };
+  return (
+    obstructedOn(world, vm, [host]) ?? { kind: 'idle', why: outage?.planned ? 'hostStopped' : 'notClustered' }
+  );
+};
+
+const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => ({
+  kind: 'noOwner',
+  owners: world.clusters[cluster].nodes
+    .filter((node) => isPossibleOwner(world, id, node))
+    .map((node): Absent => ({ host: world.nodes[node].host, why: memberAbsence(world, node) ?? 'paused' })),
+});
+
+/** No group changes its owner or starts anything until a lost node has been removed and quorum is decided. */
+const ofDecision = (world: ReadWorld, { cluster, owner, work }: Group): Blocker | null => {
+  const { phase, silences } = world.components[world.clusters[cluster].component!];
+  const nodes = [owner, work.kind === 'changingOwner' ? work.to : null];
+  const silent = silences.find(({ node }) => nodes.includes(node))?.node;
+  const host = silent === undefined ? null : world.nodes[silent].host;
+  if (phase.kind !== 'stable')
+    return { kind: 'deciding', cluster, host, step: phase.kind === 'regrouping' ? 'regroup' : 'arbitration' };
+  return host === null ? null : { kind: 'deciding', cluster, host, step: 'heartbeats' };
+};
+
+/** Whether the cluster is doing something with the group, as opposed to waiting for a retry or an administrator. */
+const isBusy = (world: ReadWorld, group: Group): boolean =>
+  group.work.kind !== 'none' ||
+  group.heldFailure !== null ||
+  resourcesOf(world, group).some(
+    ({ state, timer, retryAt }) =>
+      isPending(state) || (state === 'Failed' && timer !== null && retryAt === null),
+  );
+
+const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => {
+  const { state, wanted } = world.resources[vm.resource!];
+  const owner = group.owner === null ? null : world.nodes[group.owner];
+  if (owner !== null && owner.hungUntil !== null)
+    return { kind: 'serviceHung', host: owner.host, until: owner.hungUntil };
+  if (state === 'Online') return { kind: 'unnoticed' };
+  if (!wanted) return { kind: 'idle', why: vm.outage?.planned === false ? 'noAutoStart' : 'hostStopped' };
+  return isBusy(world, group) ? null : { kind: 'idle', why: 'failed' };
+};
+
+/** What will still be in the way comes before what the cluster is busy with at the moment. */
+const ofClustered = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => {
+  const { cluster } = group;
+  if (world.clusters[cluster].component === null) return { kind: 'clusterStopped', cluster };
+  const hosts = candidatesOf(world, vm);
+  const lasting = hosts.length === 0 ? noOwner(world, group) : obstructedOn(world, vm, hosts);
+  return lasting ?? ofDecision(world, group) ?? ofRest(world, vm, group);
+};
+
+/** Returns null if the cluster is about to start it. */
+export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null => {
+  if (isStoppedOnPurpose(world, vm))
+    return { kind: 'stopped', state: vm.phase.kind === 'saved' ? 'saved' : 'off' };
+  return vm.group === null ? ofUnclustered(world, vm) : ofClustered(world, vm, world.groups[vm.group]);
+};

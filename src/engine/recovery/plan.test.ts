@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { openDatacenter } from '../../explain/testing/datacenter.ts';
+import { PRODUCT_DATACENTERS } from '../../testing/product-datacenters.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { stateHash } from '../kernel/hash.ts';
+import { forget } from '../kernel/small-tables.ts';
+import { checkPlan } from '../testing/plan-checks.ts';
+import { randomHistory } from '../testing/random-history.ts';
+import { accepted, hostNamed, inject, kill, vmNamed } from '../testing/run.ts';
+import { toldDiagnosis } from './told.ts';
+
+type Lab = ReturnType<typeof openDatacenter>;
+
+const planOf = ({ engine }: Lab) => {
+  const { plan, orders } = toldDiagnosis(engine.world);
+  return { ...plan, orders, texts: plan.stages.map(({ text }) => text) };
+};
+
+const killInTurn = (lab: Lab, ...names: string[]) => {
+  for (const name of names) {
+    kill(lab.engine, name);
+    lab.after(3 * MINUTE);
+  }
+};
+
+describe('the recovery plan', () => {
+  it('given three of four nodes without power, then one node is enough, and a harmless fault is left alone', () => {
+    const lab = openDatacenter('reference');
+    inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'HVNODE04') });
+    killInTurn(lab, 'HVNODE02', 'HVNODE01', 'HVNODE03');
+    const before = stateHash(lab.engine.world);
+    expect(planOf(lab)).toMatchObject({
+      texts: ['Restore power to HVNODE02'],
+      outlook: expect.stringMatching(
+        /^One node is enough\. All 16 virtual machines will be back in about \d+ min\.$/,
+      ),
+      orders: [{ at: 9 * MINUTE, do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
+    });
+    expect(stateHash(lab.engine.world)).toBe(before);
+  });
+
+  it('given an array that is off, then it is turned on first, and a machine that was saved on purpose is not started', () => {
+    const lab = openDatacenter('reference');
+    accepted(lab.engine, 'saveVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    lab.after(3 * MINUTE);
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(5 * MINUTE);
+    expect(planOf(lab).stages).toMatchObject([
+      { text: 'Turn on MD3000i', isReady: true },
+      { text: 'Start 15 virtual machines', isReady: false },
+    ]);
+  });
+
+  it('given I/O that is only paused, then the repair keeps the virtual machines up', () => {
+    const lab = openDatacenter('reference');
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(7 * SECOND);
+    expect(planOf(lab)).toMatchObject({
+      texts: ['Turn on MD3000i'],
+      outlook: '16 virtual machines stay up.',
+    });
+  });
+
+  it('given an ordinary failover, then there is nothing to do', () => {
+    const lab = openDatacenter('reference');
+    kill(lab.engine, 'HVNODE02');
+    expect(planOf(lab)).toMatchObject({
+      texts: [],
+      outlook: 'All 4 virtual machines will be back automatically in about 2 min.',
+    });
+  });
+
+  it('given a host of no cluster without power, then its virtual machines are started once it has booted', () => {
+    const lab = openDatacenter('two-node', { clusters: [] });
+    killInTurn(lab, 'NODE1');
+    const { stages, at } = planOf(lab);
+    expect(stages.map(({ steps }) => steps[0].name)).toEqual(['healFault', 'startVm']);
+    expect(stages[1].steps[0].at - at).toBeGreaterThanOrEqual(340 * SECOND);
+  });
+
+  it('given a saved state that no node left can restore, then it is discarded, and the plan says what that costs', () => {
+    const lab = openDatacenter('two-node');
+    const vm = vmNamed(lab.engine, 'SQL01');
+    accepted(lab.engine, 'saveVm', { vm });
+    lab.after(3 * MINUTE);
+    for (const host of Object.values(lab.engine.world.hosts))
+      host.cpu = { vendor: 'AMD', family: 'Opteron 8300' };
+    accepted(lab.engine, 'startVm', { vm });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).stages).toMatchObject([
+      {
+        text: 'Discard the saved state of SQL01',
+        risk: expect.stringContaining('loses all data that was in memory'),
+      },
+      { text: 'Start SQL01', risk: null },
+    ]);
+  });
+
+  it('given nodes that no repair connects again, then quorum is forced on one of them, with a warning', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'changeQuorum', { cluster: 'cluster:1', model: 'NM', lun: null, share: null });
+    const fault = inject(lab.engine, { kind: 'partition', host: hostNamed(lab.engine, 'NODE2') });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['End the isolation of NODE2']);
+    // The cut stays, but there is no longer a fault that could be healed.
+    delete lab.engine.world.faults[fault];
+    forget(lab.engine.world.faults);
+    expect(planOf(lab).stages).toMatchObject([
+      { text: 'Force quorum on NODE1', risk: expect.stringContaining('risks data') },
+    ]);
+  });
+
+  it('given a corrupt saved state, then the file is restored instead of discarded', () => {
+    const lab = openDatacenter('two-node');
+    const vm = vmNamed(lab.engine, 'SQL01');
+    accepted(lab.engine, 'saveVm', { vm });
+    lab.after(3 * MINUTE);
+    inject(lab.engine, { kind: 'savedStateCorrupt', vm });
+    accepted(lab.engine, 'startVm', { vm });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['Restore the saved state file of SQL01', 'Start SQL01']);
+  });
+
+  it('given that the only domain controller is in the cluster, then the plan says what is lost and why', () => {
+    const lab = openDatacenter('two-node', { servers: [{ name: 'DC', vm: 'FILE01' }] });
+    killInTurn(lab, 'NODE1', 'NODE2');
+    expect(planOf(lab)).toMatchObject({
+      texts: [],
+      outlook: expect.stringMatching(
+        /^No repair brings back \d virtual machines\. \S+ cannot start without a domain controller/,
+      ),
+    });
+  });
+
+  it('given random histories, then each plan keeps its promise, needs every step, and is there if healing would work', () => {
+    const kinds = new Set<string>();
+    const wrong = Array.from({ length: sampleSize(120, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
+      const checked = checkPlan(randomHistory(seed, PRODUCT_DATACENTERS));
+      for (const kind of checked.kinds) kinds.add(kind);
+      return checked.wrong.map((what) => `${seed}: ${what}`);
+    });
+    expect(wrong).toEqual([]);
+    expect([...kinds]).toEqual(expect.arrayContaining(['healFault', 'startVm', 'moveGroup', 'resumeNode']));
+  });
+});

@@ -1,0 +1,90 @@
+/** Checks a recovery plan in runs of their own, with its steps as a datacenter file has them. */
+import type { VmId } from '../../domain/ids.ts';
+import { risksData } from '../../domain/recovery-plan.ts';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import type { Engine } from '../engine.ts';
+import { giveOrder } from '../orders/by-name.ts';
+import { toldDiagnosis } from '../recovery/told.ts';
+import { replayed, type History } from './random-history.ts';
+
+/** So long a virtual machine has to stay available. */
+const STAYS_MS = 6 * MINUTE;
+
+const downIn = ({ world }: Engine): VmId[] =>
+  Object.values(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
+
+/** Returns the refused steps, and the virtual machines that are down at `by` or soon afterward. */
+const carriedOut = (history: History, orders: readonly ScenarioOrder[], by: SimMs) => {
+  const engine = replayed(history);
+  const refused = orders.filter((order) => {
+    engine.runUntil(order.at);
+    return !giveOrder(engine, order).ok;
+  });
+  engine.runUntil(Math.max(by, engine.world.now));
+  const down = new Set(downIn(engine));
+  for (let at = engine.nextAt(); at !== null && at <= by + STAYS_MS; at = engine.nextAt()) {
+    engine.runUntil(at);
+    for (const vm of downIn(engine)) down.add(vm);
+  }
+  return { refused, down };
+};
+
+/** The virtual machines that are available after everything was healed, and each was started from time to time. */
+const upAfterHealing = (history: History, leftAlone: readonly VmId[]): VmId[] => {
+  const engine = replayed(history);
+  const wanted = Object.values(engine.world.vms).filter(({ id }) => !leftAlone.includes(id));
+  engine.order('healEverything', {});
+  for (let minute = 0; minute < 25; minute += 1) {
+    for (const { id } of wanted) engine.order('startVm', { vm: id });
+    engine.runUntil(engine.world.now + MINUTE);
+  }
+  return wanted.filter(isServing).map(({ id }) => id);
+};
+
+/** The virtual machines whose last action in the history stopped them, and that it did stop. */
+const stoppedByHand = ({ journal, engine: { world } }: History): VmId[] =>
+  Object.values(world.vms).flatMap(({ id, phase, outage }) => {
+    const last = journal.findLast(({ args }) => 'vm' in args && args.vm === id);
+    const isStop = last !== undefined && ['saveVm', 'turnOffVm', 'shutDownVm'].includes(last.name);
+    const hasStopped = (phase.kind === 'off' || phase.kind === 'saved') && outage?.planned === true;
+    const isOnly = journal.every(({ name }) => name !== 'onlineGroup' && name !== 'forceQuorum');
+    return isStop && hasStopped && isOnly ? [id] : [];
+  });
+
+/** Returns what is wrong with the plan for a history, and the kinds of step that it has. */
+export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
+  const { world } = history.engine;
+  const { diagnosis, plan, orders } = toldDiagnosis(world);
+  const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');
+  const leftAlone = diagnosis.machines.flatMap(({ vms, blocker }) => (blocker.kind === 'stopped' ? vms : []));
+  const counted = (down: ReadonlySet<VmId>) => [...down].filter((vm) => !leftAlone.includes(vm));
+  const { refused, down } = carriedOut(history, orders, plan.backAt);
+  const broken = [...plan.back, ...plan.spared].filter((vm) => down.has(vm));
+  const unnamed = downIn(history.engine).filter(
+    (vm) => ![...plan.back, ...plan.lost, ...leftAlone].includes(vm),
+  );
+  const needless = orders.filter((order) => {
+    const others = orders.filter((other) => other !== order);
+    return counted(carriedOut(history, others, plan.backAt).down).length <= counted(down).length;
+  });
+  const promised = Object.keys(world.vms).length - leftAlone.length - counted(down).length;
+  const possible = upAfterHealing(history, leftAlone).length;
+  const isController = (vm: VmId) => Object.values(world.servers).some((server) => server.vm === vm);
+  const started = stoppedByHand(history).filter((vm) => !down.has(vm) && !isController(vm));
+  const isRisky = plan.stages.some(({ steps }) => steps.some(risksData));
+  const checks = {
+    [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,
+    [`promised, but down: ${names(broken)}`]: broken.length === 0,
+    [`neither back nor lost: ${names(unnamed)}`]: unnamed.length === 0,
+    [`needless: ${JSON.stringify(needless)}`]: needless.length === 0,
+    [`brings up ${promised}, but healing and starting brings up ${possible}`]: promised >= possible,
+    'risks data, although healing and starting is as good': !isRisky || promised > possible,
+    [`starts what was stopped on purpose: ${names(started)}`]: started.length === 0,
+  };
+  return {
+    wrong: Object.keys(checks).filter((what) => !checks[what]),
+    kinds: [...orders.map((order) => order.do), ...(plan.lost.length > 0 ? ['lost'] : [])],
+  };
+};

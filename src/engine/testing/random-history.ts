@@ -1,0 +1,78 @@
+/** A datacenter after one to four faults, repairs and actions, all drawn from a seed, at a random instant afterward. */
+import type { Fault } from '../../domain/faults.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
+import { createEngine, type Engine } from '../engine.ts';
+import { diceOf, type Dice } from './dice.ts';
+import { ORDERS } from './random-orders.ts';
+import { randomScenario } from './random-scenario.ts';
+
+/** Actions that take something down, or out of service, are drawn more often than the others. */
+const DISRUPTIVE: readonly CommandName[] = [
+  'shutDownHost',
+  'restartHost',
+  'stopClusterService',
+  'pauseNode',
+  'evictNode',
+  'startMaintenanceMode',
+  'changeQuorum',
+  'saveVm',
+  'turnOffVm',
+  'quickMigrate',
+];
+const ACTIONS = Object.keys(ORDERS) as CommandName[];
+
+const WAITS = [0, 5 * SECOND, 30 * SECOND, 3 * MINUTE, 10 * MINUTE];
+
+const waitOf = (dice: Dice): number => dice.below(dice.pick(WAITS) + 1);
+
+const nameOf = (dice: Dice, isFirst: boolean): CommandName => {
+  const roll = dice.roll();
+  if (roll < 0.6) return 'injectFault';
+  if (roll < 0.75) return isFirst ? 'injectFault' : 'healFault';
+  return dice.pick(roll < 0.92 ? DISRUPTIVE : ACTIONS);
+};
+
+/** Most faults of the catalogue take nothing down alone, so a fault is often followed by one of its kind. */
+const drawn = (engine: Engine, dice: Dice, before: readonly JournalEntry[]) => {
+  const name = nameOf(dice, before.length === 0);
+  const last = before.findLast((entry) => entry.name === 'injectFault')?.args.fault;
+  const isAlike = name === 'injectFault' && last !== undefined && dice.roll() < 0.35;
+  for (let i = 0; isAlike && i < 200; i += 1) {
+    const order = ORDERS.injectFault(engine, dice)!;
+    if ((order.args as { fault: Fault }).fault.kind === last.kind) return order;
+  }
+  return ORDERS[name](engine, dice);
+};
+
+export type History = { scenario: Scenario; journal: JournalEntry[]; engine: Engine };
+
+/** Half of the histories are played in one of `given`, the others in a random datacenter. */
+export const randomHistory = (seed: string, given: readonly Scenario[] = []): History => {
+  const dice = diceOf(`${seed}/history`);
+  const scenario =
+    given.length > 0 && dice.roll() < 0.5 ? { ...dice.pick(given), seed } : randomScenario(seed);
+  const engine = createEngine(scenario);
+  const journal: JournalEntry[] = [];
+  const length = 1 + Math.max(dice.below(4), dice.below(4));
+  for (let tries = 0; journal.length < length && tries < 30; tries += 1) {
+    const order = drawn(engine, dice, journal);
+    if (order === null || !engine.order(order.name, order.args as never).ok) continue;
+    journal.push({ at: engine.world.now, ...order } as JournalEntry);
+    engine.runUntil(engine.world.now + (journal.length < length ? waitOf(dice) : 0));
+  }
+  engine.runUntil(engine.world.now + Math.max(waitOf(dice), waitOf(dice)));
+  return { scenario, journal, engine };
+};
+
+/** The same history in another engine, which has never been copied. */
+export const replayed = ({ scenario, journal, engine: { world } }: History): Engine => {
+  const engine = createEngine(scenario);
+  for (const { at, name, args } of journal) {
+    engine.runUntil(at);
+    engine.order(name, args);
+  }
+  engine.runUntil(world.now);
+  return engine;
+};

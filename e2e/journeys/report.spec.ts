@@ -24,7 +24,7 @@ test('given the link of a question, when its failure is reported, then the repor
   expect(pagesIn(await page.pdf())).toBe(1);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();
-  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/"SQL01",.*"LAN went down/);
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/"SQL01",.*"The LAN network went down/);
   const link = await report.getByRole('link').getAttribute('href');
   await page.close();
 

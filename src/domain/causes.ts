@@ -4,6 +4,7 @@ import { FACTS, type Fact } from './facts.ts';
 import type { FaultKind } from './faults.ts';
 import type { FactId, Ids } from './ids.ts';
 import { listed } from './listed.ts';
+import { networkPhrase } from './network-phrase.ts';
 
 /** As a clause that begins with a name or "the". Words in braces are the things that the fault names. */
 const CLAUSES: Record<FaultKind, string> = {
@@ -13,7 +14,7 @@ const CLAUSES: Record<FaultKind, string> = {
   clusterServiceHang: 'the cluster service on {host} stopped responding',
   mixedVersionJoin: '{host} was reinstalled with another version of Windows Server',
   patchDrift: '{host} received updates that the other nodes do not have',
-  nicFailure: '{host} lost a network adapter on {network}',
+  nicFailure: '{host} lost an adapter on {network}',
   networkDown: '{network} went down',
   partition: '{host} was cut off from the other nodes',
   split: '{subject} lost contact with the other nodes',
@@ -100,12 +101,12 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     const filled = (words: string): string =>
       words.replace(/\{(\w+)\}/g, (_, word: string) => {
         const named = ids[word as keyof Ids];
-        if (named !== undefined) return nameOf(named);
+        if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
         // Several things are told with commas.
         return listed(String(data?.[word] ?? '').split(', '));
       });
     const text = filled(CLAUSES[fault]);
-    const [name = ''] = /^\{\w+\}/.exec(CLAUSES[fault]) ?? [];
+    const [name = ''] = /^\{(?!network)\w+\}/.exec(CLAUSES[fault]) ?? [];
     return { id, at, fault, ids, text, sentence: text.replace(/^the /, 'The '), subject: filled(name) };
   }
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.

@@ -1,8 +1,11 @@
 /** Names to ids and back, in a world. */
-import type { AnyId } from '../domain/ids.ts';
+import type { NameOf } from '../domain/fact-text.ts';
+import type { HostId } from '../domain/ids.ts';
 import { KINDS, type EntityOf, type Kind } from '../domain/records.ts';
 import { type Group } from '../domain/records/groups.ts';
 import { FAULT_CATALOGUE } from '../domain/faults.ts';
+import { hostsOfNodes, removedName, type NodeAndHost } from '../domain/removed.ts';
+import { allFacts } from './kernel/history.ts';
 import type { World } from './kernel/world.ts';
 
 /** The thing with this name; a checked file names only what is there. */
@@ -32,10 +35,14 @@ export const groupNamed = (world: World, name: string): Group | undefined => {
   return named(world, 'groups', name) ?? (group === null ? undefined : world.groups[group]);
 };
 
-/** The name of anything, for a trace. */
-export const nameIn =
-  (world: World) =>
-  (id: AnyId): string => {
+/** The host of each node that was evicted, as far as the history tells. */
+export const evictedIn = (world: World): NodeAndHost[] =>
+  [...new Map(hostsOfNodes(allFacts(world.history)))].filter(([node]) => !Object.hasOwn(world.nodes, node));
+
+/** The name of anything that events can name, even if it was removed since. */
+export const nameIn = (world: World): NameOf => {
+  let evicted = new Map<string, HostId>();
+  return (id) => {
     for (const kind of KINDS) {
       const table = world[kind] as Partial<Record<string, EntityOf<Kind>>>;
       const thing = Object.hasOwn(table, id) ? table[id] : undefined;
@@ -43,5 +50,8 @@ export const nameIn =
       if ('name' in thing) return thing.name;
       if ('fault' in thing) return FAULT_CATALOGUE[thing.fault.kind].label;
     }
-    return id;
+    if (id.startsWith('node:') && !evicted.has(id)) evicted = new Map(evictedIn(world));
+    const host = evicted.get(id);
+    return host ? world.hosts[host].name : removedName(id);
   };
+};

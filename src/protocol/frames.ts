@@ -1,5 +1,6 @@
 import type { Fact } from '../domain/facts.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
+import type { NodeAndHost } from '../domain/removed.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -74,6 +75,8 @@ export type Frame = Partial<Viewpoint> & {
   removed: Removed;
   /** New facts, oldest first; in a full frame the newest `FACTS_KEPT`. */
   facts: Fact[];
+  /** In full frames only, if a node was evicted. */
+  evicted?: NodeAndHost[];
   /** In full frames only. */
   datacenter: DatacenterInfo | null;
   branches?: BranchInfo[];

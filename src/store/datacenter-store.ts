@@ -10,6 +10,7 @@ import type { DatacenterInfo, Frame, Transport, Viewpoint } from '../protocol/fr
 import { FACTS_KEPT } from '../protocol/frames.ts';
 import type { LinkStatus } from '../protocol/messages.ts';
 import { same } from '../domain/same.ts';
+import { noteEvictions } from './name-of.ts';
 
 export type Tables = { [K in Kind]: Map<IdOf<K>, EntityOf<K>> };
 
@@ -130,6 +131,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     ids[kind] = different.ids;
     names ||= different.names;
   }
+  noteEvictions(state.tables, frame);
   return {
     ...state,
     branch: frame.branch,

@@ -1,5 +1,8 @@
 import type { NameOf } from '../domain/fact-text.ts';
+import type { HostId } from '../domain/ids.ts';
 import type { Kind } from '../domain/records.ts';
+import { evictionOf, removedName } from '../domain/removed.ts';
+import type { Frame } from '../protocol/frames.ts';
 import type { Tables } from './datacenter-store.ts';
 
 /** Where an id's prefix is looked up. */
@@ -25,7 +28,15 @@ const TABLE_OF: Record<string, Kind | undefined> = {
 /** The table of a kind of thing, by the prefix of its ids. */
 export const tableOf = (prefix: string): Kind | undefined => TABLE_OF[prefix];
 
-/** Names as an administrator gave them; the id itself for what has no name or isn't there any more. */
+/** The host of each evicted node, which events still name. */
+const evictedOf = new WeakMap<Tables, Map<string, HostId>>();
+
+export const noteEvictions = (tables: Tables, { full, evicted, facts }: Frame): void => {
+  if (full) evictedOf.set(tables, new Map(evicted));
+  else for (const [node, host] of facts.flatMap(evictionOf)) evictedOf.get(tables)?.set(node, host);
+};
+
+/** Names as an administrator gave them; the id itself for what has no name. */
 export const nameOfIn =
   (tables: Tables): NameOf =>
   (id) => {
@@ -33,5 +44,7 @@ export const nameOfIn =
     if (!kind) return id;
     // The prefix chose the table, which the types can't follow.
     const entity = (tables[kind] as ReadonlyMap<string, { name?: unknown }>).get(id);
-    return typeof entity?.name === 'string' ? entity.name : id;
+    if (typeof entity?.name === 'string') return entity.name;
+    const host = evictedOf.get(tables)?.get(id);
+    return host ? tables.hosts.get(host)!.name : removedName(id);
   };

@@ -59,7 +59,8 @@ const removeNode = (ctx: Ctx, id: NodeId, cause: CauseId): void => {
   const told = ctx.tell(
     'nodeEvicted',
     { host: hostId, cluster: clusterId },
-    { data: { total, need }, cause },
+    // Older events name the node by its id, which only this one links to the host from now on.
+    { data: { total, need, node: id }, cause },
   );
   adviseQuorum(ctx, clusterId, told);
   writeDatabase(ctx, clusterId, told);

@@ -95,6 +95,8 @@ export const factsSince = ({ older, from, blocks }: History, id: FactId): Fact[]
 /** All that is remembered. */
 export const allFacts = (history: History): Fact[] => factsSince(history, 0);
 
+export const hasEvicted = ({ nextId, nodes }: World): boolean => (nextId.node ?? 0) > allOf(nodes).length;
+
 /** Facts before `from` that something living still points to: what is or was out of service, failed or under way. */
 const pointedAt = (world: World, from: FactId): Set<FactId> => {
   const ids = new Set<FactId>();
@@ -154,6 +156,9 @@ const cut = (world: World, blocks: number): void => {
   }
   // Without what led to them: thousands of outages would keep most of the history.
   for (const { reasons } of world.outages.past) for (const id of reasons) if (id < from) needed.add(id);
+  // They have the names of nodes that are gone.
+  if (hasEvicted(world))
+    for (const { id, kind } of allFacts(history)) if (kind === 'nodeEvicted' && id < from) needed.add(id);
   history.older = [...needed]
     .sort((a, b) => a - b)
     .map((id) => factOf(history, id))

@@ -1,16 +1,18 @@
 /** The frames that show an engine: in the console, on one side of a comparison, and on the stage. */
 import { KINDS } from '../../domain/records.ts';
 import { everything, type Engine } from '../../engine/core.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
+import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { evictedIn } from '../../engine/names.ts';
 import { FACTS_KEPT, type DatacenterInfo, type Frame, type Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
 
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
-export const fullContent = (world: World): Pick<Frame, 'changed' | 'removed' | 'facts'> => ({
+export const fullContent = (world: World): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted'> => ({
   changed: everything(world),
   removed: {},
   facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
+  ...(hasEvicted(world) && { evicted: evictedIn(world) }),
 });
 
 /** Describes a datacenter that is only replayed. A new `run` makes the store forget what it derived from another instant. */

@@ -1,0 +1,45 @@
+/** Names for objects that were removed while events still refer to them: evicted nodes, and file share witnesses. */
+import type { Fact, FactName } from './facts.ts';
+import type { AnyId, HostId, NodeId } from './ids.ts';
+
+/** A node has the name of its host, and hosts are never removed. */
+export type NodeAndHost = [NodeId, HostId];
+
+/** Returns the node and the host of an eviction, or nothing for another event. */
+export const evictionOf = ({ kind, ids, data }: Fact): NodeAndHost[] =>
+  kind === 'nodeEvicted' && data?.node ? [[data.node as NodeId, ids.host!]] : [];
+
+/** Events that name a node and its own host. */
+const OF_SERVICE: ReadonlySet<FactName> = new Set<FactName>([
+  'nodeLeaving',
+  'serviceLeft',
+  'serviceStopped',
+  'serviceDisowned',
+  'serviceKilled',
+  'serviceStarted',
+]);
+/** Events and their direct causes, of which one names a node and the other its host. */
+const CAUSED_BY: Partial<Record<FactName, FactName[]>> = {
+  heartbeatLost: ['hostPowerLost', 'hostStopError'],
+  vmStarting: ['configurationOnline'],
+  diskReserved: ['groupGoingOnline'],
+};
+
+/**
+ * Returns the pairs that events reveal. In older stored datacenters an eviction does not name its node, but other events of
+ * the node almost always tell its host.
+ */
+export const hostsOfNodes = (facts: readonly Fact[]): NodeAndHost[] => {
+  const byId = new Map(facts.map((fact) => [fact.id, fact]));
+  const inferred = facts.flatMap(({ kind, ids, cause }): NodeAndHost[] => {
+    const before = byId.get(cause);
+    const isLinked = before !== undefined && CAUSED_BY[kind]?.includes(before.kind);
+    const { node, host } = OF_SERVICE.has(kind) ? ids : isLinked ? { ...before.ids, ...ids } : {};
+    return node && host ? [[node, host]] : [];
+  });
+  return [...inferred, ...facts.flatMap(evictionOf)];
+};
+
+/** Returns what a sentence calls an object whose name is not known. The only resource that can be removed is a witness. */
+export const removedName = (id: AnyId): string =>
+  id.startsWith('node:') ? 'an evicted node' : id.startsWith('resource:') ? 'File Share Witness' : id;

@@ -1,0 +1,104 @@
+/** Events outlive what they are about. Their sentences must still name it, in the engine and in every window. */
+import { describe, expect, it } from 'vitest';
+import { factSentence, type NameOf } from '../domain/fact-text.ts';
+import type { Fact } from '../domain/facts.ts';
+import { MINUTE } from '../domain/units.ts';
+import { createEngine, type Engine } from '../engine/engine.ts';
+import { allFacts, keepFacts, noteFact } from '../engine/kernel/history.ts';
+import { nameIn } from '../engine/names.ts';
+import { outages } from '../engine/outage-list.ts';
+import { datacenter } from '../engine/testing/datacenters.ts';
+import { diceOf } from '../engine/testing/dice.ts';
+import { mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
+import { randomScenario } from '../engine/testing/random-scenario.ts';
+import { accepted, factsOf, hostNamed, kill } from '../engine/testing/run.ts';
+import { createFrames } from '../runs/play/frames.ts';
+import { applySideFrame } from '../store/comparison-player.ts';
+import { createDatacenterStore } from '../store/datacenter-store.ts';
+import { nameOfIn } from '../store/name-of.ts';
+import { sampleSize } from './sample-size.ts';
+
+const ID = /\b[a-z]\w+:\d+\b/;
+const REMOVING = ['evictNode', 'evictNode', 'addNode', 'changeQuorum', 'injectFault', 'healFault'] as const;
+
+/** Returns a function that sends the next frame to one window, and returns the names that it has then. */
+const windowOn = (engine: Engine) => {
+  const [store, frameOf] = [createDatacenterStore(), createFrames()];
+  return (): NameOf => {
+    const frame = frameOf(engine, store.getState().seq === null, { mode: 'paused', speed: 1, reached: 0 });
+    applySideFrame(store, structuredClone(frame));
+    return nameOfIn(store.getState().tables);
+  };
+};
+
+/** `nodes` has the name that each node had while it existed, and `followed` the names in a window that was always open. */
+const played = (seed: string) => {
+  const engine = createEngine(randomScenario(seed));
+  const { world } = engine;
+  const dice = diceOf(`${seed}/evictions`);
+  const [mix, follow] = [mixOf(dice), windowOn(engine)];
+  const nodes = new Map<string, string>();
+  const step = () => {
+    for (const { id, name } of Object.values(world.nodes)) nodes.set(id, name);
+    return follow();
+  };
+  step();
+  while (world.now < 30 * MINUTE) {
+    const order = ORDERS[dice.roll() < 0.5 ? dice.pick(REMOVING) : dice.pick(mix)](engine, dice);
+    if (order) engine.order(order.name, order.args as never);
+    engine.runUntil(world.now + nextWait(engine, dice));
+    step();
+  }
+  return { engine, nodes, followed: step() };
+};
+
+describe('the names in events', () => {
+  it('given random histories with evictions, then no sentence has an id, and each node keeps its name', () => {
+    let evictions = 0;
+    for (let number = 0; number < sampleSize(25, 400); number += 1) {
+      const seed = `names/${number}`;
+      const { engine, nodes, followed } = played(seed);
+      const facts = allFacts(engine.world.history);
+      const named = [...new Set(facts.flatMap(({ ids }) => ids.node ?? []))];
+      const expectNames = (nameOf: NameOf) => {
+        expect.soft(named.map(nameOf), seed).toEqual(named.map((node) => nodes.get(node)));
+        expect
+          .soft(
+            facts.map((fact) => factSentence(fact, nameOf)).filter((text) => ID.test(text)),
+            seed,
+          )
+          .toEqual([]);
+      };
+      for (const nameOf of [nameIn(engine.world), followed, windowOn(engine)()]) expectNames(nameOf);
+      expect
+        .soft(
+          outages(engine.world, {}).outages.filter(({ cause }) => ID.test(cause)),
+          seed,
+        )
+        .toEqual([]);
+      // As an older version stored them.
+      for (const { data } of factsOf(engine, 'nodeEvicted')) delete data!.node;
+      expectNames(nameIn(engine.world));
+      evictions += factsOf(engine, 'nodeEvicted').length;
+    }
+    expect(evictions).toBeGreaterThan(20);
+  });
+
+  it('given that old events were dropped, then an evicted node still has its name', () => {
+    const engine = createEngine(datacenter({ nodes: 4, vmsPerNode: 1 }));
+    const { world } = engine;
+    kill(engine, 'NODE2');
+    engine.runUntil(5 * MINUTE);
+    const [{ ids }] = factsOf(engine, 'groupTakenOver');
+    const { name } = world.nodes[ids.node!];
+    accepted(engine, 'evictNode', { host: hostNamed(engine, name) });
+    engine.runUntil(10 * MINUTE);
+    for (const end = world.nextFact + 40_000; world.nextFact < end; world.nextFact += 1) {
+      const filler: Fact = { id: world.nextFact, at: world.now, cause: 0, kind: 'guestBooted', ids: {} };
+      noteFact(world.history, filler);
+    }
+    keepFacts(world);
+    expect(factsOf(engine, 'serviceLeft')).toEqual([]);
+    expect(nameIn(world)(ids.node!)).toBe(name);
+  });
+});

@@ -144,6 +144,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   migrationTargets: { path: '/virtual-machines/vm:2/migration-targets' },
   validation: { path: '/clusters/cluster:1/validation' },
   migrationForecast: { path: '/migration-forecast?move=vm:2>host:3' },
+  actionForecast: { path: '/action-forecast?action=restartHost&host=host:2' },
   restartForecast: { path: '/hosts/host:2/restart-forecast' },
   departures: { path: '/hosts/host:2/departures?machines=save' },
   performance: { path: '/performance?key=memory|host:2&key=vms|running&from=0' },

@@ -1,4 +1,5 @@
 /** Handles each operation of the contract: sends a query or an action to the simulation, and converts the reply. */
+import { plannedAction } from '../src/api/contract/action-forecast.ts';
 import { OUTAGE_FIELDS } from '../src/api/contract/answers.ts';
 import type { CollectionKind } from '../src/api/contract/collections.ts';
 import { COLLECTIONS } from '../src/api/contract/collections.ts';
@@ -182,6 +183,12 @@ const reads = {
   restartForecast: async ({ link, params: { host }, view }) => {
     const found = await link.ask('restartForecast', { host }, view);
     return found.ok ? listOfHost(host, found.value) : linkProblem(found, view);
+  },
+  actionForecast: async ({ link, query, view }) => {
+    const found = await link.ask('actionForecast', plannedAction(query), view);
+    if (!found.ok) return linkProblem(found, view);
+    const { refusal } = found.value;
+    return refusal?.because.startsWith('unknown-') ? refused(refusal) : { body: found.value };
   },
   power: async ({ link, view }) => {
     const found = await link.ask('power', {}, view);

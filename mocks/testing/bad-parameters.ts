@@ -22,6 +22,21 @@ export const BAD_PARAMETERS: BadRequest[] = [
     says: '400 invalid-query force: "force" is not a known field.',
   },
   {
+    given: 'a forecast without the object of its action',
+    request: 'GET /action-forecast?action=restartHost',
+    says: '400 invalid-query host: "host" is missing; it must be given for restartHost.',
+  },
+  {
+    given: 'a forecast with a field of another action',
+    request: 'GET /action-forecast?action=evictNode&host=host:1&model=NM',
+    says: '400 invalid-query model: "model" is "NM"; it must be left out for evictNode.',
+  },
+  {
+    given: 'a forecast for a group that does not exist',
+    request: 'GET /action-forecast?action=offlineGroup&group=group:999',
+    says: '404 unknown-group group:',
+  },
+  {
     given: 'a parameter given twice',
     request: 'GET /hosts?limit=1&limit=2',
     says: '400 invalid-query limit: "limit" appears more than once.',

@@ -13,6 +13,7 @@ import { predictMigrations, travellers } from './hyperv/migration-forecast.ts';
 import type { Engine } from './core.ts';
 import { events } from './event-list.ts';
 import { measurements } from './measurements.ts';
+import { forecastAction } from './forecast/actions.ts';
 import { departures } from './forecast/departures.ts';
 import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
@@ -68,6 +69,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
     Object.hasOwn(world.hosts, host) ? departures(world, host, machines) : null,
   migrationTargets: (world, { vm }) => migrationTargets(world, vm),
   migrationForecast: (world, { way, moves }) => forecastMigrations(world, way, moves),
+  actionForecast: forecastAction,
   restartForecast: (world, { host }) =>
     Object.hasOwn(world.hosts, host) ? forecastRestarts(world, host) : null,
   power: (world) =>

@@ -1,5 +1,6 @@
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Problem } from '../domain/diagnosis/problems.ts';
+import type { ActionForecast, PlannedAction } from '../domain/action-forecast.ts';
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
 import type { MigrationParts, Move, Restart, Span } from '../domain/forecast.ts';
 import type { GroupSettings } from '../domain/group-settings.ts';
@@ -154,6 +155,8 @@ export type Queries = {
     answer: { diagnosis: Diagnosis; problems: Problem[]; plan: ToldPlan; orders: ScenarioOrder[] };
   };
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
+  /** If the action were started now. */
+  actionForecast: { args: PlannedAction; answer: ActionForecast };
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */
   migrationForecast: { args: { way: MigrationWay; moves: readonly Move[] }; answer: MigrationForecast };

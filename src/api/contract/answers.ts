@@ -53,7 +53,7 @@ export const downtimeSchema = z
   })
   .meta({ id: 'Downtime' }) satisfies z.ZodType<Downtime>;
 
-const refusalSchema = z.object({
+export const refusalSchema = z.object({
   ok: z.literal(false),
   because: z.enum(Object.keys(REFUSALS) as RefusalCode[]),
   field: z.string(),

@@ -5,7 +5,7 @@ import { whole, z } from './schema.ts';
 
 const duration = z.int().min(0).meta({ description: 'Simulated milliseconds' });
 
-const spanSchema = z.object({ ms: duration, leastMs: duration, mostMs: duration }).meta({
+export const spanSchema = z.object({ ms: duration, leastMs: duration, mostMs: duration }).meta({
   id: 'Span',
   description: 'The usual duration, and the range that includes about 90% of all outcomes',
 }) satisfies z.ZodType<Span>;

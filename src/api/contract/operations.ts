@@ -2,6 +2,7 @@
  * The table of all API operations. The compiler demands a handler for each, the client takes paths and types from here,
  * and the OpenAPI document is generated from it.
  */
+import { actionForecastQuery, actionForecastSchema } from './action-forecast.ts';
 import {
   departureSchema,
   downtimeSchema,
@@ -135,6 +136,15 @@ const reads = {
       status: 200,
       schema: z.object({ items: z.array(restartSchema), total: z.int(), next: z.null() }),
     },
+  }),
+  actionForecast: operation({
+    method: 'GET',
+    path: '/action-forecast',
+    tag: 'Clusters',
+    summary:
+      'What would happen to quorum and to the virtual machines if an action were started now. Nothing is changed',
+    query: actionForecastQuery,
+    answer: { status: 200, schema: actionForecastSchema },
   }),
   power: operation({
     method: 'GET',

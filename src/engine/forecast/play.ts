@@ -2,6 +2,7 @@
  * Foretells an action by playing it on a copy of the datacenter, with the rules that it will follow. So the forecast
  * knows whatever the datacenter knows: other transfers, failures under way, several actions at once.
  */
+import type { Fact } from '../../domain/facts.ts';
 import type { Span } from '../../domain/forecast.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR } from '../../domain/units.ts';
@@ -25,25 +26,33 @@ export type Action<T> = {
   /** Gives the orders; null: they were refused. */
   start: (engine: Engine) => T | null;
   isOver: (world: World, started: T) => boolean;
+  /** Called after the start and after each instant, to note what the end of the play no longer shows. */
+  watch?: (world: World, started: T) => void;
+  /** How far a play goes at most, in simulated time and in queue entries. */
+  limits?: { ms: number; work: number };
 };
+
+/** The end of one play, with the events that led there. `isComplete`: it was not cut short for being too much work. */
+export type Ending = { after: World; facts: readonly Fact[]; isComplete: boolean };
 
 type Played<T> = { world: World; started: T };
 
 export const playOnce = <T>(
   world: World,
-  { start, isOver }: Action<T>,
+  { start, isOver, watch, limits = { ms: LONGEST_MS, work: MOST_WORK } }: Action<T>,
   isConcerned: ReturnType<typeof concerning>,
   chance?: Chance,
 ): Played<T> | null => {
   const engine = engineOn(lazyCopy(world, isConcerned), wiring, () => commandRules, chance);
-  const until = world.now + LONGEST_MS;
-  const lastSeq = world.nextSeq + MOST_WORK;
+  const until = world.now + limits.ms;
+  const lastSeq = world.nextSeq + limits.work;
   const started = start(engine);
   if (started === null) return null;
   const { world: copy } = engine;
   // Only what is told can end an action.
   for (let told = 0; copy.nextFact === told || !isOver(copy, started);) {
     told = copy.nextFact;
+    watch?.(copy, started);
     const at = engine.nextAt();
     if (at === null || at > until || copy.nextSeq > lastSeq) break;
     engine.runUntil(at);
@@ -54,6 +63,10 @@ export const playOnce = <T>(
 export const hasChance = ({ timing }: World): boolean => timing.jitter && timing.profile === 'calibrated';
 
 const usual: Chance = () => 0.5;
+
+/** Plays an action once, with every draw at its middle. */
+export const playUsually = <T>(world: World, action: Action<T>): Played<T> | null =>
+  playOnce(world, action, concerning(world, action.clusters), hasChance(world) ? usual : undefined);
 
 /** Probabilities one standard deviation below and above the middle of a normal distribution. */
 const LOW = 0.158655;
@@ -82,12 +95,14 @@ const balanced = (places: Map<string, number>, runs: number, run: number): Chanc
 
 /** Plays an action: as it usually goes first, then as chance may have it. Null: it is refused. */
 export const plays = <T>(world: World, action: Action<T>): [Played<T>, ...Played<T>[]] | null => {
-  const isConcerned = concerning(world, action.clusters);
-  const first = playOnce(world, action, isConcerned, hasChance(world) ? usual : undefined);
+  const first = playUsually(world, action);
   if (first === null) return null;
   if (!hasChance(world)) return [first];
   const work = first.world.nextSeq - world.nextSeq;
+  // More plays of an action that was cut short would cost much and add nothing.
+  if (action.limits && work > action.limits.work) return [first];
   const runs = [16, 8, 4].find((count) => count * work <= MOST_WORK) ?? 4;
+  const isConcerned = concerning(world, action.clusters);
   const places = new Map<string, number>();
   const others = Array.from({ length: runs }, (_, run) =>
     playOnce(world, action, isConcerned, balanced(places, runs, run)),

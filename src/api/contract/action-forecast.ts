@@ -1,0 +1,97 @@
+/** The forecast of an action that takes something down: the action as query parameters, and the answer. */
+import {
+  FORECAST_ACTIONS,
+  MACHINE_OUTCOMES,
+  QUORUM_OUTCOMES,
+  type ActionForecast,
+  type PlannedAction,
+} from '../../domain/action-forecast.ts';
+import { refusalSchema } from './answers.ts';
+import { quorumModel } from './failover-cluster.ts';
+import { spanSchema } from './forecast.ts';
+import { clusterId, groupId, hostId, lunId, vmId } from './ids.ts';
+import { witnessShare } from './names.ts';
+import { z } from './schema.ts';
+
+const parameters = z.strictObject({
+  action: z.enum(FORECAST_ACTIONS).meta({ description: 'The operation that would be called' }),
+  host: hostId.optional().meta({ description: 'Required for actions on a host or its node' }),
+  group: groupId.optional().meta({ description: 'Required for moveGroup and offlineGroup' }),
+  to: hostId.optional().meta({ description: 'Target node of moveGroup. Default: best possible node' }),
+  cluster: clusterId.optional().meta({ description: 'Required for changeQuorum' }),
+  model: quorumModel.optional().meta({ description: 'Required for changeQuorum' }),
+  lun: lunId.optional().meta({ description: 'Witness disk for changeQuorum' }),
+  share: witnessShare.optional().meta({ description: 'File share witness for changeQuorum' }),
+});
+type Parameters = z.infer<typeof parameters>;
+type Field = Exclude<keyof Parameters, 'action'>;
+
+const fieldsOf = (action: Parameters['action']): { required: Field[]; optional: Field[] } => {
+  if (action === 'changeQuorum') return { required: ['cluster', 'model'], optional: ['lun', 'share'] };
+  if (action === 'moveGroup') return { required: ['group'], optional: ['to'] };
+  return { required: [action === 'offlineGroup' ? 'group' : 'host'], optional: [] };
+};
+
+export const actionForecastQuery = parameters.superRefine(({ action, ...given }, issues) => {
+  const { required, optional } = fieldsOf(action);
+  const refuse = (field: string, message: string) =>
+    issues.addIssue({ code: 'custom', path: [field], message });
+  for (const field of required) if (given[field] === undefined) refuse(field, `given for ${action}`);
+  for (const field of Object.keys(given) as Field[])
+    if (![...required, ...optional].includes(field)) refuse(field, `left out for ${action}`);
+});
+
+/** Returns the action that a valid query names. The check above has made sure that it has the right fields. */
+export const plannedAction = (query: Parameters): PlannedAction =>
+  ({
+    ...Object.fromEntries(fieldsOf(query.action).optional.map((field) => [field, null])),
+    ...query,
+  }) as PlannedAction;
+
+const quorumOutlook = z.object({
+  cluster: clusterId,
+  outcome: z.enum(QUORUM_OUTCOMES).meta({
+    description:
+      'A cluster that is down now starts or staysDown. If forced, it runs without a majority. If uncertain, chance decides. If unknown, the outcome cannot be predicted',
+  }),
+  count: z
+    .object({
+      nodes: z.int(),
+      votes: z.int(),
+      total: z.int(),
+      need: z.int(),
+      spare: z.int().meta({ description: 'Further votes that can be lost; with Disk Only, further nodes' }),
+    })
+    .nullable()
+    .meta({
+      description:
+        'The votes when quorum is lost, or else while a host that restarts is away, or else afterward; null if no node is left to count them',
+    }),
+  backAfter: spanSchema
+    .nullable()
+    .meta({ description: 'Time until the cluster runs again; null if it does not stop, or stays down' }),
+});
+
+const machineOutlook = z.object({
+  vm: vmId,
+  outcome: z.enum(MACHINE_OUTCOMES).meta({
+    description:
+      'With staysDown and restarts, its memory is lost. If unavailable, it runs but users cannot use it. It returns on the same host, or moves to another one. If it is unavailable now, it recovers. If uncertain, chance decides. If unknown, the outcome cannot be predicted',
+  }),
+  to: hostId
+    .nullable()
+    .meta({ description: 'Its host in the end; null if it does not run, or if chance decides' }),
+  downtime: spanSchema
+    .nullable()
+    .meta({ description: 'Sum of its outages from now on; null unless it is available in the end' }),
+});
+
+export const actionForecastSchema = z
+  .object({
+    refusal: refusalSchema.nullable().meta({ description: 'Why the action would be refused now' }),
+    quorum: quorumOutlook.nullable().meta({ description: 'Null for a host that is in no cluster' }),
+    machines: z
+      .array(machineOutlook)
+      .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),
+  })
+  .meta({ id: 'ActionForecast' }) satisfies z.ZodType<ActionForecast>;

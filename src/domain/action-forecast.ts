@@ -1,0 +1,84 @@
+/** What an action that takes something down would lead to, as it is predicted before the click. */
+import type { Span } from './forecast.ts';
+import type { ClusterId, GroupId, HostId, LunId, VmId } from './ids.ts';
+import type { QuorumModel } from './records/failover-cluster.ts';
+import type { Refusal } from './refusals.ts';
+
+const ON_HOST = ['shutDownHost', 'restartHost', 'stopClusterService', 'evictNode', 'forceQuorum'] as const;
+export const FORECAST_ACTIONS = [...ON_HOST, 'changeQuorum', 'moveGroup', 'offlineGroup'] as const;
+
+export type PlannedAction =
+  | { action: (typeof ON_HOST)[number]; host: HostId }
+  | {
+      action: 'changeQuorum';
+      cluster: ClusterId;
+      model: QuorumModel;
+      lun: LunId | null;
+      share: string | null;
+    }
+  | { action: 'moveGroup'; group: GroupId; to: HostId | null }
+  | { action: 'offlineGroup'; group: GroupId };
+
+export const QUORUM_OUTCOMES = [
+  'kept',
+  'lost',
+  /** The cluster is down now, and starts or does not. */
+  'starts',
+  'staysDown',
+  /** The cluster runs without a majority. */
+  'forced',
+  /** Chance decides. */
+  'uncertain',
+  /** More happens than a forecast can follow. */
+  'unknown',
+] as const;
+
+/** `spare`: how many more votes the cluster can lose and stay up; with Disk Only, how many nodes. */
+export type VoteCount = { nodes: number; votes: number; total: number; need: number; spare: number };
+
+export type QuorumOutlook = {
+  cluster: ClusterId;
+  outcome: (typeof QUORUM_OUTCOMES)[number];
+  /** When quorum is lost, or else while a host that restarts is away, or else afterward. Null if nothing is counted. */
+  count: VoteCount | null;
+  /** From the action until the cluster runs again; null if it does not stop, or stays down. */
+  backAfter: Span | null;
+};
+
+/** The worst first. */
+export const MACHINE_OUTCOMES = [
+  /** It loses its memory and is not started again. */
+  'staysDown',
+  /** It runs in the end, but users cannot use it. */
+  'unavailable',
+  'uncertain',
+  'unknown',
+  /** It loses its memory and boots. */
+  'restarts',
+  'shutDown',
+  'saved',
+  /** It stops in good order, and is available again on the same host or on another one. */
+  'returns',
+  'moves',
+  /** It is unavailable now, and becomes available. */
+  'recovers',
+] as const;
+export type MachineOutcome = (typeof MACHINE_OUTCOMES)[number];
+
+export type MachineOutlook = {
+  vm: VmId;
+  outcome: MachineOutcome;
+  /** The host on which it runs in the end; null if it does not run, or chance decides. */
+  to: HostId | null;
+  /** The sum of its outages from now on; null unless it is available in the end. */
+  downtime: Span | null;
+};
+
+export type ActionForecast = {
+  /** Why the action would be refused now; then nothing else is predicted. */
+  refusal: Refusal | null;
+  /** Null if the object of the action is in no cluster. */
+  quorum: QuorumOutlook | null;
+  /** The virtual machines for which the action makes a difference, in id order. */
+  machines: MachineOutlook[];
+};

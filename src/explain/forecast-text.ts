@@ -1,14 +1,33 @@
-/** The forecast of a kill as sentences. */
+/** The forecast of a kill as sentences, and the phrases that the forecasts of other actions share with it. */
+import type { VoteCount } from '../domain/action-forecast.ts';
 import { formatMB, formatQuantity } from '../format/format.ts';
 import type { KillForecast } from './kill-forecast.ts';
 
-const machines = (count: number): string => formatQuantity(count, 'virtual machine');
+export const machinesText = (count: number): string => formatQuantity(count, 'virtual machine');
+
+type Count = Omit<VoteCount, 'spare'>;
+
+export const countText = ({ votes, total, need }: Count): string =>
+  `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
+
+const leftText = (count: Count): string => `${formatQuantity(count.nodes, 'node')} left, ${countText(count)}`;
+
+export const keepsQuorumText = (cluster: string | null, count: Count): string =>
+  `${cluster} keeps quorum: ${leftText(count)}`;
+
+export const losesQuorumText = (cluster: string | null, count: Count): string =>
+  `${cluster} loses quorum and stops: ${leftText(count)}`;
+
+/** Completes "1 virtual machine …" or "2 virtual machines …" for machines that are cut off while they run. */
+export const lossText = (count: number, then: 'restart' | 'stay'): string => {
+  const verbs = count === 1 ? `goes down, loses` : `go down, lose`;
+  return `${verbs} all data in memory and ${then}${count === 1 ? 's' : ''}${then === 'stay' ? ' down' : ''}`;
+};
 
 const quorumText = (forecast: KillForecast): string => {
   const { name, quorum, cluster, survivors, votes, total, need, claimsWitness } = forecast;
   const witness = forecast.witness === 'share' ? 'file share witness' : 'witness disk';
-  const count = `${votes} of ${total} votes, ${need} needed`;
-  const left = `${formatQuantity(survivors, 'node')} left`;
+  const count = { nodes: survivors, votes, total, need };
   const claim = claimsWitness
     ? `; the ${witness} votes again as soon as another node has brought it online`
     : '';
@@ -18,11 +37,11 @@ const quorumText = (forecast: KillForecast): string => {
         ? `${name} is not a cluster node, so no other host takes over its virtual machines.`
         : `${name} is not an active node of ${cluster}, so no vote is lost.`;
     case 'kept':
-      return `${cluster} keeps quorum: ${left}, ${count}${claim}.`;
+      return `${keepsQuorumText(cluster, count)}${claim}.`;
     case 'challenged':
-      return `${cluster} keeps quorum after arbitration for the ${witness}: ${left}, ${count}.`;
+      return `${cluster} keeps quorum after arbitration for the ${witness}: ${leftText(count)}.`;
     case 'lost':
-      return `${cluster} loses quorum and stops: ${left}, ${count}.`;
+      return `${losesQuorumText(cluster, count)}.`;
     case 'alone':
       return `${name} is the last active node of ${cluster}, so the cluster goes down immediately.`;
   }
@@ -30,12 +49,10 @@ const quorumText = (forecast: KillForecast): string => {
 
 const hitText = ({ name, hit, moving, staying }: KillForecast): string => {
   if (hit.length === 0) return `No virtual machine is running on ${name}.`;
-  const [go, lose, restart, stay] =
-    hit.length === 1 ? ['goes', 'loses', 'restarts', 'stays'] : ['go', 'lose', 'restart', 'stay'];
-  const down = `${machines(hit.length)} ${go} down`;
-  if (staying.length === 0) return `${down}, ${lose} all data in memory and ${restart} on other nodes.`;
-  if (moving.length === 0) return `${down}, ${lose} all data in memory and ${stay} down.`;
-  return `${down} and ${lose} all data in memory. ${moving.length} ${moving.length === 1 ? 'restarts' : 'restart'} on other nodes, but ${staying.length} cannot be restarted there and ${staying.length === 1 ? 'stays' : 'stay'} down.`;
+  const all = machinesText(hit.length);
+  if (staying.length === 0) return `${all} ${lossText(hit.length, 'restart')} on other nodes.`;
+  if (moving.length === 0) return `${all} ${lossText(hit.length, 'stay')}.`;
+  return `${all} go down and lose all data in memory. ${moving.length} ${moving.length === 1 ? 'restarts' : 'restart'} on other nodes, but ${staying.length} cannot be restarted there and ${staying.length === 1 ? 'stays' : 'stay'} down.`;
 };
 
 /** The short form, beside a button. */
@@ -47,7 +64,7 @@ export const forecastSummary = (forecast: KillForecast): string =>
 const alsoDownText = ({ alsoDown }: KillForecast): string =>
   alsoDown.length === 0
     ? ''
-    : `${machines(alsoDown.length)} on the other nodes ${alsoDown.length === 1 ? 'goes' : 'go'} down with the cluster.`;
+    : `${machinesText(alsoDown.length)} on the other nodes ${alsoDown.length === 1 ? 'goes' : 'go'} down with the cluster.`;
 
 /** Warned of only where it can be known: all of them together need more than all nodes have. */
 export const memoryWarning = ({ neededMB, freeMB }: KillForecast): string | null =>

@@ -7,11 +7,13 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import type { Notice } from '../../ui/notices.tsx';
+import { ActionOutlook } from './action-outlook.tsx';
 import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
+import { forecastQuery, hasForecast } from './use-action-forecast.ts';
 import { useFilledIn } from './use-filled-in.ts';
 
 type OrderFormProps = {
@@ -88,6 +90,9 @@ export function OrderFormPart({ id, form, onLabel, ...props }: OrderFormProps) {
           onChange={(value) => change(field, value)}
         />
       ))}
+      {hasForecast(form) && Object.keys(problems).length === 0 && (
+        <ActionOutlook query={forecastQuery(form, read())} />
+      )}
       <RequestPreview form={form} read={read} />
       {hasScript(form) && <ViewScript orders={() => scriptOrders(form, read())} />}
     </form>

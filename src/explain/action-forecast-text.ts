@@ -1,0 +1,95 @@
+/** The forecast of an action that takes something down, as sentences. */
+import {
+  MACHINE_OUTCOMES,
+  type MachineOutcome,
+  type MachineOutlook,
+  type QuorumOutlook,
+} from '../domain/action-forecast.ts';
+import type { NameOf } from '../domain/fact-text.ts';
+import { spanText } from '../domain/forecast.ts';
+import { formatDuration } from '../format/format.ts';
+import { countText, keepsQuorumText, losesQuorumText, lossText, machinesText } from './forecast-text.ts';
+
+export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: QuorumOutlook, nameOf: NameOf) => {
+  const name = nameOf(cluster);
+  const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
+  switch (outcome) {
+    case 'kept': {
+      const risk = count!.spare === 0 ? ' The cluster stops if one more node fails.' : '';
+      return `${keepsQuorumText(name, count!)}.${risk}`;
+    }
+    case 'lost': {
+      const stops = count ? losesQuorumText(name, count) : `${name} stops because no active node is left`;
+      return `${stops}. The cluster ${after ? `starts again ${after}` : 'stays down'}.`;
+    }
+    case 'starts':
+      return `${name} is down now, and starts ${after ?? 'again'}: ${countText(count!)}.`;
+    case 'staysDown':
+      return `${name} is down now, and stays down.`;
+    case 'forced':
+      return `${name} ${after ? `starts ${after}` : 'keeps running'} with forced quorum: ${countText(count!)}.`;
+    case 'uncertain':
+      return `${name} may be without quorum afterward, depending on the timing.`;
+    case 'unknown':
+      return `The effect on the quorum of ${name} cannot be predicted.`;
+  }
+};
+
+type Words = { one: string; several: string; short: string };
+
+/** `one` and `several` complete "1 virtual machine …" and "2 virtual machines …"; `short` is for a table. */
+const WORDS: Record<MachineOutcome, Words> = {
+  staysDown: { one: lossText(1, 'stay'), several: lossText(2, 'stay'), short: 'Stays down' },
+  unavailable: {
+    one: 'runs, but is not available to users',
+    several: 'run, but are not available to users',
+    short: 'Is unavailable',
+  },
+  uncertain: {
+    one: 'may be affected, depending on the timing and on the nodes that the cluster chooses',
+    several: 'may be affected, depending on the timing and on the nodes that the cluster chooses',
+    short: 'Uncertain',
+  },
+  unknown: {
+    one: 'is affected for a time that cannot be predicted',
+    several: 'are affected for a time that cannot be predicted',
+    short: 'Cannot be predicted',
+  },
+  restarts: { one: lossText(1, 'restart'), several: lossText(2, 'restart'), short: 'Restarts' },
+  shutDown: {
+    one: 'is shut down and stays off',
+    several: 'are shut down and stay off',
+    short: 'Is shut down',
+  },
+  saved: {
+    one: 'is saved and stays unavailable',
+    several: 'are saved and stay unavailable',
+    short: 'Is saved',
+  },
+  returns: {
+    one: 'stops, then runs again on the same host',
+    several: 'stop, then run again on the same host',
+    short: 'Runs again',
+  },
+  moves: { one: 'moves to another node', several: 'move to other nodes', short: 'Moves' },
+  recovers: {
+    one: 'that is unavailable now becomes available',
+    several: 'that are unavailable now become available',
+    short: 'Becomes available',
+  },
+};
+
+/** One sentence for each outcome, the worst first, with the virtual machines that it is about. */
+export const machineSentences = (machines: readonly MachineOutlook[]) =>
+  MACHINE_OUTCOMES.flatMap((outcome) => {
+    const vms = machines.filter((one) => one.outcome === outcome).map(({ vm }) => vm);
+    if (vms.length === 0) return [];
+    const { one, several } = WORDS[outcome];
+    return { outcome, vms, text: `${machinesText(vms.length)} ${vms.length === 1 ? one : several}.` };
+  });
+
+/** "Moves to HVNODE03". */
+export const machineOutlookText = ({ outcome, to }: MachineOutlook, nameOf: NameOf): string => {
+  const { short } = WORDS[outcome];
+  return to === null ? short : `${short} ${outcome === 'moves' ? 'to' : 'on'} ${nameOf(to)}`;
+};

@@ -1,0 +1,62 @@
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { orderForms } from '../../client/order-forms.ts';
+import { kill } from '../../engine/testing/run.ts';
+import { openConsole } from '../faults/testing/console.tsx';
+import { OrderFormPart } from './order-form.tsx';
+
+afterEach(cleanup);
+
+/** The form of an action in a cluster of four nodes and a witness disk. */
+const opened = (action: string, chosen: Record<string, string>, killed: readonly string[] = []) => {
+  const console = openConsole({ nodes: 4, vmsPerNode: 2 });
+  const lose = (name: string) => {
+    kill(console.engine, name);
+    console.runUntil(console.engine.world.now + 600_000);
+  };
+  killed.forEach(lose);
+  const form = orderForms().find(({ id }) => id === action)!;
+  console.render(
+    <OrderFormPart id="it" form={form} chosen={new Map(Object.entries(chosen))} onDone={() => {}} />,
+  );
+  return { lose, forecast: within(screen.getByRole('region', { name: 'Forecast' })) };
+};
+
+const choose = async (name: string, value: string) =>
+  fireEvent.change(await screen.findByRole('combobox', { name }), { target: { value } });
+
+it('given the form to restart a host, when nodes fail meanwhile, then the forecast turns into a warning', async () => {
+  const { forecast, lose } = opened('restartHost', { host: 'host:4' });
+  await forecast.findByText('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
+  expect(forecast.getByText('2 virtual machines move to other nodes.')).toBeTruthy();
+  expect(forecast.getByText('VM04 and VM08')).toBeTruthy();
+  expect(forecast.getByText(/will be unavailable the longest/).textContent).toMatch(/for 1 min \d+ s\.$/);
+
+  lose('NODE2');
+  await forecast.findByText(/3 of 5 votes, 3 needed\. The cluster stops if one more node fails\.$/);
+
+  lose('NODE3');
+  await forecast.findByText(
+    /^CLUSTER1 loses quorum and stops: 1 node left, 2 of 5 votes, 3 needed\. The cluster starts again after \d+ min/,
+  );
+  expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
+  expect(forecast.getByText('2 virtual machines go down, lose all data in memory and restart.')).toBeTruthy();
+});
+
+it('given the form for quorum, when another model is chosen, then the forecast is for that model', async () => {
+  const { forecast } = opened('changeQuorum', { cluster: 'cluster:1' }, ['NODE2', 'NODE3']);
+  await choose('Model', 'NM');
+  await forecast.findByText(
+    /loses quorum and stops: 2 nodes left, 2 of 4 votes, 3 needed\. The cluster stays down/,
+  );
+  expect(
+    forecast.getByText('8 virtual machines go down, lose all data in memory and stay down.'),
+  ).toBeTruthy();
+  await choose('Model', 'DO');
+  await forecast.findByText('No virtual machine is affected.');
+});
+
+it('given an action that would be refused, then the forecast gives the reason instead', async () => {
+  const { forecast } = opened('forceQuorum', { host: 'host:1' });
+  expect((await forecast.findByText(/^This is not possible now\./)).textContent).toContain('NODE1');
+});

@@ -1,0 +1,121 @@
+/** What the action of a form would take down, shown before the click. */
+import type { ActionForecast, MachineOutlook, QuorumOutlook } from '../../domain/action-forecast.ts';
+import { spanText } from '../../domain/forecast.ts';
+import { listed } from '../../domain/listed.ts';
+import { refusalText } from '../../domain/refusals.ts';
+import {
+  machineOutlookText,
+  machineSentences,
+  quorumOutlookText,
+} from '../../explain/action-forecast-text.ts';
+import { formatDuration } from '../../format/format.ts';
+import { useNameOf } from '../../store/hooks.tsx';
+import { Outlook } from '../../ui/outlook.tsx';
+import { PlainTable } from '../../ui/plain-table.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
+import { useActionForecast, type ForecastQuery } from './use-action-forecast.ts';
+
+const MOST_NAMES = 8;
+
+/** `query`: null while the form has nothing to send. */
+export function ActionOutlook({ query }: { query: ForecastQuery | null }) {
+  return (
+    <section className="orders-forecast" aria-label="Forecast" aria-live="polite">
+      {query ? (
+        <Loaded query={query} />
+      ) : (
+        <p className="ui-muted">To see the forecast, complete the form or change a setting.</p>
+      )}
+    </section>
+  );
+}
+
+function Loaded({ query }: { query: ForecastQuery }) {
+  const forecast = useActionForecast(query);
+  if (forecast === undefined) return <p className="ui-muted">Calculating the forecast…</p>;
+  if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
+  if (forecast.refusal)
+    return <p className="orders-note">This is not possible now. {refusalText(forecast.refusal).reason}</p>;
+  return <Consequences {...forecast} isOnGroup={'group' in query} />;
+}
+
+function Consequences({ quorum, machines, isOnGroup }: ActionForecast & { isOnGroup: boolean }) {
+  const nameOf = useNameOf();
+  return (
+    <>
+      {quorum && !(isOnGroup && quorum.outcome === 'kept') && <Quorum quorum={quorum} />}
+      {machines.length === 0 && <p>No virtual machine is affected.</p>}
+      {machineSentences(machines).map(({ outcome, text, vms }) => (
+        <div key={outcome}>
+          <p>{text}</p>
+          <p className="ui-muted">{listed(vms.map(nameOf), MOST_NAMES)}</p>
+        </div>
+      ))}
+      <LongestDowntime machines={machines} />
+      {machines.length > 0 && <EachMachine machines={machines} />}
+    </>
+  );
+}
+
+function Quorum({ quorum }: { quorum: QuorumOutlook }) {
+  const text = quorumOutlookText(quorum, useNameOf());
+  const { outcome, count } = quorum;
+  if (outcome === 'lost')
+    return (
+      <p className="orders-problem">
+        <StatusShape status="error" title="The cluster stops" />
+        <strong>{text}</strong>
+      </p>
+    );
+  const isSafe = (outcome === 'kept' || outcome === 'starts') && count!.spare > 0;
+  return (
+    <p>
+      {!isSafe && <StatusShape status="warning" title="Warning" />}
+      {text}
+    </p>
+  );
+}
+
+type MachinesProps = { machines: readonly MachineOutlook[] };
+
+function LongestDowntime({ machines }: MachinesProps) {
+  const nameOf = useNameOf();
+  const back = machines.flatMap(({ vm, downtime }) => (downtime ? { vm, downtime } : []));
+  if (back.length === 0) return null;
+  const { vm, downtime } = back.reduce((a, b) => (b.downtime.ms > a.downtime.ms ? b : a));
+  return (
+    <div>
+      <Outlook>
+        {nameOf(vm)} will be unavailable{' '}
+        {back.length > 1 && back.length === machines.length && 'the longest, '}
+        for <strong>{spanText(downtime, formatDuration)}</strong>.
+      </Outlook>
+      {downtime.leastMs < downtime.mostMs && (
+        <p className="ui-muted">Nine times out of ten, the actual time is within this range.</p>
+      )}
+    </div>
+  );
+}
+
+function EachMachine({ machines }: MachinesProps) {
+  const nameOf = useNameOf();
+  return (
+    <details className="orders-request">
+      <summary>View each virtual machine</summary>
+      <PlainTable
+        title="Affected virtual machines"
+        rows={machines}
+        rowId={({ vm }) => vm}
+        columns={[
+          { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },
+          { title: 'What happens', cell: (machine) => machineOutlookText(machine, nameOf) },
+          {
+            title: 'Downtime',
+            numeric: true,
+            cell: ({ downtime }) => downtime && formatDuration(downtime.ms),
+          },
+        ]}
+      />
+    </details>
+  );
+}

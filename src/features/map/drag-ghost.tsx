@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { Icon } from '../../ui/icons.tsx';
+import { DropDowntime } from './drop-downtime.tsx';
 import type { Drag } from './use-drag.ts';
 
 /** What is carried, beside the pointer. It alone is drawn again as the pointer moves. */
@@ -13,10 +14,14 @@ export function DragGhost({ drag }: { drag: Drag }) {
   }, []);
   return createPortal(
     <div className="map-ghost" style={{ transform: `translate(${at.x + 10}px, ${at.y + 8}px)` }}>
-      <Icon name="migrate" size={12} /> {drag.name}
-      {drag.over === null
-        ? ': drop it on a highlighted node'
-        : `: ${drag.order === 'liveMigrate' ? 'live' : 'quick'} migration`}
+      <Icon name="migrate" size={12} />
+      <span>
+        {drag.name}
+        {drag.over === null
+          ? ': drop it on a highlighted node'
+          : `: ${drag.order === 'liveMigrate' ? 'live' : 'quick'} migration`}
+        {drag.over !== null && <DropDowntime carried={drag} to={drag.over} />}
+      </span>
     </div>,
     document.body,
   );

@@ -155,7 +155,7 @@ describe('what can be done from the map', () => {
     expect(onHeal).toHaveBeenCalledWith(hostNamed(engine, 'NODE2'));
   });
 
-  it('given a tile, when it is dragged onto another host, then a quick migration begins', async () => {
+  it('given a tile, when it is dragged onto another host, then its downtime is shown, and the drop begins a quick migration', async () => {
     const { engine } = opened();
     vi.spyOn(thing(/^NODE3/).parentElement!, 'getBoundingClientRect').mockReturnValue(
       new DOMRect(400, 0, 200, 300),
@@ -166,9 +166,13 @@ describe('what can be done from the map', () => {
     drag('pointerMove', 60, 240);
     drag('pointerMove', 440, 90);
     expect(screen.getByText(/VM01: quick migration/)).toBeTruthy();
+    const told = (await screen.findByText(/of downtime/)).textContent;
     drag('pointerUp', 0, 0);
     await waitFor(() => expect(thing(/^VM01 on NODE1, Saving/)).toBeTruthy());
     expect(Object.values(engine.world.migrations)).toMatchObject([{ to: hostNamed(engine, 'NODE3') }]);
+    engine.runUntil(120_000);
+    const [{ from, to }] = engine.world.vms[vmNamed(engine, 'VM01')].pastOutages;
+    expect(told).toBe(`About ${Math.round((to! - from) / 1_000)} s of downtime.`);
   });
 
   it('given a drag, when Escape is pressed or it ends beside a host, then nothing is ordered', () => {

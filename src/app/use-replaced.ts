@@ -1,6 +1,7 @@
 /** Reacts when another datacenter replaces the one that this window shows. */
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
+import { isOwnRun } from '../client/commands.ts';
 import type { NameOf } from '../domain/fact-text.ts';
 import type { AnyId } from '../domain/ids.ts';
 import { namesOf, useNameOf, useStore } from '../store/hooks.tsx';
@@ -27,8 +28,7 @@ export const useReplaced = (place: Place, go: (next: Partial<Place>) => void): v
     [place.selected, place.within].map((id) => id && nameOf(id as AnyId)).join();
   const drawn = namesBy(useNameOf());
   const onReplaced = useEffectEvent(() => {
-    // If an action of this window is in progress, that action replaced the datacenter.
-    if (isDialogOpen() && queries.isMutating() === 0) notify(NOTICE);
+    if (isDialogOpen() && !isOwnRun(queries, store.getState().datacenter?.run)) notify(NOTICE);
     if (namesBy(namesOf(store)) !== drawn) go({ selected: null, tab: null, within: null });
     else if (['jobs', 'events', 'outages'].includes(place.view)) go({ selected: null });
   });

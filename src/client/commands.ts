@@ -1,5 +1,5 @@
 /** Mutations for everything that changes something through the API. */
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import type { CommandArgs, CommandName } from '../api/contract/commands.ts';
 import type { AnswerOf, BodyInput, OperationName, ParamsOf } from '../api/contract/operations.ts';
 import type { TransportOrder } from '../api/contract/time.ts';
@@ -73,3 +73,19 @@ export const useStartAgain = () => useLabOrder('startAgain', () => ({}));
  */
 export const useReplacement = <Given, Answer>(open: (given: Given) => Promise<Answer>) =>
   useMutation({ mutationFn: open });
+
+/** The answer of the API, or of the worker, to opening a datacenter or starting it over. */
+type Replacement = { run?: number; value?: { run?: number } } | null | undefined;
+
+/**
+ * Whether an action of this window began a run. The answer to that action and the first frame of the run can arrive in
+ * either order, so the action may be in progress or over.
+ */
+export const isOwnRun = (queries: QueryClient, run: number | undefined): boolean =>
+  queries
+    .getMutationCache()
+    .getAll()
+    .some(({ state }) => {
+      const answer = state.data as Replacement;
+      return state.status === 'pending' || (run !== undefined && (answer?.value ?? answer)?.run === run);
+    });

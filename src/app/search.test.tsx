@@ -164,6 +164,8 @@ describe('Enter', () => {
     [['move vm01 to node3'], /igrate .*to NODE3/],
     [['move', 'vm01'], /igrate .*to NODE/],
     [['drain node2'], /^Evacuate/],
+    [['patch', 'node2'], /^Evacuate/],
+    [['patch node2'], /^Evacuate/],
     [['unplug node2'], /^Kill NODE2/],
   ])('given %j, then the dialog with the forecast opens instead of a form', async (queries, name) => {
     opened();

@@ -56,9 +56,9 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   startMaintenanceMode: [
     'settings',
     'Start maintenance mode on {host}',
-    'maintenance, maintenance mode, enter maintenance, patch',
+    'maintenance, maintenance mode, enter maintenance, patch window',
   ],
-  evacuateNode: ['migrate', 'Evacuate {host}', 'drain, drain roles, empty node, move all vms off'],
+  evacuateNode: ['migrate', 'Evacuate {host}', 'drain, drain roles, empty node, move all vms off, patch'],
   stopMaintenanceMode: [
     'settings',
     'Stop maintenance mode on {host}',

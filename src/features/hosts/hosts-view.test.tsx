@@ -345,6 +345,14 @@ describe('actions', () => {
     expect(await screen.findByText(`vm:2 back to ${host('NODE2')}`)).toBeTruthy();
   });
 
+  it('given a 2008 cluster, then the dialog of maintenance mode leads to the evacuation', async () => {
+    const { look, host } = opened({ nodes: 2, vmsPerNode: 1 });
+    look({ selected: host('NODE2') });
+    fireEvent.click(action('Start maintenance mode…'));
+    fireEvent.click(await screen.findByRole('button', { name: 'Evacuate instead…' }));
+    expect(await screen.findByRole('dialog', { name: 'Evacuate NODE2' })).toBeTruthy();
+  });
+
   it('given a host to be worked on, then it is shut down, restarted and started from its actions', async () => {
     const { look, host, onCommand, engine, runUntil } = opened({ nodes: 3, vmsPerNode: 1 });
     look({ selected: host('NODE2') });

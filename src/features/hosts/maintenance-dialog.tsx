@@ -1,5 +1,5 @@
 /** Maintenance mode of a host: what becomes of each machine that runs there, before anything is done. */
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { MaintenanceChoice } from '../../domain/maintenance.ts';
@@ -11,9 +11,22 @@ import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useChoice } from '../../ui/use-choice.ts';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
-import { noMaintenance } from './host-offers.ts';
+import { EvacuateDialog } from './evacuate-dialog.tsx';
+import { noEvacuation, noMaintenance } from './host-offers.ts';
 
-export function MaintenanceDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
+type MaintenanceProps = { host: HostRow; onClose: () => void };
+
+/** In 2008, maintenance mode leaves the machines saved, so the dialog can turn into the one that moves them. */
+export function MaintenanceDialog(props: MaintenanceProps) {
+  const [evacuates, setEvacuates] = useState(false);
+  return evacuates ? (
+    <EvacuateDialog {...props} />
+  ) : (
+    <Maintenance {...props} onEvacuate={() => setEvacuates(true)} />
+  );
+}
+
+function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacuate: () => void }) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const canMigrate = useEntity('clusters', host.cluster)?.os === '2008R2';
@@ -39,6 +52,11 @@ export function MaintenanceDialog({ host, onClose }: { host: HostRow; onClose: (
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
+          {!canMigrate && noEvacuation(host) === undefined && (
+            <Button icon="migrate" onClick={onEvacuate}>
+              Evacuate instead…
+            </Button>
+          )}
           <ConfirmButton
             disabled={readOnly ?? noMaintenance(host) ?? noMigration}
             onClick={() => void start()}
@@ -86,7 +104,7 @@ function Choice({ host, canMigrate, chosen, onChoose }: ChoiceProps) {
         {host.name} is not a node of a 2008 R2 cluster, so live migration is not available and its virtual
         machines are saved.
         {host.cluster !== null &&
-          ' To keep the downtime of a virtual machine short, move it with quick migration first.'}
+          ' To keep their downtime short, evacuate the node instead, which moves them with quick migration.'}
       </p>
     );
   return (

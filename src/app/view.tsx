@@ -53,6 +53,8 @@ export const loadView = (name: ViewName): void => void VIEW_PARTS[name].load().c
 type Doors = {
   onKill: (host: HostId | null) => void;
   onHeal: (host: HostId) => void;
+  /** Resumes a node, then offers to bring back the virtual machines that left it. */
+  onResume: (host: HostId) => void;
   /** Opens the faults that hit a thing, or all of them. */
   onInject: (on: string | null) => void;
   /** Opens the form of a command, filled in as far as the thing tells. */

@@ -79,6 +79,13 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     );
     if (fault) void order('healFault', { fault: fault.id });
   };
+  const resume = async (host: HostId) => {
+    if (!(await order('resumeNode', { host }))) return;
+    // Without its chunk, the offer is left out: the node is resumed all the same.
+    const away = await import('../store/moved-away.ts').catch(() => null);
+    const vms = away?.movedAway(host, store.getState()) ?? [];
+    if (vms.length > 0) open({ kind: 'migrate', vms, to: host });
+  };
   const props: ViewProps = {
     selected: place.selected,
     onSelect: (selected) => go({ selected }),
@@ -94,6 +101,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const doors = {
     onKill: (host: HostId | null) => open({ kind: 'kill', host }),
     onHeal: heal,
+    onResume: (host: HostId) => void resume(host),
     onInject: inject,
     onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
     onFaults: showFaults,

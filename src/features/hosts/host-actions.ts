@@ -4,7 +4,7 @@ import { hostWithoutPower } from '../../domain/faults/power.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
 import type { Action } from '../../ui/action.ts';
@@ -25,8 +25,8 @@ export type Doors = Pick<ViewProps, 'goTo'> & {
 type Context = {
   clusters: readonly Cluster[];
   faults: readonly ActiveFault[];
-  /** The tables at this moment: an action may run long after its entry was made. */
-  tables: () => Tables;
+  /** The datacenter at this moment: an action may run long after its entry was made. */
+  state: () => DatacenterState;
   order: Order;
   doors: Doors;
   readOnly: string | undefined;
@@ -50,9 +50,9 @@ const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
 };
 
 export const hostActions = (host: HostRow, context: Context): Action[] => {
-  const { clusters, faults, tables, order, doors, readOnly } = context;
+  const { clusters, faults, state, order, doors, readOnly } = context;
   const { goTo, onPause, onBringBack, onEvacuate, onMaintain, onKill, onHeal, onInject, onCommand } = doors;
-  const away = () => movedAway(host.id, tables());
+  const away = () => movedAway(host.id, state());
   /** Whoever resumes a node wants its machines there again, and nothing else would say that they stay away. */
   const backInUse = async (name: 'resumeNode' | 'stopMaintenanceMode') => {
     const vms = away();

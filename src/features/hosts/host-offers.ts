@@ -93,7 +93,7 @@ const noStart = ({ name, power }: HostRow, broken: boolean): string | undefined 
 };
 
 /**
- * `broken`: the host has an active fault. `away`: virtual machines that left it for maintenance. `readOnly`: the reason why
+ * `broken`: the host has an active fault. `away`: virtual machines that can be brought back. `readOnly`: the reason why
  * this window cannot change anything.
  */
 export const hostOffers = (

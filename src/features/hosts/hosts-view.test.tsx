@@ -176,7 +176,7 @@ describe('actions', () => {
     const context = {
       clusters: [...tables.clusters.values()],
       faults: [],
-      tables: () => tables,
+      state: () => store.getState(),
       order: door,
       doors,
       readOnly: undefined,

@@ -21,8 +21,7 @@ export const useHostActions = (doors: Doors): ((id: string) => Action[] | null) 
   return (id) => {
     const host = rows.find((row) => row.id === id);
     if (!host) return [];
-    const tables = () => store.getState().tables;
-    const context = { clusters, faults, tables, order, doors, readOnly };
+    const context = { clusters, faults, state: () => store.getState(), order, doors, readOnly };
     return entries && entries.hostActions(host, context);
   };
 };

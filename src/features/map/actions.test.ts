@@ -14,6 +14,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' = '2008', nodes = 4) =>
     goTo: vi.fn<Tools['goTo']>(),
     onKill: vi.fn<Tools['onKill']>(),
     onHeal: vi.fn<Tools['onHeal']>(),
+    onResume: vi.fn<Tools['onResume']>(),
     onInject: vi.fn<Tools['onInject']>(),
     onFaults: vi.fn<Tools['onFaults']>(),
     readOnly,
@@ -56,7 +57,7 @@ describe('what can be done with a host', () => {
     accepted(lab.engine, 'pauseNode', { host });
     lab.after(1_000);
     lab.named(host, 'Resume node').run?.();
-    expect(lab.order).toHaveBeenCalledWith('resumeNode', { host });
+    expect(lab.tools.onResume).toHaveBeenCalledWith(host);
     const targets = lab.named(vmNamed(lab.engine, 'VM01'), 'Quick-migrate to').items ?? [];
     expect(targets.map(({ disabled }) => disabled)).toEqual([
       'VM01 is already on NODE1.',

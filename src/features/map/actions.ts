@@ -12,6 +12,7 @@ export type Tools = {
   goTo: ViewProps['goTo'];
   onKill: (host: HostId | null) => void;
   onHeal: (host: HostId) => void;
+  onResume: (host: HostId) => void;
   onInject: (on: string | null) => void;
   onFaults: () => void;
   /** The reason why this window cannot change anything. */
@@ -39,7 +40,7 @@ const whyNotPaused = (name: string, node: HostChoices['node']): string | undefin
 };
 
 const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tools): Action[] => {
-  const { order, goTo, onKill, onHeal, readOnly } = tools;
+  const { order, goTo, onKill, onHeal, onResume, readOnly } = tools;
   return [
     broken
       ? {
@@ -79,7 +80,7 @@ const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tool
       label: 'Resume node',
       icon: 'play',
       disabled: readOnly ?? (node === 'Paused' ? undefined : `${name} is not paused.`),
-      run: () => void order('resumeNode', { host: id }),
+      run: () => onResume(id),
     },
     injectAction(id, tools),
     {

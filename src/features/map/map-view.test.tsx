@@ -46,6 +46,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }, first: string | null
         {...props}
         onKill={onKill}
         onHeal={onHeal}
+        onResume={vi.fn<() => void>()}
         onFaults={vi.fn<() => void>()}
         onInject={vi.fn<(on: string | null) => void>()}
       />

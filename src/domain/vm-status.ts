@@ -70,7 +70,12 @@ export const flowDone = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, 
 export const flowFraction = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, now: SimMs): number =>
   flow.total > 0 ? flowDone(flow, now) / flow.total : 1;
 
-/** Booted afresh after a failure: its memory is lost. The mark stays for ten minutes. */
 const COLD_BOOT_MARK_MS = 600_000;
-export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =>
+
+/** Whether it booted after a failure, with its memory lost, within the last ten minutes. */
+export const wasColdBooted = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =>
   vm.coldBootAt !== null && now - vm.coldBootAt < COLD_BOOT_MARK_MS;
+
+/** The mark of a cold boot ends with the next outage, such as a migration, to which it would seem to belong. */
+export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt' | 'outage' | 'pastOutages'>, now: SimMs): boolean =>
+  wasColdBooted(vm, now) && ((vm.outage ?? vm.pastOutages.at(0))?.from ?? 0) <= vm.coldBootAt!;

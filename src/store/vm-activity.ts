@@ -177,5 +177,5 @@ export const activityText = (activity: Activity): string => {
   }
 };
 
-export const coldBootText = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): string =>
+export const coldBootText = (vm: Vm, now: SimMs): string =>
   hasColdBootMark(vm, now) ? 'cold boot, memory lost' : '';

@@ -106,6 +106,20 @@ describe('rows of virtual machines', () => {
     expect(show()).toBe(before);
   });
 
+  it('given a cold boot, when the machine is migrated afterward, then the mark is gone', () => {
+    const { engine, show } = opened();
+    const vm = vmNamed(engine, 'VM02');
+    kill(engine, 'NODE2');
+    engine.runUntil(200_000);
+    expect(show()[1].mark).toBe('cold boot, memory lost');
+    accepted(engine, 'quickMigrate', {
+      vm,
+      to: engine.world.vms[vm].lastHost === 'host:1' ? 'host:3' : 'host:1',
+    });
+    engine.runUntil(300_000);
+    expect(show()[1].mark).toBe('');
+  });
+
   it('given an instant before the last one, then a mark that was gone stands there again', () => {
     const { engine, show } = opened();
     kill(engine, 'NODE2');

@@ -2,7 +2,7 @@
 import type { Condition } from '../../domain/condition.ts';
 import { countVotes } from '../../domain/quorum.ts';
 import { groupState } from '../../domain/records/groups.ts';
-import { hasColdBootMark, isActive, isServing, vmHost, vmStatus } from '../../domain/vm-status.ts';
+import { isActive, isServing, vmHost, vmStatus, wasColdBooted } from '../../domain/vm-status.ts';
 import { shownState } from '../../engine/cluster/component.ts';
 import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
@@ -40,7 +40,7 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     ...ofService(world, tally, vm),
     assignedMB: () => memoryState(world, vm.id).assignedMB,
     memoryStatus: () => memoryState(world, vm.id).status,
-    coldBoot: () => hasColdBootMark(vm, world.now),
+    coldBoot: () => wasColdBooted(vm, world.now),
     available: () => isServing(vm),
     offlineAction: () => vm.offlineAction,
     apartFrom: () => placed(condition.apartFrom!, false),

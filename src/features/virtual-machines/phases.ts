@@ -2,6 +2,7 @@
 import type { MigrationForecast } from '../../client/queries.ts';
 import type { Span } from '../../domain/forecast.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';
+import { formatDuration } from '../../format/format.ts';
 import type { SimMs } from '../../domain/units.ts';
 
 export type Phase = {
@@ -60,5 +61,6 @@ export const wholeMs = (predicted: Migration['predicted'], kind: Kind): number =
 export const gapMs = (predicted: Migration['predicted'], kind: Kind): number =>
   kind === 'live' ? predicted.ownerMs : totalMs(predicted);
 
-/** `8.3 s`: one decimal always, so that figures stand one below the other. */
-export const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
+/** `8.3 s` or `1 min 33 s`. Below a minute there is always one decimal, so that the figures of a table line up. */
+export const seconds = (ms: number): string =>
+  Math.round(ms / 100) < 600 ? `${(ms / 1_000).toFixed(1)} s` : formatDuration(ms);

@@ -42,7 +42,7 @@ const ofNode = (node: Node, { tables, now }: Around): Told | null => {
   if (state === 'Paused')
     return {
       severity: 'note',
-      since,
+      since: node.pausedSince,
       text: 'is paused: no virtual machine can move to it',
       remedy: { name: 'resumeNode', args: { host } },
     };

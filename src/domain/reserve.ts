@@ -30,7 +30,7 @@ export type ClusterLoad = {
 export type Reserve = {
   /** Any as many nodes may fail at once. */
   survives: number;
-  /** Nodes that must not fail together (none: there is too little room already), and who would find none. */
+  /** The worst case: nodes that must not fail together (none: there is too little room already), and who would find none. */
   breaks: { nodes: string[]; vms: string[] } | null;
 };
 
@@ -62,14 +62,15 @@ const ways = <T>(items: readonly T[], count: number): T[][] =>
 export const reserveOf = (load: ClusterLoad, wanted = MOST): Reserve => {
   const { nodes } = load;
   const most = Math.min(wanted, nodes.length - 1);
-  for (let count = 0; count <= most; count += 1)
-    for (const lost of ways(nodes, count)) {
-      const vms = homeless(load, lost);
-      if (vms.length > 0)
-        return {
-          survives: Math.max(0, count - 1),
-          breaks: { nodes: lost.map(({ name }) => name), vms: vms.map(({ name }) => name) },
-        };
-    }
+  for (let count = 0; count <= most; count += 1) {
+    const { lost, vms } = ways(nodes, count)
+      .map((some) => ({ lost: some, vms: homeless(load, some) }))
+      .reduce((worst, one) => (one.vms.length > worst.vms.length ? one : worst));
+    if (vms.length > 0)
+      return {
+        survives: Math.max(0, count - 1),
+        breaks: { nodes: lost.map(({ name }) => name), vms: vms.map(({ name }) => name) },
+      };
+  }
   return { survives: Math.max(0, most), breaks: null };
 };

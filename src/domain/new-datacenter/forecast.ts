@@ -66,7 +66,7 @@ const warningsOf = (values: FormValues, machines: readonly Machine[], rest: Omit
     off.length > 0 &&
       `No host has room for ${listed(off)}, so ${off.length === 1 ? 'it stays' : 'they stay'} off. Add memory, processors or hosts.`,
     breaks?.nodes.length === 1 &&
-      `If ${breaks.nodes[0]} is lost, there is not enough memory to restart ${listed(breaks.vms)}. Add memory or hosts.`,
+      `If ${breaks.nodes[0]} is lost, there is not enough memory to restart ${listed(breaks.vms)}. This is the worst case. Add memory or hosts.`,
     rest.canLose === 0 &&
       `Without a witness, a cluster of ${hosts} hosts stops as soon as one host is lost. Choose ${better}.`,
     quorum === 'DO' && `If the witness disk fails, the whole cluster stops. Choose ${better}.`,

@@ -1,5 +1,6 @@
 /** The steps of an outage, read from its events. */
 import type { Fact, FactName } from './facts.ts';
+import type { ClusterId } from './ids.ts';
 import type { Outage, Vm } from './records/virtual-machines.ts';
 import type { SimMs } from './units.ts';
 
@@ -13,6 +14,7 @@ const BEGINS: Partial<Record<FactName, string>> = {
   resourceFailed: 'Down',
   groupFailed: 'Down',
   groupStranded: 'Down',
+  groupStaysOffline: 'Down',
   groupTakenOver: 'Disk',
   groupOwnerChanged: 'Disk',
   vmStarting: 'Boot',
@@ -35,17 +37,38 @@ const HANDOVER_MS = 15_000;
 
 export type Step = { label: string; at: SimMs };
 
-export const stepsOf = (
-  vm: Vm,
-  { from, because, endedBy, planned }: Outage,
-  facts: readonly Fact[],
-): Step[] => {
-  const steps = [{ label: planned ? 'Unavailable' : 'Down', at: from }];
+const DETECTION = 'Detection';
+
+/** How a node is lost without the others being told. */
+const SILENT_LOSSES: ReadonlySet<FactName | undefined> = new Set<FactName>([
+  'hostPowerLost',
+  'hostStopError',
+  'serviceKilled',
+]);
+
+/** Whether the outage begins with a failure that the cluster has yet to notice, by heartbeats or by a health check. */
+const awaitsDetection = (vm: Vm, { from, because, planned }: Outage, facts: readonly Fact[]): boolean => {
+  const first = facts.find(({ id }) => id === because);
+  if (planned || vm.group === null || first?.at !== from) return false;
+  if (first.kind === 'guestHung') return vm.checkHeartbeat && vm.integration.heartbeat;
+  return (
+    first.kind === 'vmWorkerCrashed' || SILENT_LOSSES.has(facts.find(({ id }) => id === first.cause)?.kind)
+  );
+};
+
+/** `cluster` is that of the virtual machine, and can be left out if the events concern no other. */
+export const stepsOf = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?: ClusterId): Step[] => {
+  const { from, because, endedBy, planned } = outage;
+  const isUnnoticed = awaitsDetection(vm, outage, facts);
+  const steps = [{ label: planned ? 'Unavailable' : isUnnoticed ? DETECTION : 'Down', at: from }];
   for (const { id, at, kind, ids } of facts) {
-    if (id < because || id > (endedBy ?? id) || (ids.vm ? ids.vm !== vm.id : ids.group !== vm.group))
-      continue;
-    const label = BEGINS[kind];
+    if (at < from || id > (endedBy ?? id)) continue;
     const last = steps.at(-1)!;
+    const isOwn = id >= because + Number(isUnnoticed) && (ids.vm ? ids.vm === vm.id : ids.group === vm.group);
+    // A cluster that has stopped detects nothing.
+    const hasStopped =
+      kind === 'clusterDown' && last.label === DETECTION && ids.cluster === (cluster ?? ids.cluster);
+    const label = hasStopped ? 'Down' : isOwn ? BEGINS[kind] : undefined;
     if (label === undefined || label === last.label) continue;
     const isHandover = last.label === 'Saved' && label === 'Disk' && at - last.at < HANDOVER_MS;
     if (isHandover || at <= last.at) last.label = label;
@@ -61,6 +84,6 @@ export const phasesOf = (steps: readonly Step[], end: SimMs, isShared: boolean):
       // A shared volume stays where it is.
       label: label === 'Disk' && isShared ? 'Owner' : label,
       ms: (all[i + 1]?.at ?? end) - at,
-      tone: label === 'Down' ? 'error' : 'busy',
+      tone: label === 'Down' || label === DETECTION ? 'error' : 'busy',
     }))
     .filter(({ ms }) => ms > 0);

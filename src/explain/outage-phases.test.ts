@@ -22,7 +22,7 @@ describe('the phases of an outage', () => {
     const lab = opened();
     kill(lab.engine, 'HVNODE02');
     const expected = [
-      ['Down', 6_000],
+      ['Detection', 6_000],
       ['Disk', 4_500],
       ['Boot', 62_000],
       ['App', 30_000],
@@ -32,6 +32,25 @@ describe('the phases of an outage', () => {
       expect(lab.phases()).toEqual(expected);
     }
     expect(lab.phases({ facts: [] })).toEqual([['Down', 102_500]]);
+  });
+
+  it('given a loss of quorum, then detection ends with the cluster, and the rest counts like a stopwatch', () => {
+    const lab = opened();
+    for (const host of ['HVNODE02', 'HVNODE03', 'HVNODE04']) kill(lab.engine, host);
+    lab.after(133_700);
+    const state = lab.state();
+    const vm = state.tables.vms.get(lab.id)!;
+    expect(outagePhases(vm, vm.outage!, state)).toMatchObject([
+      { label: 'Detection', ms: 6_000 },
+      { label: 'Down', ms: 127_700, length: '2 min 7 s' },
+    ]);
+  });
+
+  it('given a hang that no cluster looks for, then there is no detection', () => {
+    const lab = opened();
+    lab.inject({ kind: 'guestHang', vm: lab.id });
+    lab.after(20_000);
+    expect(lab.phases()).toEqual([['Down', 20_000]]);
   });
 
   it('given a quick migration, then they are its three parts at every moment', () => {

@@ -1,9 +1,10 @@
 /** Where the time of an outage goes: its steps with their lengths, as `PhaseBar` shows them. */
-import { phasesOf, stepsOf, type OutagePhase, type Step } from '../domain/outage-steps.ts';
+import { phasesOf, stepsOf, type Step } from '../domain/outage-steps.ts';
 import type { Outage, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import { recoveryOf } from './recovery.ts';
+import type { Phase } from '../ui/phase-bar.tsx';
+import { elapsedText, recoveryOf } from './recovery.ts';
 import { applicationMs, migrationLeftMs, type Mirror } from './time-left.ts';
 
 /** Returns the steps that are to come and the expected end, as far as they can be known. */
@@ -32,12 +33,16 @@ export const outagePhases = (
   outage: Outage,
   state: Mirror & Pick<DatacenterState, 'facts'>,
   now: SimMs = state.at,
-): OutagePhase[] => {
+): Phase[] => {
   const isKnown = state.facts.some(({ id }) => id === outage.because);
-  const past = stepsOf(vm, outage, isKnown ? state.facts : []);
+  const cluster = vm.group ? state.tables.groups.get(vm.group)?.cluster : undefined;
+  const past = stepsOf(vm, outage, isKnown ? state.facts : [], cluster);
   const last = past.at(-1)!;
   if (outage.to === null && vm.migration !== null && last.label === 'Saved') last.label = 'Disk';
   const { steps, end } = outage.to === null ? expected(vm, state, now) : { steps: [], end: outage.to };
   const isShared = state.tables.luns.get(vm.luns[0])?.kind === 'csv';
-  return phasesOf([...past, ...steps], end, isShared);
+  const phases: Phase[] = phasesOf([...past, ...steps], end, isShared);
+  const running = outage.to === null && end === now ? phases.at(-1) : undefined;
+  // Rounded, it would be a second ahead of the stopwatch beside it.
+  return running ? phases.with(-1, { ...running, length: elapsedText(running.ms) }) : phases;
 };

@@ -1,9 +1,9 @@
 /** The rows of "Where the time goes": the virtual machines of the present failover or migrations, or else of the last. */
-import type { OutagePhase } from '../domain/outage-steps.ts';
 import type { VmId } from '../domain/ids.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { formatDuration } from '../format/format.ts';
+import type { Phase } from '../ui/phase-bar.tsx';
 import { outagePhases } from './outage-phases.ts';
 import { lastUnplanned, type Outage } from './outage.ts';
 import { elapsedText, leftText, recoveryOf } from './recovery.ts';
@@ -11,7 +11,7 @@ import { elapsedText, leftText, recoveryOf } from './recovery.ts';
 export type TimeRow = {
   id: VmId;
   name: string;
-  phases: OutagePhase[];
+  phases: Phase[];
   /** Left out when it is over. */
   elapsedMs?: number;
   note: string;
@@ -23,7 +23,7 @@ const MOST = 4;
 const rowOf = (
   vm: Vm,
   { from, to }: Pick<VmOutage, 'from' | 'to'>,
-  phases: OutagePhase[],
+  phases: Phase[],
   state: DatacenterState,
 ): TimeRow => {
   const row = { id: vm.id, name: vm.name, phases };
@@ -51,7 +51,7 @@ const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] =>
       state,
     );
   const pausedAt = savedAt ?? Math.max(state.at, startedAt + predicted.saveMs);
-  const phases: OutagePhase[] = [
+  const phases: Phase[] = [
     { label: 'Copy memory while running', ms: pausedAt - startedAt, tone: 'busy' },
     { label: 'Pause', ms: endedAt === null ? predicted.ownerMs : endedAt - pausedAt, tone: 'busy' },
   ];

@@ -1,7 +1,8 @@
 import { formatDuration } from '../format/format.ts';
 import './phase-bar.css';
 
-export type Phase = { label: string; ms: number; tone?: 'error' | 'busy' };
+/** `length` is shown instead of the rounded `ms`. */
+export type Phase = { label: string; ms: number; length?: string; tone?: 'error' | 'busy' };
 
 type PhaseBarProps = {
   label: string;
@@ -12,7 +13,8 @@ type PhaseBarProps = {
   scaleMs?: number;
 };
 
-const textOf = ({ label, ms }: Phase): string => `${label} ${formatDuration(ms)}`;
+const lengthOf = ({ ms, length }: Phase): string => length ?? formatDuration(ms);
+const textOf = (phase: Phase): string => `${phase.label} ${lengthOf(phase)}`;
 const share = (part: number, whole: number): string => `${Math.min(100, (100 * part) / (whole || 1))}%`;
 const sum = (phases: readonly Phase[]): number => phases.reduce((total, { ms }) => total + ms, 0);
 
@@ -33,7 +35,7 @@ export function PhaseBar({ label, phases, elapsedMs = Infinity, scaleMs }: Phase
             title={textOf(phase)}
           >
             <span className="ui-if-room">
-              <span>{phase.label}</span> <span>{formatDuration(phase.ms)}</span>
+              <span>{phase.label}</span> <span>{lengthOf(phase)}</span>
             </span>
           </span>
         );

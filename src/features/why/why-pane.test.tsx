@@ -42,7 +42,7 @@ describe('why a VM was down', () => {
     expect(back.find((line) => line.includes('NODE2 missed 5 heartbeats in a row'))).toContain('5 s later');
     expect(back.find((line) => line.includes('NODE2 was removed'))).toContain('(event 1135)');
     expect(
-      screen.getByRole('img', { name: 'Downtime of VM02: Down 6 s, Disk 4.5 s, Boot 1 min 2 s, App 30 s' }),
+      screen.getByRole('img', { name: 'Downtime of VM02: Detection 6 s, Disk 4.5 s, Boot 1 min 2 s, App 30 s' }),
     ).toBeTruthy();
     expect(back.at(-1)).toContain('VM02 is available');
     expect(await lines('Good to know')).toEqual([expect.stringContaining('use quick migration')]);

@@ -10,7 +10,6 @@ import { useScope } from '../../store/use-scope.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
@@ -20,6 +19,7 @@ import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { outageColumns } from './outage-columns.tsx';
+import { OutageSum } from './outage-sum.tsx';
 import './outages.css';
 
 type OutagesViewProps = ViewProps & {
@@ -44,13 +44,6 @@ const sumOf = (rows: readonly ListedOutage[]): Downtime => {
   const planned = rows.filter((row) => row.planned);
   const ms = (some: readonly ListedOutage[]) => some.reduce((sum, row) => sum + row.ms, 0);
   return { outages: rows.length, ms: ms(rows), planned: planned.length, plannedMs: ms(planned) };
-};
-
-const sumText = ({ outages, ms, plannedMs }: Downtime, listed: number): string => {
-  const planned = plannedMs > 0 ? `, ${formatDuration(plannedMs)} of it planned` : '';
-  const dropped =
-    outages > listed ? `; the oldest ${formatCount(outages - listed)} are no longer listed` : '';
-  return `${formatQuantity(outages, 'outage')}, ${formatDuration(ms)} of downtime${planned}${dropped}`;
 };
 
 /** The rows of what is chosen in the tree, or of the one machine that a link named. */
@@ -152,7 +145,7 @@ export function OutagesView(props: OutagesViewProps) {
           {rows.length > 0 && (
             <p className="outages-note ui-muted">
               {where !== '' && <strong>Only {where}: </strong>}
-              <span>{isLoading ? 'Loading outages…' : sumText(sum, rows.length)}</span>{' '}
+              <span>{isLoading ? 'Loading outages…' : <OutageSum sum={sum} rows={rows} />}</span>{' '}
               {where !== '' && <LinkButton onClick={showAll}>Show all outages</LinkButton>}
             </p>
           )}

@@ -50,6 +50,10 @@ export function BranchesDialog({ onContinue, onCompare, onClose }: BranchesDialo
           />
         ))}
       </ul>
+      <p className="ui-muted">
+        Outage is the time in which a failure kept at least one virtual machine down. Compare shows downtime,
+        which is summed over all virtual machines.
+      </p>
     </Dialog>
   );
 }

@@ -38,5 +38,8 @@ export const useLanes = (outline: Outline | undefined, isExact = true): BranchLa
   });
 };
 
+/** The time on the clock during which something was down. Compare sums the downtime of the virtual machines instead. */
 export const resultText = ({ outageMs, listedFrom }: Lane): string =>
-  outageMs === 0 ? 'No unplanned outage' : `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} down`;
+  outageMs === 0
+    ? 'No unplanned outage'
+    : `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} of outage`;

@@ -124,28 +124,3 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     subject: '',
   };
 };
-
-/** Of a cluster that falls apart, the smaller side loses quorum, and the cluster continues on the other one. */
-const APART: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
-  'partition',
-  'split',
-  'trunkLoss',
-  'pairLoss',
-]);
-
-/** The cause of an outage, and the loss of quorum where that made it worse: as clauses, or the first one as a sentence. */
-export const causeTexts = (
-  chain: readonly Fact[],
-  planned: boolean,
-  nameOf: NameOf,
-  first: 'text' | 'sentence',
-): string[] => {
-  const [root] = chain;
-  if (!root) return [];
-  if (planned) return [(first === 'text' ? factText : factSentence)(root, nameOf)];
-  const cause = causeOf(chain, nameOf)!;
-  const lost = chain.find(({ kind }) => kind === 'quorumLost');
-  const { votes = 0, total = 0 } = (lost?.data ?? {}) as Record<string, number>;
-  const isCutOff = APART.has(cause.fault) && votes * 2 < total;
-  return lost && !isCutOff && lost.id !== cause.id ? [cause[first], factText(lost, nameOf)] : [cause[first]];
-};

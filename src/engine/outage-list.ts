@@ -1,7 +1,7 @@
 /** The list of outages, and why there was one. */
-import { causeTexts } from '../domain/causes.ts';
 import { FACTS } from '../domain/facts.ts';
 import type { FactId, VmId } from '../domain/ids.ts';
+import { outageCause } from '../domain/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../domain/records/outages.ts';
 import type { Outage } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -10,6 +10,7 @@ import { chainOf, factOf, factsSince } from './kernel/history.ts';
 import { addDowntime } from './kernel/outages.ts';
 import type { World } from './kernel/world.ts';
 import { nameIn } from './names.ts';
+import { circumstancesIn } from './outage-circumstances.ts';
 
 const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id);
 
@@ -24,10 +25,13 @@ const outagesOf = (world: World, vm: VmId | undefined): (Outage & { vm: VmId; re
 /** The cause in words, from facts that are remembered as long as the outage is. */
 export const causeIn = (world: World) => {
   const nameOf = nameIn(world);
-  return ({ because, planned, reasons }: Outage & { reasons?: FactId[] }): string => {
+  const circumstancesOf = circumstancesIn(world);
+  return (outage: Outage & { vm: VmId; reasons?: FactId[] }): string => {
+    const { because, planned, reasons } = outage;
     const known =
       reasons?.flatMap((id) => factOf(world.history, id) ?? []) ?? chainOf(world.history, because);
-    return causeTexts(known, planned, nameOf, 'sentence').join('; then ');
+    const cause = outageCause(known, { planned, circumstances: circumstancesOf(outage, known) }, nameOf);
+    return cause?.sequel ? `${cause.sentence}. ${cause.sequel}` : (cause?.sentence ?? '');
   };
 };
 
@@ -100,5 +104,6 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
   const truncated = chain.length === 0 || chain[0].cause !== 0;
   const { from: began, to, planned, because, endedBy, memory } = outage;
   const plain = { from: began, to, planned, because, endedBy, ...(memory && { memory }) };
-  return { vm: id, outage: plain, causes, recovery, truncated };
+  const circumstances = circumstancesIn(world)({ ...outage, vm: id }, causes);
+  return { vm: id, outage: { ...plain, circumstances }, causes, recovery, truncated };
 };

@@ -10,8 +10,7 @@ import type { DepartureChoice } from '../domain/maintenance.ts';
 import type { ResourcePolicies } from '../domain/policies.ts';
 import type { HostDraw } from '../domain/power.ts';
 import type { EntityOf, Kind } from '../domain/records.ts';
-import type { Downtime, ListedOutage } from '../domain/records/outages.ts';
-import type { Outage } from '../domain/records/virtual-machines.ts';
+import type { Downtime, ExplainedOutage, ListedOutage } from '../domain/records/outages.ts';
 import type { ToldPlan } from '../domain/recovery-plan.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
@@ -43,7 +42,7 @@ export const VM_STATE_CLASSES: readonly VmStateClass[] = [
 export type Why = {
   vm: VmId;
   /** The open outage, else the last one; null for a VM that was never down. */
-  outage: Outage | null;
+  outage: ExplainedOutage | null;
   /** From the first cause to the loss of service. */
   causes: Fact[];
   /** From the loss of service on: what was done for this VM, in order; also the chain that leads to its start. */

@@ -19,7 +19,15 @@ import { outageSchema, predictedSchema } from './virtual-machine.ts';
 export const whySchema = z
   .object({
     vm: vmId,
-    outage: outageSchema.nullable().meta({ description: 'The current outage, or else the last one' }),
+    outage: outageSchema
+      .extend({
+        circumstances: z.array(factSchema).meta({
+          description:
+            'Events beside the chain of causes: other faults that took away a spare connection or a missing vote, and the stop of the cluster',
+        }),
+      })
+      .nullable()
+      .meta({ description: 'The current outage, or else the last one' }),
     causes: z.array(factSchema).meta({ description: 'From the first cause to the loss of service' }),
     recovery: z.array(factSchema).meta({ description: 'How the virtual machine became available again' }),
     truncated: z.boolean(),

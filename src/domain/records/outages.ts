@@ -1,4 +1,5 @@
 /** Outages of virtual machines that are over, as the datacenter remembers them beside the machines. */
+import type { Fact } from '../facts.ts';
 import type { FactId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import type { Outage } from './virtual-machines.ts';
@@ -8,6 +9,14 @@ export type PastOutage = Outage & {
   to: SimMs;
   /** Facts that name the cause, the root first. They are kept for as long as the outage is. */
   reasons: FactId[];
+};
+
+export type ExplainedOutage = Outage & {
+  /**
+   * Events beside its chain of causes, in order: other faults that took away a spare connection or a missing vote, and the
+   * stop of its cluster with the loss of quorum behind it.
+   */
+  circumstances: Fact[];
 };
 
 /** An outage as lists show it, over or not. */

@@ -42,7 +42,9 @@ describe('why a VM was down', () => {
     expect(back.find((line) => line.includes('NODE2 missed 5 heartbeats in a row'))).toContain('5 s later');
     expect(back.find((line) => line.includes('NODE2 was removed'))).toContain('(event 1135)');
     expect(
-      screen.getByRole('img', { name: 'Downtime of VM02: Detection 6 s, Disk 4.5 s, Boot 1 min 2 s, App 30 s' }),
+      screen.getByRole('img', {
+        name: 'Downtime of VM02: Detection 6 s, Disk 4.5 s, Boot 1 min 2 s, App 30 s',
+      }),
     ).toBeTruthy();
     expect(back.at(-1)).toContain('VM02 is available');
     expect(await lines('Good to know')).toEqual([expect.stringContaining('use quick migration')]);
@@ -65,7 +67,9 @@ describe('why a VM was down', () => {
     runUntil(30_000);
     ask('VM01');
     expect(
-      await screen.findByText(/quorum was lost: 2 of 4 votes, 3 needed/, { selector: '.why-summary *' }),
+      await screen.findByText(
+        /NODE2 and NODE3 lost power\. The cluster then lost quorum: it had 2 of 4 votes and needed 3\.$/,
+      ),
     ).toBeTruthy();
     expect(screen.getByText(/CLUSTER1 has no quorum, so it runs no virtual machines/)).toBeTruthy();
     const helped = await lines('Good to know');

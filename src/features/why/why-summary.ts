@@ -1,9 +1,9 @@
-/** An outage in one sentence. */
+/** An outage in one or two sentences. */
 import { elapsedText } from '../../explain/recovery.ts';
-import { causeTexts } from '../../domain/causes.ts';
 import type { NameOf } from '../../domain/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
+import { outageCause } from '../../domain/outage-cause.ts';
+import type { ExplainedOutage } from '../../domain/records/outages.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -11,7 +11,7 @@ import { formatDuration } from '../../format/format.ts';
 type Words = { name: string; nameOf: NameOf; clock: ClockText; now: SimMs };
 
 export const whySummary = (
-  { outage, causes }: { outage: Outage; causes: readonly Fact[] },
+  { outage, causes }: { outage: ExplainedOutage; causes: readonly Fact[] },
   { name, nameOf, clock, now }: Words,
 ): string => {
   const length =
@@ -20,9 +20,9 @@ export const whySummary = (
     outage.to === null
       ? `${name} has been unavailable since ${clock(outage.from)} (${length})`
       : `${name} was unavailable from ${clock(outage.from)} to ${clock(outage.to)} (${length})`;
-  const because = causeTexts(causes, outage.planned, nameOf, 'text');
-  if (because.length === 0) return `${time}.`;
+  const cause = outageCause(causes, outage, nameOf);
+  if (!cause) return `${time}.`;
   return outage.planned
-    ? `${time}. This downtime was planned (${because.join('; ')}).`
-    : `${time}, because ${because.join('; then ')}.`;
+    ? `${time}. This downtime was planned (${cause.clause}).`
+    : `${time}, because ${cause.clause}. ${cause.sequel}`.trimEnd();
 };

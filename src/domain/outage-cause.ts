@@ -1,0 +1,95 @@
+/** The cause of an outage in words, for Why?, the list of outages and the report. */
+import { causeOf, type Cause } from './causes.ts';
+import { factSentence, factText, type NameOf } from './fact-text.ts';
+import type { Fact } from './facts.ts';
+import type { FaultKind } from './faults.ts';
+import { listed } from './listed.ts';
+import { networkPhrase } from './network-phrase.ts';
+import type { ExplainedOutage } from './records/outages.ts';
+
+/** The kind of fault that an event injected, or null. */
+export const faultOf = ({ kind, data }: Fact): FaultKind | null =>
+  kind === 'faultInjected' ? (data?.kind as FaultKind) : null;
+
+/** The lasting faults that cost a cluster a vote, and whose vote it is. */
+export const FAULTS_OF_VOTES: Partial<Record<FaultKind, 'node' | 'witness'>> = {
+  nodePowerLoss: 'node',
+  partition: 'node',
+  split: 'node',
+  trunkLoss: 'node',
+  witnessDiskFail: 'witness',
+  witnessShareDown: 'witness',
+  witnessSlow: 'witness',
+};
+
+const APART: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
+  'partition',
+  'split',
+  'trunkLoss',
+  'pairLoss',
+  'routeLoss',
+  'heartbeatJitter',
+  'nicFailure',
+  'networkDown',
+]);
+
+/** Whether an event is a fault that can separate running nodes. The cluster may then continue on the other side. */
+export const separatesNodes = (fact: Fact): boolean => APART.has(faultOf(fact));
+
+/** Faults of one kind on several objects share their verb: "NODE2 and NODE4 lost power". */
+const clausesOf = (causes: readonly Cause[], nameOf: NameOf): string[] => {
+  const subjects = new Map<string, Set<string>>();
+  for (const { fault, ids, subject, text } of causes) {
+    const name = fault === 'networkDown' ? networkPhrase(nameOf(ids.network!)) : subject;
+    const predicate = text.slice(name.length);
+    subjects.set(predicate, (subjects.get(predicate) ?? new Set<string>()).add(name));
+  }
+  return Array.from(
+    subjects,
+    ([predicate, names]) =>
+      listed([...names]) + (names.size > 1 ? predicate.replace(/^ was /, ' were ') : predicate),
+  );
+};
+
+const quorumSentence = ({ data }: Fact, isSplit: boolean): string => {
+  const { votes, total, need } = data as Record<string, number>;
+  if (total === 1) return 'The cluster then lost quorum, because only its witness disk had a vote.';
+  return isSplit
+    ? `The cluster then lost quorum: no side had the ${need} votes that it needed.`
+    : `The cluster then lost quorum: it had ${votes} of ${total} votes and needed ${need}.`;
+};
+
+export type CauseText = {
+  /** Can stand after "because". */
+  clause: string;
+  /** The same with a capital letter, and without a period. */
+  sentence: string;
+  /** A whole sentence on the loss of quorum that followed, or empty. */
+  sequel: string;
+};
+
+/** Returns undefined if no event of the chain is known any more. */
+export const outageCause = (
+  chain: readonly Fact[],
+  { planned, circumstances }: Pick<ExplainedOutage, 'planned' | 'circumstances'>,
+  nameOf: NameOf,
+): CauseText | undefined => {
+  const [root] = chain;
+  if (!root) return undefined;
+  if (planned) return { clause: factText(root, nameOf), sentence: factSentence(root, nameOf), sequel: '' };
+  const faults = circumstances.filter(faultOf);
+  const causes = [causeOf(chain, nameOf)!, ...faults.map((fact) => causeOf([fact], nameOf)!)].sort(
+    (a, b) => a.id - b.id,
+  );
+  const clause = listed(clausesOf(causes, nameOf));
+  const isApart = [root, ...faults].some(separatesNodes);
+  const own = chain.find(({ kind }) => kind === 'quorumLost');
+  // The stop of the cluster is forgotten before the chain is.
+  const lost = circumstances.find(({ kind }) => kind === 'quorumLost') ?? (isApart ? undefined : own);
+  const isTold = lost !== undefined && !clause.includes(factText(lost, nameOf));
+  return {
+    clause,
+    sentence: causes[0].sentence.charAt(0) + clause.slice(1),
+    sequel: isTold ? quorumSentence(lost, isApart && own !== undefined) : '',
+  };
+};

@@ -49,11 +49,11 @@ const proved = async (shape: Shape, orders: ScenarioOrder[]) => {
 };
 
 describe('what would have helped', () => {
-  it('given quorum that is still lost, then a witness saves all of the outage that was run', async () => {
+  it('given quorum that is still lost, then a witness saves all of the outage so far, and no more', async () => {
     const lines = await proved({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' }, [kill('NODE2')]);
     expect(lines).toContainEqual(
       expect.stringMatching(
-        /^Saves (14 min \d+ s).*a witness: no downtime instead of \1, counted until 08:15:00/,
+        /^Saves (4 min \d+ s).*a witness for CLUSTER1: no downtime instead of \1, counted until 08:05:00/,
       ),
     );
   });

@@ -25,9 +25,15 @@ export const CHANGES = {
   },
   witness: {
     of: 'clusters',
-    label: 'Votes for nodes and a witness',
-    phrase: 'With votes for the nodes of {name} and a witness',
-    summary: 'Node Majority gets a file share witness. Disk Only becomes Node and Disk Majority.',
+    label: 'Add a witness',
+    phrase: 'With a witness for {name}',
+    summary: 'Node Majority becomes Node and File Share Majority.',
+  },
+  nodeVotes: {
+    of: 'clusters',
+    label: 'Votes for the nodes',
+    phrase: 'With votes for the nodes of {name}',
+    summary: 'Disk Only becomes Node and Disk Majority.',
   },
   r2: {
     of: 'clusters',

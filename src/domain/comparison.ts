@@ -51,8 +51,17 @@ export type Incident = { vm: string; causedAt: SimMs; from: SimMs; to: SimMs | n
 
 export type Measured = { downtimeMs: SimMs; isStillDown: boolean };
 
-/** The downtime of one virtual machine in the same period, without a change (left) and with it (right). */
-export type Saving = Pair<Measured> & { from: SimMs; until: SimMs; refused: number };
+/** The downtime in one period, without a change (left) and with it (right). */
+export type Saving = Pair<Measured> & {
+  from: SimMs;
+  until: SimMs;
+  refused: number;
+  /**
+   * The same up to a later time, without new actions, if the period may end during an outage. It tells whether the outage
+   * would end sooner, but is no saving: that downtime has not occurred.
+   */
+  continued: (Pair<Measured> & { until: SimMs }) | null;
+};
 
 export type Proof = { change: Change } & (Saving | NotApplicable);
 

@@ -3,7 +3,7 @@ import type { Change } from './changes.ts';
 import type { Saving } from './comparison.ts';
 import type { Fact } from './facts.ts';
 import type { VmId } from './ids.ts';
-import type { Outage } from './records/virtual-machines.ts';
+import type { ExplainedOutage } from './records/outages.ts';
 import type { Scenario } from './scenario.ts';
 import type { SimMs } from './units.ts';
 
@@ -35,7 +35,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   /** The longest downtime first. */
   machines: MachineDowntime[];
   /** The longest outages with their events, from which the changes to try are chosen. */
-  longest: { vm: VmId; outage: Outage; causes: Fact[]; recovery: Fact[] }[];
+  longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[] }[];
   /** When the incident began. A cause can precede its outage, and so the period. */
   beganAt: SimMs;
   /** False if the history led to another result than it did when it was written. */
@@ -43,7 +43,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
 };
 
 /** The downtime of all virtual machines together, without and with a change. */
-export type TotalSaving = Saving & { change: Change };
+export type TotalSaving = Saving & { change: Change; continued: NonNullable<Saving['continued']> };
 
 /** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */
 export type NoLink = { because: 'too-large' | 'not-repeatable' };

@@ -2,19 +2,30 @@
 import { causeOf, type Cause } from '../domain/causes.ts';
 import { CHANGES, type Change, type ChangeKind } from '../domain/changes.ts';
 import type { Incident } from '../domain/comparison.ts';
-import { pathsOf } from '../domain/fabrics.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import { couldRunServerCore } from '../domain/guests.ts';
-import type { Cluster } from '../domain/records/failover-cluster.ts';
-import type { Host, StorageArray } from '../domain/records/hardware.ts';
+import type { ArrayId } from '../domain/ids.ts';
+import type { StorageArray } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { canGrow } from '../domain/virtual-disks.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import type { Told } from './advice.ts';
+import { designOf, type Told } from './advice.ts';
+import {
+  hasFastestStorage,
+  hasGrowingDisks,
+  hasGuestTeam,
+  hasSameProcessors,
+  hasSecondPath,
+  hostsOf,
+  ownersOf,
+  policiesIn,
+  sharesLun,
+  type Design,
+} from './design.ts';
 
 const NODE_LOST: ChangeKind[] = ['highlyAvailable', 'oneMoreNode', 'serverCore'];
+const MORE_VOTES: ChangeKind[] = ['witness', 'nodeVotes', 'oneMoreNode'];
 
 const BY_FAULT: Partial<Record<FaultKind, ChangeKind[]>> = {
   nodePowerLoss: ['evacuation', ...NODE_LOST],
@@ -42,14 +53,14 @@ const BY_FAULT: Partial<Record<FaultKind, ChangeKind[]>> = {
 };
 
 const BY_EVENT: Partial<Record<FactName, ChangeKind[]>> = {
-  quorumLost: ['witness', 'oneMoreNode'],
+  quorumLost: MORE_VOTES,
   arbitrationStarted: ['oneMoreNode'],
   migrationStarted: ['liveMigration', 'fasterStorage', 'lessMemory'],
   groupStranded: ['allOwners', 'oneMoreNode'],
   vmStateUnfit: ['sameProcessors', 'processorCompatibility'],
   vmRestoreFailed: ['sameProcessors', 'processorCompatibility'],
   vmStartFailed: ['moreMemory', 'oneMoreNode'],
-  vmTerminated: ['saveWhenOffline'],
+  vmNotShutDown: ['saveWhenOffline'],
 };
 
 const ofCause = ({ fault, ids }: Cause, { networks }: Tables): ChangeKind[] => {
@@ -61,46 +72,60 @@ const ofCause = ({ fault, ids }: Cause, { networks }: Tables): ChangeKind[] => {
   return fault === 'nicFailure' ? ['teamedAdapters'] : [];
 };
 
-type Setting = { vm: Vm; host: Host; cluster?: Cluster; array?: StorageArray; tables: Tables };
+type Setting = Design & { array: StorageArray };
 
-const neighborsOf = ({ vm, tables }: Setting): Vm[] =>
-  vm.luns.flatMap((lun) => tables.luns.get(lun)!.vms).map((id) => tables.vms.get(id)!);
-
-/** Leaves out changes that the datacenter obviously has already, or that cannot concern the virtual machine. */
+/** Leaves out changes that the datacenter has by now, or that cannot concern the virtual machine. */
 const IS_WORTH_A_RUN: Partial<Record<ChangeKind, (setting: Setting) => boolean>> = {
   highlyAvailable: ({ vm }) => vm.group === null,
   evacuation: ({ vm }) => vm.group !== null,
   oneMoreNode: ({ vm }) => vm.group !== null,
   serverCore: ({ vm, host }) => couldRunServerCore(vm) || (vm.group === null && host.install === 'Full'),
-  witness: ({ cluster }) => cluster?.quorumModel === 'NM' || cluster?.quorumModel === 'DO',
-  secondPath: ({ host }) => pathsOf(host).of === 1,
-  separateLun: (setting) => neighborsOf(setting).some(({ id }) => id !== setting.vm.id),
-  fixedDisks: (setting) => neighborsOf(setting).some(({ disks }) => disks.some(({ type }) => canGrow(type))),
-  secondController: ({ array }) => array?.controllers === 1,
+  witness: ({ cluster }) => cluster?.quorumModel === 'NM',
+  nodeVotes: ({ cluster }) => cluster?.quorumModel === 'DO',
+  secondPath: (setting) => !hasSecondPath(setting),
+  fasterStorage: (setting) => !hasFastestStorage(setting),
+  teamedAdapters: (setting) => !hasGuestTeam(setting),
+  sameProcessors: (setting) => !hasSameProcessors(setting),
+  separateLun: sharesLun,
+  fixedDisks: hasGrowingDisks,
+  secondController: ({ array }) => array.controllers === 1,
+  raid6: ({ array }) => array.raid !== 'RAID-6',
+  allOwners: (setting) => ownersOf(setting).length < hostsOf(setting).length,
   heartbeatMonitoring: ({ vm }) => vm.group !== null && !vm.checkHeartbeat,
   processorCompatibility: ({ vm }) => vm.group !== null && !vm.cpuCompatibility,
+  separateMonitor: (setting) => setting.vm.group !== null && !policiesIn(setting).separateMonitor,
+  saveWhenOffline: ({ vm }) => vm.group !== null && vm.offlineAction !== 'save',
   lessMemory: ({ vm }) => vm.dynamicMemory === null,
 };
 
-export const changesToTry = ({ causes, recovery }: Told, vm: Vm, tables: Tables): Change[] => {
-  const cause = causeOf(causes, nameOfIn(tables));
-  const host = tables.hosts.get(cause?.ids.host ?? vm.lastHost)!;
-  const cluster = host.cluster ? tables.clusters.get(host.cluster) : undefined;
-  const array = cause?.ids.array && tables.arrays.get(cause.ids.array);
-  const kinds = new Set([
-    ...(cause ? ofCause(cause, tables) : []),
-    ...[...causes, ...recovery].flatMap(({ kind }) => BY_EVENT[kind] ?? []),
-  ]);
-  // An evacuated node stays on and keeps its vote, which would pass for a saving.
-  if ([...causes, ...recovery].some(({ kind }) => kind === 'quorumLost')) kinds.delete('evacuation');
-  return [...kinds]
-    .filter((kind) => IS_WORTH_A_RUN[kind]?.({ vm, host, cluster, array, tables }) ?? true)
+/** `arrayId` is that of the array that failed, if one did. */
+const changesOf = (kinds: Iterable<ChangeKind>, design: Design, arrayId?: ArrayId): Change[] => {
+  const { vm, cluster, tables } = design;
+  const array = tables.arrays.get(arrayId ?? tables.luns.get(vm.luns[0])!.array)!;
+  return [...new Set(kinds)]
+    .filter((kind) => IS_WORTH_A_RUN[kind]?.({ ...design, array }) ?? true)
     .flatMap((kind): Change[] => {
       const { of } = CHANGES[kind];
       if (of === null) return [{ kind }];
       const target = { clusters: cluster, arrays: array, vms: vm }[of];
       return target ? [{ kind, name: target.name }] : [];
     });
+};
+
+/** The changes that address what took a virtual machine down. */
+export const changesToTry = (told: Told, vm: Vm, tables: Tables): Change[] => {
+  const cause = causeOf(told.causes, nameOfIn(tables));
+  const events = [...told.causes, ...told.outage.circumstances, ...told.recovery].map(({ kind }) => kind);
+  const kinds = new Set([
+    ...(cause ? ofCause(cause, tables) : []),
+    ...events.flatMap((kind) => BY_EVENT[kind] ?? []),
+  ]);
+  const [isStopped, isOutvoted] = [events.includes('clusterDown'), events.includes('quorumLost')];
+  // An evacuated node stays on and keeps its vote, which would pass for a saving.
+  if (isStopped || isOutvoted || told.outage.planned) kinds.delete('evacuation');
+  // All nodes were lost. An added one has no faults, which would pass for a saving, too.
+  if (isStopped && !isOutvoted) kinds.delete('oneMoreNode');
+  return changesOf(kinds, designOf(told, vm, tables), cause?.ids.array);
 };
 
 export const incidentOf = ({ outage: { from, to }, causes }: Told, { name }: Vm): Incident => ({

@@ -1,7 +1,7 @@
 /** Advice about a hang depends on whether a cluster monitors the virtual machine, and how. */
 import { describe, expect, it } from 'vitest';
-import type { Cause } from '../domain/causes.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
+import { designAround } from './design.ts';
 import { PREVENTION } from './prevention.ts';
 import { openDatacenter, type DatacenterName } from './testing/datacenter.ts';
 
@@ -9,7 +9,7 @@ const adviceIn = (datacenter: DatacenterName, change: Partial<Vm>): string => {
   const { tables } = openDatacenter(datacenter).state();
   const clustered = [...tables.vms.values()].find(({ group }) => group !== null)!;
   const advice = PREVENTION.guestHang as (victim: object) => string;
-  return advice({ vm: { ...clustered, ...change }, cause: {} as Cause, tables });
+  return advice(designAround({ ...clustered, ...change }, tables.hosts.get(clustered.lastHost)!, tables));
 };
 
 describe('what helps against a hang of a guest', () => {

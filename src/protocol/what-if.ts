@@ -18,7 +18,7 @@ type WhatIfQuestions = {
   prove: { args: { history: SavedHistory; incident: Incident; changes: readonly Change[] }; answer: Proof[] };
   report: { args: { history: SavedHistory; period: Period }; answer: Report };
   savings: {
-    args: { history: SavedHistory; period: Period; changes: readonly Change[] };
+    args: { history: SavedHistory; period: Period & Pick<Report, 'beganAt'>; changes: readonly Change[] };
     answer: TotalSaving[];
   };
 };

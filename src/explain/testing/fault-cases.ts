@@ -63,10 +63,10 @@ const MIRROR_LEFT = {
   next: null,
 } as const;
 
-const SECOND_NETWORK = 'second cluster network';
+const SEPARATE_NETWORKS = 'share no switch, cable or firewall';
 
 export const FAULT_CASES: Record<FaultKind, FaultCase> = {
-  nodePowerLoss: nodeLost('{host} lost power', 'use quick migration', {
+  nodePowerLoss: nodeLost('{host} lost power', 'Before a planned outage', {
     problem: '{host} has no power',
     host: 'Not Responding',
   }),
@@ -87,16 +87,16 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   patchDrift: harmless('{host} has updates that the other nodes do not have'),
   nicFailure: harmless('{host} has no link to {network}', 'Needs Attention'),
   networkDown: harmless('{network} is down: no host has a link to it', 'Needs Attention'),
-  partition: nodeLost('{host} was cut off from the other nodes', SECOND_NETWORK, {
+  partition: nodeLost('{host} was cut off from the other nodes', SEPARATE_NETWORKS, {
     problem: '{host} is cut off from the other nodes',
   }),
-  split: nodeLost('{host} lost contact with the other nodes', SECOND_NETWORK, {
+  split: nodeLost('{host} lost contact with the other nodes', SEPARATE_NETWORKS, {
     problem: '{host} is cut off from the other nodes',
   }),
   trunkLoss: nodeLost('trunk between the switches was cut', 'second trunk', {
     problem: '{host} is cut off from the other nodes',
   }),
-  pairLoss: nodeLost('{host} and {other} lost contact with each other', SECOND_NETWORK, {
+  pairLoss: nodeLost('{host} and {other} lost contact with each other', SEPARATE_NETWORKS, {
     problem: '{host} and {other} cannot reach each other',
   }),
   routeLoss: harmless('{host} and {other} cannot reach each other on {network}', 'Needs Attention'),
@@ -110,7 +110,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     problem: '{host} cannot reach {lun}',
     in: SHARED,
   }),
-  lunLost: nodeLost('{lun} can no longer be reached from any host', 'its own LUN', {
+  lunLost: nodeLost('{lun} can no longer be reached from any host', 'keep a backup', {
     problem: '{lun} cannot be reached from any host',
     host: 'OK',
     machine: 'Stopped',

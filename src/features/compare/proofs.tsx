@@ -5,7 +5,7 @@ import { changePhrase, CHANGES, type Change } from '../../domain/changes.ts';
 import type { CompareRequest, Incident, Proof } from '../../domain/comparison.ts';
 import { FACTS } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -22,10 +22,11 @@ export type ProofsProps = {
 };
 
 const rankOf = (proof: Proof): number =>
-  'reason' in proof ? Number.MAX_SAFE_INTEGER : proof.right.downtimeMs;
+  'reason' in proof ? Number.MAX_SAFE_INTEGER : (proof.continued ?? proof).right.downtimeMs;
 
 export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
   const { transporter } = useClient();
+  const store = useStore();
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const branch = useDatacenter((state) => state.branch);
   // Each new action can change how an outage ends.
@@ -34,7 +35,9 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
   );
   const key = JSON.stringify([run, branch, incident, changes, lastAction]);
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
-    const history = await fetchHistory(transporter, branch);
+    const { past, at } = store.getState();
+    // In the past, an outage that is shown as open must not be measured up to its later end.
+    const history = await fetchHistory(transporter, branch, past && incident.to === null ? at : undefined);
     return whatIf.ask('prove', { history, incident, changes }, onProgress).finally(whatIf.close);
   });
 
@@ -53,6 +56,8 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
         <LinkButton onClick={state.retry}>Try again</LinkButton>
       </p>
     );
+  if (state.value.length === 0)
+    return <p className="ui-muted">None of the changes that Failover Lab can test applies here.</p>;
   return (
     <>
       <ul className="proofs">
@@ -63,7 +68,10 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
           ))}
       </ul>
       {incident.to === null && (
-        <p className="ui-muted">The outage is not over. These runs continue it without new actions.</p>
+        <p className="ui-muted">
+          The outage is not over. Only the downtime so far can be saved; the runs continue it without new
+          actions.
+        </p>
       )}
     </>
   );
@@ -88,7 +96,9 @@ function ProofLine({ proof, onCompare }: { proof: Proof } & Pick<ProofsProps, 'o
       <span>
         {changePhrase(change)}: {savingText(proof, clock)}
       </span>
-      <LinkButton onClick={() => onCompare({ change, from: proof.from, until: proof.until })}>
+      <LinkButton
+        onClick={() => onCompare({ change, from: proof.from, until: (proof.continued ?? proof).until })}
+      >
         Show in Compare<span className="ui-visually-hidden">: {label}</span>
       </LinkButton>
     </li>

@@ -1,5 +1,5 @@
 /** Comparisons and proofs in words. */
-import type { Comparison, Outcome, Pair, Saving } from '../../domain/comparison.ts';
+import type { Comparison, Measured, Outcome, Pair, Saving } from '../../domain/comparison.ts';
 import { SIDES } from '../../domain/comparison.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
@@ -28,7 +28,7 @@ export const resultSentence = (comparison: Comparison, opening: string): string 
   if (differences.length === 0) return `${opening}, the result is the same for every virtual machine.`;
   if (left.downtimeMs === right.downtimeMs)
     return `${opening}, total downtime is the same, but the result differs for ${formatQuantity(differences.length, 'virtual machine')}.`;
-  return `${opening}, all virtual machines together have ${gapText(comparison)} downtime: ${downtimeText(right.downtimeMs)} instead of ${downtimeText(left.downtimeMs)}.`;
+  return `${opening}, there is ${gapText(comparison)} downtime, summed over all virtual machines: ${downtimeText(right.downtimeMs)} instead of ${downtimeText(left.downtimeMs)}.`;
 };
 
 const refusedText = (count: number): string =>
@@ -52,22 +52,42 @@ export const caveatsOf = (comparison: Comparison, names: Pair<string>, clock: Cl
   ].filter((text) => text !== false);
 };
 
-export const verdictOf = ({ left, right }: Saving): { status: 'good' | 'warning' | 'idle'; text: string } => {
-  const saved = left.downtimeMs - right.downtimeMs;
-  if (saved <= 0 && saved > -SECOND) return { status: 'idle', text: 'Saves nothing' };
-  return saved > 0
-    ? { status: 'good', text: `Saves ${formatDuration(saved)}` }
-    : { status: 'warning', text: `Adds ${formatDuration(-saved)}` };
+const savedMs = ({ left, right }: Pair<Measured>): number => left.downtimeMs - right.downtimeMs;
+
+/** By how much a change would shorten what is still to come of an outage that is not over. */
+const soonerMs = (saving: Saving): number =>
+  saving.continued ? savedMs(saving.continued) - savedMs(saving) : 0;
+
+export const verdictOf = (saving: Saving): { status: 'good' | 'warning' | 'idle'; text: string } => {
+  const [saved, sooner] = [savedMs(saving), soonerMs(saving)];
+  if (saved <= -SECOND) return { status: 'warning', text: `Adds ${formatDuration(-saved)}` };
+  if (saved + sooner <= -SECOND) return { status: 'warning', text: 'Ends later' };
+  if (saved > 0) return { status: 'good', text: `Saves ${formatDuration(saved)}` };
+  return sooner >= SECOND
+    ? { status: 'good', text: 'Ends sooner' }
+    : { status: 'idle', text: 'Saves nothing' };
 };
 
-export const savingText = ({ left, right, until, refused }: Saving, clock: ClockText): string => {
+const outlookText = (saving: Saving): string => {
+  if (!saving.continued || !saving.right.isStillDown) return '';
+  const { left, right } = saving.continued;
+  if (left.isStillDown !== right.isStillDown)
+    return right.isStillDown
+      ? ' The virtual machine would stay down.'
+      : ' The virtual machine would come back.';
+  const sooner = soonerMs(saving);
+  return Math.abs(sooner) < SECOND ? '' : ` The outage would end ${sooner > 0 ? 'sooner' : 'later'}.`;
+};
+
+export const savingText = (saving: Saving, clock: ClockText): string => {
+  const { left, right, until, refused } = saving;
   const [before, after] = [formatDuration(left.downtimeMs), formatDuration(right.downtimeMs)];
   const figures =
     right.downtimeMs === 0
-      ? `no downtime instead of ${before}`
+      ? `no downtime${left.downtimeMs === 0 ? ' yet' : ` instead of ${before}`}`
       : before === after
         ? `still ${after} of downtime`
         : `${after} of downtime instead of ${before}`;
   const end = left.isStillDown || right.isStillDown ? `, counted until ${clock(until)}` : '';
-  return `${figures}${end}.${refused > 0 ? ` ${refusedText(refused)}` : ''}`;
+  return `${figures}${end}.${outlookText(saving)}${refused > 0 ? ` ${refusedText(refused)}` : ''}`;
 };

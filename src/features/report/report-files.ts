@@ -42,7 +42,7 @@ const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) =
   'Downtime (s)': ({ downtimeMs }) => downtimeMs / SECOND,
   'Planned downtime (s)': ({ plannedMs }) => plannedMs / SECOND,
   'Memory lost': ({ lostMemory }) => (lostMemory ? 'Yes' : 'No'),
-  Causes: ({ causes }) => causes.join('. '),
+  Causes: ({ causes }) => causes.map((cause) => cause.replace(/\.$/, '')).join('. '),
 };
 
 /** Excel reads a file as UTF-8 only if it begins with a byte order mark. */

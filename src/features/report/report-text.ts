@@ -1,5 +1,6 @@
 /** A report in words. The page and the Markdown file show the same texts. */
 import { changePhrase, CHANGES } from '../../domain/changes.ts';
+import type { Measured, Pair } from '../../domain/comparison.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
 import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
@@ -32,7 +33,7 @@ const summaryOf = ({ machines, vms }: Report): string => {
   const isOne = machines.length === 1;
   return sentences(
     `${formatCount(machines.length)} of ${formatQuantity(vms, 'virtual machine')} ${was(machines.length)} unavailable for ${isOne ? '' : 'up to '}${formatDuration(machines[0].downtimeMs)}.`,
-    !isOne && `Total downtime: ${formatDuration(total)}.`,
+    !isOne && `Downtime summed over ${formatCount(machines.length)} machines: ${formatDuration(total)}.`,
     planned > 0 && (planned === total ? 'All downtime was planned.' : `Planned: ${formatDuration(planned)}.`),
     down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
   );
@@ -61,29 +62,38 @@ const downtime = ({ machines }: Report, clock: ClockText): Table => ({
   ]),
 });
 
-const helps = ({ left, right }: TotalSaving): boolean =>
+const saves = ({ left, right }: Pair<Measured>): boolean =>
   100 * right.downtimeMs < (100 - NEGLIGIBLE_PERCENT) * left.downtimeMs;
 
-const savingText = ({ change, left, right, refused }: TotalSaving): string =>
+/** A period can end before a change has had its effect. */
+const helps = (saving: TotalSaving): boolean =>
+  saves(saving) || (saving.left.isStillDown && saves(saving.continued));
+
+const figuresText = (saving: TotalSaving): string => {
+  const { left, right } = saving;
+  if (!saves(saving)) return 'little or no saving within this period, but the outage would end sooner.';
+  return `${formatDuration(left.downtimeMs - right.downtimeMs)} less downtime in total (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}).`;
+};
+
+const savingText = (saving: TotalSaving): string =>
   sentences(
-    `${changePhrase(change)}: ${formatDuration(left.downtimeMs - right.downtimeMs)} less downtime in total`,
-    `(${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}).`,
-    refused > 0 && `${formatQuantity(refused, 'action')} ${was(refused)} refused with this change.`,
+    `${changePhrase(saving.change)}: ${figuresText(saving)}`,
+    saving.refused > 0 &&
+      `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
   );
 
-const helped = (savings: readonly TotalSaving[], clock: ClockText): Omit<Section, 'title'> => {
+const helped = (savings: readonly TotalSaving[]): Omit<Section, 'title'> => {
   if (savings.length === 0)
     return { note: 'None of the changes that Failover Lab can test addresses these causes.' };
   const useful = savings.filter(helps);
   const useless = new Set(savings.map(({ change }) => change.kind));
   for (const { change } of useful) useless.delete(change.kind);
-  const [{ from, until }] = savings;
   return {
-    items: useful.slice(0, MOST_CHANGES).map(savingText),
+    items: useful.length === 0 ? ['No tested change helps.'] : useful.slice(0, MOST_CHANGES).map(savingText),
     note: sentences(
       useless.size > 0 &&
         `Tested, but saved at most ${NEGLIGIBLE_PERCENT} %: ${Array.from(useless, (kind) => CHANGES[kind].label).join('; ')}.`,
-      `The history was run again with one change at a time. Downtime was counted from ${clock(from)} to ${clock(until)}, without new actions after the period.`,
+      'The history was run again with one change at a time, and downtime was counted in the same period.',
     ),
   };
 };
@@ -112,7 +122,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
   const clock: ClockText = (at) => momentText(startsAt, at, period.from);
   const ofOutages: Section[] = [
     { title: 'Downtime', table: downtime(report, clock) },
-    { title: 'What would have helped', ...(savings ? helped(savings, clock) : { note: 'Testing changes…' }) },
+    { title: 'What would have helped', ...(savings ? helped(savings) : { note: 'Testing changes…' }) },
   ];
   return {
     title: `Incident report: ${name}`,

@@ -33,13 +33,15 @@ const report: Report = {
   beganAt: 1_000,
   isFaithful: true,
 };
+const over = (downtimeMs: number) => ({ downtimeMs, isStillDown: false });
 const saving = (change: Change, downtimeMs: number) => ({
   change,
   from: 0,
-  until: 720_000,
+  until: 120_000,
   refused: 0,
-  left: { downtimeMs: 120_000, isStillDown: false },
-  right: { downtimeMs, isStillDown: false },
+  left: over(120_000),
+  right: over(downtimeMs),
+  continued: { until: 720_000, left: over(120_000), right: over(downtimeMs) },
 });
 
 describe('the files of a report', () => {
@@ -47,13 +49,18 @@ describe('the files of a report', () => {
     const savings = [saving({ kind: 'serverCore' }, 100_000), saving({ kind: 'secondPath' }, 119_000)];
     const text = markdownOf(reportText(report, savings), { because: 'too-large' });
     expect(text).toContain(
-      '2 of 4 virtual machines were unavailable for up to 1 min 30 s. Total downtime: 2 min. Planned: 10 s. 1 was still down at the end.',
+      '2 of 4 virtual machines were unavailable for up to 1 min 30 s. Downtime summed over 2 machines: 2 min. Planned: 10 s. 1 was still down at the end.',
     );
     expect(text).toContain('| SQL01 | 23:59:01 | Nov 4, 00:00:31 | 1 min 30 s | Lost | NODE2 lost power |');
     expect(text).toContain(
       '- With Server Core: 20 s less downtime in total (1 min 40 s instead of 2 min).\n\nTested, but saved at most 2 %: A second storage path.',
     );
     expect(text).toContain(NO_LINK['too-large']);
+  });
+
+  it('given only changes that save next to nothing, then the report says that none helps', () => {
+    const text = markdownOf(reportText(report, [saving({ kind: 'serverCore' }, 119_000)]), '');
+    expect(text).toContain('- No tested change helps.\n\nTested, but saved at most 2 %: Server Core.');
   });
 
   it('given outages, then CSV has their exact seconds', () => {

@@ -47,7 +47,7 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
     const link = await linkTo({ from: Math.max(0, report.beganAt - SECOND), to: period.to });
     setDrafts((known) => ({ ...known, [key]: { report, link } }));
     const changes = changesFor(report, tables);
-    const withCauses = { ...period, from: Math.min(period.from, report.beganAt) };
+    const withCauses = { ...period, beganAt: report.beganAt };
     const savings =
       changes.length === 0
         ? []

@@ -7,8 +7,11 @@ import { PhaseBar } from '../../ui/phase-bar.tsx';
 /** An outage as a length. The events of an old one are no longer mirrored, but come with its explanation. */
 export function OutageBar({ vm, outage, causes, recovery }: Told & { vm: Vm }) {
   const state = useDatacenter((all) => all);
-  const isMirrored = (state.facts[0]?.id ?? Infinity) <= outage.because;
-  const phases = outagePhases(vm, outage, isMirrored ? state : { ...state, facts: [...causes, ...recovery] });
+  const isMirrored = (state.facts[0]?.id ?? Infinity) <= (causes.at(-2)?.id ?? outage.because);
+  const facts = isMirrored
+    ? state.facts
+    : [...causes, ...outage.circumstances, ...recovery].toSorted((a, b) => a.id - b.id);
+  const phases = outagePhases(vm, outage, { ...state, facts });
   const elapsedMs = outage.to === null ? state.at - outage.from : undefined;
   return <PhaseBar label={`Downtime of ${vm.name}`} phases={phases} elapsedMs={elapsedMs} />;
 }

@@ -73,9 +73,10 @@ describe('why a VM was down', () => {
     ).toBeTruthy();
     expect(screen.getByText(/CLUSTER1 has no quorum, so it runs no virtual machines/)).toBeTruthy();
     const helped = await lines('Good to know');
-    expect(helped[0]).toContain('The cluster was 1 vote short of quorum');
-    expect(helped[1]).toContain('a witness adds a vote');
-    expect(helped[2]).toContain('Since Windows Server 2012');
+    expect(helped).toEqual([
+      expect.stringContaining('a witness adds a vote'),
+      expect.stringContaining('separate circuits'),
+    ]);
   });
 
   it('given a VM that is down, then what it waits for goes on with the clock', async () => {

@@ -166,7 +166,14 @@ describe('a proof', () => {
 
   it('given an outage that has just begun and a change that costs quorum, then both run on for ten minutes', () => {
     expect(finished(prove(history, incident, [NO_WITNESS]))).toMatchObject([
-      { left: { isStillDown: false }, right: { isStillDown: true, downtimeMs: 10 * MINUTE + 1_000 } },
+      {
+        left: { downtimeMs: 1_000 },
+        right: { downtimeMs: 1_000 },
+        continued: {
+          left: { isStillDown: false },
+          right: { isStillDown: true, downtimeMs: 10 * MINUTE + 1_000 },
+        },
+      },
     ]);
   });
 
@@ -175,6 +182,10 @@ describe('a proof', () => {
     expect(
       finished(prove(historyOf(bound, [kill('NODE1')]), incident, [{ kind: 'evacuation' }])),
     ).toMatchObject([{ reason: expect.stringContaining('VM01 was not migrated') }]);
+  });
+
+  it('given a change that the datacenter has already, then it is left out', () => {
+    expect(finished(prove(history, incident, [{ ...NO_WITNESS, kind: 'witness' }]))).toEqual([]);
   });
 
   it('given an outage that the replay does not have, then no saving is claimed', () => {

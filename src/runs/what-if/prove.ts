@@ -1,7 +1,7 @@
 /** Measures how much of an outage a change would have saved, by running the history with it. */
 import type { Change } from '../../domain/changes.ts';
 import type { Incident, Measured, Proof } from '../../domain/comparison.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { plansOf, type History } from './history.ts';
 import { part, Replay, type Run, type VmOutage, type Work } from './replay.ts';
 
@@ -26,6 +26,7 @@ export const measure = (outages: readonly VmOutage[], { from, until }: Period): 
   };
 };
 
+/** Leaves out the changes that do not apply, such as those that the datacenter had from its start. */
 export function* prove(history: History, incident: Incident, changes: readonly Change[]): Work<Proof[]> {
   const plans = plansOf(history);
   const parts = changes.length + 1;
@@ -34,24 +35,28 @@ export function* prove(history: History, incident: Incident, changes: readonly C
   const place = outages.findIndex(({ from, to }) => from === incident.from && to === (incident.to ?? to));
   if (place === -1) return changes.map((change) => ({ change, reason: NOT_REPEATED }));
   // The period holds no other outage of the original, so nothing is credited that belongs to another incident.
-  const period: Period = {
+  const whole: Period = {
     from: Math.max(Math.min(incident.causedAt, incident.from), outages[place - 1]?.to ?? 0),
     until: outages[place + 1]?.from ?? horizon,
   };
+  // An outage that lasts has cost the whole seconds that its stopwatch shows, and no more can be saved.
+  const shown =
+    incident.to === null ? { ...whole, until: history.at - ((history.at - incident.from) % SECOND) } : whole;
   const proofs: Proof[] = [];
   for (const [i, change] of changes.entries()) {
     const plan = plans.changed(change);
-    if ('reason' in plan) {
-      proofs.push({ change, ...plan });
-      continue;
-    }
-    const run = yield* part(new Replay(plan).run(period.until), i + 1, parts);
-    const right = measure(outagesOf(run, incident.vm), period);
+    if ('reason' in plan) continue;
+    const run = yield* part(new Replay(plan).run(whole.until), i + 1, parts);
+    const both = (period: Period) => ({
+      left: measure(outages, period),
+      right: measure(outagesOf(run, incident.vm), period),
+      until: period.until,
+    });
+    const continued = incident.to === null ? both(whole) : null;
     // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
-    if (change.kind === 'evacuation' && right.downtimeMs === 0)
+    if (change.kind === 'evacuation' && both(whole).right.downtimeMs === 0)
       proofs.push({ change, reason: `${incident.vm} was not migrated within the time that was run.` });
-    else
-      proofs.push({ change, ...period, left: measure(outages, period), right, refused: run.refused.length });
+    else proofs.push({ change, from: shown.from, ...both(shown), continued, refused: run.refused.length });
   }
   return proofs;
 }

@@ -2,10 +2,15 @@
 import { causeOf } from '../../domain/causes.ts';
 import { factSentence, type NameOf } from '../../domain/fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
+import type { FactId } from '../../domain/ids.ts';
 import type { MachineDowntime, Moment, Report } from '../../domain/report.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { nameIn } from '../../engine/names.ts';
 
 /** More would not leave room for 16 virtual machines on the page. */
 const MOST_EVENTS = 8;
+const MOST_EARLIER = 3;
 
 const RANKS: Partial<Record<FactName, number>> = {
   quorumLost: 1,
@@ -33,24 +38,52 @@ const returnsOf = (machines: readonly MachineDowntime[]): Moment[] => {
   ];
 };
 
-type Sources = { roots: readonly Fact[]; notable: readonly Fact[]; machines: readonly MachineDowntime[] };
+/** Something that was already wrong when the period began. `fact` is its first cause, or 0 if it has none. */
+export type Earlier = Moment & { fact: FactId };
+
+/** Returns the faults that are in effect and the nodes that are down without one, the latest first. */
+export const earlierIn = (world: World): Earlier[] => {
+  const nameOf = nameIn(world);
+  const faults = Object.values(world.faults).flatMap(({ because }) => factOf(world.history, because) ?? []);
+  const ofFaults = faults.map((fact) => ({
+    at: fact.at,
+    fact: fact.id,
+    text: `${causeOf([fact], nameOf)!.sentence}, and this had not been repaired when the period began`,
+  }));
+  const ofNodes = Object.values(world.nodes).flatMap(({ name, phase }) => {
+    if (phase.kind !== 'stopped') return [];
+    const fact = chainOf(world.history, phase.because).at(0)?.id ?? 0;
+    const text = `${name} left the cluster, and was still down when the period began`;
+    return faults.some(({ id }) => id === fact) ? [] : [{ at: phase.since, fact, text }];
+  });
+  return [...ofFaults, ...ofNodes].filter(({ at }) => at < world.now).toSorted((a, b) => b.at - a.at);
+};
+
+type Sources = {
+  roots: readonly Fact[];
+  notable: readonly Fact[];
+  earlier: readonly Earlier[];
+  machines: readonly MachineDowntime[];
+};
 
 /** The first causes of outages are chosen before any other event. */
 export const momentsOf = (
-  { roots, notable, machines }: Sources,
+  { roots, notable, earlier, machines }: Sources,
   nameOf: NameOf,
 ): Pick<Report, 'moments' | 'moreMoments'> => {
   const ranked = [...roots, ...notable.toSorted((a, b) => rankOf(a)! - rankOf(b)!)];
   const facts = [...new Map(ranked.map((fact) => [fact.id, fact])).values()];
+  const before = earlier.filter(({ fact }) => !roots.some(({ id }) => id === fact));
+  const standing = before.slice(0, MOST_EARLIER).map(({ at, text }) => ({ at, text }));
   const chosen = facts
-    .slice(0, MOST_EVENTS)
+    .slice(0, MOST_EVENTS - standing.length)
     .toSorted((a, b) => a.id - b.id)
     .map((fact) => ({
       at: fact.at,
       text: fact.kind === 'faultInjected' ? causeOf([fact], nameOf)!.sentence : factSentence(fact, nameOf),
     }));
   return {
-    moments: [...chosen, ...returnsOf(machines)].toSorted((a, b) => a.at - b.at),
-    moreMoments: facts.length - chosen.length,
+    moments: [...standing, ...chosen, ...returnsOf(machines)].toSorted((a, b) => a.at - b.at),
+    moreMoments: facts.length + before.length - chosen.length - standing.length,
   };
 };

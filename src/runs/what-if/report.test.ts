@@ -63,12 +63,29 @@ it('given changes, then those that apply are measured as in the trace of the edi
     ...unhealed,
     clusters: [{ ...file.clusters[0], quorumModel: 'NFSM', share: String.raw`\\FS1\W` }],
   };
-  const counted = { from: 0, to: 11 * MINUTE };
-  expect(finished(savings(history, { from: 0, to: MINUTE }, changes))).toMatchObject([
+  const [period, continued] = [MINUTE, 11 * MINUTE].map((to) => ({ from: 0, to }));
+  expect(finished(savings(history, { ...period, beganAt: 0 }, changes))).toMatchObject([
     {
       change: changes[1],
-      left: { downtimeMs: totalIn(unhealed, counted), isStillDown: true },
-      right: { downtimeMs: totalIn(edited, counted), isStillDown: false },
+      left: { downtimeMs: totalIn(unhealed, period) },
+      right: { downtimeMs: totalIn(edited, period) },
+      continued: {
+        left: { downtimeMs: totalIn(unhealed, continued), isStillDown: true },
+        right: { downtimeMs: totalIn(edited, continued), isStillDown: false },
+      },
     },
   ]);
+});
+
+it('given random histories and periods, then a change is measured against the downtime in the report, and no more', () => {
+  for (let number = 0; number < sampleSize(8, 100); number += 1) {
+    const seed = `savings/${number}`;
+    const { history } = randomHistory(seed);
+    const from = Math.floor((diceOf(seed).roll() * history.at) / 2);
+    const period = { from, to: from + 15 * MINUTE };
+    const { machines, beganAt } = finished(report(history, period));
+    const changes = [{ kind: 'moreMemory', name: 'CLUSTER1' } as const];
+    const [{ left }] = finished(savings(history, { ...period, beganAt }, changes));
+    expect.soft(left.downtimeMs, seed).toBe(machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0));
+  }
 });

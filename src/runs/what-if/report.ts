@@ -4,6 +4,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Period, Report, TotalSaving } from '../../domain/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
+import type { Engine } from '../../engine/core.ts';
 import { chainOf, factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/names.ts';
@@ -11,21 +12,25 @@ import { causeIn, why } from '../../engine/outage-list.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS, measure } from './prove.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
-import { isNotable, momentsOf } from './report-moments.ts';
+import { earlierIn, isNotable, momentsOf, type Earlier } from './report-moments.ts';
 
 const LONGEST_EXPLAINED = 16;
 /** An older cause is named, but the replay does not go back to it. */
 const LONGEST_LEAD_MS = 5 * MINUTE;
 
-function* runWithEvents(plan: Plan, { from, to }: Period): Work<Run & { notable: Fact[] }> {
-  const replay = new Replay(plan);
+type Watched = Run & { notable: Fact[]; earlier: Earlier[] };
+
+function* runWithEvents(plan: Plan, { from, to }: Period): Work<Watched> {
+  let earlier: Earlier[] = [];
+  const look = { at: from, take: ({ world }: Engine) => void (earlier = earlierIn(world)) };
+  const replay = new Replay({ ...plan, steps: [look, ...plan.steps].toSorted((a, b) => a.at - b.at) });
   const { world } = replay;
   const work = replay.run(to);
   const notable: Fact[] = [];
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
-    if (next.done) return { ...next.value, notable };
+    if (next.done) return { ...next.value, notable, earlier };
     if (world.now >= from) notable.push(...factsSince(world.history, first).filter(isNotable));
     yield next.value;
   }
@@ -63,7 +68,7 @@ const machinesOf = (world: World, outages: readonly Counted[], period: Period): 
 
 export function* report(history: History, period: Period): Work<Report> {
   const plans = plansOf(history);
-  const { world, outages, notable } = yield* runWithEvents(plans.original, period);
+  const { world, outages, notable, earlier } = yield* runWithEvents(plans.original, period);
   const counted = countedIn(outages, period);
   const machines = machinesOf(world, counted, period);
   const roots = counted.flatMap(({ because }) => chainOf(world.history, because).slice(0, 1));
@@ -79,10 +84,10 @@ export function* report(history: History, period: Period): Work<Report> {
     hosts: hosts.length,
     vms: vms.length,
     machines,
-    ...momentsOf({ roots, notable, machines }, nameIn(world)),
+    ...momentsOf({ roots, notable, earlier, machines }, nameIn(world)),
     longest: counted.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
-      return told ? { ...told, outage } : [];
+      return told?.outage ? { ...told, outage: told.outage } : [];
     }),
     beganAt: starts.length === 0 ? period.from : starts.reduce((a, b) => Math.min(a, b)),
     isFaithful: plans.isFaithful(),
@@ -90,27 +95,43 @@ export function* report(history: History, period: Period): Work<Report> {
 }
 
 /**
- * Measures what each change that applies would have saved, the best first. The runs continue after the period without new
- * actions, or an outage that a change makes longer or later would count as saved.
+ * Measures what each change that applies would have saved of the downtime in the period, the best first. Downtime that a
+ * change adds between `beganAt` and the period, or soon after it, counts against the change: it was moved, not saved.
  */
 export function* savings(
   history: History,
-  { from, to }: Period,
+  { from, to, beganAt }: Period & Pick<Report, 'beganAt'>,
   changes: readonly Change[],
 ): Work<TotalSaving[]> {
   const plans = plansOf(history);
-  const counted = { from, until: to + AFTERWARDS_MS };
+  const whole = { from: Math.min(from, beganAt), until: to + AFTERWARDS_MS };
+  const shown = { from, until: to };
+  const outside = [
+    { ...whole, until: from },
+    { ...whole, from: to },
+  ];
   const run = (plan: Plan, place: number) => {
     const replay = new Replay({ ...plan, steps: plan.steps.filter(({ at }) => at <= to) });
-    return part(replay.run(counted.until), place, changes.length + 1);
+    return part(replay.run(whole.until), place, changes.length + 1);
   };
-  const left = measure((yield* run(plans.original, 0)).outages, counted);
+  const original = (yield* run(plans.original, 0)).outages;
   const found: TotalSaving[] = [];
   for (const [place, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
     const { outages, refused } = yield* run(plan, place + 1);
-    found.push({ change, ...counted, left, right: measure(outages, counted), refused: refused.length });
+    const both = (period: typeof whole) => ({
+      left: measure(original, period),
+      right: measure(outages, period),
+    });
+    const saving = both(shown);
+    for (const { left, right } of outside.map(both))
+      saving.right.downtimeMs += Math.max(0, right.downtimeMs - left.downtimeMs);
+    const continued = { ...both(whole), until: whole.until };
+    found.push({ change, ...shown, ...saving, continued, refused: refused.length });
   }
-  return found.toSorted((a, b) => a.right.downtimeMs - b.right.downtimeMs);
+  return found.toSorted(
+    (a, b) =>
+      a.right.downtimeMs - b.right.downtimeMs || a.continued.right.downtimeMs - b.continued.right.downtimeMs,
+  );
 }

@@ -21,11 +21,13 @@ export const CLUSTER_EDITS: Edits<'clusters'> = {
     cluster.share = null;
   },
   witness: (cluster) => {
-    if (cluster.quorumModel === 'DO') cluster.quorumModel = 'NDM';
-    else if (cluster.quorumModel === 'NM') {
-      cluster.quorumModel = 'NFSM';
-      cluster.share ??= String.raw`\\FS1\Witness`;
-    } else return `${cluster.name} already starts with votes for its nodes and a witness.`;
+    if (cluster.quorumModel !== 'NM') return `${cluster.name} already starts with a witness.`;
+    cluster.quorumModel = 'NFSM';
+    cluster.share ??= String.raw`\\FS1\Witness`;
+  },
+  nodeVotes: (cluster) => {
+    if (cluster.quorumModel !== 'DO') return `The nodes of ${cluster.name} already start with votes.`;
+    cluster.quorumModel = 'NDM';
   },
   r2: (cluster) => {
     if (cluster.os === '2008R2') return `${cluster.name} already runs Windows Server 2008 R2.`;

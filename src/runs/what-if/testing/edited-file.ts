@@ -62,11 +62,8 @@ const EDITS: Record<ChangeKind, (parts: Parts) => unknown> = {
     cluster.nodes.push(name);
   },
   noWitness: ({ cluster }) => set(cluster, { quorumModel: 'NM', witness: null, share: null }),
-  witness: ({ cluster }) =>
-    set(
-      cluster,
-      cluster.witness ? { quorumModel: 'NDM' } : { quorumModel: 'NFSM', share: String.raw`\\FS1\Witness` },
-    ),
+  witness: ({ cluster }) => set(cluster, { quorumModel: 'NFSM', share: String.raw`\\FS1\Witness` }),
+  nodeVotes: ({ cluster }) => set(cluster, { quorumModel: 'NDM' }),
   r2: ({ cluster }) => set(cluster, { os: '2008R2' }),
   liveMigration: (parts) => EDITS.r2(parts),
   secondNetwork: ({ file, nodes }) => {

@@ -69,7 +69,8 @@ export const incidentTrials = (series: string, number: number): Trial[] =>
       const between = (run: (file: Scenario) => World) =>
         outcomeIn(run({ ...file, untilMs: until }), vm.name).downtimeMs -
         outcomeIn(run({ ...file, untilMs: from }), vm.name).downtimeMs;
-      const left = outage.to === null ? between(headless) : outage.ms;
+      // Of an outage that lasts, the whole seconds so far.
+      const left = outage.to === null ? outage.ms - (outage.ms % 1_000) : outage.ms;
       const right = between((it) => headlessWith(it, change, world));
       const got = [proof.left.downtimeMs, proof.right.downtimeMs];
       return [{ seed, change, got, expected: [left, right], differs: left !== right }];

@@ -1,0 +1,231 @@
+/** The advice of Why? fits the design of the datacenter and the history of the outage. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { ChangeKind } from '../domain/changes.ts';
+import type { Fact } from '../domain/facts.ts';
+import { phasesOf, stepsOf } from '../domain/outage-steps.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
+import type { Scenario } from '../domain/scenario.ts';
+import { MINUTE } from '../domain/units.ts';
+import { createEngine } from '../engine/engine.ts';
+import { allFacts } from '../engine/kernel/history.ts';
+import type { World } from '../engine/kernel/world.ts';
+import { giveOrder } from '../engine/orders/by-name.ts';
+import { outages, why } from '../engine/outage-list.ts';
+import { adviceFor } from '../explain/advice.ts';
+import { changesToTry } from '../explain/changes-to-try.ts';
+import { questionFile, QUESTIONS } from '../features/questions/questions.ts';
+import { tablesOf } from '../features/scripts/testing/tables-of.ts';
+import { randomHistory } from '../runs/what-if/testing/histories.ts';
+import { scenarioIn } from './case-file.ts';
+import { sampleSize } from './sample-size.ts';
+
+/** What is said about each outage in a world. */
+const explained = (world: World) => {
+  const [tables, facts] = [tablesOf(world), allFacts(world.history)];
+  return outages(world, {}).outages.map((listed) => {
+    const answer = why(world, listed)!;
+    const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[listed.vm]];
+    return {
+      ...told,
+      vm,
+      cause: listed.cause,
+      advice: adviceFor(told, { vm, tables, facts }).join(' '),
+      changes: changesToTry(told, vm, tables).map(({ kind }) => kind),
+    };
+  });
+};
+
+const after = (scenario: Scenario, minutes: number) => {
+  const engine = createEngine(scenario);
+  for (const order of scenario.orders) {
+    engine.runUntil(order.at);
+    expect(giveOrder(engine, order).ok).toBe(true);
+  }
+  engine.runUntil(minutes * MINUTE);
+  return explained(engine.world);
+};
+
+/** The faults happen a minute apart. */
+const sample = (name: string, ...faults: object[]) => {
+  const file = JSON.parse(
+    readFileSync(new URL(`../../public/datacenters/${name}.json`, import.meta.url), 'utf8'),
+  ) as object;
+  const orders = faults.map((fault, place) => ({ at: `${place}m`, do: 'injectFault', ...fault }));
+  return after(scenarioIn({ ...file, orders }), faults.length + 1);
+};
+const question = (id: string) => {
+  const asked = QUESTIONS.find((one) => one.id === id)!;
+  return after(scenarioIn(questionFile(asked)), asked.minutes);
+};
+const down = (network: string) => ({ fault: 'networkDown', network });
+const kill = (host: string) => ({ fault: 'nodePowerLoss', host });
+
+describe('the cause and the advice', () => {
+  it.each([
+    {
+      given: 'both storage networks down',
+      outages: () => sample('reference', down('iSCSI A'), down('iSCSI B')),
+      cause: /^The iSCSI A network and the iSCSI B network went down/,
+      says: /several storage paths, and all of them failed\. One path is enough/,
+      never: /two adapters/,
+    },
+    {
+      given: 'both cluster networks down',
+      outages: () => sample('reference', down('Heartbeat'), down('LAN')),
+      cause: /^The Heartbeat network and the LAN network went down/,
+      says: /only when both cluster networks fail/,
+      never: /second cluster network|vote/,
+    },
+    {
+      given: 'the only cluster network down',
+      outages: () => question('switch-failed'),
+      cause: /^The LAN network went down$/,
+      says: /second cluster network/,
+      never: /vote/,
+    },
+    {
+      given: 'a failed witness and a cut trunk',
+      outages: () =>
+        sample(
+          'reference',
+          { fault: 'witnessDiskFail', cluster: 'HVCLUSTER01' },
+          { fault: 'trunkLoss', host: 'HVNODE03' },
+        ),
+      cause:
+        /^HVCLUSTER01 lost its witness disk and the trunk between the switches was cut\. The cluster then lost quorum: no side had the 3 votes that it needed\.$/,
+      says: /The witness would have broken the tie/,
+      never: /node that is down|dynamic quorum/,
+    },
+    {
+      given: 'a lost node of 2008 R2',
+      outages: () => sample('r2-shared-volumes', kill('R2NODE02')),
+      cause: /^R2NODE02 lost power$/,
+      says: /use live migration/,
+      never: /quick migration/,
+    },
+    {
+      given: 'one of two nodes lost without a witness',
+      outages: () => question('no-witness'),
+      cause: /^NODE2 lost power\. The cluster then lost quorum: it had 1 of 2 votes and needed 2\.$/,
+      says: /a witness adds a vote/,
+      never: /before the next one fails/,
+    },
+    {
+      given: 'the second of four nodes lost',
+      outages: () => question('how-many-hosts').filter(({ outage }) => outage.to === null),
+      cause:
+        /^NODE2 and NODE4 lost power\. The cluster then lost quorum: it had 2 of 4 votes and needed 3\.$/,
+      says: /bring it back before the next one fails/,
+      never: /at the same time/,
+    },
+    {
+      given: 'a power cut and the only domain controller in the cluster',
+      outages: () => question('power-is-back'),
+      cause: /^NODE1 and NODE2 lost power$/,
+      says: /^The cluster service cannot start without a domain controller\. Keep a domain controller outside/,
+      never: /vote|migration/,
+    },
+  ])('given $given, then they fit every virtual machine', ({ outages: all, cause, says, never }) => {
+    const found = all();
+    expect(found.length).toBeGreaterThan(0);
+    for (const one of found) {
+      expect(one.cause).toMatch(cause);
+      expect(one.advice).toMatch(says);
+      expect(one.advice).not.toMatch(never);
+    }
+  });
+
+  it('given a power cut of all nodes, then neither an evacuation nor one more node is tried', () => {
+    expect(new Set(question('power-is-back').flatMap(({ changes }) => changes))).toEqual(
+      new Set(['serverCore']),
+    );
+  });
+});
+
+type Outage = ReturnType<typeof explained>[number];
+/** `file` is the datacenter as it was designed, and `during` has the events until the outage was over. */
+type Case = Outage & { world: World; file: Scenario; during: Fact[] };
+
+const clusterOf = ({ world }: Case) => Object.values(world.clusters)[0];
+const others = ({ world, vm }: Case): Vm[] => Object.values(world.vms).filter(({ id }) => id !== vm.id);
+const hasOwnLuns = (it: Case) =>
+  others(it).every(({ luns }) => !luns.some((lun) => it.vm.luns.includes(lun)));
+const hasTwoPaths = ({ file }: Case) => file.hosts.every(({ fabric }) => fabric !== 'iscsi-1g');
+const hasTeam = ({ file }: Case) => file.hosts.every(({ nics }) => nics.some(({ name }) => name === 'VM 2'));
+const hasWitness = (it: Case) => clusterOf(it).quorumModel !== 'NM';
+const lacks = (kind: Fact['kind']) => (it: Case) => !it.during.some((fact) => fact.kind === kind);
+const isLocal = ({ vm }: Case) => vm.group === null;
+const hasAllOwners = ({ world, vm }: Case) =>
+  Object.values(world.resources).every(
+    ({ group, possibleOwners }) => group !== vm.group || possibleOwners === null,
+  );
+
+/** Sentences and changes, each with the case in which it is false or already fulfilled. */
+const UNFIT: [RegExp | ChangeKind, (it: Case) => boolean][] = [
+  [/second cluster network/, ({ file }) => file.networks.filter(({ role }) => role > 0).length > 1],
+  [/two adapters and two switches/, hasTwoPaths],
+  ['secondPath', hasTwoPaths],
+  [/several storage paths/, (it) => !hasTwoPaths(it)],
+  [/to a team of two/, hasTeam],
+  ['teamedAdapters', hasTeam],
+  [/its own LUN/, hasOwnLuns],
+  ['separateLun', hasOwnLuns],
+  [/use quick migration/, (it) => clusterOf(it).os === '2008R2' && hasOwnLuns(it)],
+  [/use live migration/, (it) => clusterOf(it).os === '2008'],
+  [/R2 adds live migration/, (it) => clusterOf(it).os === '2008R2'],
+  [/(Build|build|consider) a guest cluster/, ({ vm }) => vm.guestCluster !== null],
+  [/Use an array with two/, ({ file }) => file.arrays[0].controllers !== 1],
+  [/a witness adds a vote/, hasWitness],
+  ['witness', hasWitness],
+  [/the nodes also have votes/, (it) => clusterOf(it).quorumModel !== 'DO'],
+  [/Set the offline action to Save/, ({ vm }) => vm.offlineAction === 'save'],
+  ['saveWhenOffline', ({ vm }) => vm.offlineAction === 'save'],
+  [/processor compatibility/, ({ vm }) => vm.cpuCompatibility],
+  [/Add more nodes to its possible owners/, hasAllOwners],
+  ['allOwners', hasAllOwners],
+  [/Resume a paused node/, ({ world }) => Object.values(world.nodes).every(({ paused }) => !paused)],
+  [/Set the guest to restart/, lacks('guestStopped')],
+  [/did not shut down/, lacks('vmNotShutDown')],
+  [/total of votes|adds a vote|missing vote|the tie|Disk Only/, lacks('quorumLost')],
+  [/is not highly available/, (it) => !isLocal(it)],
+  [/On the other nodes|Evacuate a node|The cluster (restarts|detects|treats)/, isLocal],
+  [
+    'evacuation',
+    ({ during, outage }) => during.some(({ kind, at }) => kind === 'clusterDown' && at >= outage.from),
+  ],
+  [/undefined|NaN|\?/, () => true],
+];
+
+describe('random histories', () => {
+  const cases = function* (): Generator<Case & { seed: string }> {
+    for (let number = 0; number < sampleSize(60, 1_500); number += 1) {
+      const seed = `advice/${number}`;
+      const { engine, file } = randomHistory(seed);
+      const { world } = engine;
+      const facts = allFacts(world.history);
+      for (const one of explained(world)) {
+        const during = facts.filter(({ at }) => at < (one.outage.to ?? Infinity));
+        yield { ...one, seed, world, file, during };
+      }
+    }
+  };
+
+  it('given any outage, then no advice is false or fulfilled, and detection takes no longer than a health check', () => {
+    const given = new Set<unknown>();
+    const wrong = new Set<string>();
+    for (const one of cases()) {
+      const { seed, vm, outage, advice, changes, world } = one;
+      for (const [what, isUnfit] of UNFIT) {
+        if (!(typeof what === 'string' ? changes.includes(what) : what.test(advice))) continue;
+        given.add(what);
+        if (isUnfit(one)) wrong.add(`${seed} ${vm.name} at ${outage.from}: ${String(what)}`);
+      }
+      const [first] = phasesOf(stepsOf(vm, outage, one.during), outage.to ?? world.now, false);
+      if (first?.label === 'Detection' && first.ms > 2 * MINUTE && lacks('resourceHangs')(one))
+        wrong.add(`${seed} ${vm.name} at ${outage.from}: detection`);
+    }
+    expect([...wrong]).toEqual([]);
+    expect(given.size).toBeGreaterThan(UNFIT.length / 2);
+  });
+});

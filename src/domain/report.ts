@@ -1,6 +1,7 @@
 /** The figures of a report on a period of the history. */
 import type { Change } from './changes.ts';
 import type { Saving } from './comparison.ts';
+import type { Blocker, ClusterDiagnosis } from './diagnosis.ts';
 import type { Fact } from './facts.ts';
 import type { VmId } from './ids.ts';
 import type { ExplainedOutage } from './records/outages.ts';
@@ -10,6 +11,12 @@ import type { SimMs } from './units.ts';
 export type Period = { from: SimMs; to: SimMs };
 
 export type Moment = { at: SimMs; text: string };
+
+/** What kept a virtual machine down for a while. `cluster` is its cluster, if that was stopped. */
+export type Reason = { blocker: Blocker; cluster: ClusterDiagnosis | undefined };
+
+/** The reason that lasted longest for each of these virtual machines, in words. */
+export type SharedReason = { names: string[]; text: string };
 
 /** Only the part of an outage that is inside the period counts. */
 export type MachineDowntime = {
@@ -23,6 +30,8 @@ export type MachineDowntime = {
   lostMemory: boolean;
   /** The cause of the longest outage comes first. */
   causes: string[];
+  /** What kept it down longest, whatever the cause was. Empty if its downtime was too short to be diagnosed. */
+  reason: string;
 };
 
 export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'clusters'> & {
@@ -34,8 +43,10 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   moreMoments: number;
   /** The longest downtime first. */
   machines: MachineDowntime[];
-  /** The longest outages with their events, from which the changes to try are chosen. */
-  longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[] }[];
+  /** Those of the machines with the longest downtime first. */
+  reasons: SharedReason[];
+  /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
+  longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** When the incident began. A cause can precede its outage, and so the period. */
   beganAt: SimMs;
   /** False if the history led to another result than it did when it was written. */

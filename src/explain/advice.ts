@@ -3,6 +3,7 @@
  * not have by now. It is not run: see `changes-to-try.ts`.
  */
 import { causeOf } from '../domain/causes.ts';
+import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Fact } from '../domain/facts.ts';
 import { faultOf, separatesNodes } from '../domain/outage-cause.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
@@ -20,7 +21,7 @@ import {
   sharesGroup,
   type Design,
 } from './design.ts';
-import { controllerAdvice, PREVENTION, sentences } from './prevention.ts';
+import { controllerAdvice, PREVENTION } from './prevention.ts';
 import { isBlackout, quorumAdvice, SEPARATE_POWER } from './quorum-advice.ts';
 
 export type Told = { outage: ExplainedOutage; causes: readonly Fact[]; recovery: readonly Fact[] };

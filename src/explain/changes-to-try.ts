@@ -2,16 +2,19 @@
 import { causeOf, type Cause } from '../domain/causes.ts';
 import { CHANGES, type Change, type ChangeKind } from '../domain/changes.ts';
 import type { Incident } from '../domain/comparison.ts';
+import type { Blocker, ClusterDiagnosis, Obstacle } from '../domain/diagnosis.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import { couldRunServerCore } from '../domain/guests.ts';
 import type { ArrayId } from '../domain/ids.ts';
 import type { StorageArray } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
+import type { Reason } from '../domain/report.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { designOf, type Told } from './advice.ts';
 import {
+  designAround,
   hasFastestStorage,
   hasGrowingDisks,
   hasGuestTeam,
@@ -62,6 +65,30 @@ const BY_EVENT: Partial<Record<FactName, ChangeKind[]>> = {
   vmStartFailed: ['moreMemory', 'oneMoreNode'],
   vmNotShutDown: ['saveWhenOffline'],
 };
+
+const BY_BLOCKER: Partial<Record<Blocker['kind'] | Obstacle['kind'], ChangeKind[]>> = {
+  memory: ['moreMemory', 'oneMoreNode'],
+  noPath: ['secondPath'],
+  savedState: ['sameProcessors', 'processorCompatibility'],
+  noOwner: ['allOwners'],
+  notClustered: ['highlyAvailable'],
+  guestHung: ['heartbeatMonitoring'],
+  noLink: ['teamedAdapters'],
+  lunFull: ['separateLun', 'fixedDisks'],
+  sharedLun: ['separateLun'],
+};
+
+/** No vote helps while no node is running. */
+const ofStop = ({ stop, sides }: ClusterDiagnosis): ChangeKind[] => [
+  ...(stop?.controllers ? (['secondDomainController'] as const) : []),
+  ...(stop?.lacks === 'votes' && sides.length > 0 ? MORE_VOTES : []),
+  ...(stop?.lacks === 'network' ? (['secondNetwork', 'witness'] as const) : []),
+];
+
+const ofReason = ({ blocker, cluster }: Reason): ChangeKind[] =>
+  cluster
+    ? ofStop(cluster)
+    : (BY_BLOCKER[blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind] ?? []);
 
 const ofCause = ({ fault, ids }: Cause, { networks }: Tables): ChangeKind[] => {
   if (fault !== 'nicFailure' && fault !== 'networkDown') return (fault && BY_FAULT[fault]) ?? [];
@@ -127,6 +154,14 @@ export const changesToTry = (told: Told, vm: Vm, tables: Tables): Change[] => {
   if (isStopped && !isOutvoted) kinds.delete('oneMoreNode');
   return changesOf(kinds, designOf(told, vm, tables), cause?.ids.array);
 };
+
+/** The changes that address what kept a virtual machine down, which can be something else. */
+export const changesAgainst = (reasons: readonly Reason[], vm: Vm, tables: Tables): Change[] =>
+  changesOf(reasons.flatMap(ofReason), designAround(vm, tables.hosts.get(vm.lastHost)!, tables));
+
+export const distinct = (changes: readonly Change[]): Change[] => [
+  ...new Map(changes.map((change) => [`${change.kind} ${change.name}`, change])).values(),
+];
 
 export const incidentOf = ({ outage: { from, to }, causes }: Told, { name }: Vm): Incident => ({
   vm: name,

@@ -1,5 +1,6 @@
 /** General advice for each kind of fault. */
 import type { Cause } from '../domain/causes.ts';
+import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import { listed } from '../domain/listed.ts';
@@ -20,8 +21,6 @@ import {
 
 /** `events` are all those of the outage: its causes, its circumstances and its recovery. */
 export type Victim = Design & { cause: Cause; events: readonly Fact[] };
-
-export const sentences = (...parts: (string | false)[]): string => parts.filter(Boolean).join(' ');
 
 const isClustered = ({ vm }: Victim): boolean => vm.group !== null;
 const all = (count: number): string => (count === 2 ? 'both' : `all ${formatCount(count)}`);
@@ -140,7 +139,7 @@ const ownLun = (victim: Victim): string | false =>
   sharesLun(victim) &&
   'Give each virtual machine its own LUN, so that the failure of a LUN takes down only one virtual machine.';
 
-export const processorAdvice = (design: Design): string =>
+const processorAdvice = (design: Design): string =>
   sentences(
     !hasSameProcessors(design) && 'Use the same processors in all nodes.',
     !design.vm.cpuCompatibility &&

@@ -1,7 +1,7 @@
 /** What a window asks the worker that runs histories again. */
 import type { Change } from '../domain/changes.ts';
 import type { Comparison, Incident, NotApplicable, Pair, Proof, SavedHistory } from '../domain/comparison.ts';
-import type { Period, Report, TotalSaving } from '../domain/report.ts';
+import type { Period, Reason, Report, TotalSaving } from '../domain/report.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame, Transport } from './frames.ts';
 
@@ -15,6 +15,7 @@ type WhatIfQuestions = {
   };
   /** Both sides of the last comparison at an instant. */
   show: { args: { at: SimMs; transport: Transport }; answer: Pair<SideFrame> };
+  reasons: { args: { history: SavedHistory; incident: Incident }; answer: Reason[] };
   prove: { args: { history: SavedHistory; incident: Incident; changes: readonly Change[] }; answer: Proof[] };
   report: { args: { history: SavedHistory; period: Period }; answer: Report };
   savings: {

@@ -1,4 +1,5 @@
 /** For Why?: what each change would have saved of an outage. Every figure comes from running the history again. */
+import { changesAgainst, distinct } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import { changePhrase, CHANGES, type Change } from '../../domain/changes.ts';
@@ -7,7 +8,6 @@ import { FACTS } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
-import { formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
@@ -20,6 +20,9 @@ export type ProofsProps = {
   start: StartWhatIf;
   onCompare: (request: CompareRequest) => void;
 };
+
+/** The share of the progress bar for the run that finds out what kept the virtual machine down. */
+const FOR_REASONS = 0.2;
 
 const rankOf = (proof: Proof): number =>
   'reason' in proof ? Number.MAX_SAFE_INTEGER : (proof.continued ?? proof).right.downtimeMs;
@@ -35,14 +38,23 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
   );
   const key = JSON.stringify([run, branch, incident, changes, lastAction]);
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
-    const { past, at } = store.getState();
+    const { past, at, tables } = store.getState();
     // In the past, an outage that is shown as open must not be measured up to its later end.
     const history = await fetchHistory(transporter, branch, past && incident.to === null ? at : undefined);
-    return whatIf.ask('prove', { history, incident, changes }, onProgress).finally(whatIf.close);
+    const reasons = await whatIf.ask('reasons', { history, incident }, (done) =>
+      onProgress(done * FOR_REASONS),
+    );
+    const vm = [...tables.vms.values()].find(({ name }) => name === incident.vm)!;
+    const all = distinct([...changes, ...changesAgainst(reasons, vm, tables)]);
+    return whatIf
+      .ask('prove', { history, incident, changes: all }, (done) =>
+        onProgress(FOR_REASONS + done * (1 - FOR_REASONS)),
+      )
+      .finally(whatIf.close);
   });
 
   if ('progress' in state) {
-    const text = `Running the history again with ${formatQuantity(changes.length, 'change')}…`;
+    const text = 'Running the history again with one change at a time…';
     return (
       <p className="proofs-progress">
         <ProgressBar fraction={state.progress} label={text} text={text} />

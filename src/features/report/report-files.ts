@@ -43,6 +43,7 @@ const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) =
   'Planned downtime (s)': ({ plannedMs }) => plannedMs / SECOND,
   'Memory lost': ({ lostMemory }) => (lostMemory ? 'Yes' : 'No'),
   Causes: ({ causes }) => causes.map((cause) => cause.replace(/\.$/, '')).join('. '),
+  'Longest reason': ({ reason }) => reason,
 };
 
 /** Excel reads a file as UTF-8 only if it begins with a byte order mark. */

@@ -1,8 +1,10 @@
 /** A report in words. The page and the Markdown file show the same texts. */
 import { changePhrase, CHANGES } from '../../domain/changes.ts';
 import type { Measured, Pair } from '../../domain/comparison.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { listed } from '../../domain/listed.ts';
 import { MODEL_NAMES } from '../../domain/quorum.ts';
-import type { MachineDowntime, NoLink, Report, TotalSaving } from '../../domain/report.ts';
+import type { MachineDowntime, NoLink, Report, SharedReason, TotalSaving } from '../../domain/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { stampOf } from './periods.ts';
@@ -21,8 +23,9 @@ const MOST_CHANGES = 3;
 /** Almost any change shifts a few seconds, which is no reason to recommend it. */
 const NEGLIGIBLE_PERCENT = 2;
 const MOST_CLUSTERS = 2;
+const MOST_REASONS = 6;
+const MOST_NAMES = 16;
 
-const sentences = (...parts: (string | false)[]): string => parts.filter(Boolean).join(' ');
 const was = (count: number): string => (count === 1 ? 'was' : 'were');
 
 const summaryOf = ({ machines, vms }: Report): string => {
@@ -60,6 +63,18 @@ const downtime = ({ machines }: Report, clock: ClockText): Table => ({
     machine.lostMemory ? 'Lost' : 'Not lost',
     causeText(machine),
   ]),
+});
+
+/** The text names one or two virtual machines itself, unless it is about their cluster. */
+const reasonText = ({ names, text }: SharedReason): string =>
+  text.includes(listed(names)) ? text : `${listed(names, MOST_NAMES)}: ${text}`;
+
+const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
+  items: reasons.slice(0, MOST_REASONS).map(reasonText),
+  note:
+    reasons.length > MOST_REASONS
+      ? `Not listed: ${formatQuantity(reasons.length - MOST_REASONS, 'more reason')}. The CSV file has all.`
+      : undefined,
 });
 
 const saves = ({ left, right }: Pair<Measured>): boolean =>
@@ -122,6 +137,9 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
   const clock: ClockText = (at) => momentText(startsAt, at, period.from);
   const ofOutages: Section[] = [
     { title: 'Downtime', table: downtime(report, clock) },
+    ...(report.reasons.length > 0
+      ? [{ title: 'What kept the machines down longest', ...stayedDown(report) }]
+      : []),
     { title: 'What would have helped', ...(savings ? helped(savings) : { note: 'Testing changes…' }) },
   ];
   return {

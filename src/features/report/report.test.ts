@@ -15,6 +15,7 @@ const sql: MachineDowntime = {
   plannedMs: 0,
   lostMemory: true,
   causes: ['NODE2 lost power'],
+  reason: 'It was starting.',
 };
 const web = { ...sql, name: 'WEB01', lastBackAt: null, outages: 2, downtimeMs: 30_000, plannedMs: 10_000 };
 const report: Report = {
@@ -29,6 +30,7 @@ const report: Report = {
   moments: [],
   moreMoments: 0,
   machines: [sql, web],
+  reasons: [],
   longest: [],
   beganAt: 1_000,
   isFaithful: true,
@@ -65,8 +67,8 @@ describe('the files of a report', () => {
 
   it('given outages, then CSV has their exact seconds', () => {
     expect(csvOf(report).split('\r\n').slice(1, -1)).toEqual([
-      '"SQL01","2008-11-03 23:59:01","2008-11-04 00:00:31",1,90.25,0,"Yes","NODE2 lost power"',
-      '"WEB01","2008-11-03 23:59:01","",2,30,10,"Yes","NODE2 lost power"',
+      '"SQL01","2008-11-03 23:59:01","2008-11-04 00:00:31",1,90.25,0,"Yes","NODE2 lost power","It was starting."',
+      '"WEB01","2008-11-03 23:59:01","",2,30,10,"Yes","NODE2 lost power","It was starting."',
     ]);
   });
 

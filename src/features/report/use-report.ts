@@ -1,33 +1,17 @@
 import { useState } from 'react';
-import { changesToTry } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
-import { CHANGES, type Change } from '../../domain/changes.ts';
 import type { NoLink, Period, Report } from '../../domain/report.ts';
 import { SECOND } from '../../domain/units.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
+import { changesFor } from './report-changes.ts';
 
 export type ReportTools = {
   start: StartWhatIf;
   /** A link that replays a period of the current branch, or the reason why none can. */
   linkTo: (period: Period) => Promise<string | NoLink>;
   download: (title: string, bytes: Blob, extension: string) => void;
-};
-
-/** Each change costs a run of the whole history. */
-const MOST_CHANGES = 8;
-
-const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
-
-/** The changes that Why? tries. Those that concern a single virtual machine come last. */
-const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
-  const all = longest.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables));
-  // An evacuated node stays on, so a virtual machine that cannot leave it would count as saved.
-  const fair = all.filter(({ kind }) => kind !== 'evacuation');
-  const distinct = new Map(fair.map((change) => [`${change.kind} ${change.name}`, change]));
-  return [...distinct.values()].toSorted((a, b) => isNarrow(a) - isNarrow(b)).slice(0, MOST_CHANGES);
 };
 
 /** `draft` is the report while the changes are still being tested. */

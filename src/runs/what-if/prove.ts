@@ -1,8 +1,11 @@
 /** Measures how much of an outage a change would have saved, by running the history with it. */
 import type { Change } from '../../domain/changes.ts';
 import type { Incident, Measured, Proof } from '../../domain/comparison.ts';
+import type { Reason } from '../../domain/report.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { named } from '../../engine/names.ts';
 import { plansOf, type History } from './history.ts';
+import { Reasons } from './reasons.ts';
 import { part, Replay, type Run, type VmOutage, type Work } from './replay.ts';
 
 /** The runs continue after the outage, because a change can also make it longer or later. */
@@ -25,6 +28,14 @@ export const measure = (outages: readonly VmOutage[], { from, until }: Period): 
     isStillDown: within.some(({ to }) => to === null || to > until),
   };
 };
+
+/** What kept the virtual machine down, the longest first. An outage that is not over continues without new actions. */
+export function* reasonsOf(history: History, { vm, from, to }: Incident): Work<Reason[]> {
+  const replay = new Replay(plansOf(history).original);
+  const reasons = new Reasons(replay, { from, to: to ?? history.at + AFTERWARDS_MS });
+  const { world } = yield* reasons.run();
+  return reasons.of(named(world, 'vms', vm)!.id);
+}
 
 /** Leaves out the changes that do not apply, such as those that the datacenter had from its start. */
 export function* prove(history: History, incident: Incident, changes: readonly Change[]): Work<Proof[]> {

@@ -75,6 +75,11 @@ export class Replay {
     return this.#engine.world;
   }
 
+  /** When something happens next. */
+  get nextAt(): SimMs {
+    return this.#player.nextAt() ?? Infinity;
+  }
+
   /** The first run. Its result is valid until the replay goes to another instant. */
   *run(until: SimMs, { checkpoints } = { checkpoints: false }): Work<Run> {
     const { world } = this.#engine;

@@ -6,11 +6,11 @@ import type { MachineDowntime, Period, Report, TotalSaving } from '../../domain/
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/core.ts';
 import { chainOf, factsSince } from '../../engine/kernel/history.ts';
-import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/names.ts';
 import { causeIn, why } from '../../engine/outage-list.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS, measure } from './prove.ts';
+import { Reasons } from './reasons.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 import { earlierIn, isNotable, momentsOf, type Earlier } from './report-moments.ts';
 
@@ -18,19 +18,20 @@ const LONGEST_EXPLAINED = 16;
 /** An older cause is named, but the replay does not go back to it. */
 const LONGEST_LEAD_MS = 5 * MINUTE;
 
-type Watched = Run & { notable: Fact[]; earlier: Earlier[] };
+type Watched = Run & { notable: Fact[]; earlier: Earlier[]; reasons: Reasons };
 
 function* runWithEvents(plan: Plan, { from, to }: Period): Work<Watched> {
   let earlier: Earlier[] = [];
   const look = { at: from, take: ({ world }: Engine) => void (earlier = earlierIn(world)) };
   const replay = new Replay({ ...plan, steps: [look, ...plan.steps].toSorted((a, b) => a.at - b.at) });
   const { world } = replay;
-  const work = replay.run(to);
+  const reasons = new Reasons(replay, { from, to });
+  const work = reasons.run();
   const notable: Fact[] = [];
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
-    if (next.done) return { ...next.value, notable, earlier };
+    if (next.done) return { ...next.value, notable, earlier, reasons };
     if (world.now >= from) notable.push(...factsSince(world.history, first).filter(isNotable));
     yield next.value;
   }
@@ -47,13 +48,15 @@ const countedIn = (outages: readonly VmOutage[], { from, to }: Period): Counted[
 
 const sumOf = (outages: readonly Counted[]): SimMs => outages.reduce((sum, { ms }) => sum + ms, 0);
 
-const machinesOf = (world: World, outages: readonly Counted[], period: Period): MachineDowntime[] => {
+/** The longest downtime first. */
+const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], period: Period) => {
   const causeOf = causeIn(world);
   const byVm = new Map<VmId, Counted[]>(outages.map(({ vm }) => [vm, []]));
   for (const outage of outages) byVm.get(outage.vm)!.push(outage);
-  return Array.from(byVm, ([vm, own]): MachineDowntime => {
+  return Array.from(byVm, ([vm, own]): MachineDowntime & { vm: VmId } => {
     const inOrder = own.toSorted((a, b) => a.from - b.from);
     return {
+      vm,
       name: world.vms[vm].name,
       firstDownAt: Math.max(inOrder[0].from, period.from),
       lastBackAt: inOrder.at(-1)!.to,
@@ -62,15 +65,17 @@ const machinesOf = (world: World, outages: readonly Counted[], period: Period): 
       plannedMs: sumOf(own.filter(({ planned }) => planned)),
       lostMemory: own.some(({ memory }) => memory === 'lost'),
       causes: [...new Set(own.map((outage) => causeOf(outage) || 'The cause is no longer stored'))],
+      reason: reasons.textOf(vm),
     };
   }).toSorted((a, b) => b.downtimeMs - a.downtimeMs);
 };
 
 export function* report(history: History, period: Period): Work<Report> {
   const plans = plansOf(history);
-  const { world, outages, notable, earlier } = yield* runWithEvents(plans.original, period);
+  const run = yield* runWithEvents(plans.original, period);
+  const { world, outages, notable, earlier, reasons } = run;
   const counted = countedIn(outages, period);
-  const machines = machinesOf(world, counted, period);
+  const machines = machinesOf(run, counted, period);
   const roots = counted.flatMap(({ because }) => chainOf(world.history, because).slice(0, 1));
   const starts = roots.map(({ at }) => at).filter((at) => at >= period.from - LONGEST_LEAD_MS);
   const { name, startsAt, seed, timing, clusters, hosts, vms } = history.scenario;
@@ -84,10 +89,11 @@ export function* report(history: History, period: Period): Work<Report> {
     hosts: hosts.length,
     vms: vms.length,
     machines,
+    reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),
     ...momentsOf({ roots, notable, earlier, machines }, nameIn(world)),
     longest: counted.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
-      return told?.outage ? { ...told, outage: told.outage } : [];
+      return told?.outage ? { ...told, outage: told.outage, reasons: reasons.of(outage.vm) } : [];
     }),
     beganAt: starts.length === 0 ? period.from : starts.reduce((a, b) => Math.min(a, b)),
     isFaithful: plans.isFaithful(),

@@ -4,7 +4,7 @@ import type { WhatIfMessage, WhatIfQuestion } from '../../protocol/what-if.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { compare } from './compare.ts';
 import type { History } from './history.ts';
-import { prove } from './prove.ts';
+import { prove, reasonsOf } from './prove.ts';
 import { part, type Replay, type Work } from './replay.ts';
 import { report, savings } from './report.ts';
 
@@ -23,6 +23,7 @@ export const serve = (post: (message: WhatIfMessage) => void, signal?: AbortSign
 
   function* answer({ name, args }: WhatIfQuestion): Work<unknown> {
     if (name === 'prove') return yield* prove(historyOf(args.history), args.incident, args.changes);
+    if (name === 'reasons') return yield* reasonsOf(historyOf(args.history), args.incident);
     if (name === 'report') return yield* report(historyOf(args.history), args.period);
     if (name === 'savings') return yield* savings(historyOf(args.history), args.period, args.changes);
     if (name === 'show') {

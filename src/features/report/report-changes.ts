@@ -1,0 +1,22 @@
+/** Chooses the changes that a report tests. */
+import { changesAgainst, changesToTry, distinct } from '../../explain/changes-to-try.ts';
+import { CHANGES, type Change } from '../../domain/changes.ts';
+import type { Report } from '../../domain/report.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+/** Each change costs a run of the whole history. */
+const MOST_CHANGES = 8;
+
+const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms');
+
+/** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
+export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
+  const all = [
+    ...longest.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
+    ...longest.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables)),
+  ];
+  // An evacuated node stays on, so a virtual machine that cannot leave it would count as saved.
+  return distinct(all.filter(({ kind }) => kind !== 'evacuation'))
+    .toSorted((a, b) => isNarrow(a) - isNarrow(b))
+    .slice(0, MOST_CHANGES);
+};

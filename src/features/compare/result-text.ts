@@ -69,14 +69,14 @@ export const verdictOf = (saving: Saving): { status: 'good' | 'warning' | 'idle'
 };
 
 const outlookText = (saving: Saving): string => {
-  if (!saving.continued || !saving.right.isStillDown) return '';
+  if (!saving.continued || saving.right.downtimeMs === 0) return '';
   const { left, right } = saving.continued;
   if (left.isStillDown !== right.isStillDown)
-    return right.isStillDown
-      ? ' The virtual machine would stay down.'
-      : ' The virtual machine would come back.';
+    return ` The virtual machine would ${right.isStillDown ? 'stay down' : 'come back automatically'}.`;
   const sooner = soonerMs(saving);
-  return Math.abs(sooner) < SECOND ? '' : ` The outage would end ${sooner > 0 ? 'sooner' : 'later'}.`;
+  return Math.abs(sooner) < SECOND || !saving.right.isStillDown
+    ? ''
+    : ` The outage would end ${sooner > 0 ? 'sooner' : 'later'}.`;
 };
 
 export const savingText = (saving: Saving, clock: ClockText): string => {

@@ -1,4 +1,5 @@
 /** A report in words. The page and the Markdown file show the same texts. */
+import { elapsedText } from '../../explain/recovery.ts';
 import { changePhrase, CHANGES } from '../../domain/changes.ts';
 import type { Measured, Pair } from '../../domain/comparison.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
@@ -28,6 +29,12 @@ const MOST_NAMES = 16;
 
 const was = (count: number): string => (count === 1 ? 'was' : 'were');
 
+/** Downtime that is still growing is written as the stopwatches of the console write it. */
+const lengthText = (ms: number, isStillDown: boolean): string =>
+  (isStillDown ? elapsedText : formatDuration)(ms);
+const downtimeOf = ({ downtimeMs, lastBackAt }: MachineDowntime): string =>
+  lengthText(downtimeMs, lastBackAt === null);
+
 const summaryOf = ({ machines, vms }: Report): string => {
   if (machines.length === 0) return 'No virtual machine had an outage in this period.';
   const total = machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
@@ -35,8 +42,9 @@ const summaryOf = ({ machines, vms }: Report): string => {
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
   const isOne = machines.length === 1;
   return sentences(
-    `${formatCount(machines.length)} of ${formatQuantity(vms, 'virtual machine')} ${was(machines.length)} unavailable for ${isOne ? '' : 'up to '}${formatDuration(machines[0].downtimeMs)}.`,
-    !isOne && `Downtime summed over ${formatCount(machines.length)} machines: ${formatDuration(total)}.`,
+    `${formatCount(machines.length)} of ${formatQuantity(vms, 'virtual machine')} ${was(machines.length)} unavailable for ${isOne ? '' : 'up to '}${downtimeOf(machines[0])}.`,
+    !isOne &&
+      `Downtime summed over ${formatCount(machines.length)} machines: ${lengthText(total, down > 0)}.`,
     planned > 0 && (planned === total ? 'All downtime was planned.' : `Planned: ${formatDuration(planned)}.`),
     down > 0 && `${formatCount(down)} ${was(down)} still down at the end.`,
   );
@@ -59,7 +67,7 @@ const downtime = ({ machines }: Report, clock: ClockText): Table => ({
     machine.name,
     clock(machine.firstDownAt),
     machine.lastBackAt === null ? 'Still down' : clock(machine.lastBackAt),
-    formatDuration(machine.downtimeMs),
+    downtimeOf(machine),
     machine.lostMemory ? 'Lost' : 'Not lost',
     causeText(machine),
   ]),
@@ -86,13 +94,18 @@ const helps = (saving: TotalSaving): boolean =>
 
 const figuresText = (saving: TotalSaving): string => {
   const { left, right } = saving;
+  const text = (ms: number) => lengthText(ms, left.isStillDown);
   if (!saves(saving)) return 'little or no saving within this period, but the outage would end sooner.';
-  return `${formatDuration(left.downtimeMs - right.downtimeMs)} less downtime in total (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}).`;
+  return `${text(left.downtimeMs - right.downtimeMs)} less downtime in total (${right.downtimeMs === 0 ? 'none' : text(right.downtimeMs)} instead of ${text(left.downtimeMs)}).`;
 };
 
 const savingText = (saving: TotalSaving): string =>
   sentences(
     `${changePhrase(saving.change)}: ${figuresText(saving)}`,
+    saving.right.downtimeMs > 0 &&
+      saving.continued.left.isStillDown &&
+      !saving.continued.right.isStillDown &&
+      'All virtual machines would come back automatically.',
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
   );

@@ -1,3 +1,4 @@
+import { elapsedText } from '../../explain/recovery.ts';
 import type { BranchInfo, Lane, Outline, Stretch } from '../../domain/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -39,7 +40,8 @@ export const useLanes = (outline: Outline | undefined, isExact = true): BranchLa
 };
 
 /** The time on the clock during which something was down. Compare sums the downtime of the virtual machines instead. */
-export const resultText = ({ outageMs, listedFrom }: Lane): string =>
-  outageMs === 0
-    ? 'No unplanned outage'
-    : `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} of outage`;
+export const resultText = ({ outageMs, listedFrom, failures, end }: Lane): string => {
+  if (outageMs === 0) return 'No unplanned outage';
+  const length = failures.at(-1)?.to === end ? elapsedText(outageMs) : formatDuration(outageMs);
+  return `${listedFrom > 0 ? 'Over ' : ''}${length} of outage`;
+};

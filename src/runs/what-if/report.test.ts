@@ -77,7 +77,7 @@ it('given changes, then those that apply are measured as in the trace of the edi
   ]);
 });
 
-it('given random histories and periods, then a change is measured against the downtime in the report, and no more', () => {
+it('given random histories and periods, then each downtime has a reason, and changes are measured against their sum', () => {
   for (let number = 0; number < sampleSize(8, 100); number += 1) {
     const seed = `savings/${number}`;
     const { history } = randomHistory(seed);
@@ -86,6 +86,10 @@ it('given random histories and periods, then a change is measured against the do
     const { machines, beganAt } = finished(report(history, period));
     const changes = [{ kind: 'moreMemory', name: 'CLUSTER1' } as const];
     const [{ left }] = finished(savings(history, { ...period, beganAt }, changes));
+    const unexplained = machines.filter(
+      ({ downtimeMs, reason }) => downtimeMs > SECOND && (reason === '' || /\w:\d/.test(reason)),
+    );
+    expect.soft(unexplained, seed).toEqual([]);
     expect.soft(left.downtimeMs, seed).toBe(machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0));
   }
 });

@@ -1,13 +1,10 @@
 /** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
 import type { Fact } from '../domain/facts.ts';
-import { FAULTS_OF_VOTES, faultOf } from '../domain/outage-cause.ts';
+import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../domain/outage-cause.ts';
 import type { FactId, HostId, VmId } from '../domain/ids.ts';
 import type { Outage } from '../domain/records/virtual-machines.ts';
 import { factOf, factsSince } from './kernel/history.ts';
 import type { World } from './kernel/world.ts';
-
-/** Within this time, a cluster has noticed a failure and decided about quorum. A later stop has another cause. */
-const SAME_DECISION_MS = 60_000;
 
 type Span = { injected: Fact; healedBy: FactId };
 
@@ -76,7 +73,9 @@ export const circumstancesIn = (world: World) => {
     const cluster = group && world.groups[group].cluster;
     const stop = stops.find(({ at, ids }) => at >= from && at < (to ?? Infinity) && ids.cluster === cluster);
     const decision = stop && factOf(world.history, stop.cause);
-    const isStopped = stop !== undefined && stop.at - from < SAME_DECISION_MS;
+    // A fault of one virtual machine or LUN has nothing to do with the votes, unless the stop follows from it.
+    const isRelated = root.ids.host !== undefined || chain.some(({ kind }) => kind === 'quorumLost');
+    const isStopped = stop !== undefined && isRelated && stop.at - from < DECISION_MS;
     const isConnection = purposeOf(world, root) !== null;
     const host = factOf(world.history, because)?.ids.host;
     const isPart = ({ injected, healedBy }: Span): boolean => {

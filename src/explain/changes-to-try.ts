@@ -18,6 +18,7 @@ import {
   hasFastestStorage,
   hasGrowingDisks,
   hasGuestTeam,
+  hasOutsideController,
   hasSameProcessors,
   hasSecondPath,
   hostsOf,
@@ -152,7 +153,9 @@ export const changesToTry = (told: Told, vm: Vm, tables: Tables): Change[] => {
   if (isStopped || isOutvoted || told.outage.planned) kinds.delete('evacuation');
   // All nodes were lost. An added one has no faults, which would pass for a saving, too.
   if (isStopped && !isOutvoted) kinds.delete('oneMoreNode');
-  return changesOf(kinds, designOf(told, vm, tables), cause?.ids.array);
+  const design = designOf(told, vm, tables);
+  if (isStopped && !hasOutsideController(design)) kinds.add('secondDomainController');
+  return changesOf(kinds, design, cause?.ids.array);
 };
 
 /** The changes that address what kept a virtual machine down, which can be something else. */

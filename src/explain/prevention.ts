@@ -151,7 +151,7 @@ export const controllerAdvice = (design: Design): string =>
     'The cluster service cannot start without a domain controller.',
     hasOutsideController(design)
       ? 'After a power failure or a repair, make sure that a domain controller is running first.'
-      : 'Keep a domain controller outside the cluster: the cluster cannot start one that it needs in order to start.',
+      : 'Keep a domain controller outside the cluster, because a clustered one cannot start before the cluster does.',
   );
 
 /** null: nothing that an administrator can do prevents it, or alone it takes nothing from users. */

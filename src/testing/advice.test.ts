@@ -93,7 +93,7 @@ describe('the cause and the advice', () => {
           { fault: 'trunkLoss', host: 'HVNODE03' },
         ),
       cause:
-        /^HVCLUSTER01 lost its witness disk and the trunk between the switches was cut\. The cluster then lost quorum: no side had the 3 votes that it needed\.$/,
+        /^HVCLUSTER01 lost its witness disk, and the trunk between the switches was cut\. The cluster then lost quorum: no side had the 3 votes that it needed\.$/,
       says: /The witness would have broken the tie/,
       never: /node that is down|dynamic quorum/,
     },
@@ -126,6 +126,18 @@ describe('the cause and the advice', () => {
       says: /^The cluster service cannot start without a domain controller\. Keep a domain controller outside/,
       never: /vote|migration/,
     },
+    {
+      given: 'a hang, and an unrelated loss of quorum',
+      outages: () =>
+        sample(
+          'reference',
+          { fault: 'guestHang', vm: 'VM-EX01' },
+          ...['HVNODE02', 'HVNODE03', 'HVNODE04'].map(kill),
+        ).filter(({ vm }) => vm.name === 'VM-EX01'),
+      cause: /^VM-EX01 stopped responding\. Later, the cluster also lost quorum: /,
+      says: /Monitor the application/,
+      never: /at the same time/,
+    },
   ])('given $given, then they fit every virtual machine', ({ outages: all, cause, says, never }) => {
     const found = all();
     expect(found.length).toBeGreaterThan(0);
@@ -136,9 +148,9 @@ describe('the cause and the advice', () => {
     }
   });
 
-  it('given a power cut of all nodes, then neither an evacuation nor one more node is tried', () => {
+  it('given a power cut of all nodes, then a domain controller is tried, and no evacuation or node', () => {
     expect(new Set(question('power-is-back').flatMap(({ changes }) => changes))).toEqual(
-      new Set(['serverCore']),
+      new Set(['serverCore', 'secondDomainController']),
     );
   });
 });
@@ -193,6 +205,11 @@ const UNFIT: [RegExp | ChangeKind, (it: Case) => boolean][] = [
   [
     'evacuation',
     ({ during, outage }) => during.some(({ kind, at }) => kind === 'clusterDown' && at >= outage.from),
+  ],
+  [
+    /Keep a domain controller outside/,
+    ({ world }) =>
+      Object.values(world.servers).some(({ vm, roles }) => vm === null && roles.includes('directory')),
   ],
   [/undefined|NaN|\?/, () => true],
 ];

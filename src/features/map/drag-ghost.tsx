@@ -4,6 +4,8 @@ import { Icon } from '../../ui/icons.tsx';
 import { DropDowntime } from './drop-downtime.tsx';
 import type { Drag } from './use-drag.ts';
 
+const WIDEST_PX = 360;
+
 /** What is carried, beside the pointer. It alone is drawn again as the pointer moves. */
 export function DragGhost({ drag }: { drag: Drag }) {
   const [at, setAt] = useState(drag.start);
@@ -12,8 +14,10 @@ export function DragGhost({ drag }: { drag: Drag }) {
     window.addEventListener('pointermove', follow);
     return () => window.removeEventListener('pointermove', follow);
   }, []);
+  // Near the right edge, the label is on the left of the pointer, so that it is not cut off.
+  const x = at.x + WIDEST_PX > innerWidth ? `calc(${at.x - 10}px - 100%)` : `${at.x + 10}px`;
   return createPortal(
-    <div className="map-ghost" style={{ transform: `translate(${at.x + 10}px, ${at.y + 8}px)` }}>
+    <div className="map-ghost" style={{ transform: `translate(${x}, ${at.y + 8}px)` }}>
       <Icon name="migrate" size={12} />
       <span>
         {drag.name}

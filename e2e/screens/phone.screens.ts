@@ -99,6 +99,10 @@ tour('phone: dialogs', async ({ page, lab, look }) => {
     await page.getByText('View Script').waitFor();
     await lookAtDialog(words.split(' ')[0]);
   }
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('reboot hvnode03\n');
+  await page.getByText('View each virtual machine').waitFor();
+  await lookAtDialog('forecast');
 });
 
 tour('phone: links', async ({ page, lab, look }) => {

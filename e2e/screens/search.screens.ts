@@ -52,6 +52,23 @@ tour('search: forms', async ({ page, lab, look }) => {
   await look('form-fault');
 });
 
+tour('search: forecasts', async ({ page, lab, look }) => {
+  const twoDown = withOrders(sample('reference'), powerLoss('HVNODE02'), powerLoss('HVNODE03', '5m'));
+  for (const [name, until, text] of [
+    ['kept', 1_000, /keeps quorum/],
+    ['lost', 600_000, /loses quorum/],
+  ] as const) {
+    await lab.runFile(longNames(twoDown), until);
+    await page.getByRole('treeitem', { name: /^HVNODE-DUBLIN01/ }).waitFor();
+    await lab.show('Storage');
+    await page.keyboard.press('Control+k');
+    await enter(lab, 'reboot dublin04');
+    await page.getByRole('region', { name: 'Forecast' }).getByText(text).waitFor();
+    await look(`form-forecast-${name}`);
+    await page.keyboard.press('Escape');
+  }
+});
+
 tour('search: active faults and help', async ({ page, lab, look }) => {
   const visit = async (menu: string, title: string, name: string) => {
     await lab.choose(menu, new RegExp(`^${title}`));

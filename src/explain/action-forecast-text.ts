@@ -20,7 +20,7 @@ export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: Quorum
     }
     case 'lost': {
       const stops = count ? losesQuorumText(name, count) : `${name} stops because no active node is left`;
-      return `${stops}. The cluster ${after ? `starts again ${after}` : 'stays down'}.`;
+      return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
     }
     case 'starts':
       return `${name} is down now, and starts ${after ?? 'again'}: ${countText(count!)}.`;
@@ -79,13 +79,22 @@ const WORDS: Record<MachineOutcome, Words> = {
   },
 };
 
+const downtimeText = (machines: readonly MachineOutlook[]): string => {
+  const times = machines.flatMap(({ downtime }) => downtime?.ms ?? []);
+  if (times.length === 0) return '';
+  return ` Downtime: ${times.length > 1 ? 'up to' : 'about'} ${formatDuration(Math.max(...times))}.`;
+};
+
 /** One sentence for each outcome, the worst first, with the virtual machines that it is about. */
 export const machineSentences = (machines: readonly MachineOutlook[]) =>
   MACHINE_OUTCOMES.flatMap((outcome) => {
-    const vms = machines.filter((one) => one.outcome === outcome).map(({ vm }) => vm);
+    const some = machines.filter((one) => one.outcome === outcome);
+    const vms = some.map(({ vm }) => vm);
     if (vms.length === 0) return [];
     const { one, several } = WORDS[outcome];
-    return { outcome, vms, text: `${machinesText(vms.length)} ${vms.length === 1 ? one : several}.` };
+    const text = `${machinesText(vms.length)} ${vms.length === 1 ? one : several}.`;
+    // Beside a cluster that stops, a move would otherwise read as if it were as short as usual.
+    return { outcome, vms, text: some.length < machines.length ? text + downtimeText(some) : text };
   });
 
 /** "Moves to HVNODE03". */

@@ -40,7 +40,12 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
     /^CLUSTER1 loses quorum and stops: 1 node left, 2 of 5 votes, 3 needed\. The cluster starts again after \d+ min/,
   );
   expect(forecast.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
-  expect(forecast.getByText('2 virtual machines go down, lose all data in memory and restart.')).toBeTruthy();
+  expect(
+    forecast.getByText(/^2 virtual machines go down, lose all data in memory and restart\./),
+  ).toBeTruthy();
+  expect(
+    forecast.getByText(/^6 virtual machines move to other nodes\. Downtime: up to \d+ min/),
+  ).toBeTruthy();
 });
 
 it('given the form for quorum, when another model is chosen, then the forecast is for that model', async () => {

@@ -35,7 +35,7 @@ describe('killing a node', () => {
     const host = hostNamed(engine, 'NODE3');
     render(<FaultDialog host={host} open onClose={onClose} />);
     expect(screen.getAllByRole('button', { name: /^Kill / })).toHaveLength(1);
-    await screen.findByRole('img', { name: /^Restart of VM0.: Down .*, Disk .*, Boot .*, App / });
+    await screen.findByRole('img', { name: /^Restart of VM0.: Detection .*, Disk .*, Boot .*, App / });
     fireEvent.click(choice('NODE3'));
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
     expect(engine.world.hosts[host].power.kind).toBe('off');

@@ -76,7 +76,7 @@ describe('details', () => {
     const outage = engine.world.vms[vm('VM02')].pastOutages[0]!;
     expect(outage.to).not.toBeNull();
     expect(
-      details().getByRole('img', { name: /^Last outage: Down .*, Disk .*, Boot .*, App / }),
+      details().getByRole('img', { name: /^Last outage: Detection .*, Disk .*, Boot .*, App / }),
     ).toBeTruthy();
     expect(details().getByText('08:01:00: NODE2 lost power.')).toBeTruthy();
   });

@@ -19,7 +19,10 @@ const aroundHost = (tables: Tables, id: string): Found => {
 
 const aroundLun = (tables: Tables, id: string): Found => {
   const lun = get(tables.luns, id);
-  return lun ? { lun: lun.id, array: lun.array, host: lun.reservedBy ?? lun.mountedOn } : {};
+  if (!lun) return {};
+  // While a LUN changes hands, no host has it.
+  const host = lun.reservedBy ?? lun.mountedOn ?? get(tables.vms, lun.vms[0])?.lastHost;
+  return { lun: lun.id, array: lun.array, host };
 };
 
 const aroundVm = (tables: Tables, id: string): Found => {

@@ -5,6 +5,7 @@ import { useClockText, type ClockText } from '../../store/clock.ts';
 
 import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/measured-hosts.ts';
+import { elapsedText } from '../../explain/recovery.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
@@ -61,7 +62,7 @@ const timeoutText = ({ shutdownGraceMs, shutdownGraceIsSet }: Host): string =>
   `${formatDuration(shutdownGraceMs)} (${shutdownGraceIsSet ? 'set in the datacenter file' : 'default'})`;
 
 const powerText = ({ power, goingDown }: Host, now: number, clock: ClockText): string => {
-  const since = `since ${clock(power.since)} (${formatDuration(now - power.since)})`;
+  const since = `since ${clock(power.since)} (${elapsedText(now - power.since)})`;
   switch (power.kind) {
     case 'on':
       return goingDown === null

@@ -4,6 +4,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { applicationText, memberText, votesText } from '../../store/guest-cluster-text.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
+import { elapsedText } from '../../explain/recovery.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { PropertyList } from '../../ui/property-list.tsx';
 
@@ -42,7 +43,7 @@ export function VmGuestCluster({ vm }: { vm: Vm }) {
           ? [
               {
                 name: cluster.outage ? 'Unavailable' : 'Last outage',
-                value: `${formatDuration((outage.to ?? now) - outage.from)} starting at ${clock(outage.from)} (${outage.planned ? 'planned' : 'unplanned'})`,
+                value: `${outage.to === null ? elapsedText(now - outage.from) : formatDuration(outage.to - outage.from)} starting at ${clock(outage.from)} (${outage.planned ? 'planned' : 'unplanned'})`,
               },
             ]
           : []),

@@ -9,6 +9,7 @@ import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.t
 import { vmRowIn, type VmRow } from '../../store/vm-rows.ts';
 import { explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
+import { elapsedText } from '../../explain/recovery.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -84,7 +85,7 @@ function VmState({ vm, row, goTo }: VmOverviewProps & { row: VmRow }) {
           name: 'Status',
           value: explained(STATUS_WORDS[status], <VmStatusCell row={row} />),
         },
-        { name: 'Since', value: `${clock(since)} (${formatDuration(now - since)})` },
+        { name: 'Since', value: `${clock(since)} (${elapsedText(now - since)})` },
         ...(row.mark === '' ? [] : [{ name: 'Notes', value: explained('memoryLost', row.mark) }]),
         {
           name: 'Host',

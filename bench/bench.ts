@@ -14,6 +14,7 @@ import { measureColdLoad, measureMainThread, measureRoundTrip } from './app-rows
 import { measureInteractions } from './interactions.ts';
 import { launchChromium, withServer } from './chromium.ts';
 import { engineRows, frameRows, LARGEST, memoryRows } from './engine-rows.ts';
+import { planRows } from './plan-rows.ts';
 import { tableOf } from './report.ts';
 import type { Row } from './row.ts';
 import { chromiumRows } from './chromium-rows.ts';
@@ -22,7 +23,7 @@ const { values } = parseArgs({
   options: {
     quick: { type: 'boolean', default: false },
     json: { type: 'string' },
-    only: { type: 'string', default: 'engine,memory,frames,chromium,app' },
+    only: { type: 'string', default: 'engine,memory,frames,plan,chromium,app' },
   },
 });
 const { quick } = values;
@@ -138,6 +139,7 @@ const sections: Record<string, () => Promise<Row[]>> = {
   engine: () => engineRows(quick),
   memory: () => memoryRows(quick),
   frames: () => frameRows(quick),
+  plan: () => planRows(quick),
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,
 };

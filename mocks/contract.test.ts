@@ -166,6 +166,14 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   switchBranch: { path: '/branches/main/switch', ...empty, before: [['POST /branches', { name: 'B' }, 0]] },
   renameBranch: { path: '/branches/main', body: { name: 'First' } },
   deleteBranch: { path: '/branches/main', before: [['POST /branches', { name: 'B' }, 0]] },
+  diagnosis: { path: '/diagnosis' },
+  recoveryPlan: { path: '/recovery-plan' },
+  carryOutPlan: {
+    path: '/recovery-plan/carry-out',
+    ...empty,
+    before: [['POST /faults', { kind: 'arrayDown', array: 'array:1' }, 120_000]],
+  },
+  stopPlan: { path: '/recovery-plan/stop', ...empty },
   undo: { path: '/timeline/undo', ...empty },
   startAgain: { path: '/datacenter/start-again', ...empty },
 };

@@ -13,6 +13,7 @@ import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Call, Handlers } from './handling.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
+import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
 
@@ -226,5 +227,6 @@ export const HANDLERS = {
   ...reads,
   ...lab,
   ...timeline,
+  ...recovery,
   ...collections,
 } as unknown as Handlers;

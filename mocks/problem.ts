@@ -213,6 +213,7 @@ const OTHERS: Record<RequestProblemCode, { status: number; title: string; next: 
     next: 'Remove branch and asOf, or see /branches for the id and the end of each branch.',
   },
   'branch-refused': { status: 409, title: 'The history was not changed', next: 'Try again.' },
+  'plan-refused': { status: 409, title: 'The plan was not carried out', next: 'Check the new plan.' },
   'no-datacenter': {
     status: 503,
     title: 'No datacenter is open',

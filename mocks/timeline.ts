@@ -4,7 +4,7 @@ import type { LinkError } from '../src/protocol/messages.ts';
 import type { Answer, Handlers } from './handling.ts';
 import { linkProblem, reversedPeriod } from './problem.ts';
 
-const answered = async <T>(asked: Promise<{ ok: true; value: T } | LinkError>): Promise<Answer<T>> => {
+export const answered = async <T>(asked: Promise<{ ok: true; value: T } | LinkError>): Promise<Answer<T>> => {
   const reply = await asked;
   return reply.ok ? { body: reply.value } : linkProblem(reply, LIVE_VIEW);
 };

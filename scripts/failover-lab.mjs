@@ -35,6 +35,11 @@ const commands = {
     does: 'Prints the validation report of each cluster, at the start unless --until is given.',
     start: runHeadless,
   },
+  diagnose: {
+    takes: 'FILE, and the options of run',
+    does: 'Prints why virtual machines are down at the end of the run, and a plan that brings them back.',
+    start: runHeadless,
+  },
   story: {
     takes: 'FILE [--format text|ndjson] [--seed TEXT] [--set path=value …]',
     does: 'Plays a story, prints its sentences and checks what it expects.',

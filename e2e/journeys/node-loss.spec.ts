@@ -48,7 +48,7 @@ test('given a running datacenter, when a node is killed, then its VMs boot elsew
 });
 
 // Four nodes and a witness disk are five votes, three are needed: two losses are survived, the third is not.
-test('given four nodes and a witness, when they are killed one by one, then the third loss stops the cluster, and healing brings all back', async ({
+test('given four nodes and a witness, when they are killed one by one, then the third loss stops the cluster, and the recovery plan brings all back', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -75,9 +75,24 @@ test('given four nodes and a witness, when they are killed one by one, then the 
   await lab.details.getByRole('searchbox').fill('1177');
   await expect(lab.details.getByRole('gridcell', { name: '1177' }).first()).toBeVisible();
 
-  for (const node of ['HVNODE01', 'HVNODE02', 'HVNODE03']) await lab.restorePower(node);
-  await lab.advance(1_200_000);
+  await lab.show('Overview');
+  await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
+    'only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power',
+  );
+  const plan = page.getByRole('region', { name: 'Recovery plan' });
+  await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE01/]);
+  const promise = plan.getByText(
+    /^One node is enough\. All 16 virtual machines will be back in about \d+ min\.$/,
+  );
+  const minutes = Number(/(\d+) min/.exec(await promise.innerText())![1]);
+  await plan.getByRole('button', { name: 'Carry out the plan' }).click();
+  await expect(plan).toContainText('will be back automatically');
+  await lab.advance(minutes * 60_000);
   await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
+  await expect(plan).toBeHidden();
+
+  for (const node of ['HVNODE02', 'HVNODE03']) await lab.restorePower(node);
+  await lab.advance(1_200_000);
   await expect(
     page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 2 more votes and stay up' }),
   ).toBeVisible();

@@ -36,6 +36,28 @@ overviews('overview: strained', {
   'many-machines': [withOrders(manyMachines(), powerLoss('HVNODE02')), 46_000],
 });
 
+const arrayDown = { at: '5s', do: 'injectFault', fault: 'arrayDown', array: 'MD3000i' };
+const hang = { at: '5s', do: 'injectFault', fault: 'guestHang', vm: 'VM-SQL01' };
+
+tour('overview: recovery plan', async ({ page, lab, look }) => {
+  const plan = page.getByRole('region', { name: 'Recovery plan' });
+  const files = {
+    'one-step': noQuorum,
+    'several-steps': withOrders(
+      sample('reference'),
+      hang,
+      arrayDown,
+      ...[1, 2].map((n) => powerLoss(`HVNODE0${n}`)),
+    ),
+  };
+  for (const [name, file] of Object.entries(files)) {
+    await lab.runFile(file, 600_000);
+    await lab.show('Overview');
+    await plan.getByRole('button', { name: 'Carry out the plan' }).waitFor();
+    await look(`overview-plan-${name}`);
+  }
+});
+
 tour('overview: many clusters', async ({ page, lab, look }) => {
   const file = benchFile({ hosts: 80, vms: 480 });
   const { name } = file.hosts.at(-1)!;

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../api/contract/operations.ts';
+import { RECOVERY_TAG } from '../api/contract/recovery-operations.ts';
 import { z } from '../api/contract/schema.ts';
 import { FAULT_CATALOGUE, FAULT_KINDS, faultFields, isAmount } from '../domain/faults.ts';
 import { fieldsOf, fixedIn, jsonSchemaOf, wordsOf } from './form-fields.ts';
@@ -9,7 +10,7 @@ import { orderForms } from './order-forms.ts';
 
 const forms = orderForms();
 const orders = (Object.entries(OPERATIONS) as [OperationName, Operation][]).filter(
-  ([, { method, tag }]) => method !== 'GET' && tag !== 'History',
+  ([, { method, tag }]) => method !== 'GET' && tag !== 'History' && tag !== RECOVERY_TAG,
 );
 
 /** Names of an object's fields but those that the console fills in; of a union's, each variant's. */

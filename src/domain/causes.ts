@@ -1,6 +1,7 @@
 /** What an outage began with: the fault in so many words, or else the first thing that happened. */
+import { jobLabel } from './actions.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
-import { FACTS, type Fact } from './facts.ts';
+import { FACTS, type Fact, type FactName } from './facts.ts';
 import type { FaultKind } from './faults.ts';
 import type { FactId, Ids } from './ids.ts';
 import { listed } from './listed.ts';
@@ -25,7 +26,7 @@ const CLAUSES: Record<FaultKind, string> = {
   storagePathLoss: '{host} lost a storage path',
   hostStorageLoss: '{host} lost all storage paths',
   lunPathLoss: '{host} lost access to {lun}',
-  lunLost: '{lun} can no longer be reached from any host',
+  lunLost: '{lun} became unreachable from all hosts',
   arrayDown: '{array} went down',
   controllerFailover: '{array} lost a controller',
   diskFailure: '{array} lost a disk',
@@ -53,6 +54,17 @@ const CLAUSES: Record<FaultKind, string> = {
   dcDown: '{server} stopped working as a domain controller',
   dnsDown: '{server} stopped working as a DNS server',
   computerObjectDeleted: 'the computer object of {cluster} was deleted',
+};
+
+/** The event of an action says what is going on. As a cause it is in the past. */
+const ACTED: Partial<Record<FactName, string>> = {
+  hostShuttingDown: '{host} was shut down',
+  nodeLeaving: 'the cluster service on {host} was stopped',
+  groupMoving: '{group} was moved to {node}',
+  groupFailingBack: '{group} failed back to {node}',
+  migrationStarted: '{vm} was migrated to {host}',
+  migrationGoesAlong: '{vm} was migrated to {host}',
+  liveMigrationStarted: '{vm} was migrated to {host}',
 };
 
 export type Cause = {
@@ -91,29 +103,35 @@ export const chainOf = (facts: readonly Fact[], id: FactId): Fact[] => {
 const isFault = (kind: unknown): kind is FaultKind =>
   typeof kind === 'string' && Object.hasOwn(CLAUSES, kind);
 
+const told = (clause: string, { ids, data }: Fact, nameOf: NameOf) => {
+  const filled = (words: string): string =>
+    words.replace(/\{(\w+)\}/g, (_, word: string) => {
+      const named = ids[word as keyof Ids];
+      if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
+      // Several things are told with commas.
+      return listed(String(data?.[word] ?? '').split(', '));
+    });
+  const text = filled(clause);
+  const [name = ''] = /^\{(?!network)\w+\}/.exec(clause) ?? [];
+  return { ids, text, sentence: text.replace(/^the /, 'The '), subject: filled(name) };
+};
+
 /** What a chain of facts began with; undefined where nothing of it is known any more. */
 export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefined => {
   const [root] = chain;
   if (!root) return undefined;
-  const { id, at, ids, data } = root;
+  const { id, at, data } = root;
   const fault = data?.kind;
-  if (root.kind === 'faultInjected' && isFault(fault)) {
-    const filled = (words: string): string =>
-      words.replace(/\{(\w+)\}/g, (_, word: string) => {
-        const named = ids[word as keyof Ids];
-        if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
-        // Several things are told with commas.
-        return listed(String(data?.[word] ?? '').split(', '));
-      });
-    const text = filled(CLAUSES[fault]);
-    const [name = ''] = /^\{(?!network)\w+\}/.exec(CLAUSES[fault]) ?? [];
-    return { id, at, fault, ids, text, sentence: text.replace(/^the /, 'The '), subject: filled(name) };
-  }
+  if (root.kind === 'faultInjected' && isFault(fault))
+    return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.
   const first =
     chain.find(({ kind }) => kind === 'vmStaysUnreachable') ??
     chain.find(({ kind }) => FACTS[kind].area !== 'order') ??
     root;
+  const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');
+  const clause = isRestart ? '{host} was restarted' : ACTED[first.kind];
+  if (clause) return { id, at, fault: null, ...told(clause, first, nameOf) };
   return {
     id,
     at,

@@ -59,7 +59,7 @@ export type Stop = {
   witness: WitnessObstacle | null;
   /** Null while a domain controller responds. */
   controllers: SilentController[] | null;
-  /** How many of the absent nodes would be enough for quorum; null if all of them are not. */
+  /** How many of the absent nodes would be enough for quorum; null if none are, or if it depends on which. */
   nodesShort: number | null;
   /** When it is expected to run again, if it lacks only time. */
   startsAt: SimMs | null;
@@ -129,6 +129,8 @@ export type Blocker =
       cluster: ClusterId;
       step: 'heartbeats' | 'regroup' | 'arbitration';
       host: HostId | null;
+      /** When this step ends, if that is known. */
+      until: SimMs | null;
     }
   /** It is off, and the next health check will find that out. */
   | { kind: 'unnoticed' }
@@ -139,13 +141,14 @@ export type Blocker =
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
   | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null }
   | { kind: 'applicationStopped' }
+  /** `homes` are the nodes on its own subnet that could take it now. */
   | { kind: 'otherSubnet'; host: HostId; subnet: string; offered: string; homes: HostId[] }
   | { kind: 'noVirtualNetwork'; host: HostId }
   | { kind: 'noLink'; host: HostId; network: NetworkId }
   | { kind: 'networkDown'; network: NetworkId }
   | { kind: 'lunFull'; lun: LunId; freeMB: number }
-  /** Nothing is in its way, but nothing starts it now. */
-  | { kind: 'idle'; why: 'failed' | 'noAutoStart' | 'notClustered' | 'hostStopped' | 'paused' }
+  /** It could run, but nothing starts it now. `wrongOwner`: it could run only on another node than its owner. */
+  | { kind: 'idle'; why: 'failed' | 'wrongOwner' | 'noAutoStart' | 'notClustered' | 'hostStopped' | 'paused' }
   /** An administrator wanted it so. */
   | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */
@@ -158,7 +161,7 @@ export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
 export type Blocked = {
   vms: VmId[];
   blocker: Blocker;
-  /** When the cluster will have tried all of them again; null if it has no such plan. */
+  /** When the cluster will have tried all of them again; null if it has no such plan, or if that would not help. */
   retryAt: SimMs | null;
   /** The action that each of them would accept now, if nothing else is in their way. */
   remedy: (typeof REMEDIES)[number] | null;

@@ -23,11 +23,18 @@ export type RecoveryPlan = {
   /** The virtual machines that are down, or about to go down, and are available again at `backAt`. */
   back: VmId[];
   backAt: SimMs;
+  /** Of those, the ones that are down now although nobody wanted that, and the ones that are still available. */
+  awaited: VmId[];
+  interrupted: VmId[];
+  /** Whether a cluster is stopped, or about to stop. */
+  lacksCluster: boolean;
   /** The virtual machines that would go down without the plan, and do not with it. */
   spared: VmId[];
+  /** The virtual machines that were stopped on purpose, or are being stopped, and that it leaves so. */
+  keptDown: VmId[];
   /** The virtual machines that no repair or action brings back, and what then blocks them. */
   lost: Diagnosis;
-  /** The active faults that need no repair for this. */
+  /** The faults that are still active afterward. */
   leftAlone: Fault[];
 };
 
@@ -46,7 +53,7 @@ export type Stage = {
 };
 
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
-export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared'> & {
+export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {
   stages: Stage[];
   lost: VmId[];
   outlook: string;

@@ -6,7 +6,6 @@ import { causeOf } from '../domain/causes.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Fact } from '../domain/facts.ts';
 import { faultOf, separatesNodes } from '../domain/outage-cause.ts';
-import type { Cluster } from '../domain/records/failover-cluster.ts';
 import type { ExplainedOutage } from '../domain/records/outages.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { Tables } from '../store/datacenter-store.ts';
@@ -26,7 +25,7 @@ import { isBlackout, quorumAdvice, SEPARATE_POWER } from './quorum-advice.ts';
 
 export type Told = { outage: ExplainedOutage; causes: readonly Fact[]; recovery: readonly Fact[] };
 /** `facts` are the latest events of the whole datacenter. */
-type About = { vm: Vm | undefined; cluster?: Cluster; tables: Tables; facts: readonly Fact[] };
+type About = { vm: Vm | undefined; tables: Tables; facts: readonly Fact[] };
 type Find = (kind: Fact['kind']) => Fact | undefined;
 
 const number = (fact: Fact, word: string): number => Number(fact.data?.[word] ?? 0);

@@ -1,22 +1,37 @@
-/** Clusters without quorum, and witnesses without a vote. */
+/** Clusters that are stopped, and witnesses without a vote. */
+import { isStopped } from '../domain/diagnosis.ts';
+import { explainCluster } from '../domain/diagnosis/cluster-text.ts';
 import type { AnyId, LunId } from '../domain/ids.ts';
 import { witnessName } from '../domain/quorum.ts';
-import { clusterHealthIn } from '../store/cluster-health.ts';
+import { clusterDiagnosisIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
+import { wordsOf } from './words.ts';
 
 export const clusterTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const { luns, clusters, resources } = state.tables;
   const isExplained = (lun: LunId | null): boolean => {
-    const array = (lun && state.tables.luns.get(lun)?.array) ?? null;
+    const array = (lun && luns.get(lun)?.array) ?? null;
     return (lun !== null && explained.has(lun)) || (array !== null && explained.has(array));
   };
-  return clusterHealthIn(state).flatMap(({ id, name, up, votes, total, need, model }): Trouble[] => {
-    const { downSince, witness } = state.tables.clusters.get(id)!;
-    if (!up) {
-      const text = `has no quorum and is stopped: ${votes} of ${total} votes, ${need} needed`;
-      return [{ id, severity: 'serious', since: downSince ?? 0, on: id, name, text, remedy: null }];
+  return [...clusters.values()].flatMap(({ id, name, downSince, witness, quorumModel }): Trouble[] => {
+    const diagnosis = clusterDiagnosisIn(state, id);
+    if (diagnosis && isStopped(diagnosis)) {
+      const { reason } = explainCluster(diagnosis, wordsOf(state));
+      return [
+        {
+          id,
+          severity: 'serious',
+          since: downSince ?? 0,
+          on: id,
+          name,
+          text: 'is stopped',
+          reason,
+          remedy: null,
+        },
+      ];
     }
-    const voter = witness === null ? undefined : state.tables.resources.get(witness);
+    const voter = witness === null ? undefined : resources.get(witness);
     if (!voter || voter.state === 'Online' || explained.has(id) || isExplained(voter.lun)) return [];
     return [
       {
@@ -25,8 +40,8 @@ export const clusterTroubles = (state: DatacenterState, explained: ReadonlySet<A
         since: voter.since,
         on: voter.lun ?? id,
         name,
-        text: `has a ${witnessName(model)} that has no vote at the moment`,
-        remedy: voter.state === 'Failed' ? { name: 'bringWitnessOnline', args: { cluster: id } } : null,
+        text: `has a ${witnessName(quorumModel)} that has no vote at the moment`,
+        remedy: diagnosis?.canRetryWitness ? { name: 'bringWitnessOnline', args: { cluster: id } } : null,
       },
     ];
   });

@@ -70,7 +70,7 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
   const status = lab.hosts().find(({ id }) => id === host)?.status;
   const machine = lab.vms().find(({ id }) => id === vm);
   // Many machines are counted instead of named.
-  const affected = new RegExp(`${words('{vm}')}|virtual machines are unavailable`);
+  const affected = new RegExp(`${words('{vm}')}|virtual machines are (unavailable|running, but)`);
   const advice = lab.advice(vm).join(' ');
   // By then the cluster has tried every node.
   lab.after(5 * MINUTE);
@@ -89,7 +89,7 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
     'the machine is not in the list':
       told.headline === null || told.available || affected.test(lines.join('; ')),
     'the other fault is not in the headline':
-      !isBusy || new RegExp(`${other.name}.* stopped responding`).test(sentence),
+      !isOtherHung || new RegExp(`${other.name}.* (stopped responding|hung)`).test(sentence),
     'the other fault is not in the list':
       !isOtherHung || lines.some((line) => line.startsWith(`${other.name} does not respond`)),
     [`host: ${status}`]: status === told.host,

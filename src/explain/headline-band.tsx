@@ -2,7 +2,9 @@
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
 import { formatDuration } from '../format/format.ts';
+import { Button } from '../ui/button.tsx';
 import { Icon, type IconName } from '../ui/icons.tsx';
+import { isStuck } from './down.ts';
 import { headlineOf, type Headline } from './headline.ts';
 import { currentOutage } from './outage.ts';
 import { elapsedText } from './recovery.ts';
@@ -54,10 +56,22 @@ export function Band({ headline: { tone, sentence, detail }, ref, children }: Ba
   );
 }
 
-/** `clock` adds the length of the outage at the right. */
-export function HeadlineBand({ clock }: { clock?: boolean }) {
+type HeadlineBandProps = {
+  /** Adds the length of the outage at the right. */
+  clock?: boolean;
+  /** Shows the recovery plan. Its button appears while something does not simply fail over. */
+  onPlan?: () => void;
+};
+
+export function HeadlineBand({ clock, onPlan }: HeadlineBandProps) {
   const headline = useHeadline();
-  return <Band headline={headline}>{clock && <OutageClock />}</Band>;
+  const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
+  return (
+    <Band headline={headline}>
+      {clock && <OutageClock />}
+      {onPlan && hasPlan && <Button onClick={onPlan}>Recovery plan</Button>}
+    </Band>
+  );
 }
 
 /** Returns how long users have been waiting, or waited in the outage that is still news; null without one. */

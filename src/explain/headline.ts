@@ -1,14 +1,19 @@
 /** What happens now, in one sentence and a second line: an outage first, then migrations, then risks, then calm. */
+import { explainMachines } from '../domain/diagnosis/machine-text.ts';
+import { sentences } from '../domain/diagnosis/wording.ts';
+import { listed } from '../domain/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import { clusterHealthIn, type ClusterHealth } from '../store/cluster-health.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
-import { outageHeadline, recap } from './outage-headline.ts';
+import { downIn, reasonsIn } from './down.ts';
+import { endedHeadline, outageHeadline, recap, stallOf } from './outage-headline.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';
 import type { Trouble } from './trouble.ts';
+import { wordsOf } from './words.ts';
 
 export type Headline = {
   tone: 'error' | 'busy' | 'warning' | 'good' | 'info' | 'calm';
@@ -37,6 +42,8 @@ const STEPS: Partial<Record<Migration['phase']['kind'], string>> = {
 const ofMigrations = (running: readonly Migration[], state: DatacenterState): Headline => {
   const nameOf = nameOfIn(state.tables);
   const [{ vm, from, to, live, phase }] = running;
+  const along = state.diagnosis.machines.find(({ blocker }) => blocker.kind === 'sharedLun');
+  const why = along && explainMachines(along, state.diagnosis, wordsOf(state)).reason;
   if (running.length > 1) {
     const target = running.every((one) => one.to === to) ? nameOf(to) : 'other nodes';
     const quick = running.filter((one) => !one.live).length;
@@ -46,7 +53,10 @@ const ofMigrations = (running: readonly Migration[], state: DatacenterState): He
       detail:
         quick === 0
           ? 'Live migration: the guests keep running while their memory is copied.'
-          : `${formatQuantity(quick, 'quick migration')}: each virtual machine is unavailable while its memory is saved and restored.`,
+          : sentences(
+              why,
+              `${along ? 'Quick migration' : formatQuantity(quick, 'quick migration')}: each virtual machine is unavailable while its memory is saved and restored.`,
+            ),
     };
   }
   const leftMs = recoveryOf(state.tables.vms.get(vm)!, state, state.at)?.leftMs ?? null;
@@ -54,7 +64,7 @@ const ofMigrations = (running: readonly Migration[], state: DatacenterState): He
   return {
     tone: 'busy',
     sentence: `${nameOf(vm)} is moving from ${nameOf(from)} to ${nameOf(to)}.`,
-    detail: `${live ? 'Live' : 'Quick'} migration: ${STEPS[phase.kind]}.${end}`,
+    detail: sentences(why, `${live ? 'Live' : 'Quick'} migration: ${STEPS[phase.kind]}.${end}`),
   };
 };
 
@@ -85,26 +95,32 @@ const availability = (state: DatacenterState): string => {
     : `${formatCount(serving)} of ${formatQuantity(vms, 'virtual machine')} ${serving === 1 || vms === 1 ? 'is' : 'are'} available.`;
 };
 
-/** The worst problem; what follows a colon in its text goes to the second line. */
-const ofProblems = ([{ name, text, severity }, ...others]: readonly Trouble[], rest: string): Headline => {
+/** The worst problem, with all hosts that have the same one. What follows a colon in its text goes to the second line. */
+const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
+  const [{ text, severity }] = problems;
   const [what, why] = text.split(': ');
-  const reason = why ? `${why[0].toUpperCase()}${why.slice(1)}. ` : '';
-  const more =
-    others.length > 0
-      ? `There ${others.length === 1 ? 'is' : 'are'} ${formatQuantity(others.length, 'more problem')}. `
-      : '';
+  const isShared = why === undefined && /^(has no power|is shut down|is starting)$/.test(what);
+  const names = (isShared ? problems.filter((one) => one.text === text) : problems.slice(0, 1)).map(
+    ({ name }) => name,
+  );
+  const others = problems.length - names.length;
   return {
     tone: severity === 'note' ? 'info' : 'warning',
-    sentence: `${name} ${what}.`,
-    detail: `${reason}${more}${rest}`,
+    sentence: `${listed(names)} ${names.length === 1 ? what : what.replace(/^has /, 'have ').replace(/^is /, 'are ')}.`,
+    detail: sentences(
+      why && `${why[0].toUpperCase()}${why.slice(1)}.`,
+      others > 0 && `There ${others === 1 ? 'is' : 'are'} ${formatQuantity(others, 'more problem')}.`,
+      rest,
+    ),
   };
 };
 
 const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
   const { vms, serving } = allVmsIn(state);
   if (serving < vms) return availability(state);
-  if (outage?.hit.length) return recap(outage, state);
-  // A guest that is waiting for its disks still counts as available, which would promise too much here.
+  // The result of the last outage would read as that of a problem that came later.
+  const isLatest = problems.every(({ since }) => (since ?? 0) <= (outage?.overAt ?? 0));
+  if (outage?.hit.length && isLatest) return recap(outage, state);
   return problems[0]?.severity === 'serious'
     ? 'No virtual machine is down at the moment.'
     : availability(state);
@@ -134,14 +150,16 @@ export const headlineOf = (
   outage: Outage | null,
   problems: readonly Trouble[],
 ): Headline => {
-  if (outage?.overAt === null) return { tone: 'error', ...outageHeadline(outage, state) };
-  if (clusterHealthIn(state).some(({ up }) => !up))
-    return { ...ofProblems(problems, availability(state)), tone: 'error' };
+  const open = outage?.overAt === null ? outage : null;
+  if ((open && (open.state !== 'recovering' || downIn(state).length > 0)) || reasonsIn(state).length > 0)
+    return { tone: 'error', ...outageHeadline(open, state) };
+  const stall = stallOf(state);
+  if (stall) return { tone: 'error', sentence: stall.effect, detail: sentences(stall.reason, stall.next) };
   const migrations = [...state.tables.migrations.values()];
   const running = migrations.filter(({ endedAt }) => endedAt === null);
   if (running.length > 0) return ofMigrations(running, state);
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
-  if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...outageHeadline(outage, state) };
+  if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...endedHeadline(outage, state) };
   const ended = migrations.findLast(({ endedAt }) => isNews(endedAt));
   return ended ? ofEnded(ended, state) : atRest(state, outage, problems);
 };

@@ -1,8 +1,10 @@
 /** Faults in effect on nodes and networks. */
+import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { NetworkFaults } from '../domain/faults/network-faults.ts';
 import type { NodeFaults } from '../domain/faults/node-faults.ts';
 import type { HostId, NetworkId } from '../domain/ids.ts';
 import { listed } from '../domain/listed.ts';
+import { networkPhrase } from '../domain/network-phrase.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 
 export const nodeEffects: Effects<NodeFaults> = {
@@ -19,12 +21,12 @@ export const nodeEffects: Effects<NodeFaults> = {
 
 /** Ports to guests carry users, those to storage their disks; the others carry what hosts tell each other. */
 const adapterText = ({ tables, nameOf }: Around, host: HostId, network: NetworkId): Effect => {
-  const name = nameOf(network);
+  const name = networkPhrase(nameOf(network));
   const ports = tables.hosts.get(host)?.nics.filter((nic) => nic.network === network) ?? [];
   if (ports.some(({ link }) => link === 'up'))
     return {
       severity: 'warning',
-      text: `has lost a network adapter on ${name}, but another one still works`,
+      text: `has lost an adapter on ${name}, but another one still works`,
     };
   return ports.some(({ purpose }) => purpose === 'guest')
     ? { severity: 'serious', text: `has no link to ${name}: users cannot reach its virtual machines` }
@@ -39,13 +41,14 @@ const cutOff = (hosts: readonly HostId[], { nameOf }: Around): Effect => ({
 
 export const networkEffects: Effects<NetworkFaults> = {
   nicFailure: ({ host, network }, around) => adapterText(around, host, network),
-  networkDown: ({ network }, { tables }) => {
+  networkDown: ({ network }, { tables, nameOf }) => {
     const purpose = tables.networks.get(network)?.purpose;
+    const name = capitalized(networkPhrase(nameOf(network)));
     if (purpose === 'guest')
-      return { severity: 'serious', text: 'is down: users cannot reach virtual machines through it' };
+      return { severity: 'serious', name, text: 'is down: users cannot reach virtual machines through it' };
     if (purpose === 'storage')
-      return { severity: 'serious', text: 'is down: hosts cannot reach storage through it' };
-    return { severity: 'warning', text: 'is down: no host has a link to it' };
+      return { severity: 'serious', name, text: 'is down: hosts cannot reach storage through it' };
+    return { severity: 'warning', name, text: 'is down: no host has a link to it' };
   },
   partition: ({ host }, around) => cutOff([host], around),
   split: ({ hosts }, around) => cutOff(hosts, around),
@@ -64,10 +67,10 @@ export const networkEffects: Effects<NetworkFaults> = {
   }),
   routeLoss: ({ other, network }, { nameOf }) => ({
     severity: 'warning',
-    text: `and ${nameOf(other)} cannot reach each other on ${nameOf(network)}`,
+    text: `and ${nameOf(other)} cannot reach each other on ${networkPhrase(nameOf(network))}`,
   }),
   heartbeatJitter: ({ network, percent }, { nameOf }) => ({
     severity: 'warning',
-    text: `is losing ${percent} % of its heartbeats on ${nameOf(network)}`,
+    text: `is losing ${percent} % of its heartbeats on ${networkPhrase(nameOf(network))}`,
   }),
 };

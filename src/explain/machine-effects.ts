@@ -6,8 +6,7 @@ import { formatMB } from '../format/format.ts';
 import type { Effects } from './trouble.ts';
 
 /** The cluster of 2008 R2 expects heartbeats from its guest. */
-export const isWatched = (vm: Vm | undefined): boolean =>
-  vm?.checkHeartbeat === true && vm.silentSince !== null;
+const isWatched = (vm: Vm | undefined): boolean => vm?.checkHeartbeat === true && vm.silentSince !== null;
 
 export const hyperVEffects: Effects<HyperVFaults> = {
   vmConfigCorrupt: () => ({ severity: 'serious', text: 'has a corrupt configuration file' }),

@@ -1,107 +1,96 @@
-/** Virtual machines that users cannot reach, and those that an administrator has stopped. */
+/** Virtual machines that users cannot reach, and those that an administrator has stopped: a row for each blocker. */
+import type { Blocked } from '../domain/diagnosis.ts';
+import { explainMachines } from '../domain/diagnosis/machine-text.ts';
+import { machinesText } from '../domain/diagnosis/wording.ts';
 import type { AnyId, VmId } from '../domain/ids.ts';
 import { listed } from '../domain/listed.ts';
-import { groupState } from '../domain/records/groups.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
-import { lunAccess } from '../store/lun-rows.ts';
-import { recordsWhere } from '../store/records-where.ts';
-import { allVmsIn } from '../store/vm-rows.ts';
 import { formatQuantity } from '../format/format.ts';
-import type { Around, Remedy, Trouble } from './trouble.ts';
+import { blockedIn } from '../store/blocked.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import { downIn, isLasting } from './down.ts';
+import type { Remedy, Trouble } from './trouble.ts';
+import { wordsOf } from './words.ts';
 
 /** One by one they would push everything else out of sight. */
 const MOST = 4;
 
-/** Left Failed by its cluster, although its disks are back: the next automatic try may be an hour away. */
-export const canStartNow = ({ group, luns }: Vm, tables: Tables): boolean => {
-  const resources = group === null ? [] : (tables.groups.get(group)?.resources ?? []);
-  const states = resources.map((id) => tables.resources.get(id)?.state ?? 'Offline');
-  const disks = luns.flatMap((id) => tables.luns.get(id) ?? []);
-  return groupState(states) === 'Failed' && disks.every((lun) => lunAccess(lun, tables).access === '');
-};
+const earliest = (times: readonly number[]): number => times.reduce((a, b) => Math.min(a, b));
 
-const remedyFor = (vm: Vm, tables: Tables): Remedy | null => {
-  if (vm.phase.kind === 'running' && vm.phase.guest.kind === 'hung')
-    return { name: 'resetVm', args: { vm: vm.id } };
-  return canStartNow(vm, tables) ? { name: 'startVm', args: { vm: vm.id } } : null;
-};
+const sinceOf = (vms: readonly Vm[]): number =>
+  earliest(vms.map(({ outage, phase }) => outage?.from ?? phase.since));
 
-const textOf = (vm: Vm, tables: Tables): string => {
-  if (vm.phase.kind === 'running' && !vm.connected) return 'is running, but users cannot reach it';
-  const failed = vm.resource !== null && tables.resources.get(vm.resource)?.state === 'Failed';
-  return failed ? 'has failed and is unavailable' : 'is unavailable';
-};
+const remedyOf = ({ remedy }: Blocked, vms: VmId[]): Remedy | null => remedy && { name: remedy, vms };
 
-const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
-
-const ofFailures = (state: DatacenterState, { tables }: Around, explained: ReadonlySet<AnyId>): Trouble[] => {
-  const down = failedVms(state).filter(({ id }) => !explained.has(id));
-  const sinceOf = ({ outage }: Vm): number => outage?.from ?? 0;
-  const alone = down.length > MOST ? [] : down;
-  const stuck = alone.length > 0 ? [] : down.filter((vm) => remedyFor(vm, tables) !== null).slice(0, MOST);
-  const rest = down.length - alone.length - stuck.length;
-  const rows = [...alone, ...stuck].map((vm): Trouble => ({
-    id: vm.id,
-    on: vm.id,
-    name: vm.name,
-    severity: 'serious',
-    since: sinceOf(vm),
-    text: textOf(vm, tables),
-    remedy: remedyFor(vm, tables),
-  }));
-  if (rest === 0) return rows;
-  const others = down.filter((vm) => !stuck.includes(vm));
+const ofLasting = (blocked: Blocked, state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const ids = blocked.vms.filter((id) => !explained.has(id));
+  if (ids.length === 0) return [];
+  const vms = ids.map((id) => state.tables.vms.get(id)!);
+  const isRunning = vms.every(({ phase, connected }) => phase.kind === 'running' && !connected);
+  const [is, it] = ids.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const words = wordsOf(state);
   return [
-    ...rows,
     {
-      id: 'unavailable',
-      on: others[0].id,
-      name: formatQuantity(rest, stuck.length > 0 ? 'other virtual machine' : 'virtual machine'),
+      id: `blocked ${ids[0]}`,
+      on: ids[0],
+      name: machinesText(ids, words),
       severity: 'serious',
-      since: Math.min(...others.map(sinceOf)),
-      text: rest === 1 ? 'is unavailable' : 'are unavailable',
-      remedy: null,
+      since: sinceOf(vms),
+      text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable`,
+      // The row of a stopped cluster has its reason.
+      ...(blocked.blocker.kind !== 'clusterStopped' && {
+        reason: explainMachines({ ...blocked, vms: ids }, state.diagnosis, words).reason,
+      }),
+      remedy: remedyOf(blocked, ids),
     },
   ];
 };
 
-const STOPPED: Partial<Record<Vm['phase']['kind'], string>> = {
-  off: 'off',
-  saved: 'saved',
-  paused: 'paused',
-};
+/** The virtual machines that are failing over or restarting. */
+export const recoveringIn = (state: DatacenterState): Vm[] =>
+  downIn(state).filter(({ id }) => {
+    const blocked = blockedIn(state, id);
+    return blocked === undefined || !isLasting(blocked);
+  });
 
-const stoppedVms = recordsWhere(
-  'vms',
-  ({ phase, job, migration, outage }) =>
-    phase.kind in STOPPED && job === null && migration === null && outage?.planned !== false,
-);
+const ofRecovering = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const down = recoveringIn(state).filter(({ id }) => !explained.has(id));
+  const row = { severity: 'serious', remedy: null } as const;
+  if (down.length <= MOST)
+    return down.map((vm) => ({
+      ...row,
+      id: vm.id,
+      on: vm.id,
+      name: vm.name,
+      since: sinceOf([vm]),
+      text: 'is unavailable',
+    }));
+  const name = formatQuantity(down.length, 'virtual machine');
+  return [{ ...row, id: 'unavailable', on: down[0].id, name, since: sinceOf(down), text: 'are unavailable' }];
+};
 
 /** What an administrator has stopped stays so until an administrator starts it. */
-const ofStopped = (state: DatacenterState): Trouble[] => {
-  const { vms, serving, failed } = allVmsIn(state);
-  if (vms === serving + failed) return [];
-  const by = Map.groupBy(stoppedVms(state), ({ phase }) => STOPPED[phase.kind]!);
-  return [...by].map(([how, all]): Trouble => {
-    const [{ id }] = all;
-    return {
-      id: `stopped ${how}`,
-      on: id,
-      name: listed(all.map(({ name }) => name)),
+const ofStopped = (blocked: Blocked, { tables }: DatacenterState): Trouble[] => {
+  if (blocked.blocker.kind !== 'stopped') return [];
+  const vms = blocked.vms.map((id) => tables.vms.get(id)!);
+  return [
+    {
+      id: `stopped ${vms[0].id}`,
+      on: vms[0].id,
+      name: listed(vms.map(({ name }) => name)),
       severity: 'note',
-      since: Math.min(...all.map(({ phase }) => phase.since)),
-      text: `${all.length === 1 ? 'is' : 'are'} ${how}`,
-      remedy: all.length === 1 ? startFor(id, how) : null,
-    };
-  });
+      since: earliest(vms.map(({ phase }) => phase.since)),
+      text: `${vms.length === 1 ? 'is' : 'are'} ${blocked.blocker.state}`,
+      remedy: remedyOf(blocked, blocked.vms),
+    },
+  ];
 };
 
-const startFor = (vm: VmId, how: string): Remedy =>
-  how === 'paused' ? { name: 'resumeVm', args: { vm } } : { name: 'startVm', args: { vm } };
-
-export const machineTroubles = (
-  state: DatacenterState,
-  around: Around,
-  explained: ReadonlySet<AnyId>,
-): Trouble[] => [...ofFailures(state, around, explained), ...ofStopped(state)];
+export const machineTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
+  const { machines } = state.diagnosis;
+  return [
+    ...machines.filter(isLasting).flatMap((blocked) => ofLasting(blocked, state, explained)),
+    ...ofRecovering(state, explained),
+    ...machines.flatMap((blocked) => ofStopped(blocked, state)),
+  ];
+};

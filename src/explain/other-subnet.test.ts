@@ -30,7 +30,7 @@ describe('given a node on another subnet for virtual machines', () => {
         { name: 'WEB01', text: 'is running, but users cannot reach it' },
       ]);
       expect(lab.nextStep(vm)).toBe(
-        'WEB01 has an address in 192.168.10.0/24, but the network for virtual machines on NODE3 is 192.168.50.0/24. Migrate it to one of NODE1 and NODE2.',
+        'WEB01 has an address in 192.168.10.0/24, but the network for virtual machines on NODE3 is 192.168.50.0/24. Migrate it to NODE1 or NODE2.',
       );
       expect(lab.advice(vm)).toContainEqual(expect.stringContaining('Stretch one subnet'));
     },

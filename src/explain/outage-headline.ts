@@ -1,29 +1,57 @@
-/** An outage in two lines: what failed and who is affected, then what the cluster does and how long it takes. */
+/** An outage in two lines: what failed and who is affected, then what is in the way now, or how long it takes. */
+import { causeOf, chainOf } from '../domain/causes.ts';
+import { ABOUT_TO_STOP, explainStall } from '../domain/diagnosis/machine-text.ts';
+import {
+  afterSubject,
+  leftText,
+  machinesText,
+  sentences,
+  verbsFor,
+  type Explanation,
+} from '../domain/diagnosis/wording.ts';
+import { listed } from '../domain/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { vmHost } from '../domain/vm-status.ts';
-import { momentText } from '../store/clock.ts';
+import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
+import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { formatCount, formatDuration } from '../format/format.ts';
-import { nextStepOf } from './next-step.ts';
+import { allVmsIn } from '../store/vm-rows.ts';
+import { downIn, isLasting, isStuck, reasonsIn } from './down.ts';
+import { recoveringIn } from './machine-troubles.ts';
 import type { Outage } from './outage.ts';
-import { leftText, recoveryOf } from './recovery.ts';
+import { recoveryOf } from './recovery.ts';
+import { causesSentence, causesText, isSaid, mattering, repairedText, untold } from './trigger.ts';
+import { wordsOf } from './words.ts';
 
-/** The letters that fit into the first line of a window of 1280 px. */
+/** The letters that fit into the first line of a window of 1280 px, and into the two lines below it. */
 const LINE = 74;
+const DETAIL = 230;
 
-const joined = (...sentences: string[]): string => sentences.filter(Boolean).join(' ');
-
-/** "VM-SQL01 is", "4 virtual machines are", "1 of 4 virtual machines is". */
-const subject = (count: number, { hit }: Outage, { tables }: DatacenterState): string => {
-  if (hit.length === 1) return `${nameOfIn(tables)(hit[0])} is`;
-  const of = count < hit.length ? ` of ${formatCount(hit.length)}` : '';
-  return `${formatCount(count)}${of} virtual machines ${count === 1 ? 'is' : 'are'}`;
-};
+type Lines = { sentence: string; detail: string };
 
 /** Returns how an outage ended. */
-export const recap = (outage: Outage, state: DatacenterState): string =>
-  `${subject(outage.hit.length, outage, state)} available again after ${formatDuration((outage.overAt ?? state.at) - outage.since)}.`;
+export const recap = ({ hit, overAt, since }: Outage, state: DatacenterState): string => {
+  const who =
+    hit.length === 1
+      ? `${nameOfIn(state.tables)(hit[0])} is`
+      : `${formatCount(hit.length)} virtual machines are`;
+  return `${who} available again after ${formatDuration((overAt ?? state.at) - since)}.`;
+};
+
+/** What paused I/O means for the virtual machines that still count as available; null without any. */
+export const stallOf = (state: DatacenterState): (Explanation & { effect: string }) | null => {
+  const { stalled } = state.diagnosis;
+  if (stalled.length === 0) return null;
+  const words = wordsOf(state);
+  const vms = stalled.flatMap((stall) => stall.vms);
+  const first = stalled.reduce((a, b) => (b.until < a.until ? b : a));
+  return {
+    effect: `The I/O of ${machinesText(vms, words)} is frozen.`,
+    reason: sentences(...new Set(stalled.slice(0, 2).map((stall) => explainStall(stall, words).reason))),
+    next: explainStall({ ...first, vms }, words).next,
+  };
+};
 
 /** Whether it restarts on another node than the one that failed. */
 const isElsewhere = ({ group, phase }: Vm, { host }: Outage, { tables }: DatacenterState): boolean => {
@@ -32,55 +60,137 @@ const isElsewhere = ({ group, phase }: Vm, { host }: Outage, { tables }: Datacen
   return host !== null && Boolean(node) && (vmHost(phase) ?? tables.nodes.get(node!)?.host) !== host;
 };
 
-const progress = (outage: Outage, state: DatacenterState): { effect: string; outlook: string } => {
-  const { tables, at, datacenter } = state;
-  const down = outage.hit
-    .flatMap((id) => tables.vms.get(id) ?? [])
-    .filter((vm) => vm.outage?.planned === false);
-  if (down.length === 0)
-    return { effect: outage.hit.length === 0 ? 'No virtual machine was affected.' : '', outlook: '' };
-  const recoveries = down.map((vm) => recoveryOf(vm, state, at));
-  const who = `${subject(down.length, outage, state)}${outage.back > 0 ? ' still' : ''}`;
-  const stuck = down.filter((_, i) => recoveries[i]?.word === 'Down').map(({ id }) => id);
-  if (stuck.length > 0) {
-    const clock = (time: number) => momentText(datacenter!.startsAt, time, at);
-    const words = { tables, nameOf: nameOfIn(tables), now: at, clock };
-    return {
-      effect: `${who} unavailable.`,
-      outlook: outage.state === 'recovering' ? nextStepOf(stuck, words) : '',
-    };
-  }
+const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) => {
   const isFailover =
     outage.back === 0 && !outage.wasStopped && down.every((vm) => isElsewhere(vm, outage, state));
-  const isAlone = down.length === 1 || tables.nodes.size === 2;
+  const isAlone = down.length === 1 || state.tables.nodes.size === 2;
   const where = !isFailover ? '' : isAlone ? ' on another node' : ' on other nodes';
-  const leftMs = Math.max(...recoveries.map((recovery) => recovery?.leftMs ?? Infinity));
-  const all = down.length === 1 ? down[0].name : 'All';
+  const leftMs = Math.max(...down.map((vm) => recoveryOf(vm, state, state.at)?.leftMs ?? Infinity));
+  const isLeaving = down.every(
+    ({ phase }) => phase.kind === 'running' && phase.guest.kind === 'shuttingDown',
+  );
+  const all = down.length === 1 ? down[0].name : down.length === 2 ? 'Both' : 'All';
+  const of = outage.back > 0 && down.length > 1 ? ` of ${formatCount(outage.hit.length)} affected` : '';
+  const who =
+    down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${of} virtual machines are`;
   return {
-    effect: `${who} restarting${where}.`,
-    outlook:
+    effect: isLeaving
+      ? `${who} unavailable.`
+      : `${who}${outage.back > 0 ? ' still' : ''} restarting${where}.`,
+    outlook: sentences(
+      outage.quorum,
       leftMs < Infinity
         ? `${all} will be available again in about ${leftText(leftMs)}.`
-        : 'The time left is not known yet.',
+        : isLeaving
+          ? 'The guest operating system is still shutting down.'
+          : 'The time left is not known yet.',
+    ),
   };
 };
 
-export const outageHeadline = (
-  outage: Outage,
-  state: DatacenterState,
-): { sentence: string; detail: string } => {
-  const { cause, quorum, memoryLost } = outage;
-  if (outage.overAt !== null)
+/** The first reason in full, and the others if they fit. */
+const reasonsText = (state: DatacenterState): string => {
+  const [first, ...others] = reasonsIn(state);
+  const all = sentences(...new Set([first, ...others].flatMap(({ reason, next }) => [reason, next])));
+  if (all.length <= DETAIL || others.length === 0) return all;
+  return sentences(
+    first.reason,
+    first.next,
+    `See Current problems for ${formatQuantity(others.length, 'more reason')}.`,
+  );
+};
+
+/** With a single trigger, the headline has already said why. */
+const restartingText = (vms: readonly Vm[], outage: Outage | null, state: DatacenterState): string => {
+  const words = wordsOf(state);
+  const facts = new Set(vms.flatMap((vm) => vm.outage?.because ?? []));
+  const causes = [...facts].flatMap((id) => causeOf(chainOf(state.facts, id), words.nameOf) ?? []);
+  const who = machinesText(
+    vms.map(({ id }) => id),
+    words,
+  );
+  const why = causesText(untold(causes, state.diagnosis), words.nameOf);
+  const isWaiting = vms.some(({ id }) => blockedIn(state, id) !== undefined);
+  const isTold = why === '' || outage?.causes.length === 1 || why.includes(who);
+  return `${who} ${verbsFor(vms.length, {}).is} ${isWaiting ? 'waiting for the cluster to react' : 'restarting'}${isTold ? '' : ` because ${why}`}.`;
+};
+
+/** A count is always that of all unavailable virtual machines, as the figure below the headline has it. */
+const ofBlocked = (down: readonly Vm[], outage: Outage | null, state: DatacenterState) => {
+  const { vms, serving } = allVmsIn(state);
+  const count = formatCount(vms - serving);
+  const planned = vms - serving - down.length;
+  const isNamed = down.length === 1 || (down.length === 2 && planned > 0);
+  const who = isNamed ? listed(down.map(({ name }) => name)) : `${count} virtual machines`;
+  const restarting = recoveringIn(state);
+  const isMixed = restarting.length > 0 && state.diagnosis.machines.some(isLasting);
+  const isAboutToStop = state.diagnosis.clusters.some((cluster) => cluster.isAboutToStop);
+  const reasons = reasonsText(state);
+  return {
+    effect: down.length === 0 ? '' : `${who} ${verbsFor(down.length, {}).is} unavailable.`,
+    outlook: sentences(
+      reasons,
+      isAboutToStop && !reasons.includes(ABOUT_TO_STOP) && ABOUT_TO_STOP,
+      isMixed && restartingText(restarting, outage, state),
+      down.length > 0 &&
+        planned > 0 &&
+        `${isNamed ? formatQuantity(planned, 'other virtual machine') : `Of the ${count}, ${formatCount(planned)}`} ${verbsFor(planned, {}).is} down on purpose.`,
+    ),
+  };
+};
+
+const progress = (outage: Outage | null, state: DatacenterState): { effect: string; outlook: string } => {
+  const down = downIn(state);
+  if (outage === null || reasonsIn(state).length > 0) return ofBlocked(down, outage, state);
+  if (down.length > 0) return ofRestart(down, outage, state);
+  const isAboutToStop = state.diagnosis.clusters.some((cluster) => cluster.isAboutToStop);
+  return {
+    effect: outage.hit.length === 0 && !isAboutToStop ? 'No virtual machine was affected.' : '',
+    outlook: sentences(outage.quorum, isAboutToStop && ABOUT_TO_STOP),
+  };
+};
+
+/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
+const together = (cause: string, effect: string): string => {
+  const [, name, rest] = /^(.+?) ((?:is|are) .+)$/.exec(effect) ?? [];
+  const isSame =
+    name !== undefined && cause.startsWith(`${name} `) && !/ and |,/.test(cause.slice(name.length));
+  return isSame ? `${cause.slice(0, -1)} and ${rest}` : sentences(cause, effect);
+};
+
+export const endedHeadline = (outage: Outage, state: DatacenterState): Lines => ({
+  sentence: recap(outage, state),
+  detail: sentences(outage.cause, outage.quorum, outage.memoryLost && 'All data in memory was lost.'),
+});
+
+/** While something is in the way, the trigger is told only as far as the reasons do not tell it. */
+const withReasons = ({ sentence: effect, detail }: Lines, outage: Outage | null, state: DatacenterState) => {
+  const nameOf = nameOfIn(state.tables);
+  const all = mattering(outage?.causes ?? [], state);
+  const causes = untold(all, state.diagnosis);
+  const repaired = isStuck(state.diagnosis) ? repairedText(all, state.tables) : null;
+  const trigger = repaired ?? (causes.length === all.length ? causesSentence(all, nameOf) : '');
+  const both = together(trigger, effect);
+  if ((trigger !== '' && both.length <= LINE) || effect === '')
     return {
-      sentence: recap(outage, state),
-      detail: joined(cause, quorum, memoryLost ? 'All data in memory was lost.' : ''),
+      sentence: both || 'A cluster is stopped.',
+      detail: both.includes('. ') ? detail : afterSubject(effect, detail),
     };
+  const news = causes.filter((cause) => !isSaid(cause, detail));
+  const first = repaired ?? causesSentence(news, nameOf);
+  return { sentence: effect, detail: afterSubject(effect, sentences(first, detail)) };
+};
+
+/** `outage` is null if nothing failed, but a planned downtime does not end. */
+export const outageHeadline = (outage: Outage | null, state: DatacenterState): Lines => {
   const { effect, outlook } = progress(outage, state);
-  if (joined(cause, effect).length <= LINE)
-    return {
-      sentence: joined(cause, effect) || 'An outage is in progress.',
-      detail: joined(quorum, outlook),
-    };
-  const [sentence, other] = cause.length <= LINE || effect === '' ? [cause, effect] : [effect, cause];
-  return { sentence, detail: joined(other, quorum, outlook) };
+  const stall = stallOf(state);
+  const detail = sentences(outlook, stall?.effect, stall?.next);
+  if (outage === null || reasonsIn(state).length > 0)
+    return withReasons({ sentence: effect, detail }, outage, state);
+  const { cause } = outage;
+  const both = together(cause, effect);
+  if (both.length <= LINE) return { sentence: both, detail };
+  const [sentence, other] = effect === '' || cause.length <= LINE ? [cause, effect] : [effect, cause];
+  return { sentence, detail: sentences(other, detail) };
 };

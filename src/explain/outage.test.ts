@@ -30,8 +30,8 @@ describe('the headline', () => {
     const lab = openDatacenter('reference');
     killAll(lab, 'HVNODE01', 'HVNODE02', 'HVNODE03');
     lab.after(MINUTE);
-    expect(told(lab)).toMatch(
-      /^HVNODE01, HVNODE02 and HVNODE03 lost power\. 16 virtual machines are unavailable\. HVCLUSTER01 is down: 0 of 5 votes, 3 needed\./,
+    expect(told(lab)).toBe(
+      '16 virtual machines are unavailable. HVCLUSTER01 has only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power. One more node is enough for quorum.',
     );
     healAll(lab);
     lab.after(60 * MINUTE);
@@ -52,9 +52,10 @@ describe('the headline', () => {
     const outage = lab.outage()!;
     expect(outage).toMatchObject({ state: 'stopped', back: 0 });
     expect(outage.hit).toHaveLength(16);
-    expect(told(lab)).toContain('so that no virtual machine runs twice');
+    expect(lab.nextStep(outage.hit[0]!)).toContain('so that no virtual machine runs on two nodes at once');
     expect(told(lab)).toContain('16 virtual machines are unavailable');
-    expect(lines(lab)[0]).toMatch(/^HVCLUSTER01 has no quorum and is stopped: \d of 5 votes, 3 needed$/);
+    expect(lines(lab)[0]).toBe('HVCLUSTER01 is stopped');
+    expect(lab.troubles()[0].reason).toMatch(/only 2 of 5 votes, and 3 are needed/);
   });
 
   it('given a host of no cluster, when it loses power, then no other node is said to do anything about it', () => {
@@ -62,12 +63,18 @@ describe('the headline', () => {
     killAll(lab, 'NODE1');
     lab.after(5 * MINUTE);
     const outage = lab.outage()!;
-    expect(told(lab)).toMatch(/^NODE1 lost power\. 2 virtual machines are unavailable\. NODE1 is off/);
-    expect(lab.nextStep(outage.hit[0]!)).toMatch(/^NODE1 is off, and FILE01 is not highly available/);
+    expect(told(lab)).toMatch(
+      /^NODE1 lost power\. 2 virtual machines are unavailable\. .* and NODE1 has no power/,
+    );
+    expect(lab.nextStep(outage.hit[0]!)).toMatch(
+      /^FILE01 is not highly available, .* and NODE1 has no power/,
+    );
     healAll(lab);
     lab.after(10 * MINUTE);
     // It does not start with its host unless its file says so.
-    expect(lab.nextStep(outage.hit[0]!)).toMatch(/^FILE01 is off\. Start/);
+    expect(lab.nextStep(outage.hit[0]!)).toMatch(
+      /^FILE01 is not highly available, so no cluster restarts it\. Start/,
+    );
   });
 
   it('given a failover, then its end is good news for 10 s, and the dead node a risk after that', () => {
@@ -134,8 +141,10 @@ describe('what an administrator can do', () => {
     lab.after(10 * MINUTE);
     accepted(lab.engine, 'healFault', { fault: id });
     lab.after(1_000);
-    expect(lab.troubles()).toMatchObject([{ on: vm, remedy: { name: 'startVm', args: { vm } } }]);
-    expect(lab.nextStep(vm)).toContain('If the cause has been fixed, start the virtual machine now.');
+    expect(lab.troubles()).toMatchObject([{ on: vm, remedy: { name: 'startVm', vms: [vm] } }]);
+    expect(lab.nextStep(vm)).toMatch(
+      /although it could start now\. Start it, or wait until the cluster tries again at /,
+    );
   });
 
   it('given machines that an administrator turned off, then they are listed, and each can be started', () => {
@@ -148,7 +157,7 @@ describe('what an administrator can do', () => {
     const vm = turnOff('SQL01');
     lab.after(MINUTE);
     expect(lab.troubles()).toMatchObject([
-      { name: 'SQL01', text: 'is off', severity: 'note', remedy: { name: 'startVm', args: { vm } } },
+      { name: 'SQL01', text: 'is off', severity: 'note', remedy: { name: 'startVm', vms: [vm] } },
     ]);
     turnOff('WEB01');
     lab.after(MINUTE);

@@ -4,15 +4,16 @@
  */
 import type { Fact, FactName } from '../domain/facts.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';
-import { listed } from '../domain/listed.ts';
 import type { Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
+import { blockedIn } from '../store/blocked.ts';
 import { clusterHealthIn } from '../store/cluster-health.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { recordsWhere } from '../store/records-where.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
+import { causesSentence } from './trigger.ts';
 
 /** How long the end of an outage is news. */
 const NEWS_MS = 15 * 60_000;
@@ -24,6 +25,8 @@ export type Outage = {
   /** Virtual machines that went down, and how many of them are available again. */
   hit: VmId[];
   back: number;
+  /** The one that was down the longest. */
+  longest: VmId | null;
   /** `stopped`: a cluster is without quorum, and nothing comes back until it has it again. */
   state: 'deciding' | 'recovering' | 'stopped' | 'over';
   /** The host that failed first, if it was one. */
@@ -31,6 +34,7 @@ export type Outage = {
   /** What failed, and how the cluster stands or decided, as sentences; empty where there is nothing to say. */
   cause: string;
   quorum: string;
+  causes: Cause[];
   /** A cluster lost quorum on the way. */
   wasStopped: boolean;
   /** The virtual machines went down, as opposed to users only losing the way to them. */
@@ -98,78 +102,63 @@ const causesOf = (hits: readonly Hit[], loss: Fact | undefined, state: Datacente
   return [...found.values()].toSorted((a, b) => a.id - b.id);
 };
 
-/** "HVNODE01 and HVNODE02 lost power" instead of the same clause twice. */
-const together = (causes: readonly Cause[]): string[] => {
-  const byWhat = new Map<string, string[]>();
-  for (const { subject, text } of causes) {
-    const what = text.slice(subject.length);
-    byWhat.set(what, [...(byWhat.get(what) ?? []), subject]);
-  }
-  return [...byWhat].map(([what, subjects]) =>
-    // Without a name in front, the same clause is the same event.
-    subjects.length === 1 || subjects[0] === ''
-      ? `${subjects[0]}${what}`
-      : `${listed(subjects)}${what
-          .replace(/^ was /, ' were ')
-          .replace(/^ has /, ' have ')
-          .replace(/ its /, ' their ')}`,
-  );
-};
-
-const causeSentence = (causes: readonly Cause[]): string => {
-  const [first, ...others] = together(causes);
-  if (first === undefined) return '';
-  return `${listed([first === causes[0].text ? causes[0].sentence : first, ...others])}.`;
-};
-
 /** Whether a lost node still counts as a member, or the regroup that removes it is running. */
 const isUndecided = (id: NodeId, { nodes, components }: Tables): boolean =>
   nodes.get(id)?.phase.kind !== 'active' &&
   [...components.values()].some(({ members, lost }) => members.includes(id) || lost.includes(id));
 
-const quorumText = ({ kind, data, ids }: Fact, tables: Tables): string => {
-  const name = ids.cluster ? nameOfIn(tables)(ids.cluster) : 'The cluster';
-  return kind === 'quorumKept'
-    ? `${name} kept quorum with ${data?.votes} of ${data?.total} votes.`
-    : `${name} lost quorum and has started again.`;
+/** The votes are those of this moment, as they stand elsewhere on the screen. */
+const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
+  const health = clusterHealthIn(state).find(({ id }) => id === ids.cluster);
+  if (!health?.up || health.deciding) return '';
+  const { name, votes, total, forced, sentence } = health;
+  if (forced) return `${sentence}.`;
+  if (kind !== 'quorumKept') return `${name} lost quorum and has started again.`;
+  return votes === total ? `${name} kept quorum.` : `${name} kept quorum with ${votes} of ${total} votes.`;
 };
-
-const WITHOUT_QUORUM =
-  'Without quorum, even healthy nodes stop, so that no virtual machine runs twice. Bring back enough votes.';
 
 const outageOf = (state: DatacenterState): Outage | null => {
   const { tables, facts, at } = state;
   const latest = latestLoss(state);
-  const { hits, begins } = overlapping(everHit(state), at, latest?.at ?? null);
+  const { hits, begins } = overlapping(
+    // A virtual machine that was stopped on purpose after it failed keeps no outage open.
+    everHit(state).filter(
+      ({ id, outage }) => outage?.planned !== false || blockedIn(state, id)?.blocker.kind !== 'stopped',
+    ),
+    at,
+    latest?.at ?? null,
+  );
   if (begins === null) return null;
   const loss = latest && latest.at >= begins ? latest : undefined;
-  const causes = causesOf(hits, loss, state);
   const back = hits.filter(({ outage }) => outage.to !== null).length;
   const decision = decisionOf(facts, begins);
-  const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
   const lostNode = (loss?.ids.host && tables.hosts.get(loss.ids.host)?.node) ?? null;
   const isDeciding = lostNode !== null && isUndecided(lostNode, tables);
-  const stopped = clusterHealthIn(state).find(({ up }) => !up);
-  const isStopped = stopped !== undefined;
+  // While some are down, the causes of those that are back are no news.
+  const open = hits.filter(({ outage }) => outage.to === null);
+  const causes =
+    open.length > 0 ? causesOf(open, isDeciding ? loss : undefined, state) : causesOf(hits, loss, state);
+  const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
+  const isStopped = clusterHealthIn(state).some(({ up }) => !up);
   const isOver = back === hits.length && !isDeciding && !isStopped;
   const ends = hits.map(({ outage }) => outage.to ?? at);
+  const lengthOf = ({ outage }: Hit) => (outage.to ?? at) - outage.from;
   const progress = isStopped ? 'stopped' : isDeciding ? 'deciding' : 'recovering';
   return {
     since: begins,
     overAt: isOver ? Math.max(begins, ...ends) : null,
     hit: hits.map(({ vm }) => vm.id).toSorted((a, b) => Number(a.slice(3)) - Number(b.slice(3))),
     back,
+    longest: hits.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)?.vm.id ?? null,
     state: isOver ? 'over' : progress,
     host,
-    cause: causeSentence(causes),
-    // The votes of this moment, as they stand elsewhere on the screen: by now even the last nodes have stopped.
-    quorum: stopped
-      ? `${stopped.sentence}. ${WITHOUT_QUORUM}`
-      : isDeciding
-        ? `The other nodes no longer receive heartbeats from ${nameOfIn(tables)(lostNode)} and are checking quorum.`
-        : decision
-          ? quorumText(decision, tables)
-          : '',
+    cause: causesSentence(causes, nameOfIn(tables)),
+    quorum: isDeciding
+      ? `The other nodes no longer receive heartbeats from ${nameOfIn(tables)(lostNode)} and are checking quorum.`
+      : decision
+        ? quorumText(decision, state)
+        : '',
+    causes,
     wasStopped: facts.some((fact) => fact.at >= begins && fact.kind === 'clusterFormed'),
     memoryLost: hits.every(({ outage }) => outage.memory === 'lost'),
   };

@@ -100,8 +100,7 @@ export const recoveryOf = (vm: Vm, state: Mirror, now: SimMs): Recovery | null =
   };
 };
 
-/** Writes a time that is left in whole seconds, and never as 0. */
-export const leftText = (ms: number): string => formatDuration(Math.max(1, Math.ceil(ms / 1_000)) * 1_000);
+export { leftText } from '../domain/diagnosis/wording.ts';
 
 /** Writes a time that has passed in whole seconds, as a stopwatch does. */
 export const elapsedText = (ms: number): string => (ms < 1_000 ? '0 s' : formatDuration(ms - (ms % 1_000)));

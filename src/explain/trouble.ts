@@ -11,7 +11,7 @@ export type Severity = 'serious' | 'warning' | 'note';
 /** The command that ends it. */
 export type Remedy =
   | { name: 'healFault'; args: { fault: FaultId } }
-  | { name: 'startVm' | 'resumeVm' | 'resetVm'; args: { vm: VmId } }
+  | { name: 'startVm' | 'resumeVm' | 'resetVm'; vms: VmId[] }
   | { name: 'startHost' | 'startClusterService' | 'resumeNode'; args: { host: HostId } }
   | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } };
 
@@ -24,6 +24,8 @@ export type Trouble = {
   on: AnyId;
   name: string;
   text: string;
+  /** What is in the way now, as sentences from the diagnosis. */
+  reason?: string;
   remedy: Remedy | null;
 };
 

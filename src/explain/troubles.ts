@@ -14,6 +14,7 @@ import { hostTroubles } from './host-troubles.ts';
 import { lunTroubles, memoryTroubles } from './lun-troubles.ts';
 import { directoryEffects, hyperVEffects } from './machine-effects.ts';
 import { machineTroubles } from './machine-troubles.ts';
+import { reserveTroubles } from './reserve-troubles.ts';
 import { storageEffects } from './storage-effects.ts';
 import type { Around, Effect, Effects, Severity, Trouble } from './trouble.ts';
 
@@ -61,7 +62,8 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     ...hostTroubles(around, explained),
     ...lunTroubles(state, explained),
     ...memoryTroubles(state),
-    ...machineTroubles(state, around, explained),
+    ...machineTroubles(state, explained),
+    ...reserveTroubles(state),
   ].toSorted((a, b) => RANK[a.severity] - RANK[b.severity]);
 };
 

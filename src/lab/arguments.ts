@@ -3,11 +3,11 @@ import { parseArgs } from 'node:util';
 
 type Format = 'text' | 'ndjson';
 
-const COMMANDS = ['run', 'resume', 'validate', 'story'] as const;
+const COMMANDS = ['run', 'resume', 'validate', 'diagnose', 'story'] as const;
 type Command = (typeof COMMANDS)[number];
 
 export type RunArguments = {
-  /** `run` runs a datacenter file, `resume` continues a saved datacenter, `validate` validates each cluster, `story` plays a story. */
+  /** `run` runs a datacenter file, `resume` continues a saved datacenter, `validate` validates each cluster, `diagnose` says what is down, `story` plays a story. */
   command: Command;
   file: string;
   seed: string | null;
@@ -19,8 +19,9 @@ export type RunArguments = {
   set: string[];
 };
 
-export const USAGE = `usage: npm run lab -- run|resume|validate FILE [--seed TEXT] [--until 30m] [--format text|ndjson] [--state FILE] [--set path=value …]
+export const USAGE = `usage: npm run lab -- run|resume|validate|diagnose FILE [--seed TEXT] [--until 30m] [--format text|ndjson] [--state FILE] [--set path=value …]
 run prints the events of a datacenter file; resume continues a saved datacenter; validate prints the validation report of each cluster at the start, or at the time given with --until.
+diagnose prints why virtual machines are down at the end of a run, and the recovery plan.
 story FILE plays a story and checks it; --seed and --set change its datacenter.`;
 
 export type Read = { ok: true; value: RunArguments } | { ok: false; reason: string };
@@ -46,7 +47,8 @@ export const readArguments = (args: readonly string[]): Read => {
   if (known === undefined || file === undefined)
     return {
       ok: false,
-      reason: 'A command and a file are required: run FILE, resume FILE, validate FILE or story FILE.',
+      reason:
+        'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE or story FILE.',
     };
   if (more.length > 0) return { ok: false, reason: `Only one file can be given. Remove ${more.join(' ')}.` };
   if (format !== 'text' && format !== 'ndjson')

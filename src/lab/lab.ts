@@ -8,8 +8,9 @@ import { counted } from '../domain/listed.ts';
 import { MINUTE, type SimMs } from '../domain/units.ts';
 import type { Saved } from '../protocol/saved.ts';
 import { parseDuration } from '../scenario/duration.ts';
-import { datacenterAsMeant, parseNewScenario } from '../scenario/parse.ts';
+import { datacenterAsMeant, parseNewScenario, type Parsed } from '../scenario/parse.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
+import { diagnosisOf } from './diagnose-case.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
@@ -20,6 +21,14 @@ const YEAR_MS = 366 * 24 * 3_600_000;
 
 type Given = { scenario: Scenario; past: Saved | null };
 
+/** Timed actions may lie beyond the "until" of the file if --until reaches them, as those of a recovery plan often do. */
+const readFile = (file: unknown, { until }: RunArguments): Parsed => {
+  const read = parseNewScenario(file);
+  if (read.ok || until === null || typeof file !== 'object') return read;
+  const longer = parseNewScenario({ ...file, until });
+  return longer.ok && read.problems.every(({ field }) => /^orders\[\d+\]\.at$/.test(field)) ? longer : read;
+};
+
 const readGiven = (args: RunArguments, outside: Outside): Given => {
   const file = contentOf(args, outside);
   const saved = readSaved(file);
@@ -27,9 +36,9 @@ const readGiven = (args: RunArguments, outside: Outside): Given => {
     throw new BadInput(
       `${args.file} is not a saved datacenter. To run a datacenter file, use run instead of resume.`,
     );
-  if (args.command !== 'resume' && saved !== null)
+  if (args.command !== 'resume' && args.command !== 'diagnose' && saved !== null)
     throw new BadInput(`${args.file} is a saved datacenter. To continue it, use resume.`);
-  const read = saved ?? { past: null, ...parseNewScenario(datacenterAsMeant(file)) };
+  const read = saved ?? { past: null, ...readFile(datacenterAsMeant(file), args) };
   if (!read.ok) throw refusedFile(args.file, read.problems);
   return read;
 };
@@ -41,6 +50,7 @@ const endOf = ({ command, until }: RunArguments, { scenario, past }: Given): Sim
   if (until === null) {
     // By default, the clusters are validated as the file defines them.
     if (command === 'validate') return 0;
+    if (command === 'diagnose' && past !== null) return past.at;
     return past === null || past.at < scenario.untilMs ? scenario.untilMs : past.at + MORE_MS;
   }
   const untilMs = parseDuration(until);
@@ -60,12 +70,13 @@ const run = (args: RunArguments, outside: Outside): number => {
   const played = runCase(scenario, undefined, start);
   const { engine, hash } = played;
   const reports = args.command === 'validate' ? reportsOn(engine.world) : null;
-  const lines = reports?.lines ?? played.lines;
+  const diagnosis = args.command === 'diagnose' ? diagnosisOf(engine.world, args.format) : null;
+  const lines = reports?.lines ?? diagnosis ?? played.lines;
   const wrong = [...played.wrong, ...(reports?.wrong ?? [])];
   for (const line of lines) outside.out(args.format === 'text' ? line.text : JSON.stringify(line.data));
   if (args.state !== null) outside.write(args.state, `${JSON.stringify(engine.snapshot())}\n`);
   for (const line of wrong) outside.err(line);
-  const count = counted(lines.length, reports === null ? 'line' : 'report');
+  const count = diagnosis ? '1 diagnosis' : counted(lines.length, reports === null ? 'line' : 'report');
   outside.err(`state hash ${hash}, ${count}, ${wrong.length} not as expected`);
   return wrong.length === 0 ? 0 : 1;
 };

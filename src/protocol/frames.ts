@@ -1,5 +1,7 @@
+import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
+import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { NodeAndHost } from '../domain/removed.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/timeline.ts';
@@ -77,6 +79,10 @@ export type Frame = Partial<Viewpoint> & {
   facts: Fact[];
   /** In full frames only, if a node was evicted. */
   evicted?: NodeAndHost[];
+  /** Without the virtual machines that are merely under way. If left out: as before, or healthy in a full frame. */
+  diagnosis?: Diagnosis;
+  /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
+  planned?: PlanStep[];
   /** In full frames only. */
   datacenter: DatacenterInfo | null;
   branches?: BranchInfo[];

@@ -8,7 +8,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 4;
+export const PROTOCOL_VERSION = 5;
 
 export type CommandMessage = {
   [N in CommandName]: {
@@ -64,7 +64,8 @@ export type LinkError = {
     | 'crashed'
     | 'storage-failed'
     | 'not-loaded'
-    | 'branch-refused';
+    | 'branch-refused'
+    | 'plan-refused';
   message: string;
   /** The part of the request that is wrong, and what to do, where the kind of error does not say so. */
   field?: string;

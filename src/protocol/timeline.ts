@@ -1,4 +1,5 @@
-/** Requests that move a window in time or change names and branches. None of them is part of the simulated history. */
+/** Requests that move a window in time, change names and branches, or schedule actions. None of them is itself an action. */
+import type { ToldPlan } from '../domain/recovery-plan.ts';
 import type { BranchInfo } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { TransportOrder, TransportReply } from './frames.ts';
@@ -16,6 +17,9 @@ export type TimelineOrders = {
   rename: { args: { id: string; name: string }; value: BranchInfo };
   delete: { args: { id: string }; value: BranchInfo };
   undo: { args: Record<string, never>; value: { at: SimMs; action: string; keptAs: BranchInfo } };
+  /** Makes the recovery plan for this instant, takes its first steps, and schedules the others. */
+  carryOutPlan: { args: { mayRiskData: boolean }; value: ToldPlan };
+  stopPlan: { args: Record<string, never>; value: { dropped: number } };
   /** Gives the datacenter with this number its entry in My datacenters, and perhaps another name. */
   label: { args: { run: number; keptAs: number; name?: string }; value: null };
 };

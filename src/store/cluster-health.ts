@@ -1,7 +1,9 @@
 /** How the quorum of a cluster stands, in numbers and in one sentence. */
+import { isStopped, stopLabel, type ClusterDiagnosis } from '../domain/diagnosis.ts';
 import type { ClusterId } from '../domain/ids.ts';
 import type { Cluster, QuorumModel } from '../domain/records/failover-cluster.ts';
 import { countVotes, survivesMore, witnessName } from '../domain/quorum.ts';
+import { clusterDiagnosisIn } from './blocked.ts';
 import type { DatacenterState, DatacenterStore } from './datacenter-store.ts';
 import { followedRows } from './followed.ts';
 import { membershipIn } from './host-rows.ts';
@@ -11,6 +13,8 @@ export type ClusterHealth = {
   name: string;
   model: QuorumModel;
   up: boolean;
+  /** Why it is stopped, in a few words; null while it is up. */
+  stop: string | null;
   /** It runs by force: quorum is not evaluated until the votes are there. */
   forced: boolean;
   deciding: 'regroup' | 'arbitration' | null;
@@ -26,11 +30,19 @@ export type ClusterHealth = {
 
 const plural = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 
-const sentenceOf = (health: Omit<ClusterHealth, 'sentence'>): string => {
+const countText = ({ votes, total, need }: Pick<ClusterHealth, 'votes' | 'total' | 'need'>): string =>
+  `${votes} of ${total} votes, ${need} needed`;
+
+const sentenceOf = (
+  health: Omit<ClusterHealth, 'sentence'>,
+  diagnosis: ClusterDiagnosis | undefined,
+): string => {
+  const lacks = diagnosis?.stop?.lacks;
+  if (lacks === 'time') return `${health.name} is down, and will start automatically`;
   if (!health.up)
-    return `${health.name} is down: ${health.votes} of ${health.total} votes, ${health.need} needed`;
-  if (health.forced)
-    return `${health.name} is running with forced quorum: ${health.votes} of ${health.total} votes, ${health.need} needed`;
+    return `${health.name} is down: ${health.stop === 'No quorum' ? countText(health) : health.stop?.toLowerCase()}`;
+  if (diagnosis?.isAboutToStop && !health.deciding) return `${health.name} is about to stop`;
+  if (health.forced) return `${health.name} is running with forced quorum: ${countText(health)}`;
   if (health.deciding === 'regroup')
     return `${health.name} is regrouping: its nodes are agreeing on the new membership`;
   if (health.deciding === 'arbitration')
@@ -41,16 +53,19 @@ const sentenceOf = (health: Omit<ClusterHealth, 'sentence'>): string => {
     : `${health.name} can lose ${plural(health.survives, `more ${what}`)} and stay up`;
 };
 
-const healthOf = (cluster: Cluster, { tables }: DatacenterState): ClusterHealth => {
+/** The votes of a stopped cluster are those of its strongest side. */
+const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
+  const { tables } = state;
   const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
-  const waiting = cluster.nodes.filter((id) => tables.nodes.get(id)?.phase.kind !== 'stopped').length;
+  const diagnosis = clusterDiagnosisIn(state, cluster.id);
+  const side = diagnosis?.sides.at(0);
   const members = component?.members.length ?? 0;
   const witness = cluster.witness === null ? undefined : tables.resources.get(cluster.witness);
   const count = countVotes(
     cluster.quorumModel,
     cluster.nodes.length,
-    component ? members : waiting,
-    component !== undefined && witness?.state === 'Online',
+    component ? members : (side?.nodes.length ?? 0),
+    component ? witness?.state === 'Online' : (side?.hasWitness ?? false),
   );
   const phase = component?.phase.kind;
   const health: Omit<ClusterHealth, 'sentence'> = {
@@ -58,6 +73,7 @@ const healthOf = (cluster: Cluster, { tables }: DatacenterState): ClusterHealth 
     name: cluster.name,
     model: cluster.quorumModel,
     up: component !== undefined,
+    stop: component ? null : diagnosis && isStopped(diagnosis) ? stopLabel(diagnosis) : 'No quorum',
     forced: component !== undefined && cluster.forced === component.id,
     deciding: phase === 'regrouping' ? 'regroup' : phase === 'arbitrating' ? 'arbitration' : null,
     nodes: cluster.nodes.length,
@@ -66,13 +82,13 @@ const healthOf = (cluster: Cluster, { tables }: DatacenterState): ClusterHealth 
     total: count.total,
     need: count.need,
     witness: cluster.witness === null ? 'none' : count.witnessVotes ? 'votes' : 'does not vote',
-    survives: component ? survivesMore(cluster.quorumModel, count, members) : 0,
+    survives: component && !diagnosis?.isAboutToStop ? survivesMore(cluster.quorumModel, count, members) : 0,
   };
-  return { ...health, sentence: sentenceOf(health) };
+  return { ...health, sentence: sentenceOf(health, diagnosis) };
 };
 
 export const clusterHealthIn = followedRows('clusters', {
-  shared: membershipIn,
+  shared: (state) => [membershipIn(state), state.diagnosis.clusters],
   touched: ({ tables }, { resources = [] }) => {
     const changed = new Set(resources);
     return [...tables.clusters.values()].filter(({ witness }) => changed.has(witness!)).map(({ id }) => id);

@@ -1,9 +1,11 @@
 /** The read model: a copy of what the simulation announced. Only `applyFrames` and `applyStatus` write it. */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
+import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import { KINDS } from '../domain/records.ts';
+import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { BranchInfo } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterInfo, Frame, Transport, Viewpoint } from '../protocol/frames.ts';
@@ -24,6 +26,10 @@ export type DatacenterState = Viewpoint & {
   receivedAt: number;
   transport: Transport;
   datacenter: DatacenterInfo | null;
+  /** What blocks clusters and virtual machines at this instant. */
+  diagnosis: Diagnosis;
+  /** The steps of a recovery plan that are still to come. */
+  planned: readonly PlanStep[];
   /** Newest last. */
   facts: readonly Fact[];
   /** Changed in place: thousands of keys are never copied. An entity that didn't change keeps its identity. */
@@ -54,6 +60,8 @@ export const createDatacenterStore = (): DatacenterStore =>
     receivedAt: 0,
     transport: { mode: 'paused', speed: 1, reached: 0 },
     datacenter: null,
+    diagnosis: HEALTHY,
+    planned: [],
     facts: [],
     // One Map per kind; `fromEntries` forgets which.
     tables: perKind(() => new Map()) as Tables,
@@ -114,6 +122,9 @@ const applyFacts = (known: readonly Fact[], frame: Frame): readonly Fact[] => {
   return fresh.length === 0 ? known : [...known, ...fresh].slice(-FACTS_KEPT);
 };
 
+const latest = <T>(known: T, sent: T | undefined): T =>
+  sent === undefined || same(known, sent) ? known : sent;
+
 /** Takes one frame over into a state that nobody has seen yet; null when one is missing before it. */
 const after = (state: DatacenterState, frame: Frame): DatacenterState | null => {
   if (!frame.full && frame.seq !== (state.seq ?? Number.NaN) + 1) return null;
@@ -141,6 +152,8 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     at: frame.at,
     transport: same(state.transport, frame.transport) ? state.transport : frame.transport,
     datacenter: frame.full ? frame.datacenter : state.datacenter,
+    diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
+    planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     facts: applyFacts(state.facts, frame),
     versions,
     changed: frame.full ? null : (ids as ChangedIds),

@@ -30,7 +30,7 @@ const withoutQuorum = (group: Group, { clusters }: Read): Refusal | null => {
   const cluster = clusters.get(group.cluster);
   if (!cluster || cluster.component !== null) return null;
   const next = 'See the Overview for the reason and the recovery plan.';
-  return refuse('no-quorum', { cluster: cluster.name, why: 'has no quorum', next });
+  return refuse('no-quorum', { cluster: cluster.name, why: 'is not running', next });
 };
 
 const TRANSIENT: ReadonlySet<Vm['phase']['kind']> = new Set(['starting', 'saving', 'restoring', 'stopping']);

@@ -1,6 +1,9 @@
 /** Who votes in a cluster now: every configured node, and the witness. */
 import type { ClusterId } from '../domain/ids.ts';
 import { witnessName } from '../domain/quorum.ts';
+import type { Cluster } from '../domain/records/failover-cluster.ts';
+import type { ResourceState } from '../domain/records/groups.ts';
+import { clusterDiagnosisIn } from './blocked.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 import { shownState } from './node-state.ts';
 import { useDerived } from './rows.ts';
@@ -9,33 +12,46 @@ import { stableRows } from './stable-rows.ts';
 export type Voter = { id: string; name: string; votes: boolean; state: string };
 export type ClusterVoters = { id: ClusterId; voters: Voter[] };
 
-const votersOf = ({ tables }: DatacenterState): ClusterVoters[] =>
-  [...tables.clusters.values()].map((cluster) => {
-    const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
-    const witness = cluster.witness === null ? undefined : tables.resources.get(cluster.witness);
-    const nodes = cluster.nodes.flatMap((id): Voter[] => {
-      const node = tables.nodes.get(id);
-      if (!node) return [];
-      const votes = component?.members.includes(id) ?? false;
-      // Dead, and counted as a member until the others have noticed.
-      const silent = votes && node.phase.kind !== 'active';
-      return [{ id, name: node.name, votes, state: silent ? 'No heartbeat' : shownState(node, tables) }];
-    });
-    const outside: Voter[] = witness
-      ? [
-          {
-            id: witness.id,
-            name: witnessName(cluster.quorumModel).replace(/^./, (first) => first.toUpperCase()),
-            votes: component !== undefined && witness.state === 'Online',
-            state: witness.state === 'OnlinePending' ? 'Coming online' : witness.state,
-          },
-        ]
-      : [];
-    // With Disk Only the disk alone decides.
-    return { id: cluster.id, voters: cluster.quorumModel === 'DO' ? outside : [...nodes, ...outside] };
-  });
+const witnessState = (state: ResourceState): string => (state === 'OnlinePending' ? 'Coming online' : state);
 
-const voters = stableRows(votersOf);
+/** A stopped cluster counts the nodes of its strongest side, which are waiting to form it, and the witness if they can win it. */
+const votersIn = (cluster: Cluster, state: DatacenterState): Voter[] => {
+  const { tables } = state;
+  const component = cluster.component === null ? undefined : tables.components.get(cluster.component);
+  const sides = component ? [] : (clusterDiagnosisIn(state, cluster.id)?.sides ?? []);
+  const counted = component?.members ?? sides.at(0)?.nodes ?? [];
+  const nodes = cluster.nodes.flatMap((id): Voter[] => {
+    const node = tables.nodes.get(id);
+    if (!node) return [];
+    const votes = counted.includes(id);
+    const voter = { id, name: node.name, votes };
+    if (sides.some((side) => side.nodes.includes(id)))
+      return [{ ...voter, state: votes ? 'Waiting' : 'Cut off' }];
+    // Dead, and counted as a member until the others have noticed.
+    return [
+      { ...voter, state: votes && node.phase.kind !== 'active' ? 'No heartbeat' : shownState(node, tables) },
+    ];
+  });
+  const witness = cluster.witness === null ? undefined : tables.resources.get(cluster.witness);
+  if (!witness) return nodes;
+  const isWon = sides.at(0)?.hasWitness ?? false;
+  const outside: Voter = {
+    id: witness.id,
+    name: witnessName(cluster.quorumModel).replace(/^./, (first) => first.toUpperCase()),
+    votes: component ? witness.state === 'Online' : isWon,
+    state: isWon ? 'Reachable' : witnessState(witness.state),
+  };
+  // With Disk Only the disk alone decides.
+  return cluster.quorumModel === 'DO' ? [outside] : [...nodes, outside];
+};
+
+const votersOf = (state: DatacenterState): ClusterVoters[] =>
+  [...state.tables.clusters.values()].map((cluster) => ({
+    id: cluster.id,
+    voters: votersIn(cluster, state),
+  }));
+
+export const voters = stableRows(votersOf);
 
 const nobody: readonly Voter[] = [];
 export const useVoters = (cluster: ClusterId): readonly Voter[] =>

@@ -12,7 +12,7 @@ import { diceOf } from '../engine/testing/dice.ts';
 import { mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import { accepted, factsOf, hostNamed, kill } from '../engine/testing/run.ts';
-import { createFrames } from '../runs/play/frames.ts';
+import { createFrames } from '../runs/what-if/side-frames.ts';
 import { applySideFrame } from '../store/comparison-player.ts';
 import { createDatacenterStore } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';

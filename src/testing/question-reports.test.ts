@@ -46,9 +46,9 @@ const REASONS: Record<Id, RegExp> = {
   'quick-migration': /^SQL01 was moving to another node\.$/,
   'not-enough-memory': /SQL01 needed 4 GB of memory, but NODE2 had only [\d.]+ GB free/,
   'not-highly-available': /FILE01 was not highly available/,
-  'guest-hangs': /did not notice a hung guest/,
+  'guest-hangs': /was hung, but the cluster checked only that it was running/,
   'shared-lun': /FILE01 was on the same LUN as WEB01, LUN-SHARED/,
-  'power-is-back': /could not start without a domain controller, and DC01 was a virtual machine/,
+  'power-is-back': /no domain controller responded: DC01 was a virtual machine/,
 };
 
 describe.each(QUESTIONS)('$title', (question) => {

@@ -7,6 +7,7 @@ import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeli
 import type { Tree } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
 import type { ClockMark } from './journal.ts';
+import type { Planned } from './planned.ts';
 
 export type Crash = Extract<FromWorker, { type: 'crashed' }>;
 export type Tempo = Pick<Transport, 'mode' | 'speed'>;
@@ -18,6 +19,8 @@ export type Datacenter = {
   entries: StoredEntry[];
   tree: Tree;
   crash: Crash | null;
+  /** Missing if there is no engine. */
+  plan?: Planned;
 };
 
 export const infoOf = ({ record }: Datacenter): DatacenterInfo => {

@@ -3,6 +3,7 @@ import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
+import type { Diagnoser } from '../engine/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
@@ -32,6 +33,7 @@ export type EngineParts = {
   ordersOf: (scenario: Scenario) => ScenarioOrder[];
   giveOrder: (engine: Pick<Engine, 'world' | 'order'>, order: ScenarioOrder) => { ok: true } | Refusal;
   refusedText: (at: SimMs, order: ScenarioOrder, refusal: Refusal) => string;
+  createDiagnoser: () => Diagnoser;
   checkInvariants: (world: World) => string[];
   stateHash: (world: World) => string;
 };

@@ -1,8 +1,11 @@
+import { HEALTHY } from '../domain/diagnosis.ts';
+import type { PlanStep } from '../domain/recovery-plan.ts';
+import { same } from '../domain/same.ts';
 import type { Engine } from '../engine/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
 import { fullContent } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
-import type { Clock } from './environment.ts';
+import type { Clock, EngineParts } from './environment.ts';
 import { createPatcher } from './patches.ts';
 import type { Windows } from './windows.ts';
 
@@ -14,6 +17,8 @@ type FrameSource = Omit<Viewpoint, 'branch'> & {
   info: DatacenterInfo;
   tree: Tree;
   transport: Transport;
+  /** The steps of a recovery plan that are still to come. The past has none. */
+  planned?: PlanStep[];
 };
 
 export type FrameFeed = {
@@ -31,22 +36,32 @@ const sameTransport = (a: Transport, b: Transport) =>
   a.mode === b.mode && a.speed === b.speed && a.reached === b.reached;
 
 type Options = {
+  parts: Pick<EngineParts, 'createDiagnoser'>;
   clock: Clock;
   windows: Pick<Windows, 'awake'>;
   source: () => FrameSource | null;
 };
 
-export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed => {
+export const createFrameFeed = ({ parts, clock, windows, source }: Options): FrameFeed => {
   let seq = 0;
   let postedAt = Number.NEGATIVE_INFINITY;
   let posted: { at: number; now?: number; transport: Transport } | null = null;
   let waiting = false;
   let patch = createPatcher();
+  let diagnose = parts.createDiagnoser();
+  let sent: Pick<Required<Frame>, 'diagnosis' | 'planned'> = { diagnosis: HEALTHY, planned: [] };
 
-  const delta = ({ engine, transport, tree, epoch, past }: FrameSource): Frame | null => {
+  const delta = ({ engine, transport, tree, epoch, past, planned = [] }: FrameSource): Frame | null => {
     const { changed, removed, facts } = engine.takeChanges();
     const at = engine.world.now;
+    const diagnosis = diagnose(engine.world, changed);
+    const news = {
+      ...(diagnosis !== sent.diagnosis && { diagnosis }),
+      ...(!same(planned, sent.planned) && { planned }),
+    };
+    sent = { diagnosis, planned };
     const quiet =
+      Object.keys(news).length === 0 &&
       posted !== null &&
       posted.at === at &&
       posted.now === past?.now &&
@@ -65,6 +80,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
       ...patch(changed, removed),
       removed,
       facts,
+      ...news,
       datacenter: null,
     };
   };
@@ -78,6 +94,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
     at: engine.world.now,
     transport,
     ...fullContent(engine.world),
+    ...sent,
     datacenter: info,
     branches: tree.branches.map(branchInfo),
   });
@@ -113,6 +130,7 @@ export const createFrameFeed = ({ clock, windows, source }: Options): FrameFeed 
     reset: () => {
       posted = null;
       patch = createPatcher();
+      diagnose = parts.createDiagnoser();
       for (const window of windows.awake()) window.needsFull = true;
     },
   };

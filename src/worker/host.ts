@@ -105,6 +105,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   });
 
   const feed = createFrameFeed({
+    parts,
     clock,
     windows: { awake: () => windows.awake().filter(({ port }) => !travel?.isInPast(port)) },
     source: () => {

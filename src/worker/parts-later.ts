@@ -2,9 +2,11 @@
  * The parts of the engine that the worker uses. Those for actions and queries are loaded after the first frame, or with
  * the first action.
  */
+import { HEALTHY } from '../domain/diagnosis.ts';
 import { buildWorld } from '../engine/build.ts';
 import { engineOn } from '../engine/core.ts';
 import type * as Desk from '../engine/desk.ts';
+import type { Diagnoser } from '../engine/diagnosis/diagnose.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
 import { storedForm } from '../engine/stored/form.ts';
 import { wiring } from '../engine/wiring.ts';
@@ -44,6 +46,12 @@ export const partsLater: EngineParts = {
   giveOrder: (engine, order) => there().giveOrder(engine, order),
   refusedText: (at, order, refusal) => there().refusedText(at, order, refusal),
   answer: (engine, name, args) => there().answer(engine, name, args),
+  createDiagnoser: () => {
+    let diagnoser: Diagnoser | undefined;
+    // Before the first action, a datacenter that began healthy has nothing to diagnose.
+    return (world, changed) =>
+      desk === null ? HEALTHY : (diagnoser ??= desk.createDiagnoser())(world, changed);
+  },
   checkInvariants: (world) => {
     if (desk !== null) return desk.checkInvariants(world);
     // The first look is too early for an answer, and a good instant to fetch what gives one.

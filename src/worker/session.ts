@@ -1,4 +1,5 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
+import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
@@ -23,6 +24,7 @@ import type { Clock, EngineParts } from './environment.ts';
 import type { FrameGate } from './frame-gate.ts';
 import { createReplies } from './idempotency.ts';
 import type { ClockMark, Journal, Stored, Whole } from './journal.ts';
+import { stepsToCome, withPlan } from './planned.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
 
 import { hasScript, withScript } from './script.ts';
@@ -52,6 +54,8 @@ export type Standing = {
   crash: Crash | null;
   /** Grows with every change that a user makes. */
   revision: number;
+  /** The steps of a recovery plan that are still to come. */
+  planned: PlanStep[];
 };
 
 export type Session = {
@@ -66,6 +70,8 @@ export type Session = {
   open: (what: ToOpen) => Promise<Opened>;
   startAgain: () => Promise<Opened>;
   command: (message: CommandMessage) => Promise<Reply<CommandName> | LinkError>;
+  /** Replaces the steps that are to come, and takes those that are due now. */
+  plan: (steps: PlanStep[]) => Promise<void>;
   /** Stores other snapshots. */
   setTree: (tree: Tree) => Promise<void>;
   /** Stores another name of the datacenter, or other branches. The current branch stays the same. */
@@ -100,6 +106,10 @@ const linkError = (code: LinkError['error'], message: string): LinkError => ({
 });
 const text = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
 
+/** Whether the first frame has something to diagnose. */
+const beginsDown = ({ vms, hosts }: Scenario): boolean =>
+  vms.some(({ state }) => state !== 'running') || hosts.some(({ power }) => power === 'off');
+
 const keysOf = (entries: readonly StoredEntry[]): Set<string> =>
   new Set(entries.flatMap(({ key }) => (key === null ? [] : [key])));
 
@@ -118,6 +128,8 @@ export const createSession = ({
   let current: Datacenter | null = null;
   let notices: string[] = [];
   let revision = 0;
+  /** Resolves when the last step of a plan that was taken is stored. Writes keep their order. */
+  let lastStep = Promise.resolve();
 
   const checkpoint = () => checkpointOf(parts, current);
   const mark = () => markOf(current, tempo());
@@ -168,11 +180,27 @@ export const createSession = ({
   const adopt = (found: Running): Engine => {
     const { record, entries, engine, tree } = found;
     for (const { key, reply } of entries) if (key !== null && reply !== null) replies.remember(key, reply);
-    const its = scripted(engine, record, keysOf(entries));
+    const plan = withPlan(scripted(engine, record, keysOf(entries)), {
+      accepted: (entry, reply) => {
+        revision += 1;
+        if (current) lastStep = journalled(current, entry, null, reply);
+      },
+      ended: () => void setRecord(() => ({ planned: [] })),
+    });
+    plan.set(stepsToCome(record.planned ?? [], engine.world.now, entries));
     revision += 1;
-    current = { record, engine: its, entries, tree, crash: null };
+    current = { record, engine: plan.engine, entries, tree, crash: null, plan };
     if (found.notice !== null) notices = [...notices, found.notice];
-    return its;
+    return plan.engine;
+  };
+
+  const setPlan = async (planned: PlanStep[]) => {
+    const plan = current?.plan;
+    if (!plan || planned.length + plan.left().length === 0) return;
+    plan.set(planned);
+    const stored = setRecord(() => ({ planned }));
+    plan.engine.runUntil(plan.engine.world.now);
+    await Promise.all([stored, lastStep]);
   };
 
   /**
@@ -218,7 +246,7 @@ export const createSession = ({
   const begin = async ({ scenario: given, seed, past, keptAs, replaces }: ToOpen): Promise<Opened> => {
     const scenario = seed === null ? given : { ...given, seed };
     try {
-      if (past !== null || hasScript(scenario)) await parts.ready();
+      if (past !== null || hasScript(scenario) || beginsDown(scenario)) await parts.ready();
       const resume = past && (await import('./resume.ts'));
       if (replaces !== undefined && replaces !== revision)
         return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
@@ -261,7 +289,8 @@ export const createSession = ({
     // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
     const entry = { at, name, args } as JournalEntry;
     revision += 1;
-    await gate.during(() => journalled(run, entry, key, reply));
+    // The rest of a plan was tried on a datacenter without this action.
+    await gate.during(() => Promise.all([setPlan([]), journalled(run, entry, key, reply)]));
     return reply;
   };
 
@@ -276,7 +305,8 @@ export const createSession = ({
   };
 
   return {
-    current: () => current && { ...current, info: infoOf(current), revision },
+    current: () =>
+      current && { ...current, info: infoOf(current), revision, planned: current.plan?.left() ?? [] },
     notice: () => {
       const all = [...notices, recorder.trouble()].filter((notice) => notice !== null);
       return all.length > 0 ? all.join(' ') : null;
@@ -291,6 +321,7 @@ export const createSession = ({
       return gate.during(() => begin({ scenario, seed: null, past: null, keptAs: keptAs ?? undefined }));
     },
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
+    plan: (steps) => gate.during(() => setPlan(steps)),
     setTree,
     revise: (change) => {
       revision += 1;

@@ -25,6 +25,7 @@ import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { operation } from './operation.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
+import { recoveryOperations } from './recovery-operations.ts';
 import { z } from './schema.ts';
 import { transportOrderSchema, transportReplySchema, transportSchema } from './time.ts';
 import { timelineOperations } from './timeline-operations.ts';
@@ -296,6 +297,7 @@ export const OPERATIONS = {
   ...reads,
   ...lab,
   ...timelineOperations,
+  ...recoveryOperations,
   ...lists,
   ...gets,
 };

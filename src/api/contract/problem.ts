@@ -18,6 +18,7 @@ export type RequestProblemCode =
   | 'changed-meanwhile'
   | 'unknown-view'
   | 'branch-refused'
+  | 'plan-refused'
   | 'no-datacenter'
   | 'read-only'
   | 'crashed'

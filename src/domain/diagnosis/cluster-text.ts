@@ -47,7 +47,9 @@ const cutsText = (cuts: readonly Fault[], words: Words): string => {
     ...(isolated.length > 0
       ? [`${namesOf(isolated, words)} ${verbsFor(isolated.length, words).is} isolated`]
       : []),
-    ...new Set(others.map((cut) => cutText(cut, words))),
+    ...(others.length > 2 || others.filter(({ kind }) => kind === 'split').length > 1
+      ? [`the network ${verbsFor(1, words).is} cut in several places`]
+      : new Set(others.map((cut) => cutText(cut, words)))),
   ]);
 };
 
@@ -158,11 +160,11 @@ const ofDirectory = ({ cluster, stop }: Stopped, words: Words): Explanation => {
     : has('serviceStopped')
       ? 'Start the directory service.'
       : has('down')
-        ? 'Bring the domain controller back first.'
+        ? 'Bring a domain controller back first.'
         : '';
   const { cannot } = verbsFor(1, words);
   return {
-    reason: `${words.nameOf(cluster)} ${cannot} start without a domain controller, and ${controllersText(controllers, words)}.`,
+    reason: `${words.nameOf(cluster)} ${cannot} start because no domain controller ${words.isPast ? 'responded' : 'responds'}: ${controllersText(controllers, words)}.`,
     next,
   };
 };
@@ -186,7 +188,7 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
     controllers !== null &&
     lacks !== 'directory' &&
     capitalized(
-      `the cluster also ${verbsFor(1, words).needs} a domain controller, and ${controllersText(controllers, words)}.`,
+      `the cluster also ${verbsFor(1, words).needs} a domain controller, but ${controllersText(controllers, words)}.`,
     );
   return { reason: sentences(reason, also), next: words.isPast ? '' : next };
 };

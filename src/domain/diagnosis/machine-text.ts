@@ -11,7 +11,6 @@ import {
   leftText,
   machinesText,
   namesOf,
-  sentences,
   verbsFor,
   type Explanation,
   type Words,
@@ -38,12 +37,12 @@ const ofDecision = (
 ): Explanation => {
   const cluster = clusters.find((it) => it.cluster === id);
   const name = nameOf(id);
-  const { is, does } = verbsFor(2, { isPast });
+  const { is } = verbsFor(2, { isPast });
   const reason =
     step === 'arbitration'
       ? `The remaining nodes of ${name} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
       : host === null
-        ? `The nodes of ${name} ${is} checking quorum, and ${does} not start anything until then.`
+        ? `The remaining nodes of ${name} ${is} checking quorum before they ${isPast ? 'started' : 'start'} anything.`
         : `The other nodes no longer ${isPast ? 'received' : 'receive'} heartbeats from ${nameOf(host)} and ${is} checking quorum.`;
   return { reason, next: cluster?.isAboutToStop ? ABOUT_TO_STOP : '' };
 };
@@ -75,37 +74,39 @@ const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Co
   };
 };
 
-const ofHang = (
-  { isClustered, resetAt }: Of<'guestHung'>,
-  { who, v, one, short, now }: Context,
-): Explanation => {
+const ofHang = ({ isClustered, resetAt }: Of<'guestHung'>, { who, v, one, now }: Context): Explanation => {
   if (resetAt !== null)
     return {
-      reason: `The cluster ${one.is} receiving no heartbeat from ${who}.`,
-      next: `It will restart ${v.them} in ${leftText(resetAt - now)}.`,
+      reason: `${who} ${v.is} hung, so the cluster ${one.is} receiving no heartbeat from ${v.them}.`,
+      next: `${v.it === 'it' ? 'The guest' : 'The guests'} will be restarted in ${leftText(resetAt - now)}.`,
     };
   const reason = isClustered
-    ? `The cluster ${one.does} not notice a hung guest: it ${one.checks} only that ${who} ${v.is} running.`
-    : `${who} ${v.is} not highly available, so no cluster ${one.checks} whether the guest ${one.is} hung.`;
-  return { reason, next: `Reset ${short}.` };
+    ? `${who} ${v.is} hung, but the cluster ${one.checks} only that ${v.it} ${v.is} running.`
+    : `${who} ${v.is} hung, and no cluster ${one.checks} on ${v.them}.`;
+  return { reason, next: `Reset ${v.them}.` };
 };
 
 const ofSubnet = ({ host, subnet, offered, homes }: Of<'otherSubnet'>, context: Context): Explanation => {
   const { who, v, one, nameOf } = context;
-  const to = homes.length > 1 ? `one of ${namesOf(homes, context)}` : namesOf(homes, context);
+  const to = homes.slice(0, 2).map(nameOf).join(' or ');
   return {
     reason: `${who} ${v.has} an address in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
-    next: homes.length === 0 ? '' : `Migrate ${v.them} to ${to}.`,
+    next: homes.length === 0 ? 'No node on the right subnet is available.' : `Migrate ${v.them} to ${to}.`,
   };
 };
 
 const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): Explanation => {
-  const start = `Start ${short}.`;
+  const start = `Start ${v.them} manually.`;
   switch (why) {
     case 'failed':
       return {
-        reason: `The cluster ${isPast ? 'had' : 'has'} left ${who} Failed, but nothing ${isPast ? 'prevented' : 'prevents'} a start any longer.`,
-        next: `Start ${short} now.`,
+        reason: `${who} ${v.is} still in the Failed state, although ${v.it} could ${isPast ? 'have started' : 'start now'}.`,
+        next: `Start ${v.them}.`,
+      };
+    case 'wrongOwner':
+      return {
+        reason: `${who} ${v.is} in the Failed state on a node that ${one.cannot} start ${v.them}.`,
+        next: `Move ${v.them} to another node.`,
       };
     case 'noAutoStart':
       return { reason: `${who} ${v.is} not set to start automatically.`, next: start };
@@ -117,7 +118,7 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
     case 'hostStopped':
       return {
         reason: `${who} ${v.has} not been started again since ${v.its} host was taken out of service.`,
-        next: start,
+        next: `Start ${short}.`,
       };
     case 'paused':
       return {
@@ -130,7 +131,7 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
 const STOPS = { off: 'stopped', saved: 'saved', paused: 'paused' };
 
 const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Context): Explanation => {
-  const { who, v, one, short, nameOf, now, clusters } = context;
+  const { who, v, one, nameOf, now, clusters } = context;
   switch (blocker.kind) {
     case 'clusterStopped':
       return explainCluster(
@@ -154,7 +155,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return ofHang(blocker, context);
     case 'applicationStopped':
       return {
-        reason: `${who} ${v.is} running, and a host cluster ${one.does} not notice that the application inside ${one.has} stopped.`,
+        reason: `${who} ${v.is} running, but the application inside ${one.has} stopped. A host cluster does not notice that.`,
         next: 'Start the application again.',
       };
     case 'otherSubnet':
@@ -179,7 +180,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
     case 'lunFull':
       return {
         reason: `${who} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
-        next: `Free up space on the LUN, then resume ${short}.`,
+        next: `Free up space on the LUN, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
       };
     case 'idle':
       return ofIdle(blocker, context);
@@ -205,8 +206,15 @@ export const explainMachines = (blocked: Blocked, diagnosis: Diagnosis, words: W
       : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
   if (words.isPast) return { reason, next: '' };
   if (blocker.kind !== 'idle') return { reason, next };
-  const retry = retryAt !== null && `The next automatic attempt is at ${words.clock(retryAt)}.`;
-  return { reason, next: sentences(retry, remedy !== null && next) };
+  const action = remedy !== null || blocker.why === 'wrongOwner' ? next : '';
+  if (retryAt === null) return { reason, next: action };
+  const at = words.clock(retryAt);
+  return {
+    reason,
+    next: action
+      ? `${action.slice(0, -1)}, or wait until the cluster tries again at ${at}.`
+      : `The cluster will try again at ${at}.`,
+  };
 };
 
 /** Virtual machines whose I/O is paused, and what will happen to them. */

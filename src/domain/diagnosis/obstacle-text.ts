@@ -123,7 +123,9 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
         next: 'Start that service.',
       };
     case 'configuration':
-      return { reason: `The configuration file of ${who} ${one.is} corrupt.`, next: 'Restore the file.' };
+      return each === ''
+        ? { reason: `The configuration file of ${who} ${one.is} corrupt.`, next: 'Restore the file.' }
+        : { reason: `The configuration files of ${who} ${v.is} corrupt.`, next: 'Restore the files.' };
     case 'tooMany':
       return {
         reason: `${who} ${v.cannot} start because ${where} already ${h.runs} the maximum of ${obstacle.most} virtual machines.`,

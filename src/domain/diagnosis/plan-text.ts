@@ -1,8 +1,8 @@
 /** A recovery plan in words. */
-import { formatCount } from '../../format/format.ts';
 import { isTrouble } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
+import { volumeName } from '../lun-sharing.ts';
 import { networkPhrase } from '../network-phrase.ts';
 import type { PlanStep, RecoveryPlan, Stage } from '../recovery-plan.ts';
 import { explainMachines } from './machine-text.ts';
@@ -75,6 +75,15 @@ const ON_MACHINES = {
   discardSavedState: 'Discard the saved state of',
 };
 
+const idsIn = (steps: readonly PlanStep[], field: 'vm' | 'group'): AnyId[] =>
+  steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
+
+/** The same action, at the same time, on another virtual machine or group. */
+const isAlike = (a: PlanStep, b: PlanStep): boolean =>
+  a.name === b.name &&
+  a.at === b.at &&
+  ('vm' in a.args || ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
+
 const textOf = (steps: readonly PlanStep[], words: Names): string => {
   const [step] = steps;
   const { nameOf } = words;
@@ -90,14 +99,11 @@ const textOf = (steps: readonly PlanStep[], words: Names): string => {
     case 'forceQuorum':
       return `Force quorum on ${nameOf(step.args.host)}`;
     case 'onlineGroup':
-      return `Bring ${nameOf(step.args.group)} online`;
+      return `Bring ${nameOf(step.args.group).replace(volumeName(''), 'the shared volume ')} online`;
     case 'moveGroup':
-      return `Move ${nameOf(step.args.group)} to ${nameOf(step.args.to)}`;
+      return `Move ${namesOf(idsIn(steps, 'group'), words)} to ${nameOf(step.args.to)}`;
     default:
-      return `${ON_MACHINES[step.name]} ${machinesText(
-        steps.flatMap(({ args }) => ('vm' in args ? [args.vm] : [])),
-        words,
-      )}`;
+      return `${ON_MACHINES[step.name]} ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
   }
 };
 
@@ -111,32 +117,56 @@ export const stagesOf = (steps: readonly PlanStep[], words: Names): Omit<Stage, 
   const runs: PlanStep[][] = [];
   for (const step of steps) {
     const last = runs.at(-1);
-    if (last?.[0].name === step.name && last[0].at === step.at && 'vm' in step.args) last.push(step);
+    if (last && isAlike(last[0], step)) last.push(step);
     else runs.push([step]);
   }
-  return runs.map((run) => ({ steps: run, text: textOf(run, words), risk: RISKS[run[0].name] ?? null }));
+  return runs.map((run, i) => {
+    const [{ name }] = run;
+    const isAgain = runs.slice(0, i).some(([earlier]) => earlier.name === name);
+    const text = textOf(run, words).replace(/(?= virtual machines$)/, isAgain ? ' more' : '');
+    return { steps: run, text, risk: RISKS[name] ?? null };
+  });
 };
 
 export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
   lost.machines.flatMap(({ vms }) => vms);
 
 const backText = (plan: RecoveryPlan, words: Words): string => {
-  const { back, steps, at, backAt } = plan;
-  if (back.length === 0) return '';
-  const isAll = lostIn(plan).length === 0;
-  const who =
-    back.length > 2 && isAll ? `All ${formatCount(back.length)} virtual machines` : machinesText(back, words);
-  return `${who} will be back ${steps.length === 0 ? 'automatically ' : ''}in about ${aboutText(backAt - at)}.`;
+  const { awaited, interrupted, back, steps, at, backAt } = plan;
+  const when = `${steps.length === 0 ? 'automatically ' : ''}in about ${aboutText(backAt - at)}`;
+  const later = machinesText(interrupted, words);
+  if (awaited.length === 0) {
+    if (interrupted.length > 0) return `${later} will go down, and be back ${when}.`;
+    return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
+  }
+  const isAll = awaited.length === back.length && lostIn(plan).length + plan.keptDown.length === 0;
+  const who = `${awaited.length > 2 && isAll ? 'All ' : ''}${machinesText(awaited, words)}`;
+  return sentences(
+    `${who} will be back ${when}.`,
+    interrupted.length > 0 &&
+      `Before then, ${later.replace(/^\d+/, '$& other')} will also be down for a while.`,
+  );
 };
 
+const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
+
 /** "One node is enough." is said where fewer hosts get their power back than have lost it. */
-const enoughText = ({ steps, leftAlone }: RecoveryPlan): string => {
-  const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
+const enoughText = ({ steps, leftAlone, lacksCluster }: RecoveryPlan): string => {
   const restored = steps.filter(({ fault }) => isPower(fault)).length;
-  if (steps.length === 0 || leftAlone.length === 0) return '';
-  if (restored > 0 && leftAlone.some(isPower))
-    return restored === 1 ? 'One node is enough.' : `${restored} nodes are enough.`;
-  return `${leftAlone.length === 1 ? 'The remaining fault' : `The remaining ${leftAlone.length} faults`} can be repaired later.`;
+  if (!lacksCluster || restored === 0 || !leftAlone.some(isPower)) return '';
+  return restored === 1 ? 'One node is enough.' : `Power for ${restored} nodes is enough.`;
+};
+
+const leftAloneText = (plan: RecoveryPlan, words: Words): string => {
+  const { steps, leftAlone, keptDown } = plan;
+  if (steps.length === 0) return '';
+  const isTold = leftAlone.length > 0 && steps.some(({ fault }) => fault) && enoughText(plan) === '';
+  const { stays } = verbsFor(keptDown.length, {});
+  const { is: was } = verbsFor(keptDown.length, { isPast: true });
+  return sentences(
+    isTold && `The other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`} can wait.`,
+    keptDown.length > 0 && `${machinesText(keptDown, words)} ${was} stopped on purpose and ${stays} down.`,
+  );
 };
 
 const lostText = (plan: RecoveryPlan, words: Words): string => {
@@ -157,10 +187,14 @@ export const outlookText = (plan: RecoveryPlan, words: Words): string => {
   if (!plan.isTried)
     return 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
   const { spared } = plan;
-  const staying =
-    spared.length > 0 && `${machinesText(spared, words)} ${verbsFor(spared.length, {}).stays} up.`;
+  const staying = spared.length > 0 && `${machinesText(spared, words)} will not go down.`;
   return (
-    sentences(enoughText(plan), backText(plan, words), staying, lostText(plan, words)) ||
-    'Nothing has to be brought back.'
+    sentences(
+      enoughText(plan),
+      backText(plan, words),
+      staying,
+      lostText(plan, words),
+      leftAloneText(plan, words),
+    ) || 'Nothing has to be brought back.'
   );
 };

@@ -3,12 +3,13 @@ import { isStopped, isTrouble, type Diagnosis } from '../diagnosis.ts';
 import type { ClusterId, VmId } from '../ids.ts';
 import { explainCluster } from './cluster-text.ts';
 import { explainMachines, explainStall } from './machine-text.ts';
-import { machinesText, sentences, verbsFor, type Explanation, type Words } from './wording.ts';
+import { afterSubject, machinesText, sentences, verbsFor, type Explanation, type Words } from './wording.ts';
 
 /** `kind` is that of the blocker, or of the obstacle if there is one. */
 export type Problem = { text: string; kind: string; cluster: ClusterId | null; vms: VmId[] };
 
-const textOf = (lead: string, { reason, next }: Explanation): string => sentences(lead, reason, next);
+const textOf = (lead: string, { reason, next }: Explanation): string =>
+  sentences(lead, afterSubject(lead, reason), next);
 
 const unavailable = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0 ? '' : `${machinesText(vms, words)} ${verbsFor(vms.length, words).is} unavailable.`;
@@ -44,7 +45,7 @@ export const problemsOf = (diagnosis: Diagnosis, words: Words): Problem[] => {
       };
     });
   const ofStalls = stalled.map((stall): Problem => ({
-    text: textOf(`The I/O of ${machinesText(stall.vms, words)} is paused.`, explainStall(stall, words)),
+    text: textOf(`The I/O of ${machinesText(stall.vms, words)} is frozen.`, explainStall(stall, words)),
     kind: 'ioPaused',
     cluster: null,
     vms: stall.vms,

@@ -12,7 +12,8 @@ const NEXT = {
 /** `cluster` is its name. */
 export const refusalOfStopped = (cluster: string, stopped: Stopped, field: string): Refusal => {
   const { total, need, stop } = stopped;
-  if (stop.lacks === 'directory')
+  const hasHosts = stopped.absent.every(({ why }) => why !== 'noPower' && why !== 'shutDown');
+  if (stop.lacks === 'directory' || (stop.controllers !== null && hasHosts))
     return { ok: false, because: 'no-directory-to-form', field, facts: { cluster } };
   const votes = votesIn(stopped);
   const why =

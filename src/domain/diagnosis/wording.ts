@@ -37,8 +37,9 @@ export const verbsFor = (count: number, { isPast }: Pick<Words, 'isPast'>): Verb
   return { ...(verbs as Record<keyof typeof VERBS, string>), it, its, them };
 };
 
+/** In the order of the datacenter file. */
 export const namesOf = (ids: readonly AnyId[], { nameOf }: Pick<Words, 'nameOf'>): string =>
-  listed(ids.map(nameOf));
+  listed(ids.toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1)).map(nameOf));
 
 /** "SQL01", "SQL01 and WEB01", "16 virtual machines". */
 export const machinesText = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
@@ -89,3 +90,10 @@ export const absentText = (absent: readonly Absent[], words: Words): string =>
       return ABSENCES[why](namesOf(hosts, words), verbsFor(hosts.length, words), verbsFor(1, words));
     }),
   );
+
+/** Returns the text after "… is unavailable.", with a pronoun if it begins with the same subject. */
+export const afterSubject = (effect: string, text: string): string => {
+  const [, subject, verb] = /^(.+) (is|are) unavailable\.$/.exec(effect) ?? [];
+  if (subject === undefined || !text.startsWith(`${subject} `)) return text;
+  return `${verb === 'is' ? 'It' : 'They'}${text.slice(subject.length)}`;
+};

@@ -40,6 +40,7 @@ const remedyOf = (world: ReadWorld, vm: Machine, blocker: Blocker): Blocked['rem
     accepts(world, name, { vm: vm.id }) ? name : null;
   if (blocker.kind === 'guestHung') return ifAccepted('resetVm');
   if (blocker.kind !== 'idle' && blocker.kind !== 'stopped') return null;
+  if (blocker.kind === 'idle' && blocker.why === 'wrongOwner') return null;
   if (vm.phase.kind === 'paused') return ifAccepted('resumeVm');
   const canRun = candidatesOf(world, vm).some((host) => obstacleOn(world, vm, host) === null);
   return canRun ? ifAccepted('startVm') : null;
@@ -59,7 +60,7 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[]): Blocked[] 
     const vm = world.vms[id];
     const blocker = blockerOf(world, vm);
     const remedy = remedyOf(world, vm, blocker);
-    const retryAt = blocker.kind === 'stopped' ? null : retryOf(world, vm);
+    const retryAt = blocker.kind === 'idle' ? retryOf(world, vm) : null;
     const key = JSON.stringify([blocker, remedy, retryAt === null]);
     const group = groups.get(key) ?? { vms: [], blocker, retryAt, remedy };
     groups.set(key, group);

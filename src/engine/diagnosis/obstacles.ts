@@ -10,6 +10,7 @@ import { accessOf, isShared } from '../hardware/shared-volume.ts';
 import { startFailure, type StartFailure } from '../hyperv/start-checks.ts';
 import { homeLun } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { numberOf } from '../kernel/world.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -52,7 +53,7 @@ const diskObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacl
   return how === 'lost' ? { kind: 'lun', lun: id, why: 'offline' } : null;
 };
 
-export const storageObstacle = (world: ReadWorld, vm: Machine, host: HostId): StorageObstacle | null => {
+const storageObstacle = (world: ReadWorld, vm: Machine, host: HostId): StorageObstacle | null => {
   for (const own of vm.luns)
     for (const lun of chainOf(world, own)) {
       const obstacle = diskObstacle(world, host, lun);
@@ -111,8 +112,10 @@ export const obstructedOn = (world: ReadWorld, vm: Machine, hosts: readonly Host
     found.push({ host, obstacle });
   }
   found.sort(
-    ({ obstacle: a }, { obstacle: b }) =>
-      ORDER.indexOf(b.kind) - ORDER.indexOf(a.kind) || roomOf(b) - roomOf(a),
+    ({ obstacle: a, host: one }, { obstacle: b, host: other }) =>
+      ORDER.indexOf(b.kind) - ORDER.indexOf(a.kind) ||
+      roomOf(b) - roomOf(a) ||
+      numberOf(one) - numberOf(other),
   );
   const [{ obstacle }] = found;
   const alike = found.filter((one) => one.obstacle.kind === obstacle.kind).map(({ host }) => host);

@@ -8,6 +8,7 @@ import { HEARTBEAT_WAIT_MS } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { fullLun } from '../storage-checks.ts';
 import { pathObstacle } from './obstacles.ts';
+import { candidatesOf } from './stopped-machine.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -15,10 +16,7 @@ type Machine = ReadWorld['vms'][string];
 const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
   const host = world.hosts[id];
   if (!hasSubnetOf(world, host, vm)) {
-    const nodes = vm.group === null ? [] : world.clusters[world.groups[vm.group].cluster].nodes;
-    const homes = nodes
-      .map((node) => world.nodes[node].host)
-      .filter((other) => hasSubnetOf(world, world.hosts[other], vm));
+    const homes = candidatesOf(world, vm).filter((other) => hasSubnetOf(world, world.hosts[other], vm));
     return {
       kind: 'otherSubnet',
       host: id,

@@ -68,7 +68,7 @@ const suffice = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): Sid
   );
 };
 
-/** Returns the least number of absent nodes that is enough, whichever of them come back. */
+/** Returns the least number of absent nodes that is enough; null if that depends on which of them come back. */
 const nodesShort = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): number | null => {
   const all = world.clusters[id].nodes;
   const gone = all.filter((node) => !coming.includes(node));
@@ -80,7 +80,8 @@ const nodesShort = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]):
     ) !== undefined;
   const count = gone.findIndex((_, i) => isEnough(gone.slice(0, i + 1))) + 1;
   // Each of them takes its turn at being the first.
-  const holdsForAny = gone.every((_, i) => isEnough([...gone, ...gone].slice(i, i + count)));
+  const from = (i: number, length: number) => [...gone, ...gone].slice(i, i + length);
+  const holdsForAny = gone.every((_, i) => isEnough(from(i, count)) && !isEnough(from(i, count - 1)));
   return count > 0 && holdsForAny ? count : null;
 };
 
@@ -91,11 +92,14 @@ const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) 
   const [best] = sidesAmong(world, id, coming) as (Side | undefined)[];
   const isOneShort = hasWitness && best?.hasWitness === false && best.votes + 1 >= need;
   const isApart = votes >= need;
+  const short = isApart ? null : nodesShort(world, id, coming);
+  // If more nodes are needed than votes, a cut to those that are absent is in the way, too.
+  const isCut = !isApart && (short === null || short > need - votes);
   return {
     lacks: isApart ? 'network' : 'votes',
-    cuts: cutsAmong(world, coming),
+    cuts: cutsAmong(world, isCut ? world.clusters[id].nodes : coming),
     witness: isOneShort ? witnessObstacle(world, id, best.nodes) : null,
-    nodesShort: isApart ? null : nodesShort(world, id, coming),
+    nodesShort: short,
   } satisfies Partial<Stop>;
 };
 

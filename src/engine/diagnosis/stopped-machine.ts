@@ -7,7 +7,7 @@ import { isPending, resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { hostAbsence, memberAbsence } from './absence.ts';
 import { isStoppedOnPurpose } from './intent.ts';
-import { obstructedOn } from './obstacles.ts';
+import { obstacleOn, obstructedOn } from './obstacles.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Group = ReadWorld['groups'][string];
@@ -43,11 +43,15 @@ const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => ({
 const ofDecision = (world: ReadWorld, { cluster, owner, work }: Group): Blocker | null => {
   const { phase, silences } = world.components[world.clusters[cluster].component!];
   const nodes = [owner, work.kind === 'changingOwner' ? work.to : null];
-  const silent = silences.find(({ node }) => nodes.includes(node))?.node;
-  const host = silent === undefined ? null : world.nodes[silent].host;
-  if (phase.kind !== 'stable')
-    return { kind: 'deciding', cluster, host, step: phase.kind === 'regrouping' ? 'regroup' : 'arbitration' };
-  return host === null ? null : { kind: 'deciding', cluster, host, step: 'heartbeats' };
+  const silent = silences.find(({ node }) => nodes.includes(node));
+  const deciding = {
+    kind: 'deciding',
+    cluster,
+    host: silent ? world.nodes[silent.node].host : null,
+  } as const;
+  if (phase.kind === 'regrouping') return { ...deciding, step: 'regroup', until: null };
+  if (phase.kind === 'arbitrating') return { ...deciding, step: 'arbitration', until: phase.until };
+  return silent ? { ...deciding, step: 'heartbeats', until: silent.downAt } : null;
 };
 
 /** Whether the cluster is doing something with the group, as opposed to waiting for a retry or an administrator. */
@@ -66,7 +70,9 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
     return { kind: 'serviceHung', host: owner.host, until: owner.hungUntil };
   if (state === 'Online') return { kind: 'unnoticed' };
   if (!wanted) return { kind: 'idle', why: vm.outage?.planned === false ? 'noAutoStart' : 'hostStopped' };
-  return isBusy(world, group) ? null : { kind: 'idle', why: 'failed' };
+  if (isBusy(world, group)) return null;
+  const isWrong = owner !== null && obstacleOn(world, vm, owner.host) !== null;
+  return { kind: 'idle', why: isWrong ? 'wrongOwner' : 'failed' };
 };
 
 /** What will still be in the way comes before what the cluster is busy with at the moment. */

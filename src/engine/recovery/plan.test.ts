@@ -58,7 +58,7 @@ describe('the recovery plan', () => {
     lab.after(7 * SECOND);
     expect(planOf(lab)).toMatchObject({
       texts: ['Turn on MD3000i'],
-      outlook: '16 virtual machines stay up.',
+      outlook: '16 virtual machines will not go down.',
     });
   });
 
@@ -128,7 +128,7 @@ describe('the recovery plan', () => {
     expect(planOf(lab)).toMatchObject({
       texts: [],
       outlook: expect.stringMatching(
-        /^No repair brings back \d virtual machines\. \S+ cannot start without a domain controller/,
+        /^No repair brings back \d virtual machines\. \S+ cannot start because no domain controller responds/,
       ),
     });
   });

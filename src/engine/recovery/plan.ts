@@ -2,7 +2,7 @@
  * Finds a recovery plan by playing copies of the datacenter. It first repairs everything, which shows what can come back. Then
  * it leaves out one step after another, for as long as the result stays as good.
  */
-import { HEALTHY, type Diagnosis } from '../../domain/diagnosis.ts';
+import { HEALTHY, isTrouble, type Diagnosis } from '../../domain/diagnosis.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { risksData, type PlanStep, type RecoveryPlan } from '../../domain/recovery-plan.ts';
@@ -130,35 +130,51 @@ const lostIn = ({ world, down }: Outcome): Diagnosis => {
   return diagnoseAmong(world, { clusters, vms, luns: [] });
 };
 
+const stoppedIn = (world: World): VmId[] =>
+  diagnose(world).machines.flatMap(({ vms, blocker }) => (blocker.kind === 'stopped' ? vms : []));
+
+/** A job that is running may be about to stop more, such as a save or maintenance mode. */
+const stoppedOnPurpose = (world: World): VmId[] => {
+  const isWorking = Object.values(world.jobs).some(({ endedAt }) => endedAt === null);
+  const later = isWorking ? new Planner(world, new Set()).follow([], world.now) : null;
+  return inOrder(new Set([...stoppedIn(world), ...(later ? stoppedIn(later.world) : [])]));
+};
+
 export const planRecovery = (world: World): RecoveryPlan => {
   const { now: at } = world;
-  const { machines } = diagnose(world);
-  const stopped = machines.filter(({ blocker }) => blocker.kind === 'stopped');
-  const faults = Object.values(world.faults);
+  const { clusters, machines } = diagnose(world);
+  const keptDown = stoppedOnPurpose(world);
   const nothing = {
     at,
     isTried: true,
     steps: [],
     back: [],
     backAt: at,
+    awaited: [],
+    interrupted: [],
+    lacksCluster: clusters.some(({ stop, isAboutToStop }) => stop !== null || isAboutToStop),
     spared: [],
+    keptDown,
     lost: HEALTHY,
     leftAlone: [],
   };
-  const planner = new Planner(world, new Set(stopped.flatMap(({ vms }) => vms)));
+  const planner = new Planner(world, new Set(keptDown));
   const best = utmost(planner, world);
   if (best === null) return { ...nothing, isTried: false };
   const outcome = withFewSteps(planner, withFewRepairs(planner, at, best));
   const { steps, down, hit } = outcome;
-  const isHealed = (id: string) => steps.some((step) => step.name === 'healFault' && step.args.fault === id);
   const untouched = steps.length === 0 ? null : planner.follow([], at);
+  const back = inOrder(hit).filter((vm) => !down.has(vm));
+  const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
   return {
     ...nothing,
     steps,
-    back: inOrder(hit).filter((vm) => !down.has(vm)),
+    back,
+    awaited: back.filter((vm) => stuck.has(vm) || world.vms[vm].outage?.planned === false),
+    interrupted: back.filter((vm) => isServing(world.vms[vm])),
     backAt: outcome.at,
     spared: inOrder(untouched?.down ?? []).filter((vm) => !hit.has(vm) && !down.has(vm)),
     lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome),
-    leftAlone: faults.filter(({ id }) => !isHealed(id)).map(({ fault }): Fault => copy(fault)),
+    leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
 };

@@ -17,7 +17,7 @@ import { nameIn } from '../names.ts';
 import { vmsOf } from '../cluster/resource.ts';
 import { planRecovery } from './plan.ts';
 
-export const wordsIn = (world: World): Words => ({
+const wordsIn = (world: World): Words => ({
   nameOf: nameIn(world),
   now: world.now,
   clock: (at) => timeText(world.datacenter.startsAt, at),
@@ -34,16 +34,26 @@ const isReady = (world: World, step: PlanStep): boolean => {
 export const toldPlan = (world: World): ToldPlan => {
   const plan = planRecovery(world);
   const words = wordsIn(world);
-  const { at, isTried, back, backAt, spared } = plan;
+  const { at, isTried, back, backAt, spared, keptDown } = plan;
   const stages = stagesOf(plan.steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step)),
   }));
-  return { at, isTried, stages, back, backAt, spared, lost: lostIn(plan), outlook: outlookText(plan, words) };
+  return {
+    at,
+    isTried,
+    stages,
+    back,
+    backAt,
+    spared,
+    keptDown,
+    lost: lostIn(plan),
+    outlook: outlookText(plan, words),
+  };
 };
 
 /** Returns a step as a datacenter file has it, with names for ids. A repair names its fault without the amounts. */
-export const orderOf = (world: World, { at, name, args, fault }: PlanStep): ScenarioOrder => {
+const orderOf = (world: World, { at, name, args, fault }: PlanStep): ScenarioOrder => {
   const nameOf = nameIn(world);
   const named = (ids: unknown) =>
     Array.isArray(ids) ? ids.map((id: AnyId) => nameOf(id)) : nameOf(ids as AnyId);

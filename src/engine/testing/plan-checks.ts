@@ -43,8 +43,8 @@ const upAfterHealing = (history: History, leftAlone: readonly VmId[]): VmId[] =>
   return wanted.filter(isServing).map(({ id }) => id);
 };
 
-/** The virtual machines whose last action in the history stopped them, and that it did stop. */
-const stoppedByHand = ({ journal, engine: { world } }: History): VmId[] =>
+/** The virtual machines whose last action in the history stopped them, and that are stopped in this engine. */
+const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
   Object.values(world.vms).flatMap(({ id, phase, outage }) => {
     const last = journal.findLast(({ args }) => 'vm' in args && args.vm === id);
     const isStop = last !== undefined && ['saveVm', 'turnOffVm', 'shutDownVm'].includes(last.name);
@@ -56,9 +56,9 @@ const stoppedByHand = ({ journal, engine: { world } }: History): VmId[] =>
 /** Returns what is wrong with the plan for a history, and the kinds of step that it has. */
 export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
   const { world } = history.engine;
-  const { diagnosis, plan, orders } = toldDiagnosis(world);
+  const { plan, orders } = toldDiagnosis(world);
   const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');
-  const leftAlone = diagnosis.machines.flatMap(({ vms, blocker }) => (blocker.kind === 'stopped' ? vms : []));
+  const leftAlone = plan.keptDown;
   const counted = (down: ReadonlySet<VmId>) => [...down].filter((vm) => !leftAlone.includes(vm));
   const { refused, down } = carriedOut(history, orders, plan.backAt);
   const broken = [...plan.back, ...plan.spared].filter((vm) => down.has(vm));
@@ -72,7 +72,10 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const promised = Object.keys(world.vms).length - leftAlone.length - counted(down).length;
   const possible = upAfterHealing(history, leftAlone).length;
   const isController = (vm: VmId) => Object.values(world.servers).some((server) => server.vm === vm);
-  const started = stoppedByHand(history).filter((vm) => !down.has(vm) && !isController(vm));
+  const untouched = replayed(history);
+  untouched.runUntil(world.now + STAYS_MS);
+  const stopped = [...stoppedByHand(history, history.engine), ...stoppedByHand(history, untouched)];
+  const started = stopped.filter((vm) => !down.has(vm) && !isController(vm));
   const isRisky = plan.stages.some(({ steps }) => steps.some(risksData));
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,

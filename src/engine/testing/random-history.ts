@@ -54,6 +54,7 @@ export const randomHistory = (seed: string, given: readonly Scenario[] = []): Hi
   const scenario =
     given.length > 0 && dice.roll() < 0.5 ? { ...dice.pick(given), seed } : randomScenario(seed);
   const engine = createEngine(scenario);
+  engine.runUntil(0);
   const journal: JournalEntry[] = [];
   const length = 1 + Math.max(dice.below(4), dice.below(4));
   for (let tries = 0; journal.length < length && tries < 30; tries += 1) {

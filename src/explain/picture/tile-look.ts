@@ -1,8 +1,11 @@
 /** The color, words and bar for the state of a virtual machine. */
 import { leftText, recoveryOf } from '../recovery.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
+import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import type { AppKey } from '../../domain/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { hasColdBootMark, isServing, vmStatus } from '../../domain/vm-status.ts';
+import { hasColdBootMark, isActive, isServing, vmStatus } from '../../domain/vm-status.ts';
+import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
 import { formatMB } from '../../format/format.ts';
@@ -72,19 +75,27 @@ const waitsForDisk = ({ luns, lastHost }: Vm, tables: Tables): boolean =>
     return lun?.frozen || lun?.access.some(({ host, how }) => host === lastHost && how === 'waiting');
   });
 
-const downLook = ({ phase, connected }: Vm, activity: Activity): Look => {
-  if (activity.kind === 'hung') return plain('error', 'Hung', activityText(activity));
-  if (activity.kind === 'applicationFailed') return plain('error', 'App down', activityText(activity));
-  if (phase.kind === 'paused' && phase.outOfSpace) return plain('error', 'Disk full', vmStatus(phase));
-  if (phase.kind === 'running' && !connected) return plain('error', 'No link', 'Running, no network');
-  return plain('error', 'Down');
+/** Returns null unless the diagnosis names something that is in the way. */
+const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
+  const blocked = blockedIn(state, vm.id);
+  if (!blocked || !isTrouble(blocked)) return null;
+  const label = blockerLabel(blocked.blocker, state.diagnosis);
+  if (label === null) return plain('error', 'Down');
+  const inside = activityText(activityOf(vm, state.tables, state.at));
+  const isInside = label === 'Hung' || label === 'App down';
+  const status = isActive(vm.phase) ? vmStatus(vm.phase) : 'Down';
+  return plain(
+    'error',
+    label,
+    isInside ? inside : `${status}, ${label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase())}`,
+  );
 };
 
 const restingLook = (vm: Vm, { tables, at }: DatacenterState): Look => {
   const { kind } = vm.phase;
   if (kind === 'off') return plain('stopped', 'Stopped');
   if (kind === 'saved' || kind === 'paused') return plain(kind, vmStatus(vm.phase));
-  if (!isServing(vm)) return downLook(vm, activityOf(vm, tables, at));
+  if (!isServing(vm)) return plain('error', 'Down');
   if (waitsForDisk(vm, tables)) return plain('warning', 'I/O paused', 'Running, waiting for its disk');
   const back = vm.pastOutages.at(0)?.to ?? -Infinity;
   if (at - back < NEWS_MS)
@@ -97,10 +108,12 @@ const restingLook = (vm: Vm, { tables, at }: DatacenterState): Look => {
 };
 
 const lookOf = (vm: Vm, state: DatacenterState): Look => {
+  const blocked = blockedLook(vm, state);
+  if (blocked) return blocked;
   const activity = activityOf(vm, state.tables, state.at);
   const recovery = recoveryOf(vm, state, state.at);
-  if (recovery?.word === 'Down') return downLook(vm, activity);
-  if (recovery) {
+  if (recovery?.word === 'Down' && blockedIn(state, vm.id) === undefined) return plain('error', 'Down');
+  if (recovery && recovery.word !== 'Down') {
     const { word, fraction, leftMs } = recovery;
     const more = leftMs === null ? '' : `${leftText(leftMs)} left`;
     return { tone: 'busy', word, more, fraction, text: textOf(activity, word) };

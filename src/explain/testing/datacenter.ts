@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type { Fault } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { createEngine, everything } from '../../engine/engine.ts';
+import { diagnose, forFrames } from '../../engine/diagnosis/diagnose.ts';
+import { createEngine, everything, type Engine } from '../../engine/engine.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { answer } from '../../engine/queries.ts';
 import { LIVE, type Frame } from '../../protocol/frames.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
 import { hostRows } from '../../store/host-rows.ts';
-import { nameOfIn } from '../../store/name-of.ts';
 import { vmRows } from '../../store/vm-rows.ts';
 import { adviceFor } from '../advice.ts';
 import { headlineOf } from '../headline.ts';
@@ -25,11 +25,7 @@ const fileOf = (name: DatacenterName): object =>
     readFileSync(new URL(`../../../public/datacenters/${name}.json`, import.meta.url), 'utf8'),
   ) as object;
 
-/** `change`: fields of the datacenter file that are different. */
-export const openDatacenter = (name: DatacenterName, change: object = {}) => {
-  const read = parseScenario({ ...fileOf(name), ...change });
-  if (!read.ok) throw new Error(`${name}: ${read.problems[0].field} ${read.problems[0].reason}`);
-  const engine = createEngine(read.scenario);
+export const consoleOf = (engine: Engine) => {
   const store = createDatacenterStore();
   let seq = 0;
   const look = () => {
@@ -45,8 +41,9 @@ export const openDatacenter = (name: DatacenterName, change: object = {}) => {
       changed: everything(world),
       removed: {},
       facts: allFacts(world.history),
+      diagnosis: forFrames(diagnose(world)),
       datacenter: {
-        name,
+        name: world.datacenter.name,
         description: '',
         startsAt: '2008-10-06T08:00:00',
         seed: '',
@@ -57,12 +54,9 @@ export const openDatacenter = (name: DatacenterName, change: object = {}) => {
     applyFrame(store, frame);
     return store.getState();
   };
-  const words = () => {
-    const { tables, at } = look();
-    return { tables, nameOf: nameOfIn(tables), now: at, clock: (time: number) => `${time / 1_000} s` };
-  };
   return {
     engine,
+    store,
     after: (ms: number) => engine.runUntil(engine.world.now + ms),
     /** null: it is refused here. */
     inject: (fault: Fault) => {
@@ -75,19 +69,21 @@ export const openDatacenter = (name: DatacenterName, change: object = {}) => {
     troubles: () => (look(), troubles(store)),
     hosts: () => (look(), hostRows(store)),
     vms: () => (look(), vmRows(store)),
-    nextStep: (vm: VmId) => {
-      const around = words();
-      return nextStep(around.tables.vms.get(vm), around);
-    },
+    nextStep: (vm: VmId) => nextStep(look().tables.vms.get(vm), store.getState()),
     advice: (id: VmId): string[] => {
       const { tables, facts } = look();
       const why = answer(engine, 'why', { vm: id });
       if (!why?.outage) return [];
       const vm = tables.vms.get(id);
-      const group = vm?.group ? tables.groups.get(vm.group) : undefined;
-      const cluster = group && tables.clusters.get(group.cluster);
-      return adviceFor({ ...why, outage: why.outage }, { vm, cluster, tables, facts });
+      return adviceFor({ ...why, outage: why.outage }, { vm, tables, facts });
     },
   };
+};
+
+/** `change`: fields of the datacenter file that are different. */
+export const openDatacenter = (name: DatacenterName, change: object = {}) => {
+  const read = parseScenario({ ...fileOf(name), ...change });
+  if (!read.ok) throw new Error(`${name}: ${read.problems[0].field} ${read.problems[0].reason}`);
+  return consoleOf(createEngine(read.scenario));
 };
 export type Opened = ReturnType<typeof openDatacenter>;

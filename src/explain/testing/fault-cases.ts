@@ -85,8 +85,8 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     ...harmless('{host} has a different version of Windows Server than the other nodes', 'Not Responding'),
   },
   patchDrift: harmless('{host} has updates that the other nodes do not have'),
-  nicFailure: harmless('{host} has no link to {network}', 'Needs Attention'),
-  networkDown: harmless('{network} is down: no host has a link to it', 'Needs Attention'),
+  nicFailure: harmless('{host} has no link to the {network} network', 'Needs Attention'),
+  networkDown: harmless('The {network} network is down: no host has a link to it', 'Needs Attention'),
   partition: nodeLost('{host} was cut off from the other nodes', SEPARATE_NETWORKS, {
     problem: '{host} is cut off from the other nodes',
   }),
@@ -99,8 +99,14 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   pairLoss: nodeLost('{host} and {other} lost contact with each other', SEPARATE_NETWORKS, {
     problem: '{host} and {other} cannot reach each other',
   }),
-  routeLoss: harmless('{host} and {other} cannot reach each other on {network}', 'Needs Attention'),
-  heartbeatJitter: harmless('{host} is losing 40 % of its heartbeats on {network}', 'Needs Attention'),
+  routeLoss: harmless(
+    '{host} and {other} cannot reach each other on the {network} network',
+    'Needs Attention',
+  ),
+  heartbeatJitter: harmless(
+    '{host} is losing 40 % of its heartbeats on the {network} network',
+    'Needs Attention',
+  ),
   storagePathLoss: harmless('{host} has 1 of 2 storage paths left', 'Needs Attention'),
   hostStorageLoss: nodeLost('{host} lost all storage paths', 'shared by all paths', {
     problem: '{host} cannot reach any storage',
@@ -110,17 +116,17 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     problem: '{host} cannot reach {lun}',
     in: SHARED,
   }),
-  lunLost: nodeLost('{lun} can no longer be reached from any host', 'keep a backup', {
+  lunLost: nodeLost('No host can reach {lun}', 'keep a backup', {
     problem: '{lun} cannot be reached from any host',
     host: 'OK',
     machine: 'Stopped',
-    next: 'Repair {lun}: no host can reach it',
+    next: 'Present the LUN again',
   }),
   arrayDown: nodeLost('{array} went down', 'second array', {
     problem: '{array} is off: no host can reach its LUNs',
     host: 'OK',
     machine: 'Stopped',
-    next: 'Repair {array}: no host can reach its LUNs',
+    next: 'Turn the array on',
   }),
   controllerFailover: harmless('{array} has lost controller A: the other one takes over its LUNs'),
   diskFailure: harmless('{array} is slower than usual while it rebuilds a failed disk'),
@@ -129,7 +135,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     machine: 'Stopped',
     in: { reference: MIRROR_LEFT, 'r2-shared-volumes': MIRROR_LEFT },
-    next: 'Repair {array}: no host can reach its LUNs',
+    next: 'Replace the disks and restore the LUNs',
   }),
   witnessShareDown: harmless('{cluster} cannot reach its file share witness'),
   witnessSlow: harmless('{cluster} has a witness'),
@@ -137,13 +143,13 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     in: SHARED,
   }),
-  lunFill: nodeLost('{lun} ran out of space', 'free space of each LUN', {
+  lunFill: nodeLost('{lun} has only 100 MB of free space', 'free space of each LUN', {
     problem: '{lun} has 100 MB of free space left',
     host: 'OK',
     machine: 'Paused-Critical',
     // Its disks have a fixed size, and R2 pauses only what can grow.
     in: SHARED,
-    next: 'Free up space on {lun}, then resume {vm}',
+    next: 'Free up space on the LUN, then resume',
   }),
   dirtyVolume: {
     headline: null,
@@ -156,11 +162,11 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   },
   witnessDiskFail: harmless('{cluster} has a failed witness disk'),
   prUnsupported: harmless('{array} does not support persistent reservations'),
-  vmConfigCorrupt: nodeLost('configuration file of {vm} became corrupt', 'backup', {
+  vmConfigCorrupt: nodeLost('configuration file of {vm} is corrupt', 'backup', {
     problem: '{vm} has a corrupt configuration file',
     host: 'OK',
     machine: 'Stopped',
-    next: 'Restore the configuration file of {vm}, then start the virtual machine',
+    next: 'Restore the file',
   }),
   savedStateCorrupt: {
     headline: null,
@@ -169,11 +175,11 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     machine: 'Saved State',
     available: false,
     advice: null,
-    next: 'Discard the saved state, then start the virtual machine',
+    next: '{vm} was saved on purpose',
   },
-  virtualNetworkMissing: nodeLost('{host} lost its virtual network', 'same name on every node', {
+  virtualNetworkMissing: nodeLost('{host} has no virtual network', 'same name on every node', {
     problem: '{host} has no virtual network',
-    next: 'Create it again, or move the virtual machine to another node',
+    next: 'Create the virtual network again',
   }),
   hostMemoryPressure: harmless('{host} has 8 GB less memory for virtual machines', 'Needs Attention'),
   cpuMismatch: harmless('{host} has processors without a feature', 'Needs Attention'),
@@ -183,15 +189,15 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   vmWorkerCrash: nodeLost('worker process of {vm} crashed', 'worker process', { host: 'OK' }),
   resourceHang: harmless('{vm} has a cluster resource that does not respond'),
   guestBugcheck: nodeLost('{vm} crashed with a stop error', 'memory dump', { host: 'OK' }),
-  appCrash: nodeLost('application on {vm} crashed', 'guest cluster with two nodes', {
+  appCrash: nodeLost('is running, but the application inside has stopped', 'guest cluster with two nodes', {
     problem: '{vm} is running, but its application has stopped',
     host: 'OK',
     next: 'Start the application again',
   }),
-  guestHang: nodeLost('{vm} stopped responding', 'Monitor the application', {
+  guestHang: nodeLost(' hung, ', 'Monitor the application', {
     problem: '{vm} does not respond, and the cluster does not notice',
     host: 'OK',
-    next: 'Reset the virtual machine',
+    next: 'Reset it',
     // Its cluster expects heartbeats.
     in: {
       'r2-shared-volumes': {

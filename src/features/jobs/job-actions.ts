@@ -62,12 +62,15 @@ export type Doors = Pick<ViewProps, 'goTo'> & {
 const restartAction = (restart: Restart, order: Order, { onCommand }: Doors, readOnly?: string): Action => ({
   id: 'restart',
   // The form asks for the target, so that the job is not sent to a node that cannot take it.
-  label: restart.kind === 'elsewhere' ? 'Restart with another target…' : 'Restart job',
+  label:
+    restart.kind === 'elsewhere'
+      ? 'Restart with another target…'
+      : `Restart job${restart.kind === 'forecast' ? '…' : ''}`,
   icon: 'refresh',
   disabled: readOnly ?? (restart.kind === 'impossible' ? restart.why : undefined),
   run: () => {
     if (restart.kind === 'ready') void restart.start(order);
-    if (restart.kind === 'elsewhere') onCommand(restart.command, restart.on);
+    if ('command' in restart) onCommand(restart.command, restart.on);
   },
 });
 

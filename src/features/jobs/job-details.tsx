@@ -2,7 +2,11 @@ import type { ReactNode } from 'react';
 import { ViewScript } from '../../client/view-script.tsx';
 import { spanText } from '../../domain/forecast.ts';
 import type { HostId, JobId } from '../../domain/ids.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import { nextStep } from '../../explain/next-step.ts';
 import { useClockText } from '../../store/clock.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { useAll, useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
@@ -11,7 +15,7 @@ import { PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { useErrorText } from './error-text.ts';
 import { orderOf } from './order-of.ts';
-import { nextStep } from './next-steps.ts';
+import { afterError } from './next-steps.ts';
 import { restartOf } from './restart.ts';
 import { StepTable } from './step-table.tsx';
 import { TimeSpent } from './time-spent.tsx';
@@ -51,20 +55,30 @@ const useRestartAdvice = (job: JobRow): string =>
   useDatacenter(({ tables }) => {
     const restart = restartOf(job, tables);
     if (restart.kind === 'elsewhere') return `${restart.why} Restart the job with another target.`;
-    return restart.kind === 'ready' ? 'You can then restart the job.' : '';
+    return restart.kind === 'impossible' ? '' : 'You can then restart the job.';
   });
+
+/** The virtual machine of a job, or the first one of its group that is unavailable. */
+const subjectOf = (id: JobId, { jobs, groups, resources, vms }: Tables): Vm | undefined => {
+  const { vm, group } = jobs.get(id) ?? {};
+  const ids = vm
+    ? [vm]
+    : ((group && groups.get(group)?.resources) ?? []).map((one) => resources.get(one)?.vm);
+  return ids.flatMap((one) => (one && vms.get(one)) ?? []).find((one) => !isServing(one));
+};
 
 function JobError({ job, error, goTo }: JobDetailsProps & { error: NonNullable<JobRow['error']> }) {
   const { vm } = job;
   const errorText = useErrorText();
   const advice = useRestartAdvice(job);
+  const now = useDatacenter((state) => nextStep(subjectOf(job.id, state.tables), state));
   return (
     <section className="jobs-error" aria-label="Error">
       <p>
         <strong>{errorText(error)}</strong>
       </p>
       <p>
-        {nextStep(error.fact?.kind ?? null)} {advice}{' '}
+        {now === '' ? afterError(error.fact?.kind ?? null) : `Now: ${now}`} {advice}{' '}
         {vm !== null && (
           <LinkButton onClick={() => goTo('virtual-machines', vm, 'why')}>Why was it down?</LinkButton>
         )}

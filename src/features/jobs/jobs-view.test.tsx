@@ -184,7 +184,7 @@ describe('a job that fails', () => {
     expect(rows()[0]?.[2]).toBe('Failed');
     const error = within(details().getByRole('region', { name: 'Error' }));
     expect(await error.findByText(/^Quick migration of VM01 failed: .+\.$/)).toBeTruthy();
-    expect(error.getByText(/The cluster brings the virtual machine online/)).toBeTruthy();
+    expect(error.getByText(/^Now: Booting \d+ %/)).toBeTruthy();
     expect(error.getByText(/NODE1 lost power/)).toBeTruthy();
     expect(rows()[0]?.[6]).toMatch(/^Quick migration of VM01 failed/);
     expect(steps()[1]?.[1]).toBe('Failed');

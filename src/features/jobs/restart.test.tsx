@@ -167,7 +167,12 @@ describe('a job that failed', () => {
     // Only a job that can be restarted at once needs no reason.
     const reason = expect.stringMatching(/^[A-Z].*[^ ]\.$/);
     const form = { command: given.command[0], on: 'vm:1' };
-    const expected = { ready: {}, elsewhere: { ...form, why: reason }, impossible: { why: reason } };
+    const expected = {
+      ready: {},
+      forecast: {},
+      elsewhere: { ...form, why: reason },
+      impossible: { why: reason },
+    };
     expect(again).toMatchObject({ kind: given.restart, ...expected[given.restart] });
   });
 

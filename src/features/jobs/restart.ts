@@ -15,6 +15,8 @@ export type Restart =
   | { kind: 'ready'; start: (order: Order) => Promise<boolean> }
   /** The target cannot take it now, so the user chooses another one in the form of the command. */
   | { kind: 'elsewhere'; command: CommandName; on: VmId | GroupId; why: string }
+  /** It takes something down, so the user sees its forecast first. */
+  | { kind: 'forecast'; command: CommandName; on: HostId }
   | { kind: 'impossible'; why: string };
 
 const MIGRATIONS = ['quickMigrate', 'liveMigrate'] as const;
@@ -114,7 +116,9 @@ const ofGroup = ({ kind, group: id, target }: JobRow, tables: Tables): Restart =
   if (name === undefined && (kind !== 'moveGroup' || target === null)) return impossible(NOT_KEPT);
   const cluster = tables.clusters.get(group.cluster);
   if (cluster?.component === null)
-    return impossible(`${cluster.name} has no quorum. Start more nodes first.`);
+    return impossible(
+      `${cluster.name} is not running. See the Overview for the reason and the recovery plan.`,
+    );
   if (group.work.kind !== 'none' || group.owner === null)
     return impossible(`Another operation on ${group.name} is in progress. Wait until it has finished.`);
   if (name === undefined) return moveAgain('moveGroup', group.id, { group, target: target! }, tables);
@@ -158,7 +162,10 @@ const ofHost = ({ kind, host: id }: JobRow, tables: Tables): Restart => {
   if (!host) return impossible(REMOVED);
   if (name === undefined) return impossible(NOT_KEPT);
   const why = hostObstacle(name, host, tables);
-  return why === null ? { kind: 'ready', start: (order) => order(name, { host: host.id }) } : impossible(why);
+  if (why !== null) return impossible(why);
+  return name === 'shutDownHost' || name === 'restartHost' || name === 'stopClusterService'
+    ? { kind: 'forecast', command: name, on: host.id }
+    : { kind: 'ready', start: (order) => order(name, { host: host.id }) };
 };
 
 export const restartOf = (job: JobRow, tables: Tables): Restart => {

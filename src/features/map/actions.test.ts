@@ -105,8 +105,8 @@ describe('what can be done with a virtual machine', () => {
     for (const name of ['NODE1', 'NODE2', 'NODE3']) kill(lab.engine, name);
     lab.after(60_000);
     const vm = vmNamed(lab.engine, 'VM01');
-    expect(lab.named(vm, 'Start').disabled).toMatch(/^CLUSTER1 has no quorum/);
-    expect(lab.named(vm, 'Quick-migrate to').disabled).toMatch(/^CLUSTER1 has no quorum/);
+    expect(lab.named(vm, 'Start').disabled).toMatch(/^CLUSTER1 is not running/);
+    expect(lab.named(vm, 'Quick-migrate to').disabled).toMatch(/^CLUSTER1 is not running/);
   });
 
   it('given a migration under way, then it can be carried nowhere', () => {

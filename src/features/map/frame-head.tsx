@@ -35,7 +35,7 @@ export function FrameHead({ cluster, brief }: { cluster: ClusterId | null; brief
   );
 }
 
-function Count({ health: { id, up, forced, votes, total, need } }: { health: ClusterHealth }) {
+function Count({ health: { id, up, stop, forced, votes, total, need } }: { health: ClusterHealth }) {
   const decision = useDatacenter(({ tables, at }) => decisionText(id, tables, at));
   const count = `${votes} of ${total} votes, ${need} needed`;
   if (decision !== '') return <span className="map-count map-name map-busy">{decision}</span>;
@@ -43,12 +43,12 @@ function Count({ health: { id, up, forced, votes, total, need } }: { health: Clu
   const tone = up ? 'warning' : 'error';
   return (
     <span className={`map-count map-name map-${tone}`}>
-      <Shape tone={tone} /> {`${up ? 'Forced quorum' : 'No quorum'}: ${count}`}
+      <Shape tone={tone} /> {`${stop ?? 'Forced quorum'}: ${count}`}
     </span>
   );
 }
 
-function Votes({ health: { id, model, up, deciding } }: { health: ClusterHealth }) {
+function Votes({ health: { id, model, deciding } }: { health: ClusterHealth }) {
   const voters = useVoters(id);
   const nodes = voters.filter((voter) => voter.id.startsWith('node:')).map(({ name }) => name);
   const textOf = (name: string, i: number) => {
@@ -60,10 +60,8 @@ function Votes({ health: { id, model, up, deciding } }: { health: ClusterHealth 
   return (
     <ul className="map-votes" aria-label="Votes">
       {voters.map((voter, i) => {
-        // The count of a cluster that is down includes the nodes that wait to form it.
-        const votes = voter.votes || (!up && voter.state === 'Joining');
-        const vote =
-          VOTES[i >= nodes.length && deciding === 'arbitration' ? 'contested' : votes ? 'cast' : 'lost'];
+        const isContested = i >= nodes.length && deciding === 'arbitration';
+        const vote = VOTES[isContested ? 'contested' : voter.votes ? 'cast' : 'lost'];
         const label = `${voter.name}: ${voter.state}, ${vote.text}`;
         return (
           <li key={voter.id} className={vote.className} title={label}>

@@ -28,7 +28,7 @@ export function MapView({ selected, onSelect, ...doors }: MapViewProps) {
   return (
     <ViewLayout
       title="Map"
-      band={<HeadlineBand clock />}
+      band={<HeadlineBand clock onPlan={() => doors.goTo('overview')} />}
       foldActions
       sections={[
         { title: 'Datacenter', actions: datacenterActions(tools) },

@@ -31,15 +31,17 @@ export function ClusterList({ goTo }: Pick<ViewProps, 'goTo'>) {
   );
 }
 
-const statusOf = ({ state }: Voter): Status => {
+const statusOf = ({ state, votes }: Voter): Status => {
   if (state === 'No heartbeat') return 'warning';
+  if (votes) return 'info';
   return state === 'Joining' || state === 'Coming online' ? 'busy' : 'error';
 };
 
 function Cluster({ health, goTo }: { health: CountedCluster } & Pick<ViewProps, 'goTo'>) {
-  const { id, name, up, members, nodes, votes, total, need, serving, vms } = health;
+  const { id, name, up, stop, members, nodes, votes, total, need, serving, vms } = health;
   const voters = useVoters(id);
-  const troubled = voters.filter((voter) => !voter.votes || voter.state === 'No heartbeat');
+  // Of a stopped cluster, all are listed, so that the rows add up to the count.
+  const troubled = voters.filter((voter) => !up || !voter.votes || voter.state === 'No heartbeat');
   const witness = health.witness === 'votes' ? ` and the ${voters.at(-1)?.name.toLowerCase()}` : '';
   return (
     <div className="overview-cluster" role="group" aria-label={`Quorum of ${name}`}>
@@ -52,7 +54,9 @@ function Cluster({ health, goTo }: { health: CountedCluster } & Pick<ViewProps, 
       <p className="ui-muted">
         {up
           ? `${members} of ${nodes} nodes${witness}; ${serving} of ${vms} VMs available`
-          : WHY_HEALTHY_NODES_STOP}
+          : votes < need
+            ? WHY_HEALTHY_NODES_STOP
+            : `${stop}. The votes are enough.`}
       </p>
       <ul>
         {troubled.map((voter) => (

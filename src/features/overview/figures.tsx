@@ -1,5 +1,7 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { downIn } from '../../explain/down.ts';
 import { useOutageTime } from '../../explain/headline-band.tsx';
 import { weakestOf } from '../../explain/headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
@@ -8,7 +10,8 @@ import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useNameOf } from '../../store/hooks.tsx';
+import { recordsWhere } from '../../store/records-where.ts';
 import { useClusterHealth, useDerived, useHostRows } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
@@ -56,9 +59,11 @@ function Figure({ name, value, unit, tone, children }: FigureProps) {
 }
 
 const vmCount = stableValue(allVmsIn);
+const downCount = stableValue((state) => downIn(state).length);
 
 function Available() {
-  const { vms, serving, failed } = useDerived(vmCount);
+  const { vms, serving } = useDerived(vmCount);
+  const failed = useDerived(downCount);
   const planned = vms - serving - failed;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
@@ -76,25 +81,28 @@ function Available() {
   );
 }
 
-/** Users also wait during a quick migration: for how long in the oldest one that is running. */
-const migrationTime = ({ tables, at }: DatacenterState): string | null => {
-  for (const { vm, live, endedAt } of tables.migrations.values()) {
-    const outage = endedAt === null && !live && tables.vms.get(vm)?.outage;
-    if (outage) return elapsedText(at - outage.from);
-  }
-  return null;
-};
+const plannedVms = recordsWhere('vms', ({ outage }) => outage?.planned === true);
+
+/** Users also wait during planned downtime: for how long in the oldest that has not ended. A live migration is too short. */
+const plannedWait = stableValue((state: DatacenterState) => {
+  const isLive = ({ migration }: Vm) =>
+    migration !== null && Boolean(state.tables.migrations.get(migration)?.live);
+  const vms = plannedVms(state).filter((vm) => !isLive(vm));
+  if (vms.length === 0) return null;
+  const first = vms.reduce((a, b) => (b.outage!.from < a.outage!.from ? b : a));
+  return { time: elapsedText(state.at - first.outage!.from), isMigration: first.migration !== null };
+});
 
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const time = useOutageTime();
-  const vm = useDerived(currentOutage)?.hit[0];
+  const vm = useDerived(currentOutage)?.longest;
   const nameOf = useNameOf();
   const clock = useClockText();
-  const planned = useDatacenter(migrationTime);
+  const planned = useDerived(plannedWait);
   if (planned !== null && time?.isOver !== false)
     return (
-      <Figure name="Users have been waiting" value={planned} tone="busy">
-        for a quick migration
+      <Figure name="Users have been waiting" value={planned.time} tone="busy">
+        {planned.isMigration ? 'for a quick migration' : 'in planned downtime'}
       </Figure>
     );
   if (!time || !vm)
@@ -131,7 +139,7 @@ function Hosts() {
 }
 
 function Tolerance({ cluster }: { cluster: ClusterHealth }) {
-  const { id, name, up, forced, survives, members, nodes, votes, total, need } = cluster;
+  const { id, name, up, stop, forced, survives, members, nodes, votes, total, need } = cluster;
   // The cluster counts a dead node until it has missed its heartbeats.
   const silent = useVoters(id).filter(({ state }) => state === 'No heartbeat').length;
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
@@ -142,7 +150,13 @@ function Tolerance({ cluster }: { cluster: ClusterHealth }) {
         value={up ? 'Forced' : 'Down'}
         tone={up ? 'warning' : 'error'}
       >
-        {votes} of {total} votes; {quorum} needs {need}
+        {!up && votes >= need ? (
+          `${stop}; ${votes} of ${total} votes`
+        ) : (
+          <>
+            {votes} of {total} votes; {quorum} needs {need}
+          </>
+        )}
       </Figure>
     );
   const count = Math.max(0, Math.min(survives, members - 1) - silent);

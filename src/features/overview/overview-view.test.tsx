@@ -26,7 +26,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
   };
   const onInject = vi.fn<(on: string | null) => void>();
   const onFaults = vi.fn<() => void>();
-  const doors = { onKill, onInject, onFaults };
+  const doors = { onKill, onInject, onFaults, onResume: vi.fn<(host: HostId) => void>() };
   console.render(<OverviewView {...props} {...doors} map={<p>map</p>} charts={<p>charts</p>} />);
   const killNode = (name: string) => {
     kill(console.engine, name);
@@ -105,7 +105,7 @@ describe('a failover', () => {
     runUntil(20_000);
     // The guests have booted after 72.5 s, and their applications need 30 s.
     expect(
-      region('What is happening').getByText(/kept quorum with 4 of 5 votes. All .* in about 1 min 23 s/),
+      region('What is happening').getByText(/kept quorum with 4 of 5 votes. Both .* in about 1 min 23 s/),
     ).toBeTruthy();
     expect(region('Current problems').getAllByRole('listitem')[1].textContent).toMatch(
       /VM02 is booting on NODE\d1 min 23 s$/,
@@ -145,18 +145,20 @@ describe('a failover', () => {
     await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE3')].power.kind).toBe('booting'));
   });
 
-  it('given quorum lost, then the cluster is what is wrong first, and its voters have no vote', () => {
+  it('given quorum lost, then the cluster is what is wrong first, and only the lost node has no vote', () => {
     const { killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' });
     killNode('NODE2');
     runUntil(10_000);
     const lines = region('Current problems').getAllByRole('listitem');
-    expect(lines[0]?.textContent).toContain('CLUSTER1 has no quorum and is stopped: 0 of 2 votes, 2 needed');
+    expect(lines[0]?.textContent).toContain(
+      'CLUSTER1 has only 1 of 2 votes, and 2 are needed: NODE2 has no power.',
+    );
     expect(
       lines.some((line) =>
         line.textContent?.includes('NODE1 has no running cluster service: the service restarts in'),
       ),
     ).toBe(true);
-    expect(voters().every((voter) => voter?.endsWith('no vote'))).toBe(true);
+    expect(voters().filter((voter) => voter?.endsWith('no vote'))).toEqual(['NODE2Down, no vote']);
   });
 
   it('given what happened, then the latest events stand newest first with their Windows ids', () => {

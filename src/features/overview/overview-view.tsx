@@ -1,9 +1,13 @@
 /** The first thing a person sees: how everything stands, what is wrong, what happens now, and the way to a first failover. */
 import type { ReactNode } from 'react';
+import { isStuck } from '../../explain/down.ts';
 import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import type { HostId } from '../../domain/ids.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useIsColumn } from '../../ui/column.ts';
+import { later } from '../../ui/later.tsx';
+import { Part } from '../../ui/part.tsx';
 import { useMedia } from '../../ui/use-media.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -16,6 +20,8 @@ import { RecentEvents } from './recent-events.tsx';
 import { Section } from './section.tsx';
 import './overview.css';
 
+const RecoveryPlan = later(async () => (await import('./recovery-plan.tsx')).RecoveryPlan);
+
 type OverviewProps = ViewProps & {
   map: ReactNode;
   charts: ReactNode;
@@ -24,13 +30,21 @@ type OverviewProps = ViewProps & {
   /** Opens the faults that hit a thing, or all of them. */
   onInject: (on: string | null) => void;
   onFaults: () => void;
+  /** Resumes a node, and offers to bring its virtual machines back. */
+  onResume: (host: HostId) => void;
 };
 
-export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults }: OverviewProps) {
+export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults, onResume }: OverviewProps) {
   const isLarge = useMedia('(min-width: 1600px)');
   const isColumn = useIsColumn();
   const figures = <Figures goTo={goTo} />;
   const readOnly = useReadOnly();
+  const hasPlan = useDatacenter(({ diagnosis, planned }) => planned.length > 0 || isStuck(diagnosis));
+  const plan = hasPlan && (
+    <Part name="The recovery plan">
+      <RecoveryPlan />
+    </Part>
+  );
   const lastHour = <Section title="Last hour">{charts}</Section>;
   return (
     <ViewLayout
@@ -65,6 +79,7 @@ export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults }: 
           <div className={isLarge ? 'overview-grid overview-large' : 'overview-grid'}>
             {!isColumn && figures}
             <div className="overview-column">
+              {isColumn && plan}
               <Section title="Map" link={{ label: 'Open the Map', run: () => goTo('map') }}>
                 <div className="overview-map">{map}</div>
               </Section>
@@ -72,7 +87,8 @@ export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults }: 
               {isLarge && lastHour}
             </div>
             <div className="overview-column">
-              <ProblemList goTo={goTo} onFaults={onFaults} readOnly={readOnly} />
+              {!isColumn && plan}
+              <ProblemList goTo={goTo} onFaults={onFaults} onResume={onResume} readOnly={readOnly} />
               <ClusterList goTo={goTo} />
               {isLarge && <RecentEvents goTo={goTo} />}
               <JobList goTo={goTo} />

@@ -1,10 +1,11 @@
 import { useRef, useState } from 'react';
-import { currentOutage } from '../../explain/outage.ts';
+import { actionsOf } from '../../explain/remedy.ts';
 import type { Remedy, Severity, Trouble } from '../../explain/trouble.ts';
 import { troubles } from '../../explain/troubles.ts';
+import type { HostId } from '../../domain/ids.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useClockText } from '../../store/clock.ts';
-import { useAll, useDatacenter } from '../../store/hooks.tsx';
+import { useAll, useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -27,19 +28,23 @@ const SHAPES: Record<Severity, { status: Status; title: string }> = {
 
 type ProblemListProps = Pick<ViewProps, 'goTo'> & {
   onFaults: () => void;
+  onResume: (host: HostId) => void;
   readOnly: string | undefined;
 };
 
-export function ProblemList({ goTo, onFaults, readOnly }: ProblemListProps) {
+export function ProblemList({ goTo, onFaults, onResume, readOnly }: ProblemListProps) {
   const faults = useAll('faults').length;
   const all = useDerived(troubles);
   const order = useOrder();
   const heading = useRef<HTMLHeadingElement>(null);
   const [showsAll, showAll] = useState(false);
-  const repair = ({ name, args }: Remedy) => {
+  const store = useStore();
+  const repair = async (remedy: Remedy) => {
     // The button goes with its problem, and would take the focus along.
     heading.current?.focus();
-    void order(name, args);
+    if (remedy.name === 'resumeNode') return onResume(remedy.args.host);
+    for (const { name, args } of actionsOf(remedy, store.getState().tables))
+      if (!(await order(name, args))) return;
   };
   return (
     <Section
@@ -50,7 +55,13 @@ export function ProblemList({ goTo, onFaults, readOnly }: ProblemListProps) {
       {all.length === 0 && <p className="ui-muted">None</p>}
       <ul>
         {(showsAll ? all : all.slice(0, MOST)).map((trouble) => (
-          <ProblemLine key={trouble.id} trouble={trouble} goTo={goTo} onRepair={repair} readOnly={readOnly} />
+          <ProblemLine
+            key={trouble.id}
+            trouble={trouble}
+            goTo={goTo}
+            onRepair={(remedy) => void repair(remedy)}
+            readOnly={readOnly}
+          />
         ))}
       </ul>
       {all.length > MOST && (
@@ -64,7 +75,7 @@ export function ProblemList({ goTo, onFaults, readOnly }: ProblemListProps) {
   );
 }
 
-type ProblemLineProps = Omit<ProblemListProps, 'onFaults'> & {
+type ProblemLineProps = Omit<ProblemListProps, 'onFaults' | 'onResume'> & {
   trouble: Trouble;
   onRepair: (remedy: Remedy) => void;
 };
@@ -72,8 +83,8 @@ type ProblemLineProps = Omit<ProblemListProps, 'onFaults'> & {
 function ProblemLine({ trouble, goTo, onRepair, readOnly }: ProblemLineProps) {
   const clock = useClockText();
   const state = useDatacenter((all) => all);
-  const progress = progressOf(trouble, useDerived(currentOutage), state);
-  const { name, text, severity, since, remedy } = trouble;
+  const progress = progressOf(trouble, state);
+  const { name, text, severity, since, reason, remedy } = trouble;
   const link = <LinkButton onClick={() => goTo(...placeOfProblem(trouble))}>{name}</LinkButton>;
   if (progress)
     return (
@@ -97,6 +108,7 @@ function ProblemLine({ trouble, goTo, onRepair, readOnly }: ProblemLineProps) {
             ({clock(since)})
           </time>
         )}
+        {reason && <span className="overview-reason">{reason}</span>}
       </span>
       {remedy && (
         <Button

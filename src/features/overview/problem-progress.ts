@@ -1,5 +1,5 @@
 /** How far the virtual machines of a listed problem are on their way back. */
-import type { Outage } from '../../explain/outage.ts';
+import { recoveringIn } from '../../explain/machine-troubles.ts';
 import { leftText, recoveryOf, type Recovery } from '../../explain/recovery.ts';
 import type { Trouble } from '../../explain/trouble.ts';
 import type { VmId } from '../../domain/ids.ts';
@@ -29,11 +29,8 @@ const ofOne = (id: VmId, state: DatacenterState): Progress | null => {
 };
 
 /** Many machines share one line, whose bar is that of the slowest. */
-const ofMany = ({ hit }: Outage, state: DatacenterState): Progress | null => {
-  const all = hit.flatMap((id) => {
-    const vm = state.tables.vms.get(id);
-    return (vm && recoveryOf(vm, state, state.at)) ?? [];
-  });
+const ofMany = (state: DatacenterState): Progress | null => {
+  const all = recoveringIn(state).flatMap((vm) => recoveryOf(vm, state, state.at) ?? []);
   if (all.length === 0 || all.some(({ word }) => word === 'Down')) return null;
   const leftMs = Math.max(...all.map((one) => one.leftMs ?? Infinity));
   return {
@@ -44,11 +41,7 @@ const ofMany = ({ hit }: Outage, state: DatacenterState): Progress | null => {
 };
 
 /** Returns null for a problem that nothing is repairing automatically. */
-export const progressOf = (
-  { id }: Trouble,
-  outage: Outage | null,
-  state: DatacenterState,
-): Progress | null => {
-  if (id === 'unavailable') return outage && ofMany(outage, state);
+export const progressOf = ({ id }: Trouble, state: DatacenterState): Progress | null => {
+  if (id === 'unavailable') return ofMany(state);
   return id.startsWith('vm:') ? ofOne(id as VmId, state) : null;
 };

@@ -1,6 +1,7 @@
 /** What the button of a problem says, and where its name leads. */
 import type { Remedy, Trouble } from '../../explain/trouble.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { formatCount } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { placeOf } from '../../ui/place-of.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -16,6 +17,8 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
 };
 
 export const remedyLabel = (remedy: Remedy, { faults }: Tables): string => {
+  if ('vms' in remedy && remedy.vms.length > 1)
+    return `${LABELS[remedy.name]} ${remedy.vms.length === 2 ? 'both' : `all ${formatCount(remedy.vms.length)}`}`;
   if (remedy.name !== 'healFault') return LABELS[remedy.name];
   const active = faults.get(remedy.args.fault);
   return (active && FAULT_CATALOGUE[active.fault.kind].heal) ?? 'Repair';

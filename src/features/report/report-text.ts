@@ -75,7 +75,7 @@ const downtime = ({ machines }: Report, clock: ClockText): Table => ({
 
 /** The text names one or two virtual machines itself, unless it is about their cluster. */
 const reasonText = ({ names, text }: SharedReason): string =>
-  text.includes(listed(names)) ? text : `${listed(names, MOST_NAMES)}: ${text}`;
+  names.every((name) => text.includes(name)) ? text : `${listed(names, MOST_NAMES)}: ${text}`;
 
 const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
   items: reasons.slice(0, MOST_REASONS).map(reasonText),

@@ -277,7 +277,13 @@ describe('what the cluster does', () => {
 
 describe('every order', () => {
   it('given the contract, then what can be ordered of a datacenter has a writer or a reason, and nothing else has', () => {
-    const lab: OperationName[] = ['orderTransport', 'openDatacenter', 'startAgain'];
+    const lab: OperationName[] = [
+      'orderTransport',
+      'openDatacenter',
+      'startAgain',
+      'carryOutPlan',
+      'stopPlan',
+    ];
     const ordered = (Object.keys(OPERATIONS) as OperationName[]).filter(
       (name) =>
         OPERATIONS[name].method !== 'GET' && OPERATIONS[name].tag !== 'History' && !lab.includes(name),

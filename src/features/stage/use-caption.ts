@@ -1,6 +1,6 @@
 /** The sentence and the figures for a datacenter that follows no story. */
 import { useHeadline, useOutageTime } from '../../explain/headline-band.tsx';
-import { outageHeadline } from '../../explain/outage-headline.ts';
+import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -37,5 +37,5 @@ export const useCaption = (): { sentence: string; detail: string; figures: Shown
     time &&
     state.at - outage.overAt < RESULT_MS &&
     ['calm', 'info', 'warning'].includes(headline.tone);
-  return { ...(isResult ? outageHeadline(outage, state) : headline), figures };
+  return { ...(isResult ? endedHeadline(outage, state) : headline), figures };
 };

@@ -7,7 +7,6 @@ import { useRestarts } from '../../client/restarts.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isActive } from '../../domain/vm-status.ts';
-import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
@@ -77,9 +76,7 @@ function Fate({ vm, host, goTo }: IfHostFailsProps) {
 
 /** For a virtual machine that is already down. */
 function NextStep({ vm }: { vm: Vm }) {
-  const nameOf = useNameOf();
-  const clock = useClockText();
-  const text = useDatacenter(({ tables, at }) => nextStep(vm, { tables, nameOf, clock, now: at }));
+  const text = useDatacenter((state) => nextStep(vm, state));
   return (
     <div className="vm-answer">
       <h3>Recovery</h3>

@@ -71,7 +71,9 @@ describe('why a VM was down', () => {
         /NODE2 and NODE3 lost power\. The cluster then lost quorum: it had 2 of 4 votes and needed 3\.$/,
       ),
     ).toBeTruthy();
-    expect(screen.getByText(/CLUSTER1 has no quorum, so it runs no virtual machines/)).toBeTruthy();
+    expect(
+      screen.getByText(/CLUSTER1 has only 2 of 4 votes, and 3 are needed: NODE2 and NODE3 have no power/),
+    ).toBeTruthy();
     const helped = await lines('Good to know');
     expect(helped).toEqual([
       expect.stringContaining('a witness adds a vote'),
@@ -84,9 +86,9 @@ describe('why a VM was down', () => {
     killNode('NODE2');
     show();
     ask('VM02');
-    expect(await screen.findByText(/NODE2 is not sending heartbeats. At 08:00:05/)).toBeTruthy();
+    expect(await screen.findByText(/no longer receive heartbeats from NODE2.* At 08:00:05/)).toBeTruthy();
     runUntil(5_200);
-    expect(screen.getByText(/agreeing on the new membership/)).toBeTruthy();
+    expect(screen.getByText(/are checking quorum/)).toBeTruthy();
     runUntil(6_200);
     expect(screen.getByText(/NODE\d is taking over VM02/)).toBeTruthy();
     runUntil(9_000);
@@ -108,7 +110,7 @@ describe('why a VM was down', () => {
     killNode('NODE2');
     runUntil(60_000);
     ask('VM02');
-    expect(await screen.findByText(/No node that is Up can own VM02/)).toBeTruthy();
+    expect(await screen.findByText(/No possible owner can start VM02: NODE2 has no power/)).toBeTruthy();
   });
 
   it('given a quick migration, then the gap was planned and the order that made it is the first cause', async () => {

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { adviceFor } from '../../explain/advice.ts';
 import { changesToTry, incidentOf } from '../../explain/changes-to-try.ts';
+import { isStuck } from '../../explain/down.ts';
 import { nextStep } from '../../explain/next-step.ts';
 import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/changes.ts';
@@ -11,6 +12,7 @@ import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useEntity, useNameOf, useNow, useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { CauseChain } from './cause-chain.tsx';
@@ -31,13 +33,12 @@ type WhyPaneProps = {
 export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const vm = useEntity('vms', id);
   const { data, error, refetch } = useWhy(id, vm?.lastFact ?? 0, from);
-  const group = useEntity('groups', vm?.group);
-  const cluster = useEntity('clusters', group?.cluster);
   const nameOf = useNameOf();
   const clock = useClockText();
   const now = useNow();
   const { tables, facts } = useStore().getState();
-  const waiting = useDatacenter(({ tables, at }) => nextStep(vm, { tables, nameOf, clock, now: at }));
+  const waiting = useDatacenter((state) => nextStep(vm, state));
+  const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
 
   if (error)
     return (
@@ -77,14 +78,17 @@ export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
       {vm && <OutageBar vm={vm} outage={outage} causes={causes} recovery={recovery} />}
       {waiting !== '' && outage.to === null && (
         <p>
-          <strong>Now:</strong> {waiting}
+          <strong>Now:</strong> {waiting}{' '}
+          {goTo && hasPlan && (
+            <LinkButton onClick={() => goTo('overview')}>Show the recovery plan</LinkButton>
+          )}
         </p>
       )}
       {goTo && <OtherOutages vm={id} shown={outage.from} goTo={goTo} />}
       {truncated && (
         <p className="ui-muted">Older events are no longer stored, so the first causes may be missing.</p>
       )}
-      {vm && proofs && changes.length > 0 && (
+      {vm && proofs && (changes.length > 0 || !outage.planned) && (
         <section aria-label="What would have helped">
           <h3 className="why-title">
             What would have helped{' '}
@@ -104,7 +108,7 @@ export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
           />
         )}
       </div>
-      <Advice texts={adviceFor(told, { vm, cluster, tables, facts })} />
+      <Advice texts={adviceFor(told, { vm, tables, facts })} />
       {goTo && (
         <p className="why-links">
           {host && <Button onClick={() => goTo('hosts', host)}>Go to {nameOf(host)}</Button>}

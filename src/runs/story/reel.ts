@@ -3,6 +3,7 @@ import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Money } from '../../domain/story.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { diagnose, forFrames } from '../../engine/diagnosis/diagnose.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import type { ReelOf } from '../../protocol/reel.ts';
@@ -45,6 +46,7 @@ export const reelOf: ReelOf = (scenario, money) => {
       at,
       transport: { mode: 'paused', speed: 1, reached: 0 },
       ...(full ? fullContent(world) : { changed: {}, removed: {}, facts: [] }),
+      ...(full && { diagnosis: forFrames(diagnose(world)) }),
       datacenter: full ? replayedInfo(world, seq) : null,
     });
   };

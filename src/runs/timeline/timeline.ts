@@ -2,6 +2,7 @@
  * The history of a datacenter: the file that it started with, the accepted actions, and checkpoints in between.
  * Opening, reloading and restoring all ask for its state at a position of this history.
  */
+import type { PlanStep } from '../../domain/recovery-plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/core.ts';
@@ -26,6 +27,8 @@ export type RunRecord = {
    * replaced together. Records of version 15 lack it.
    */
   keptAs?: number | null;
+  /** The steps of the recovery plan that is being carried out, including those that were taken. Before version 17: none. */
+  planned?: PlanStep[];
 };
 
 export type StoredEntry = {

@@ -15,7 +15,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { wiring } from '../../engine/wiring.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
-import { createFrames } from '../play/frames.ts';
+import { createFrames } from './side-frames.ts';
 import { createPlayer, type Player, type Step } from '../play/player.ts';
 
 export type Plan = {

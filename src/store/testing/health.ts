@@ -6,6 +6,7 @@ export const healthOf = (number: number, more: Partial<ClusterHealth> = {}): Clu
   name: `CLUSTER${number}`,
   model: 'NDM',
   up: true,
+  stop: null,
   forced: false,
   deciding: null,
   nodes: 4,

@@ -1,3 +1,4 @@
+import { createDiagnoser } from '../../engine/diagnosis/diagnose.ts';
 import { createEngine, reopenEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
@@ -17,6 +18,7 @@ export const parts: EngineParts = {
   ordersOf,
   giveOrder,
   refusedText,
+  createDiagnoser,
   checkInvariants,
   stateHash,
 };

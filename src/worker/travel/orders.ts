@@ -1,4 +1,5 @@
 /** Carries out the requests of `protocol/timeline.ts`. */
+import type { ToldPlan } from '../../domain/recovery-plan.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/timeline.ts';
 import { nameIn } from '../../engine/names.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from '../../protocol/timeline.ts';
@@ -35,6 +36,24 @@ const checkRoom = (branches: readonly Branch[]): void => {
     );
 };
 
+const checkPlan = ({ stages, outlook }: ToldPlan, mayRiskData: boolean): void => {
+  const error = 'plan-refused';
+  if (stages.length === 0)
+    throw new Refused({
+      error,
+      message: `The plan has no steps. ${outlook}`,
+      next: 'Check Current problems on the Overview.',
+    });
+  const risky = stages.find(({ risk }) => risk !== null);
+  if (risky && !mayRiskData)
+    throw new Refused({
+      error,
+      message: `The plan has a step that risks data: ${risky.text}.`,
+      next: 'Check the plan, and confirm the risk to carry it out.',
+      field: 'mayRiskData',
+    });
+};
+
 const shownBy = (asker: Asker): Position => {
   const visit = asker.visits.of(asker.port);
   return visit ? positionOf(visit.cursor) : presentOf(asker).end;
@@ -56,7 +75,7 @@ type Move = { line: Line; to: Position; treeAt: (cursor: Cursor) => Tree; mode?:
 const moveTo = async (asker: Asker, { line, to, treeAt, mode }: Move): Promise<Tree> => {
   const cursor = await seek(asker, line, to);
   const tree = thinned(treeAt(cursor));
-  const record = { ...presentOf(asker).record, exact: currentOf(tree).exactFrom === null };
+  const record = { ...presentOf(asker).record, planned: [], exact: currentOf(tree).exactFrom === null };
   const entries = line.entries.filter(({ index }) => index < to.entries);
   const tempo = {
     ...(asker.visits.of(asker.port) ?? asker).playback.tempo(),
@@ -132,6 +151,20 @@ export const ORDERS: {
     await asker.session.keepAs(keptAs);
     if (name !== undefined) await publish(asker, { name });
     return null;
+  },
+  carryOutPlan: async ({ parts, session, playback, feed }, { mayRiskData }) => {
+    playback.catchUp();
+    const plan = parts.answer(session.current()!.engine!, 'recoveryPlan', {});
+    checkPlan(plan, mayRiskData);
+    await session.plan(plan.stages.flatMap(({ steps }) => steps));
+    feed.flush();
+    return plan;
+  },
+  stopPlan: async ({ session, feed }) => {
+    const dropped = session.current()!.planned.length;
+    await session.plan([]);
+    feed.flush();
+    return { dropped };
   },
   undo: async (asker) => {
     const line = presentOf(asker);

@@ -95,6 +95,7 @@ export class Visits {
     let limit = seam ?? end;
     const engine = replaying(cursor, entries, () => limit);
     const feed = createFrameFeed({
+      parts: context.parts,
       clock,
       windows: { awake: () => windows.awake().filter((window) => window.port === port) },
       source: () => {

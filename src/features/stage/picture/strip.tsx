@@ -1,11 +1,13 @@
 /** The line below the hosts: the storage, or the votes, disks or steps that explain the moment. */
 import { outagePhases } from '../../../explain/outage-phases.ts';
 import { shortName } from '../../../explain/picture/short-names.ts';
-import type { Host, Lun } from '../../../domain/records/hardware.ts';
+import type { Side } from '../../../domain/diagnosis.ts';
+import type { Lun } from '../../../domain/records/hardware.ts';
 import type { Camera } from '../../../domain/story.ts';
 import { arrayHealth } from '../../../store/array-health.ts';
+import { clusterDiagnosisIn } from '../../../store/blocked.ts';
 import type { ClusterHealth } from '../../../store/cluster-health.ts';
-import type { Tables } from '../../../store/datacenter-store.ts';
+import type { DatacenterState, Tables } from '../../../store/datacenter-store.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useClusterHealth } from '../../../store/rows.ts';
 import { useVoters } from '../../../store/voters.ts';
@@ -18,30 +20,23 @@ const MOST_DISKS = 4;
 /** Letters of the voters' names that fit beside the result. */
 const MOST_LETTERS = 44;
 
-const verdictOf = ({ up, deciding, votes, total, need }: ClusterHealth): string => {
-  if (!up) return `Stopped: ${need} votes needed`;
+const verdictOf = ({ stop, deciding, votes, total, need }: ClusterHealth): string => {
+  if (stop !== null && votes >= need) return `${stop}: ${votes} of ${total} votes`;
   if (deciding) return deciding === 'regroup' ? `Voting: ${need} votes needed` : 'Asking the witness';
-  return `${votes} of ${total} votes, ${need} needed`;
+  return `${stop === null ? '' : 'Stopped: '}${votes} of ${total} votes, ${need} needed`;
 };
 
-const isCutFrom = ({ cuts }: Host, { id }: Host): boolean =>
-  cuts.some(({ network, other }) => network === null && (other === null || other === id));
-
-/** The nodes that the first living host of a panel can reach. They show why a room, or a stopped cluster, has no majority. */
-const reachedFrom = ({ hosts, cluster }: Panel, tables: Tables): (string | null)[] => {
-  const living = [...tables.hosts.values()].filter(
-    (host) => host.cluster === cluster && host.power.kind === 'on',
-  );
-  const from = living.find(({ id }) => hosts.includes(id));
-  return living
-    .filter((to) => to === from || (from && !isCutFrom(from, to) && !isCutFrom(to, from)))
-    .map(({ node }) => node);
+/** The side of a panel that shows a part of its cluster, such as a room. Null: the votes are those of the whole cluster. */
+const sideShown = ({ hosts, cluster }: Panel, state: DatacenterState): Side | null => {
+  const diagnosis = cluster && clusterDiagnosisIn(state, cluster);
+  if (!diagnosis || hosts.length === state.tables.clusters.get(cluster)?.nodes.length) return null;
+  const nodes = hosts.map((id) => state.tables.hosts.get(id)?.node);
+  return diagnosis.sides.find((side) => side.nodes.some((node) => nodes.includes(node))) ?? null;
 };
 
-/** `reached`: the nodes to count instead of the members of the cluster. */
-type VotesProps = { health: ClusterHealth; isAlone: boolean; reached: readonly (string | null)[] | null };
+type VotesProps = { health: ClusterHealth; isAlone: boolean; side: Side | null };
 
-function Votes({ health, isAlone, reached }: VotesProps) {
+function Votes({ health, isAlone, side }: VotesProps) {
   const voters = useVoters(health.id);
   const nodes = voters.filter(({ id }) => id.startsWith('node')).map(({ name }) => name);
   const isShort = nodes.join('').length > MOST_LETTERS;
@@ -49,9 +44,10 @@ function Votes({ health, isAlone, reached }: VotesProps) {
     !nodes.includes(name) ? 'Witness' : isShort ? shortName(name, nodes) : name,
   );
   const hasNames = isAlone && voters.length < 14 && names.join('').length <= MOST_LETTERS + 'Witness'.length;
-  const counted = voters.map(({ id, votes, state }) =>
-    reached && id.startsWith('node') ? reached.includes(id) : votes && state !== 'No heartbeat',
-  );
+  const counted = voters.map(({ id, votes }) => {
+    if (side === null) return votes;
+    return id.startsWith('node') ? side.nodes.some((node) => node === id) : side.hasWitness;
+  });
   return (
     <div className="stage-strip" data-tone={health.up ? 'ok' : 'error'}>
       <ul aria-label="Votes">
@@ -65,7 +61,7 @@ function Votes({ health, isAlone, reached }: VotesProps) {
           );
         })}
       </ul>
-      <b>{verdictOf({ ...health, votes: counted.filter(Boolean).length })}</b>
+      <b>{verdictOf({ ...health, votes: side?.votes ?? health.votes })}</b>
     </div>
   );
 }
@@ -110,13 +106,7 @@ export function Strip({
   const state = useDatacenter((all) => all);
   const health = useClusterHealth().find(({ id }) => id === panel.cluster);
   if (health && (detail === 'votes' || detail === 'heartbeats' || !health.up || health.deciding))
-    return (
-      <Votes
-        health={health}
-        reached={!health.up || panel.hosts.length < health.nodes ? reachedFrom(panel, state.tables) : null}
-        isAlone={isAlone}
-      />
-    );
+    return <Votes health={health} side={sideShown(panel, state)} isAlone={isAlone} />;
 
   const [only] = panel.focus.length === 1 ? panel.focus : [];
   if (detail === 'downtime' && isAlone && only?.pastOutages[0] && !only.outage)

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import type { AnswerOf } from '../src/api/contract/operations.ts';
+import { MINUTE } from '../src/domain/units.ts';
+import { parts } from '../src/worker/testing/parts.ts';
+import { openLab, type ApiLab } from './testing/api-lab.ts';
+
+type Api = Pick<ApiLab, 'json'>;
+
+const CARRY_OUT = 'POST /recovery-plan/carry-out';
+
+/** DEV01 is on a host of no cluster, so its plan has a step for later: the start, when the host has booted. */
+const withHostDown = async () => {
+  const lab = await openLab();
+  await lab.send('POST /faults', { body: { kind: 'nodePowerLoss', host: 'host:4' } });
+  await lab.advance(MINUTE);
+  return lab;
+};
+
+const actionsIn = async (api: Api) =>
+  (await api.json<AnswerOf<'reproduction'>>('GET /datacenter/reproduction')).commands.map(({ name }) => name);
+
+const problemsIn = async (api: Api, query = '') =>
+  (await api.json<AnswerOf<'diagnosis'>>(`GET /diagnosis${query}`)).problems.map(({ kind }) => kind);
+
+describe('the diagnosis', () => {
+  it('given a host without power, then it names the reason, and gives the plan as orders of a file', async () => {
+    const { problems, plan } = await (await withHostDown()).json<AnswerOf<'diagnosis'>>('GET /diagnosis');
+    expect(problems).toMatchObject([
+      { vms: ['vm:7'], text: expect.stringContaining('It is not highly available') },
+    ]);
+    expect(plan).toEqual([
+      { at: '60000ms', do: 'healFault', fault: 'nodePowerLoss', host: 'ALONE' },
+      { at: expect.stringMatching(/^\d+ms$/), do: 'startVm', vm: 'DEV01' },
+    ]);
+  });
+
+  it('given an earlier instant, then it is that of the past', async () => {
+    const lab = await withHostDown();
+    await lab.send('POST /faults', { body: { kind: 'guestHang', vm: 'vm:3' } });
+    await lab.advance(MINUTE);
+    expect(await problemsIn(lab)).toEqual(['guestHung', 'notClustered']);
+    expect(await problemsIn(lab, '?asOf=30000')).toEqual(['notClustered']);
+  });
+});
+
+describe('carrying out the plan', () => {
+  it('given steps for later, then each is an action at its time, and the promise is kept', async () => {
+    const lab = await withHostDown();
+    const { backAt, at } = await lab.json<AnswerOf<'carryOutPlan'>>(CARRY_OUT, { body: {} });
+    expect(await actionsIn(lab)).toEqual(['injectFault', 'healFault']);
+    await lab.advance(backAt - at);
+    expect(await actionsIn(lab)).toEqual(['injectFault', 'healFault', 'startVm']);
+    expect(await problemsIn(lab)).toEqual([]);
+  });
+
+  it('given a reload in between, then the rest of the plan is still to come, and nothing is taken twice', async () => {
+    const lab = await withHostDown();
+    await lab.send(CARRY_OUT, { body: {} });
+    const again = await lab.reload();
+    expect(await again.json('POST /recovery-plan/stop', { body: {} })).toEqual({ dropped: 1 });
+    expect(await actionsIn(again)).toEqual(['injectFault', 'healFault']);
+  });
+
+  it.each([
+    ['another action', 'POST /virtual-machines/vm:3/pause', {}],
+    ['Stop', 'POST /recovery-plan/stop', {}],
+    ['Undo', 'POST /timeline/undo', {}],
+    ['a new branch', 'POST /branches', { name: 'Other' }],
+  ])('given %s, then the plan ends, also after a reload', async (_, request, body) => {
+    const lab = await withHostDown();
+    await lab.send(CARRY_OUT, { body: {} });
+    expect((await lab.send(request, { body })).ok).toBe(true);
+    await lab.advance(10 * MINUTE);
+    expect(await actionsIn(lab)).not.toContain('startVm');
+    expect(await (await lab.reload()).json('POST /recovery-plan/stop', { body: {} })).toEqual({ dropped: 0 });
+  });
+
+  it('given nothing to do, then it is refused and nothing changes', async () => {
+    const lab = await openLab();
+    const before = await lab.everything();
+    expect(await lab.problem(CARRY_OUT, { body: {} })).toMatchObject({
+      status: 409,
+      detail: 'The plan has no steps. Nothing has to be brought back.',
+    });
+    expect(await lab.everything()).toEqual(before);
+  });
+
+  it('given a step that risks data, then the plan is carried out only if that is confirmed', async () => {
+    const lab = await openLab({
+      parts: {
+        // No fault leads here, because every fault can be repaired.
+        createEngine: (scenario) => {
+          const engine = parts.createEngine(scenario);
+          engine.order('saveVm', { vm: 'vm:3' });
+          engine.runUntil(MINUTE);
+          for (const host of Object.values(engine.world.hosts))
+            host.cpu = { vendor: 'AMD', family: 'Opteron 8300' };
+          engine.order('startVm', { vm: 'vm:3' });
+          engine.runUntil(2 * MINUTE);
+          return engine;
+        },
+      },
+    });
+    expect(await lab.problem(CARRY_OUT, { body: {} })).toMatchObject({ status: 409, field: 'mayRiskData' });
+    expect(await actionsIn(lab)).toEqual([]);
+    await lab.send(CARRY_OUT, { body: { mayRiskData: true } });
+    expect((await actionsIn(lab))[0]).toBe('discardSavedState');
+  });
+});

@@ -1,0 +1,144 @@
+/** The diagnosis, and the recovery plan. Carrying out a plan starts ordinary actions, each at its time. */
+import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
+import type { PlanStep, ToldPlan } from '../../domain/recovery-plan.ts';
+import { clusterId, hostId, nodeId, vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { z } from './schema.ts';
+
+export const RECOVERY_TAG = 'Recovery';
+const tag = RECOVERY_TAG;
+
+const time = (description: string) =>
+  z.int().meta({ description: `${description}, in simulated milliseconds since the start` });
+
+const described = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+
+/** The other fields depend on the kind. New kinds may be added. */
+const ofKind = z.looseObject({ kind: z.string() });
+
+const stop = z.object({
+  lacks: described(
+    z.enum(['votes', 'network', 'directory', 'time']),
+    'Too few nodes are running; they cannot reach each other; no domain controller responds; or nothing is missing',
+  ),
+  cuts: described(z.array(ofKind), 'The faults that separate its nodes'),
+  witness: described(
+    z.enum(WITNESS_OBSTACLES).nullable(),
+    'What is wrong with the witness, if its vote would be enough',
+  ),
+  controllers: described(
+    z.array(z.object({ server: z.string(), why: z.string() })).nullable(),
+    'The domain controllers that do not respond; null while one does',
+  ),
+  nodesShort: described(z.int().nullable(), 'How many more nodes are enough for quorum'),
+  startsAt: time('When it is expected to run again').nullable(),
+});
+
+const cluster = z.object({
+  cluster: clusterId,
+  model: z.enum(['NM', 'NDM', 'NFSM', 'DO']),
+  total: z.int(),
+  need: z.int(),
+  sides: described(
+    z.array(z.object({ nodes: z.array(nodeId), hasWitness: z.boolean(), votes: z.int() })),
+    'Nodes that can reach each other, and their votes. The first side has quorum, or else the most votes',
+  ),
+  absent: z.array(z.object({ host: hostId, why: z.enum(ABSENCES) })),
+  stop: described(stop.nullable(), 'Why it is not running; null if it is'),
+  isAboutToStop: described(z.boolean(), 'It still runs, but has already lost the votes that it needs'),
+  canRetryWitness: described(z.boolean(), 'Its witness has failed, and can be brought online again'),
+});
+
+const blocked = z.object({
+  vms: z.array(vmId),
+  blocker: described(ofKind, 'What keeps them unavailable now. The other fields depend on the kind'),
+  retryAt: time('When the cluster will have tried all of them again').nullable(),
+  remedy: described(z.enum(REMEDIES).nullable(), 'The action that would bring each of them back now'),
+});
+
+const diagnosis = z
+  .object({
+    problems: z.array(
+      z.object({ text: z.string(), kind: z.string(), cluster: clusterId.nullable(), vms: z.array(vmId) }),
+    ),
+    plan: described(
+      z.array(z.looseObject({ at: z.string(), do: z.string() })),
+      'The recovery plan as timed actions, which can be appended to `orders` in the datacenter file',
+    ),
+    outlook: described(z.string(), 'What the plan achieves, and what it cannot'),
+    clusters: described(z.array(cluster), 'The clusters that are stopped or incomplete'),
+    machines: described(z.array(blocked), 'The unavailable virtual machines, grouped by what blocks them'),
+  })
+  .meta({ id: 'Diagnosis' });
+
+// The arguments are those of the action with that name, which the contract describes at its own path.
+const step = z.object({
+  at: time('When it is taken'),
+  name: described(z.string(), 'The operation of the action'),
+  args: z.record(z.string(), z.string()),
+  fault: described(ofKind.optional(), 'The fault that a repair heals'),
+}) as unknown as z.ZodType<PlanStep>;
+
+const plan = z
+  .object({
+    at: time('The instant for which it was made'),
+    isTried: described(z.boolean(), 'False if too much is down to try a plan; it is then empty'),
+    stages: z.array(
+      z.object({
+        steps: z.array(step),
+        text: z.string(),
+        risk: described(z.string().nullable(), 'What it can cost, if it risks data'),
+        isReady: described(z.boolean(), 'Whether it can be taken alone now'),
+      }),
+    ),
+    back: z.array(vmId),
+    backAt: time('When all virtual machines in `back` are available again'),
+    spared: described(z.array(vmId), 'The virtual machines that would go down without the plan'),
+    keptDown: described(z.array(vmId), 'The virtual machines that were stopped on purpose, and stay so'),
+    lost: described(z.array(vmId), 'The virtual machines that no repair brings back'),
+    outlook: z.string(),
+  })
+  .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;
+
+export const recoveryOperations = {
+  diagnosis: operation({
+    method: 'GET',
+    path: '/diagnosis',
+    tag,
+    summary: 'What keeps clusters and virtual machines down now, and the actions that bring them back',
+    answer: { status: 200, schema: diagnosis },
+  }),
+  recoveryPlan: operation({
+    method: 'GET',
+    path: '/recovery-plan',
+    tag,
+    summary:
+      'The repairs and actions that bring everything back, as they were tried on a copy of the datacenter',
+    answer: { status: 200, schema: plan },
+  }),
+  carryOutPlan: operation({
+    method: 'POST',
+    path: '/recovery-plan/carry-out',
+    tag,
+    summary:
+      'Carry out the recovery plan: later steps follow at their times, unless another action comes first',
+    body: z.strictObject({
+      mayRiskData: described(
+        z.boolean().default(false),
+        'Whether the plan may force quorum or discard a saved state',
+      ),
+    }),
+    answer: { status: 202, schema: plan },
+  }),
+  stopPlan: operation({
+    method: 'POST',
+    path: '/recovery-plan/stop',
+    tag,
+    summary: 'Stop carrying out the recovery plan',
+    body: z.strictObject({}),
+    answer: {
+      status: 200,
+      schema: z.object({ dropped: described(z.int(), 'The number of steps that were not taken') }),
+    },
+  }),
+};

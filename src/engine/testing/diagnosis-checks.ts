@@ -1,0 +1,62 @@
+/** Compares a diagnosis with what happens when the datacenter is left alone. */
+import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { fork, type Engine } from '../engine.ts';
+import type { World } from '../kernel/world.ts';
+
+/** Blockers that only a repair or an action removes, as long as nothing else in the datacenter changes. */
+const LASTING: ReadonlySet<Blocker['kind']> = new Set([
+  'obstacle',
+  'noOwner',
+  'notClustered',
+  'otherSubnet',
+  'noVirtualNetwork',
+  'noLink',
+  'networkDown',
+  'lunFull',
+  'stopped',
+]);
+
+const later = (engine: Engine, ms: number): World => {
+  const copy = fork(engine);
+  copy.runUntil(copy.world.now + ms);
+  return copy.world;
+};
+
+const ofClusters = (engine: Engine): string[] =>
+  diagnose(engine.world)
+    .clusters.filter(isStopped)
+    .flatMap(({ cluster, stop: { lacks, startsAt, controllers } }) => {
+      const { now, nextId } = engine.world;
+      const hasFormed = (ms: number) => later(engine, ms).nextId.component !== nextId.component;
+      if (startsAt !== null) {
+        const isEarly = startsAt - now > 15 * SECOND && hasFormed(startsAt - now - 15 * SECOND);
+        return !isEarly && hasFormed(startsAt - now + MINUTE)
+          ? []
+          : [`${cluster} does not start at ${startsAt}`];
+      }
+      const mayStart = controllers?.some(({ why }) => why === 'starting' || why === 'down');
+      return !mayStart && hasFormed(10 * MINUTE) ? [`${cluster} starts although it lacks ${lacks}`] : [];
+    });
+
+/** Checked once the datacenter has come to rest: what is blocked stays down, and nothing is under way for ever. */
+const ofMachines = (engine: Engine): string[] => {
+  const rested = fork(engine);
+  rested.runUntil(rested.world.now + 25 * MINUTE);
+  if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter')) return [];
+  const after = later(rested, 10 * MINUTE);
+  return diagnose(rested.world).machines.flatMap(({ vms, blocker }) =>
+    vms.flatMap((id) => {
+      const { name, lastFact } = after.vms[id];
+      if (LASTING.has(blocker.kind) && isServing(after.vms[id]))
+        return [`${name} is back despite ${blocker.kind}`];
+      const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
+      const isPassing = ['underWay', 'deciding', 'unnoticed'].includes(blocker.kind);
+      return isPassing && isStill ? [`${name} is ${blocker.kind} for ever`] : [];
+    }),
+  );
+};
+
+export const checkDiagnosis = (engine: Engine): string[] => [...ofClusters(engine), ...ofMachines(engine)];

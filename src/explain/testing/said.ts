@@ -1,0 +1,89 @@
+/** For tests: everything that the console says about a datacenter at one instant, and where that contradicts the engine. */
+import { votesIn } from '../../domain/diagnosis.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import { diagnose } from '../../engine/diagnosis/diagnose.ts';
+import { fork, type Engine } from '../../engine/engine.ts';
+import { toldDiagnosis } from '../../engine/recovery/told.ts';
+import { clusterHealthIn } from '../../store/cluster-health.ts';
+import { voters } from '../../store/voters.ts';
+import { tileLook } from '../picture/tile-look.ts';
+import { actionsOf } from '../remedy.ts';
+import { consoleOf } from './datacenter.ts';
+
+export const saidAbout = (engine: Engine) => {
+  const lab = consoleOf(engine);
+  const state = lab.state();
+  const { sentence, detail, tone } = lab.headline();
+  const down = [...state.tables.vms.values()].filter((vm) => !isServing(vm));
+  const { problems, plan } = toldDiagnosis(engine.world);
+  return {
+    lab,
+    tone,
+    headline: `${sentence} ${detail}`,
+    problems: lab.troubles().map(({ name, text, reason = '' }) => `${name} ${text}. ${reason}`.trim()),
+    explanations: down.map(({ id }) => lab.nextStep(id)),
+    tiles: down.map((vm) => tileLook(vm, state).text),
+    notes: clusterHealthIn(state).map((health) => health.sentence),
+    plan: [...plan.stages.map(({ text }) => `${text}.`), plan.outlook],
+    ofApi: problems.map(({ text }) => text),
+    readySteps: plan.stages.filter(({ isReady }) => isReady).map(({ steps }) => steps),
+  };
+};
+
+type Said = ReturnType<typeof saidAbout>;
+
+const textsOf = ({ headline, problems, explanations, tiles, notes, plan, ofApi }: Said): string[] => [
+  headline,
+  ...new Set([problems, explanations, tiles, notes, plan, ofApi].flat()),
+];
+
+const COUNT = /(\d+) of (\d+) votes?(?: available)?(?:, (?:and )?(\d+) (?:is |are )?needed)?/g;
+const BLAME = /no quorum|only \d+ of|is down: \d|not a majority/i;
+
+const ofTexts = (said: Said, { world }: Engine): string[] => {
+  const [health] = clusterHealthIn(said.lab.state());
+  const unavailable = Object.values(world.vms).filter((vm) => !isServing(vm)).length;
+  return textsOf(said).flatMap((text) => {
+    // A plan tells what is left after its steps.
+    const counts = said.plan.includes(text)
+      ? []
+      : [...text.matchAll(COUNT)].map((match) => match.slice(1).map(Number));
+    const count = text === said.headline && /(?<!of )(\d+) virtual machines are unavailable/.exec(text)?.[1];
+    return Object.entries({
+      'blames votes that are enough': counts.some(([votes, , need]) => votes >= need && BLAME.test(text)),
+      [`differs from ${health.votes} of ${health.total} votes`]: counts.some(
+        ([votes, total]) => votes !== health.votes || total !== health.total,
+      ),
+      [`differs from ${unavailable} unavailable`]: Boolean(count) && Number(count) !== unavailable,
+      'has an id or a hole': /\b[a-zA-Z]+:\d|undefined|null|NaN|Infinity|[{}]|\.\.| {2}|^ /.test(text),
+    }).flatMap(([what, isWrong]) => (isWrong ? [`${what}: ${text}`] : []));
+  });
+};
+
+/** The figures, the Map and the stage show these counts and ticks; the report and the API, those of the diagnosis. */
+const ofVotes = ({ lab }: Said, { world }: Engine): string[] =>
+  clusterHealthIn(lab.state()).flatMap(({ id, name, votes }, i) => {
+    const ticks = voters(lab.store)[i].voters.filter((voter) => voter.votes).length;
+    const diagnosed = diagnose(world).clusters.find(({ cluster }) => cluster === id);
+    const counts = [votes, ticks, diagnosed ? votesIn(diagnosed) : votes];
+    return new Set(counts).size === 1 ? [] : [`${name} has ${counts.join(' or ')} votes`];
+  });
+
+const ofButtons = ({ lab, readySteps }: Said, engine: Engine): string[] => {
+  const remedies = lab
+    .troubles()
+    .flatMap(({ remedy }) => (remedy ? [actionsOf(remedy, lab.state().tables)] : []));
+  return [...remedies, ...readySteps].flatMap((actions) => {
+    const copy = fork(engine);
+    return actions.flatMap(({ name, args }) => {
+      const reply = copy.order(name, args);
+      return reply.ok ? [] : [`${name} is offered, but refused: ${reply.because}`];
+    });
+  });
+};
+
+export const contradictions = (said: Said, engine: Engine): string[] => [
+  ...ofTexts(said, engine),
+  ...ofVotes(said, engine),
+  ...ofButtons(said, engine),
+];

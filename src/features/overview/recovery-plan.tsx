@@ -1,0 +1,168 @@
+/** The way back from an outage that does not end by failing over: its steps, what they achieve, and the button for all of them. */
+import { useRef, type ReactNode } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
+import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
+import type { PlanStep, Stage, ToldPlan } from '../../domain/recovery-plan.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { Button } from '../../ui/button.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
+import { Section } from './section.tsx';
+
+/** More would push the problems out of sight. */
+const MOST = 6;
+
+export function RecoveryPlan() {
+  const planned = useDatacenter((state) => state.planned);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // A button goes with its step, and would take the focus along.
+  const keepFocus = () => heading.current?.focus();
+  return (
+    <Section ref={heading} title="Recovery plan">
+      {planned.length > 0 ? (
+        <InProgress steps={planned} keepFocus={keepFocus} />
+      ) : (
+        <Proposal keepFocus={keepFocus} />
+      )}
+    </Section>
+  );
+}
+
+type Focusing = { keepFocus: () => void };
+
+function Steps({ children }: { children: ReactNode[] }) {
+  const more = children.length - MOST;
+  return (
+    <>
+      <ol className="overview-plan">{more > 1 ? children.slice(0, MOST) : children}</ol>
+      {more > 1 && <p className="ui-muted">{more} more steps follow.</p>}
+    </>
+  );
+}
+
+function InProgress({ steps, keepFocus }: Focusing & { steps: readonly PlanStep[] }) {
+  const nameOf = useNameOf();
+  const now = useNow();
+  const readOnly = useReadOnly();
+  const { mutate } = usePlanOrder('stopPlan');
+  return (
+    <>
+      <Steps>
+        {stagesOf(steps, { nameOf }).map(({ text, steps: [{ at }] }) => (
+          <li key={`${at} ${text}`} className="overview-row">
+            <span className="overview-text">{text}</span>
+            <span className="ui-quiet">in {leftText(at - now)}</span>
+          </li>
+        ))}
+      </Steps>
+      <p>The plan is being carried out. Any other action ends it.</p>
+      <Button
+        disabled={readOnly !== undefined}
+        onClick={() => {
+          keepFocus();
+          mutate({});
+        }}
+      >
+        Stop the plan
+      </Button>
+    </>
+  );
+}
+
+const numbers = new WeakMap<object, number>();
+let count = 0;
+
+/** What a plan depends on, as a text that changes with it. While the clock is paused, that includes the instant. */
+const circumstances = ({ diagnosis, versions, transport, at }: DatacenterState): string => {
+  if (!numbers.has(diagnosis)) numbers.set(diagnosis, (count += 1));
+  return [numbers.get(diagnosis), versions.faults, transport.mode === 'paused' && at].join();
+};
+
+function Proposal({ keepFocus }: Focusing) {
+  const isRunning = useDatacenter(({ transport }) => transport.mode === 'playing');
+  const { plan, error, isCurrent, retry } = useRecoveryPlan(useDatacenter(circumstances), isRunning);
+  const readOnly = useReadOnly();
+  const { mutate, isPending } = usePlanOrder('carryOutPlan');
+  if (error)
+    return (
+      <p role="alert">
+        The plan could not be made. {error.detail} <LinkButton onClick={retry}>Try again</LinkButton>
+      </p>
+    );
+  if (!plan) return <p className="ui-muted">Trying repairs on a copy of the datacenter…</p>;
+  const mayRiskData = plan.stages.some(({ risk }) => risk !== null);
+  const carryOut = () => {
+    keepFocus();
+    if (!isPending) mutate({ body: { mayRiskData } });
+  };
+  return (
+    <div aria-busy={!isCurrent}>
+      {plan.stages.length > 0 && (
+        <Steps>
+          {plan.stages.map((stage, i) => (
+            <StageLine
+              key={`${i} ${stage.text}`}
+              stage={stage}
+              plan={plan}
+              isCurrent={isCurrent}
+              keepFocus={keepFocus}
+            />
+          ))}
+        </Steps>
+      )}
+      <p>{plan.outlook}</p>
+      {plan.stages.length > 0 && (
+        <Button
+          look={mayRiskData ? 'danger' : 'primary'}
+          disabled={readOnly !== undefined}
+          title={readOnly}
+          onClick={carryOut}
+        >
+          {mayRiskData ? 'Carry out the plan and risk data' : 'Carry out the plan'}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+type StageLineProps = Focusing & { stage: Stage; plan: ToldPlan; isCurrent: boolean };
+
+function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent, keepFocus }: StageLineProps) {
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const take = async () => {
+    keepFocus();
+    for (const { name, args } of steps) if (!(await order(name, args))) return;
+  };
+  const waitMs = steps[0].at - plan.at;
+  return (
+    <li className="overview-row">
+      <span className="overview-text">
+        {text}
+        {risk !== null && (
+          <span className="overview-reason">
+            <StatusShape status="warning" title="Warning" /> {risk}
+          </span>
+        )}
+      </span>
+      {!isReady && (
+        <span className="ui-quiet">
+          {waitMs > 0 ? `after about ${aboutText(waitMs)}` : 'right afterward'}
+        </span>
+      )}
+      {isReady && plan.stages.length > 1 && (
+        <Button
+          disabled={readOnly !== undefined || !isCurrent}
+          aria-label={`Only this step: ${text}`}
+          onClick={() => void take()}
+        >
+          Only this step
+        </Button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,39 @@
+/** `diagnose FILE`: says what is down at the end of a run and why, and gives the recovery plan. */
+import { traceTime } from '../domain/fact-text.ts';
+import type { World } from '../engine/kernel/world.ts';
+import { toldDiagnosis } from '../engine/recovery/told.ts';
+import type { Line } from '../runs/conditions/run-case.ts';
+import { formatDuration } from '../scenario/duration.ts';
+
+/** Returns the outlook of the plan, and last the problems with its steps. As text, the steps come first. */
+export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => {
+  const { problems, plan, orders } = toldDiagnosis(world);
+  const names = (vms: readonly string[]) => vms.map((vm) => world.vms[vm].name);
+  const steps = plan.stages.map(
+    ({ text, risk, steps: [{ at }] }) => `  ${traceTime(at)}  ${text}${risk === null ? '' : `. ${risk}`}`,
+  );
+  const outlook: Line = {
+    text: plan.outlook,
+    data: {
+      at: plan.at,
+      outlook: plan.outlook,
+      back: names(plan.back),
+      backAt: plan.backAt,
+      lost: names(plan.lost),
+      risks: plan.stages.flatMap(({ risk }) => risk ?? []),
+    },
+  };
+  const found: Line = {
+    text: [
+      `Problems at ${traceTime(world.now)}:${problems.length === 0 ? ' none' : ''}`,
+      ...problems.map(({ text }) => `  ${text}`),
+      `Recovery plan:${steps.length === 0 ? ' no steps' : ''}`,
+      ...steps,
+    ].join('\n'),
+    data: {
+      problems: problems.map(({ text, kind, vms }) => ({ text, kind, vms: names(vms) })),
+      plan: orders.map((order) => ({ ...order, at: formatDuration(order.at) })),
+    },
+  };
+  return format === 'text' ? [found, outlook] : [outlook, found];
+};

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { runLab, smallCase } from './testing/outside.ts';
+
+const arrayDown = { at: '10s', do: 'injectFault', fault: 'arrayDown', array: 'ARRAY1' };
+const powerLoss = { at: '20s', do: 'injectFault', fault: 'nodePowerLoss', host: 'NODE2' };
+
+const diagnose = (orders: object[], until: string, ...more: string[]) =>
+  runLab(['diagnose', 'case.json', '--until', until, ...more], {
+    'case.json': smallCase({ orders, expect: [] }),
+  });
+
+const linesOf = (orders: object[], until: string) =>
+  diagnose(orders, until, '--format', 'ndjson').out.map(
+    (line) => JSON.parse(line) as Record<string, unknown>,
+  );
+
+describe('diagnose', () => {
+  it('given a healthy datacenter, then there are no problems and no steps', () => {
+    expect(linesOf([], '1m').at(-1)).toEqual({ problems: [], plan: [] });
+  });
+
+  it('given two faults, then it prints the reason, the steps and what they achieve', () => {
+    const { code, out } = diagnose([arrayDown, powerLoss], '5m');
+    expect(code).toBe(0);
+    expect(out.join('\n').split('\n')).toEqual([
+      'Problems at 05:00.000:',
+      expect.stringMatching(
+        /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. The witness disk cannot add its vote/,
+      ),
+      'Recovery plan:',
+      '  05:00.000  Turn on ARRAY1',
+      expect.stringMatching(/^SQL01 and WEB01 will be back in about \d min.* The other fault can wait\.$/),
+    ]);
+  });
+
+  it('given its plan, when that is appended to the file, then nothing is down at the time that it named', () => {
+    const [{ backAt }, { plan }] = linesOf([arrayDown], '5m');
+    expect(plan).toEqual([
+      { at: '5m', do: 'healFault', fault: 'arrayDown', array: 'ARRAY1' },
+      ...['SQL01', 'WEB01'].map((vm) => ({ at: '5m', do: 'startVm', vm })),
+    ]);
+    const orders = [arrayDown, ...(plan as object[])];
+    expect(linesOf(orders, `${Number(backAt)}ms`).at(-1)).toEqual({ problems: [], plan: [] });
+    expect(linesOf(orders, `${Number(backAt) - 1}ms`).at(-1)?.problems).not.toEqual([]);
+  });
+});

@@ -1,0 +1,22 @@
+/** The diagnosis of the last frame, by virtual machine and by cluster. */
+import type { Blocked, ClusterDiagnosis, Diagnosis } from '../domain/diagnosis.ts';
+import type { ClusterId, VmId } from '../domain/ids.ts';
+
+type Diagnosed = { diagnosis: Diagnosis };
+
+const byVm = new WeakMap<Diagnosis, Map<VmId, Blocked>>();
+
+/** Returns undefined for a virtual machine that is available, or merely starting, stopping or moving. */
+export const blockedIn = ({ diagnosis }: Diagnosed, vm: VmId): Blocked | undefined => {
+  if (diagnosis.machines.length === 0) return undefined;
+  if (!byVm.has(diagnosis))
+    byVm.set(
+      diagnosis,
+      new Map(diagnosis.machines.flatMap((blocked) => blocked.vms.map((id) => [id, blocked]))),
+    );
+  return byVm.get(diagnosis)!.get(vm);
+};
+
+/** Returns undefined for a cluster that has all of its votes. */
+export const clusterDiagnosisIn = ({ diagnosis }: Diagnosed, id: ClusterId): ClusterDiagnosis | undefined =>
+  diagnosis.clusters.find(({ cluster }) => cluster === id);

@@ -1,0 +1,54 @@
+/** The steps of a recovery plan that is being carried out. Each is started at its time, and recorded like any other action. */
+import type { PlanStep } from '../domain/recovery-plan.ts';
+import { same } from '../domain/same.ts';
+import type { SimMs } from '../domain/units.ts';
+import type { Engine } from '../engine/core.ts';
+import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
+import { createPlayer, type Step } from '../runs/play/player.ts';
+import type { StoredEntry } from '../runs/timeline/timeline.ts';
+
+export type Planned = {
+  /** The engine, which also takes the steps when it runs. */
+  engine: Engine;
+  /** The steps that are still to come. */
+  left: () => PlanStep[];
+  /** Replaces them. */
+  set: (steps: readonly PlanStep[]) => void;
+};
+
+type Options = {
+  accepted: (entry: JournalEntry, reply: Reply<CommandName>) => void;
+  /** Called after the last step, or after one that was refused: the rest of the plan depended on it. */
+  ended: () => void;
+};
+
+export const withPlan = (engine: Engine, { accepted, ended }: Options): Planned => {
+  const steps: (Step & { step: PlanStep })[] = [];
+  const player = createPlayer(engine, steps);
+  const take = ({ at, name, args }: PlanStep): void => {
+    const reply = engine.order(name, args);
+    // Name and arguments came as a pair, which the compiler cannot follow.
+    if (reply.ok) accepted({ at, name, args } as JournalEntry, reply);
+    else steps.length = player.taken;
+    if (steps.length === player.taken) ended();
+  };
+  const { nextAt, runUntil, step } = player;
+  return {
+    engine: { ...engine, nextAt, runUntil, step },
+    left: () => steps.slice(player.taken).map((one) => one.step),
+    set: (next) => {
+      steps.length = player.taken;
+      for (const one of next) steps.push({ at: one.at, step: one, take: () => take(one) });
+    },
+  };
+};
+
+/** Returns the steps of a stored plan that have not been taken by `now`. */
+export const stepsToCome = (
+  steps: readonly PlanStep[],
+  now: SimMs,
+  entries: readonly StoredEntry[],
+): PlanStep[] =>
+  steps.filter(
+    ({ at, name, args }) => at >= now && !entries.some(({ entry }) => same(entry, { at, name, args })),
+  );

@@ -80,7 +80,7 @@ describe('carrying out the plan', () => {
     const before = await lab.everything();
     expect(await lab.problem(CARRY_OUT, { body: {} })).toMatchObject({
       status: 409,
-      detail: 'The plan has no steps. Nothing has to be brought back.',
+      detail: expect.stringMatching(/^The plan has no steps\. No virtual machine is waiting/),
     });
     expect(await lab.everything()).toEqual(before);
   });

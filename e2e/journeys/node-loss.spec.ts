@@ -26,10 +26,10 @@ test('given a running datacenter, when a node is killed, then its VMs boot elsew
 
   await test.step('the chain of causes is told from its root', async () => {
     await lab.show('Overview');
-    await page.getByRole('button', { name: /^Why was VM-DC02 down/ }).click();
+    await page.getByRole('button', { name: /^Why was VM-SQL01 down/ }).click();
     const told = lab.details.getByRole('region', { name: 'What took it down' });
     await expect(told).toContainText('A fault was injected on HVNODE02: Node power loss');
-    await expect(told).toContainText('VM-DC02 on HVNODE02 went down');
+    await expect(told).toContainText('VM-SQL01 on HVNODE02 went down');
     await expect(lab.details.getByRole('region', { name: 'How it came back' })).toContainText('1135');
     await expect(lab.details.getByRole('region', { name: 'What would have helped' })).toBeVisible();
   });
@@ -80,7 +80,7 @@ test('given four nodes and a witness, when they are killed one by one, then the 
     'only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power',
   );
   const plan = page.getByRole('region', { name: 'Recovery plan' });
-  await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE01/]);
+  await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE02/]);
   const promise = plan.getByText(
     /^One node is enough\. All 16 virtual machines will be back in about \d+ min\.$/,
   );
@@ -91,7 +91,7 @@ test('given four nodes and a witness, when they are killed one by one, then the 
   await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
   await expect(plan).toBeHidden();
 
-  for (const node of ['HVNODE02', 'HVNODE03']) await lab.restorePower(node);
+  for (const node of ['HVNODE01', 'HVNODE03']) await lab.restorePower(node);
   await lab.advance(1_200_000);
   await expect(
     page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 2 more votes and stay up' }),

@@ -37,18 +37,13 @@ overviews('overview: strained', {
 });
 
 const arrayDown = { at: '5s', do: 'injectFault', fault: 'arrayDown', array: 'MD3000i' };
-const hang = { at: '5s', do: 'injectFault', fault: 'guestHang', vm: 'VM-SQL01' };
+const corrupt = { at: '5s', do: 'injectFault', fault: 'vmConfigCorrupt', vm: 'VM-SQL01' };
 
 tour('overview: recovery plan', async ({ page, lab, look }) => {
   const plan = page.getByRole('region', { name: 'Recovery plan' });
   const files = {
     'one-step': noQuorum,
-    'several-steps': withOrders(
-      sample('reference'),
-      hang,
-      arrayDown,
-      ...[1, 2].map((n) => powerLoss(`HVNODE0${n}`)),
-    ),
+    'several-steps': withOrders(sample('reference'), corrupt, arrayDown),
   };
   for (const [name, file] of Object.entries(files)) {
     await lab.runFile(file, 600_000);

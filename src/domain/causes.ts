@@ -122,6 +122,14 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
   if (!root) return undefined;
   const { id, at, data } = root;
   const fault = data?.kind;
+  // Either side of a split may be the one that goes on.
+  if (root.kind === 'faultInjected' && fault === 'split' && String(data?.subject).includes(', '))
+    return {
+      id,
+      at,
+      fault,
+      ...told('the network between {subject} and the rest of the cluster was cut', root, nameOf),
+    };
   if (root.kind === 'faultInjected' && isFault(fault))
     return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.
@@ -130,7 +138,8 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     chain.find(({ kind }) => FACTS[kind].area !== 'order') ??
     root;
   const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');
-  const clause = isRestart ? '{host} was restarted' : ACTED[first.kind];
+  const isEviction = first.kind === 'nodeLeaving' && data?.command === jobLabel('evictNode');
+  const clause = isRestart ? '{host} was restarted' : isEviction ? '{host} was evicted' : ACTED[first.kind];
   if (clause) return { id, at, fault: null, ...told(clause, first, nameOf) };
   return {
     id,

@@ -59,6 +59,8 @@ export type Stop = {
   witness: WitnessObstacle | null;
   /** Null while a domain controller responds. */
   controllers: SilentController[] | null;
+  /** What is wrong with an array that has disks of the cluster. Its virtual machines will not start even with quorum. */
+  array: Extract<StorageObstacle, { kind: 'array' }> | null;
   /** How many of the absent nodes would be enough for quorum; null if none are, or if it depends on which. */
   nodesShort: number | null;
   /** When it is expected to run again, if it lacks only time. */
@@ -129,6 +131,8 @@ export type Blocker =
       cluster: ClusterId;
       step: 'heartbeats' | 'regroup' | 'arbitration';
       host: HostId | null;
+      /** The number of nodes that decide. */
+      nodes: number;
       /** When this step ends, if that is known. */
       until: SimMs | null;
     }
@@ -147,8 +151,10 @@ export type Blocker =
   | { kind: 'noLink'; host: HostId; network: NetworkId }
   | { kind: 'networkDown'; network: NetworkId }
   | { kind: 'lunFull'; lun: LunId; freeMB: number }
-  /** It could run, but nothing starts it now. `wrongOwner`: it could run only on another node than its owner. */
-  | { kind: 'idle'; why: 'failed' | 'wrongOwner' | 'noAutoStart' | 'notClustered' | 'hostStopped' | 'paused' }
+  /** It could run, but nothing starts it now. */
+  | { kind: 'idle'; why: 'failed' | 'noAutoStart' | 'notClustered' | 'hostStopped' | 'paused' }
+  /** It has failed on `host`, which cannot start it. Another node could. */
+  | { kind: 'wrongOwner'; host: HostId }
   /** An administrator wanted it so. */
   | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */
@@ -168,7 +174,13 @@ export type Blocked = {
 };
 
 /** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk. */
-export type Stalled = { vms: VmId[]; blocker: Obstructed; until: SimMs };
+export type Stalled = {
+  vms: VmId[];
+  blocker: Obstructed;
+  until: SimMs;
+  /** Their shared volume can be reached through another node instead, so they need not go down. */
+  mayRedirect: boolean;
+};
 
 /** `clusters` has those that are stopped, or miss a node or the vote of their witness. */
 export type Diagnosis = { clusters: ClusterDiagnosis[]; machines: Blocked[]; stalled: Stalled[] };

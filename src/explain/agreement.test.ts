@@ -28,7 +28,7 @@ const REASONS: Record<(typeof QUESTIONS)[number]['id'], [RegExp, number?]> = {
   'no-witness': [/not a majority|only 1 of 2 votes.*no witness/],
   'switch-failed': [/cannot reach each other because the LAN network is down/],
   'how-many-hosts': [/not a majority|only 2 of 4 votes.*NODE2 and NODE4 have no power/, 3 * MINUTE],
-  'failover-time': [/no longer receive heartbeats|restarting/],
+  'failover-time': [/no longer receives? heartbeats|restarting/],
   'quick-migration': [/Quick migration: (saving memory|changing the owner|restoring memory)/],
   'not-enough-memory': [/SQL01 needs 4 GB of memory, but NODE2 has only \d\.\d GB free/],
   'not-highly-available': [/FILE01 is not highly available/],

@@ -33,7 +33,10 @@ export const hyperVEffects: Effects<HyperVFaults> = {
   vmWorkerCrash: null,
   resourceHang: () => ({ severity: 'warning', text: 'has a cluster resource that does not respond' }),
   guestBugcheck: null,
-  appCrash: () => ({ severity: 'serious', text: 'is running, but its application has stopped' }),
+  appCrash: ({ vm }, { tables }) =>
+    tables.vms.get(vm)?.phase.kind === 'running'
+      ? { severity: 'serious', text: 'is running, but its application has stopped' }
+      : null,
   guestHang: ({ vm }, { tables }) => ({
     severity: 'serious',
     text: isWatched(tables.vms.get(vm))

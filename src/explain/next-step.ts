@@ -25,8 +25,8 @@ const moreText = (blocker: Blocker, state: DatacenterState): string => {
   if (blocker.kind === 'deciding' && blocker.until !== null) {
     const at = wordsOf(state).clock(blocker.until);
     return blocker.step === 'heartbeats'
-      ? `At ${at}, they will consider it down.`
-      : `They will finish at ${at}.`;
+      ? `${wordsOf(state).nameOf(blocker.host!)} will be considered down at ${at}.`
+      : `That will take until ${at}.`;
   }
   if (blocker.kind !== 'clusterStopped') return '';
   const lacks = state.diagnosis.clusters.find(({ cluster }) => cluster === blocker.cluster)?.stop?.lacks;
@@ -41,5 +41,5 @@ export const nextStep = (vm: Vm | undefined, state: DatacenterState): string => 
   const blocked = blockedIn(state, vm.id);
   if (!blocked) return progressText(vm, state);
   const { reason, next } = explainMachines({ ...blocked, vms: [vm.id] }, state.diagnosis, wordsOf(state));
-  return sentences(reason, moreText(blocked.blocker, state), next);
+  return sentences(reason, next, moreText(blocked.blocker, state));
 };

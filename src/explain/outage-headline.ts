@@ -1,5 +1,6 @@
 /** An outage in two lines: what failed and who is affected, then what is in the way now, or how long it takes. */
-import { causeOf, chainOf } from '../domain/causes.ts';
+import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
+import { isStopped } from '../domain/diagnosis.ts';
 import { ABOUT_TO_STOP, explainStall } from '../domain/diagnosis/machine-text.ts';
 import {
   afterSubject,
@@ -45,7 +46,9 @@ export const stallOf = (state: DatacenterState): (Explanation & { effect: string
   if (stalled.length === 0) return null;
   const words = wordsOf(state);
   const vms = stalled.flatMap((stall) => stall.vms);
-  const first = stalled.reduce((a, b) => (b.until < a.until ? b : a));
+  const [first] = stalled.toSorted(
+    (a, b) => Number(a.mayRedirect) - Number(b.mayRedirect) || a.until - b.until,
+  );
   return {
     effect: `The I/O of ${machinesText(vms, words)} is frozen.`,
     reason: sentences(...new Set(stalled.slice(0, 2).map((stall) => explainStall(stall, words).reason))),
@@ -60,6 +63,17 @@ const isElsewhere = ({ group, phase }: Vm, { host }: Outage, { tables }: Datacen
   return host !== null && Boolean(node) && (vmHost(phase) ?? tables.nodes.get(node!)?.host) !== host;
 };
 
+/** The virtual machines that are unavailable, but not among those that the headline is about. */
+const plannedText = (down: readonly Vm[], isCounted: boolean, state: DatacenterState): string => {
+  const { vms, serving } = allVmsIn(state);
+  const planned = vms - serving - down.length;
+  if (planned === 0 || down.length === 0) return '';
+  const who = isCounted
+    ? `${formatCount(planned)} of the ${formatCount(vms - serving)} virtual machines`
+    : formatQuantity(planned, 'other virtual machine');
+  return `${who} ${verbsFor(planned, {}).is} down on purpose.`;
+};
+
 const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) => {
   const isFailover =
     outage.back === 0 && !outage.wasStopped && down.every((vm) => isElsewhere(vm, outage, state));
@@ -69,7 +83,7 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
   const isLeaving = down.every(
     ({ phase }) => phase.kind === 'running' && phase.guest.kind === 'shuttingDown',
   );
-  const all = down.length === 1 ? down[0].name : down.length === 2 ? 'Both' : 'All';
+  const all = down.length === 1 ? 'It' : 'They';
   const of = outage.back > 0 && down.length > 1 ? ` of ${formatCount(outage.hit.length)} affected` : '';
   const who =
     down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${of} virtual machines are`;
@@ -78,12 +92,13 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
       ? `${who} unavailable.`
       : `${who}${outage.back > 0 ? ' still' : ''} restarting${where}.`,
     outlook: sentences(
-      outage.quorum,
       leftMs < Infinity
         ? `${all} will be available again in about ${leftText(leftMs)}.`
         : isLeaving
           ? 'The guest operating system is still shutting down.'
           : 'The time left is not known yet.',
+      outage.quorum,
+      plannedText(down, false, state),
     ),
   };
 };
@@ -91,7 +106,9 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
 /** The first reason in full, and the others if they fit. */
 const reasonsText = (state: DatacenterState): string => {
   const [first, ...others] = reasonsIn(state);
-  const all = sentences(...new Set([first, ...others].flatMap(({ reason, next }) => [reason, next])));
+  // A next step that several reasons share follows the last of them.
+  const texts = [first, ...others].flatMap(({ reason, next }) => [reason, next]);
+  const all = sentences(...texts.filter((text, i) => !texts.includes(text, i + 1)));
   if (all.length <= DETAIL || others.length === 0) return all;
   return sentences(
     first.reason,
@@ -111,8 +128,8 @@ const restartingText = (vms: readonly Vm[], outage: Outage | null, state: Datace
   );
   const why = causesText(untold(causes, state.diagnosis), words.nameOf);
   const isWaiting = vms.some(({ id }) => blockedIn(state, id) !== undefined);
-  const isTold = why === '' || outage?.causes.length === 1 || why.includes(who);
-  return `${who} ${verbsFor(vms.length, {}).is} ${isWaiting ? 'waiting for the cluster to react' : 'restarting'}${isTold ? '' : ` because ${why}`}.`;
+  const isTold = why === '' || outage?.causes.length === 1;
+  return `${who} ${verbsFor(vms.length, {}).is} ${isWaiting ? 'waiting for the cluster to react' : 'restarting'}${isTold ? '' : ` because ${why.replace(`${who} `, vms.length === 1 ? 'it ' : 'they ').replace(/^the (.+) (?:of|on) it /, 'its $1 ')}`}.`;
 };
 
 /** A count is always that of all unavailable virtual machines, as the figure below the headline has it. */
@@ -122,7 +139,7 @@ const ofBlocked = (down: readonly Vm[], outage: Outage | null, state: Datacenter
   const planned = vms - serving - down.length;
   const isNamed = down.length === 1 || (down.length === 2 && planned > 0);
   const who = isNamed ? listed(down.map(({ name }) => name)) : `${count} virtual machines`;
-  const restarting = recoveringIn(state);
+  const restarting = recoveringIn(state).filter(({ phase }) => phase.kind !== 'saving');
   const isMixed = restarting.length > 0 && state.diagnosis.machines.some(isLasting);
   const isAboutToStop = state.diagnosis.clusters.some((cluster) => cluster.isAboutToStop);
   const reasons = reasonsText(state);
@@ -132,9 +149,7 @@ const ofBlocked = (down: readonly Vm[], outage: Outage | null, state: Datacenter
       reasons,
       isAboutToStop && !reasons.includes(ABOUT_TO_STOP) && ABOUT_TO_STOP,
       isMixed && restartingText(restarting, outage, state),
-      down.length > 0 &&
-        planned > 0 &&
-        `${isNamed ? formatQuantity(planned, 'other virtual machine') : `Of the ${count}, ${formatCount(planned)}`} ${verbsFor(planned, {}).is} down on purpose.`,
+      plannedText(down, !isNamed, state),
     ),
   };
 };
@@ -163,6 +178,9 @@ export const endedHeadline = (outage: Outage, state: DatacenterState): Lines => 
   detail: sentences(outage.cause, outage.quorum, outage.memoryLost && 'All data in memory was lost.'),
 });
 
+const beganText = (causes: readonly Cause[], { tables }: DatacenterState): string =>
+  causes.length === 0 ? '' : `Earlier, ${causesText(causes, nameOfIn(tables))}.`;
+
 /** While something is in the way, the trigger is told only as far as the reasons do not tell it. */
 const withReasons = ({ sentence: effect, detail }: Lines, outage: Outage | null, state: DatacenterState) => {
   const nameOf = nameOfIn(state.tables);
@@ -173,12 +191,14 @@ const withReasons = ({ sentence: effect, detail }: Lines, outage: Outage | null,
   const both = together(trigger, effect);
   if ((trigger !== '' && both.length <= LINE) || effect === '')
     return {
-      sentence: both || 'A cluster is stopped.',
+      sentence:
+        both ||
+        `${listed(state.diagnosis.clusters.filter(isStopped).map(({ cluster }) => nameOf(cluster))) || 'A cluster'} is stopped.`,
       detail: both.includes('. ') ? detail : afterSubject(effect, detail),
     };
   const news = causes.filter((cause) => !isSaid(cause, detail));
-  const first = repaired ?? causesSentence(news, nameOf);
-  return { sentence: effect, detail: afterSubject(effect, sentences(first, detail)) };
+  const longer = sentences(detail, repaired ?? beganText(news, state));
+  return { sentence: effect, detail: afterSubject(effect, longer.length <= DETAIL ? longer : detail) };
 };
 
 /** `outage` is null if nothing failed, but a planned downtime does not end. */
@@ -191,6 +211,7 @@ export const outageHeadline = (outage: Outage | null, state: DatacenterState): L
   const { cause } = outage;
   const both = together(cause, effect);
   if (both.length <= LINE) return { sentence: both, detail };
-  const [sentence, other] = effect === '' || cause.length <= LINE ? [cause, effect] : [effect, cause];
-  return { sentence, detail: sentences(other, detail) };
+  return effect === '' || cause.length <= LINE
+    ? { sentence: cause, detail: sentences(effect, detail) }
+    : { sentence: effect, detail: sentences(detail, beganText(outage.causes, state)) };
 };

@@ -132,6 +132,18 @@ describe('the headline', () => {
   });
 });
 
+describe('frozen I/O', () => {
+  it('given a coordinator that loses its path to a shared volume, then nothing is said to go down, and nothing does', () => {
+    const lab = openDatacenter('r2-shared-volumes');
+    const { id: lun, mountedOn } = Object.values(lab.engine.world.luns).find(({ kind }) => kind === 'csv')!;
+    inject(lab.engine, { kind: 'lunPathLoss', host: mountedOn!, lun });
+    lab.after(1_000);
+    expect(told(lab)).toMatch(/is frozen\. .* will try to redirect the I\/O through another node\.$/);
+    lab.after(5 * MINUTE);
+    expect(lab.outage()).toBeNull();
+  });
+});
+
 describe('what an administrator can do', () => {
   it('given a LUN that all hosts had lost, when it is back, then its machine can be started at once', () => {
     const lab = openDatacenter('reference');

@@ -13,7 +13,7 @@ import { nameOfIn } from '../store/name-of.ts';
 import { recordsWhere } from '../store/records-where.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
-import { causesSentence } from './trigger.ts';
+import { asOutage, causesSentence } from './trigger.ts';
 
 /** How long the end of an outage is news. */
 const NEWS_MS = 15 * 60_000;
@@ -97,7 +97,7 @@ const causesOf = (hits: readonly Hit[], loss: Fact | undefined, state: Datacente
   const found = new Map<number, Cause>();
   for (const id of ids) {
     const cause = causeOf(chainOf(state.facts, id), nameOf);
-    if (cause) found.set(cause.id, cause);
+    if (cause) found.set(cause.id, asOutage(cause, state.tables));
   }
   return [...found.values()].toSorted((a, b) => a.id - b.id);
 };

@@ -69,6 +69,7 @@ export const repairedText = (causes: readonly Cause[], tables: Tables): string |
   if (causes.length === 0 || !causes.every((cause) => isRepaired(cause, tables))) return null;
   if ([...tables.faults.values()].some(isBack)) return null;
   const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
+  if (!verbs && tables.faults.size > 0) return null;
   if (!verbs) return `The original ${causes.length === 1 ? 'fault has' : 'faults have'} been repaired.`;
   const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
   return `${listed(names)} ${verbs[Number(names.length > 1)]}.`;
@@ -79,19 +80,29 @@ const DESCRIBES: Partial<Record<Blocker['kind'] | Obstacle['kind'], readonly Fau
   noVirtualNetwork: ['virtualNetworkMissing'],
   noLink: ['nicFailure'],
   networkDown: ['networkDown'],
-  lunFull: ['lunFill'],
+  array: ['controllerFailover', 'prUnsupported'],
   applicationStopped: ['appCrash'],
   managementService: ['vmmsStop'],
   configuration: ['vmConfigCorrupt'],
   lun: ['lunLost'],
   notPresented: ['lunPathLoss'],
-  noPath: ['hostStorageLoss', 'networkDown'],
+  noPath: ['hostStorageLoss', 'storagePathLoss', 'networkDown'],
 };
 
 /** Returns the causes that the present reasons do not say again in other words. */
 export const untold = (causes: readonly Cause[], { clusters, machines }: Diagnosis): Cause[] => {
+  // The reason of a stopped cluster names all nodes without power, also those whose loss took nothing down.
+  const isPartOfMore = clusters.some(
+    ({ stop, absent }) =>
+      stop?.lacks === 'votes' &&
+      absent.some(({ host, why }) => why === 'noPower' && !causes.some(({ ids }) => ids.host === host)),
+  );
   const told = new Set<FaultKind | null>([
     ...clusters.flatMap(({ stop }) => stop?.cuts.map(({ kind }) => kind) ?? []),
+    ...(clusters.some(({ stop }) => stop?.array) ? DESCRIBES.array! : []),
+    // A LUN that is still in the way has a reason of its own.
+    'lunFill',
+    ...(isPartOfMore ? (['nodePowerLoss'] as const) : []),
     ...machines.flatMap(
       ({ blocker }) => DESCRIBES[blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind] ?? [],
     ),
@@ -111,11 +122,17 @@ export const isSaid = ({ fault, subject, text }: Cause, said: string): boolean =
   return said.includes(subject) && words.some((some) => some && said.includes(some));
 };
 
-const INSIDE: ReadonlySet<Blocker['kind']> = new Set(['guestHung', 'applicationStopped', 'idle']);
+const INSIDE: ReadonlySet<Blocker['kind']> = new Set([
+  'guestHung',
+  'applicationStopped',
+  'idle',
+  'unnoticed',
+  'deciding',
+]);
 
 /**
- * Of several causes, one no longer matters if it has been repaired, or if it was inside a virtual machine that something else
- * keeps down now.
+ * A cause no longer matters if it was inside a virtual machine that something else keeps down now, or if it has been repaired
+ * and others have not.
  */
 export const mattering = (
   causes: readonly Cause[],
@@ -125,6 +142,17 @@ export const mattering = (
     diagnosis.machines.some(
       ({ vms, blocker }) => vm !== undefined && !INSIDE.has(blocker.kind) && vms.includes(vm),
     );
-  const left = causes.filter((cause) => !isMoot(cause) && !isRepaired(cause, tables));
-  return left.length === 0 ? causes : left;
+  const left = causes.filter((cause) => !isMoot(cause));
+  const active = left.filter((cause) => !isRepaired(cause, tables));
+  return active.length === 0 ? left : active;
+};
+
+/** The loss of a storage path takes virtual machines down if it was the last one. */
+export const asOutage = (cause: Cause, { faults }: Tables): Cause => {
+  const lost = [...faults.values()].filter(
+    ({ fault }) => fault.kind === 'storagePathLoss' && fault.host === cause.ids.host,
+  );
+  if (cause.fault !== 'storagePathLoss' || lost.length < 2) return cause;
+  const text = `${cause.subject} lost its last storage path`;
+  return { ...cause, text, sentence: text };
 };

@@ -25,7 +25,7 @@ describe('diagnose', () => {
     expect(out.join('\n').split('\n')).toEqual([
       'Problems at 05:00.000:',
       expect.stringMatching(
-        /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. The witness disk cannot add its vote/,
+        /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. ARRAY1 is off, .* The witness disk is one of them/,
       ),
       'Recovery plan:',
       '  05:00.000  Turn on ARRAY1',

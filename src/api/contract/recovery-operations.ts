@@ -30,6 +30,7 @@ const stop = z.object({
     z.array(z.object({ server: z.string(), why: z.string() })).nullable(),
     'The domain controllers that do not respond; null while one does',
   ),
+  array: described(ofKind.nullable(), 'What is wrong with an array that has disks of the cluster'),
   nodesShort: described(z.int().nullable(), 'How many more nodes are enough for quorum'),
   startsAt: time('When it is expected to run again').nullable(),
 });

@@ -5,6 +5,7 @@ import type { Fault } from '../faults.ts';
 import { listed } from '../listed.ts';
 import { networkPhrase, networksPhrase } from '../network-phrase.ts';
 import { witnessName } from '../quorum.ts';
+import { explainArray } from './obstacle-text.ts';
 import {
   absentText,
   capitalized,
@@ -25,7 +26,9 @@ const cutText = (fault: Fault, words: Words): string => {
     case 'nicFailure':
       return `${nameOf(fault.host)} ${one.has} no link to ${networkPhrase(nameOf(fault.network))}`;
     case 'split':
-      return `${namesOf(fault.hosts, words)} ${verbsFor(fault.hosts.length, words).is} split off from the others`;
+      return fault.hosts.length === 1
+        ? `${namesOf(fault.hosts, words)} ${one.is} split off from the others`
+        : `the network between ${namesOf(fault.hosts, words)} and the rest of the cluster ${one.is} cut`;
     case 'pairLoss':
       return `no traffic ${words.isPast ? 'got' : 'gets'} through between ${nameOf(fault.host)} and ${nameOf(fault.other)}`;
     case 'routeLoss':
@@ -96,11 +99,16 @@ const ofNetwork = (cluster: Stopped, words: Words): Explanation => {
     : `The nodes of ${name} ${v.cannot} ${sides.some(({ nodes }) => nodes.length > 1) && sides.length > 2 ? 'all ' : ''}reach each other${because}.`;
   const isEven = sides.every(({ votes }) => votes === sides[0].votes);
   const isSingly = sides.every(({ nodes }) => nodes.length === 1);
-  const who = !isEven ? 'The strongest side' : isSingly ? 'Each node' : 'Each side';
+  const who = !isEven
+    ? 'The strongest side'
+    : isSingly
+      ? `Each ${cluster.absent.length > 0 ? 'running ' : ''}node`
+      : 'Each side';
   const isCounted = sides.length > 1 && votesIn(cluster) < need && cluster.model !== 'DO';
   return {
     reason: sentences(
       apart,
+      cluster.absent.length > 0 && `Also, ${absentText(cluster.absent, words)}.`,
       isCounted && `${who} ${v.has} only ${neededText(cluster, words)}.`,
       witnessText(cluster, words),
     ),
@@ -119,12 +127,12 @@ const countText = (cluster: Stopped, words: Words): string => {
   return sentences(`${name} ${v.has} only ${neededText(cluster, words)}${why}.`, witnessText(cluster, words));
 };
 
-const moreNodesText = ({ stop, absent, sides }: Stopped): string => {
-  if (stop.nodesShort === null) return '';
+const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
+  if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
   const more = sides.length > 0 || absent.some(({ why }) => why === 'booting') ? 'more node' : 'node';
   return stop.nodesShort === 1
     ? `One ${more} is enough for quorum.`
-    : `Quorum takes ${formatQuantity(stop.nodesShort, more)}.`;
+    : `Quorum requires ${formatQuantity(stop.nodesShort, more)}.`;
 };
 
 const ofVotes = (cluster: Stopped, words: Words): Explanation => {
@@ -176,19 +184,32 @@ const ofTime = (cluster: Stopped, words: Words): Explanation => {
     votesIn(cluster) >= cluster.need
       ? `${name} ${v.has} enough votes and ${v.is} waiting for its nodes to form the cluster again.`
       : `${name} ${v.is} stopped while ${absentText(booting, words)}.`;
-  return { reason, next: `The cluster will start in about ${leftText(cluster.stop.startsAt! - words.now)}.` };
+  return {
+    reason,
+    next: `The cluster will start by itself in about ${leftText(cluster.stop.startsAt! - words.now)}.`,
+  };
 };
 
 const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime };
 
 export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
-  const { lacks, controllers } = cluster.stop;
-  const { reason, next } = BY_LACK[lacks](cluster, words);
+  const { lacks, controllers, array } = cluster.stop;
+  // An array that is down also explains a witness disk that does not vote, and has to be repaired in any case.
+  const storage = array && explainArray(array, words);
+  const isCause = storage !== null && cluster.model === 'NDM' && cluster.stop.witness !== null;
+  const { reason, next } = BY_LACK[lacks](
+    isCause ? { ...cluster, stop: { ...cluster.stop, witness: null } } : cluster,
+    words,
+  );
+  const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
   const also =
     controllers !== null &&
     lacks !== 'directory' &&
     capitalized(
       `the cluster also ${verbsFor(1, words).needs} a domain controller, but ${controllersText(controllers, words)}.`,
     );
-  return { reason: sentences(reason, also), next: words.isPast ? '' : next };
+  return {
+    reason: sentences(reason, also, storage?.reason, witness),
+    next: words.isPast ? '' : (storage?.next ?? next),
+  };
 };

@@ -26,6 +26,7 @@ const LABELS: Partial<Record<Blocker['kind'], string>> = {
   networkDown: 'No link',
   lunFull: 'Disk full',
   idle: 'Not started',
+  wrongOwner: 'Not started',
 };
 
 const LACKS = { votes: 'No quorum', network: 'No quorum', directory: 'No DC', time: 'Waiting' };

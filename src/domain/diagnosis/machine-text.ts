@@ -32,18 +32,20 @@ type Context = ReturnType<typeof contextOf>;
 const only = (reason: string): Explanation => ({ reason, next: '' });
 
 const ofDecision = (
-  { cluster: id, step, host }: Of<'deciding'>,
+  { cluster: id, step, host, nodes }: Of<'deciding'>,
   { clusters, nameOf, isPast }: Context,
 ): Explanation => {
   const cluster = clusters.find((it) => it.cluster === id);
   const name = nameOf(id);
-  const { is } = verbsFor(2, { isPast });
+  const isPair = nodes === 1;
+  const { is } = verbsFor(isPair ? 1 : 2, { isPast });
+  const remaining = `The remaining ${isPair ? 'node' : 'nodes'} of ${name}`;
   const reason =
     step === 'arbitration'
-      ? `The remaining nodes of ${name} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
+      ? `${remaining} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
       : host === null
-        ? `The remaining nodes of ${name} ${is} checking quorum before they ${isPast ? 'started' : 'start'} anything.`
-        : `The other nodes no longer ${isPast ? 'received' : 'receive'} heartbeats from ${nameOf(host)} and ${is} checking quorum.`;
+        ? `${remaining} ${is} checking quorum before starting anything.`
+        : `${isPair ? 'The other node' : 'The other nodes'} no longer ${isPast ? 'received' : isPair ? 'receives' : 'receive'} heartbeats from ${nameOf(host)} and ${is} checking quorum.`;
   return { reason, next: cluster?.isAboutToStop ? ABOUT_TO_STOP : '' };
 };
 
@@ -55,7 +57,7 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
     return { reason: `${who} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
   const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
   return {
-    reason: `No possible owner ${one.can} start ${who}: ${absentText(owners, context)}.`,
+    reason: `${who} ${v.has} no possible owner that ${one.is} available: ${absentText(owners, context)}.`,
     next:
       paused.length === 0
         ? ''
@@ -91,7 +93,10 @@ const ofSubnet = ({ host, subnet, offered, homes }: Of<'otherSubnet'>, context: 
   const to = homes.slice(0, 2).map(nameOf).join(' or ');
   return {
     reason: `${who} ${v.has} an address in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
-    next: homes.length === 0 ? 'No node on the right subnet is available.' : `Migrate ${v.them} to ${to}.`,
+    next:
+      homes.length === 0
+        ? `No node on the right subnet can take ${v.them} now.`
+        : `Migrate ${v.them} to ${to}.`,
   };
 };
 
@@ -102,11 +107,6 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
       return {
         reason: `${who} ${v.is} still in the Failed state, although ${v.it} could ${isPast ? 'have started' : 'start now'}.`,
         next: `Start ${v.them}.`,
-      };
-    case 'wrongOwner':
-      return {
-        reason: `${who} ${v.is} in the Failed state on a node that ${one.cannot} start ${v.them}.`,
-        next: `Move ${v.them} to another node.`,
       };
     case 'noAutoStart':
       return { reason: `${who} ${v.is} not set to start automatically.`, next: start };
@@ -155,8 +155,8 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return ofHang(blocker, context);
     case 'applicationStopped':
       return {
-        reason: `${who} ${v.is} running, but the application inside ${one.has} stopped. A host cluster does not notice that.`,
-        next: 'Start the application again.',
+        reason: `${who} ${v.is} running, but ${v.it === 'it' ? 'the application' : 'the applications'} inside ${v.has} stopped. A host cluster does not notice that.`,
+        next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
     case 'otherSubnet':
       return ofSubnet(blocker, context);
@@ -182,6 +182,11 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
         reason: `${who} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
         next: `Free up space on the LUN, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
       };
+    case 'wrongOwner':
+      return {
+        reason: `${who} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${one.cannot} start ${v.them}.`,
+        next: `Move ${v.them} to another node.`,
+      };
     case 'idle':
       return ofIdle(blocker, context);
     case 'stopped':
@@ -206,7 +211,7 @@ export const explainMachines = (blocked: Blocked, diagnosis: Diagnosis, words: W
       : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
   if (words.isPast) return { reason, next: '' };
   if (blocker.kind !== 'idle') return { reason, next };
-  const action = remedy !== null || blocker.why === 'wrongOwner' ? next : '';
+  const action = remedy === null ? '' : next;
   if (retryAt === null) return { reason, next: action };
   const at = words.clock(retryAt);
   return {
@@ -218,8 +223,9 @@ export const explainMachines = (blocked: Blocked, diagnosis: Diagnosis, words: W
 };
 
 /** Virtual machines whose I/O is paused, and what will happen to them. */
-export const explainStall = ({ vms, blocker, until }: Stalled, words: Words): Explanation => {
+export const explainStall = ({ vms, blocker, until, mayRedirect }: Stalled, words: Words): Explanation => {
   const { reason } = explainObstacle(vms, blocker, words);
+  if (mayRedirect) return { reason, next: 'The cluster will try to redirect the I/O through another node.' };
   const left = until - words.now;
   const [who, they] = vms.length === 1 ? [words.nameOf(vms[0]), 'goes'] : ['the virtual machines', 'go'];
   const next =

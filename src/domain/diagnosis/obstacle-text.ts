@@ -29,7 +29,8 @@ const subjectsOf = (vms: readonly VmId[], { hosts }: Obstructed, words: Words) =
 });
 type Subjects = ReturnType<typeof subjectsOf>;
 
-const ofArray = ({ array, why }: Of<'array'>, { one, words }: Subjects): Explanation => {
+export const explainArray = ({ array, why }: Of<'array'>, words: Words): Explanation => {
+  const one = verbsFor(1, words);
   const name = words.nameOf(array);
   const so = `so no host ${one.can} reach its LUNs.`;
   switch (why) {
@@ -44,16 +45,19 @@ const ofArray = ({ array, why }: Of<'array'>, { one, words }: Subjects): Explana
       };
     case 'noReservations':
       return {
-        reason: `${name} ${one.does} not support persistent reservations, so no node ${one.can} bring its LUNs online.`,
+        reason: `${name} ${one.does} not support persistent reservations, so its LUNs ${one.cannot} move to another node.`,
         next: 'Install firmware that supports them.',
       };
   }
 };
 
-const ofPaths = ({ networks }: Of<'noPath'>, { where, h, words }: Subjects): Explanation => {
+const ofPaths = ({ networks }: Of<'noPath'>, { who, where, h, words }: Subjects): Explanation => {
   const names = networks.map(words.nameOf);
   if (names.length === 0)
-    return { reason: `${where} ${h.has} no working path to storage.`, next: 'Restore a storage path.' };
+    return {
+      reason: `${where} ${h.has} no working path to the disks of ${who}.`,
+      next: 'Restore a storage path.',
+    };
   return {
     reason: capitalized(
       `${networksPhrase(names)} ${verbsFor(names.length, words).is} down, so ${where} ${h.cannot} reach storage.`,
@@ -63,7 +67,7 @@ const ofPaths = ({ networks }: Of<'noPath'>, { where, h, words }: Subjects): Exp
 };
 
 const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation => {
-  if (obstacle.kind === 'array') return ofArray(obstacle, subjects);
+  if (obstacle.kind === 'array') return explainArray(obstacle, subjects.words);
   if (obstacle.kind === 'noPath') return ofPaths(obstacle, subjects);
   const { who, where, one, words } = subjects;
   const lun = words.nameOf(obstacle.lun);
@@ -150,12 +154,20 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
   }
 };
 
+/** These are in the way on every host, whatever else is. */
+const EVERYWHERE: ReadonlySet<Obstacle['kind']> = new Set(['array', 'lun', 'configuration', 'space']);
+
 export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words: Words): Explanation => {
   const subjects = subjectsOf(vms, blocker, words);
   const { reason, next } = ofObstacle(blocker.obstacle, subjects);
   const { can } = subjects.one;
   return {
-    reason: sentences(reason, blocker.others > 0 && `No other node ${can} start ${subjects.who}, either.`),
+    reason: sentences(
+      reason,
+      blocker.others > 0 &&
+        !EVERYWHERE.has(blocker.obstacle.kind) &&
+        `No other node ${can} start ${subjects.who}, either.`,
+    ),
     next,
   };
 };

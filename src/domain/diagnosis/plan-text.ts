@@ -1,5 +1,5 @@
 /** A recovery plan in words. */
-import { isTrouble } from '../diagnosis.ts';
+import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { volumeName } from '../lun-sharing.ts';
@@ -19,7 +19,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   nicFailure: 'Replace the adapter of {host} on {network}',
   networkDown: 'Repair the switch of {network}',
   partition: 'End the isolation of {host}',
-  split: 'Reconnect {hosts} to the other nodes',
+  split: 'Repair the network between {hosts} and the rest of the cluster',
   trunkLoss: 'Repair the trunk at {host}',
   pairLoss: 'Reconnect {host} and {other}',
   routeLoss: 'Restore the route between {host} and {other} on {network}',
@@ -32,13 +32,13 @@ const REPAIRS: Record<FaultKind, string | null> = {
   controllerFailover: 'Replace controller {controller} of {array}',
   diskFailure: 'Replace the failed disk of {array}',
   secondDiskFailure: 'Replace the disks of {array} and restore its LUNs',
-  witnessShareDown: 'Start the file server with the witness of {cluster}',
-  witnessSlow: 'Restore the normal speed of the witness of {cluster}',
+  witnessShareDown: 'Start the file server that hosts the witness share of {cluster}',
+  witnessSlow: 'Repair the slow witness of {cluster}',
   reservationStolen: null,
   lunFill: 'Delete the files that fill {lun}',
   dirtyVolume: null,
   witnessDiskFail: 'Replace the witness disk of {cluster}',
-  prUnsupported: 'Install firmware with persistent reservations on {array}',
+  prUnsupported: 'Update {array} to firmware that supports persistent reservations',
   vmConfigCorrupt: 'Restore the configuration file of {vm}',
   savedStateCorrupt: 'Restore the saved state file of {vm}',
   virtualNetworkMissing: 'Create the virtual network on {host} again',
@@ -46,7 +46,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   cpuMismatch: 'Give {host} the same processors as the other hosts',
   vmmsStop: 'Start the Virtual Machine Management service on {host}',
   vmWorkerCrash: null,
-  resourceHang: 'Make the cluster resource of {vm} respond again',
+  resourceHang: 'Repair the hung cluster resource of {vm}',
   guestBugcheck: null,
   appCrash: 'Start the application on {vm}',
   guestHang: 'Reset {vm}',
@@ -74,6 +74,8 @@ const ON_MACHINES = {
   resetVm: 'Reset',
   discardSavedState: 'Discard the saved state of',
 };
+
+const MOST_NAMED = 4;
 
 const idsIn = (steps: readonly PlanStep[], field: 'vm' | 'group'): AnyId[] =>
   steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
@@ -103,7 +105,7 @@ const textOf = (steps: readonly PlanStep[], words: Names): string => {
     case 'moveGroup':
       return `Move ${namesOf(idsIn(steps, 'group'), words)} to ${nameOf(step.args.to)}`;
     default:
-      return `${ON_MACHINES[step.name]} ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
+      return `${ON_MACHINES[step.name]} ${steps.length > MOST_NAMED ? `${steps.length} virtual machines` : namesOf(idsIn(steps, 'vm'), words)}`;
   }
 };
 
@@ -136,7 +138,7 @@ const backText = (plan: RecoveryPlan, words: Words): string => {
   const when = `${steps.length === 0 ? 'automatically ' : ''}in about ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
-    if (interrupted.length > 0) return `${later} will go down, and be back ${when}.`;
+    if (interrupted.length > 0) return `${later} will go down for a while and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }
   const isAll = awaited.length === back.length && lostIn(plan).length + plan.keptDown.length === 0;
@@ -153,31 +155,34 @@ const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
 /** "One node is enough." is said where fewer hosts get their power back than have lost it. */
 const enoughText = ({ steps, leftAlone, lacksCluster }: RecoveryPlan): string => {
   const restored = steps.filter(({ fault }) => isPower(fault)).length;
-  if (!lacksCluster || restored === 0 || !leftAlone.some(isPower)) return '';
-  return restored === 1 ? 'One node is enough.' : `Power for ${restored} nodes is enough.`;
+  const isOnlyPower = steps.every(({ name }) => name !== 'startHost' && name !== 'startClusterService');
+  if (!lacksCluster || !isOnlyPower || restored === 0 || !leftAlone.some(isPower)) return '';
+  if (steps.length === 1) return 'One node is enough.';
+  return `Restoring power to ${restored === 1 ? 'one node' : `${restored} nodes`} is enough.`;
 };
 
-const leftAloneText = (plan: RecoveryPlan, words: Words): string => {
+const leftAloneText = (plan: RecoveryPlan): string => {
   const { steps, leftAlone, keptDown } = plan;
   if (steps.length === 0) return '';
   const isTold = leftAlone.length > 0 && steps.some(({ fault }) => fault) && enoughText(plan) === '';
-  const { stays } = verbsFor(keptDown.length, {});
-  const { is: was } = verbsFor(keptDown.length, { isPast: true });
   return sentences(
     isTold && `The other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`} can wait.`,
-    keptDown.length > 0 && `${machinesText(keptDown, words)} ${was} stopped on purpose and ${stays} down.`,
+    keptDown.length > 0 && 'Virtual machines that were stopped on purpose stay down.',
   );
 };
 
 const lostText = (plan: RecoveryPlan, words: Words): string => {
   const { lost } = plan;
-  const vms = lostIn(plan);
-  if (vms.length === 0) return '';
-  const reasons = lost.machines
-    .filter(isTrouble)
-    .map((blocked) => explainMachines(blocked, lost, words).reason);
+  const isOwnerless = ({ blocker }: Blocked) => blocker.kind === 'noOwner' && blocker.owners.length === 0;
+  const ownerless = lost.machines.filter(isOwnerless).flatMap(({ vms }) => vms);
+  const others = lost.machines.filter((blocked) => !isOwnerless(blocked));
+  const vms = others.flatMap((blocked) => blocked.vms);
+  const reasons = others.filter(isTrouble).map((blocked) => explainMachines(blocked, lost, words).reason);
+  const v = verbsFor(ownerless.length, {});
   return sentences(
-    `No repair brings back ${machinesText(vms, words)}.`,
+    ownerless.length > 0 &&
+      `${machinesText(ownerless, words)} ${v.stays} down until you give ${v.them} a possible owner.`,
+    vms.length > 0 && `No repair brings back ${machinesText(vms, words)}.`,
     ...[...new Set(reasons)].slice(0, 2),
   );
 };
@@ -187,14 +192,18 @@ export const outlookText = (plan: RecoveryPlan, words: Words): string => {
   if (!plan.isTried)
     return 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
   const { spared } = plan;
-  const staying = spared.length > 0 && `${machinesText(spared, words)} will not go down.`;
+  const [back, lost] = [backText(plan, words), lostText(plan, words)];
+  const staying =
+    spared.length > 0 &&
+    `The plan keeps ${machinesText(spared, words).replace(/^\d+/, plan.back.length > 0 ? '$& other' : '$&')} from going down.`;
   return (
     sentences(
       enoughText(plan),
-      backText(plan, words),
-      staying,
-      lostText(plan, words),
-      leftAloneText(plan, words),
-    ) || 'Nothing has to be brought back.'
+      ...(plan.awaited.length > 0 ? [back, staying, lost] : [lost, back, staying]),
+      leftAloneText(plan),
+    ) ||
+    (plan.keptDown.length > 0
+      ? 'No virtual machine is waiting for a repair: those that are down were stopped on purpose.'
+      : 'No virtual machine is waiting for a repair.')
   );
 };

@@ -40,7 +40,6 @@ const remedyOf = (world: ReadWorld, vm: Machine, blocker: Blocker): Blocked['rem
     accepts(world, name, { vm: vm.id }) ? name : null;
   if (blocker.kind === 'guestHung') return ifAccepted('resetVm');
   if (blocker.kind !== 'idle' && blocker.kind !== 'stopped') return null;
-  if (blocker.kind === 'idle' && blocker.why === 'wrongOwner') return null;
   if (vm.phase.kind === 'paused') return ifAccepted('resumeVm');
   const canRun = candidatesOf(world, vm).some((host) => obstacleOn(world, vm, host) === null);
   return canRun ? ifAccepted('startVm') : null;
@@ -80,6 +79,9 @@ const heldUntil = (lun: Lun, vm: Machine): SimMs | null => {
   return lun.mountedOn === vm.lastHost ? (lun.frozen?.until ?? null) : null;
 };
 
+const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
+  kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
+
 export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] => {
   const groups = new Map<string, Stalled>();
   const seen = new Set<VmId>();
@@ -89,11 +91,13 @@ export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] =
       const obstacle = until === null ? null : pathObstacle(world, vm.lastHost, id);
       if (until === null || obstacle === null) continue;
       seen.add(vm.id);
-      const key = JSON.stringify(obstacle);
+      const mayRedirect = canRedirect(world, world.luns[id]);
+      const key = JSON.stringify([obstacle, mayRedirect]);
       const group = groups.get(key) ?? {
         vms: [],
         blocker: { kind: 'obstacle', obstacle, hosts: [], others: 0 },
         until,
+        mayRedirect,
       };
       groups.set(key, group);
       group.vms.push(vm.id);

@@ -1,7 +1,7 @@
 /** What keeps a virtual machine from starting on a host: the checks of its disks, its configuration and the start itself. */
-import type { Obstacle, Obstructed, StorageObstacle } from '../../domain/diagnosis.ts';
+import type { Obstacle, Obstructed, Stop, StorageObstacle } from '../../domain/diagnosis.ts';
 import { pathsOf } from '../../domain/fabrics.ts';
-import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, LunId, NetworkId } from '../../domain/ids.ts';
 import { keptMB } from '../../domain/memory.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import { chainOf, hasPathTo, serves } from '../hardware/lun-access.ts';
@@ -23,17 +23,18 @@ const networksToRepair = (world: ReadWorld, id: HostId): NetworkId[] => {
   return [...new Set(down)].filter((network) => pathsOf({ ...host, nics: withLink(network) }).up > 0);
 };
 
+const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
+  const array = world.arrays[id];
+  if (serves(array)) return null;
+  return { kind: 'array', array: id, why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController' };
+};
+
 /** Returns why a host has no path to a LUN, from the array outward; null if it has one. */
 export const pathObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacle | null => {
   const lun = world.luns[id];
   if (hasPathTo(world, host, lun)) return null;
-  const array = world.arrays[lun.array];
-  if (!serves(array))
-    return {
-      kind: 'array',
-      array: array.id,
-      why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController',
-    };
+  const array = arrayObstacle(world, lun.array);
+  if (array !== null) return array;
   if (lun.lost || lun.broken) return { kind: 'lun', lun: id, why: 'lost' };
   return pathsOf(world.hosts[host]).up > 0
     ? { kind: 'notPresented', lun: id }
@@ -75,6 +76,14 @@ const ofFailure = (vm: Machine, { how, data }: StartFailure): Obstacle => {
     default:
       return { kind: 'savedState', why: how === 'vmStateUnreadable' ? 'corrupt' : 'otherProcessors' };
   }
+};
+
+/** Returns what keeps all nodes of a cluster from the disks of one of its arrays. */
+export const arrayObstacleOf = (world: ReadWorld, id: ClusterId): Stop['array'] => {
+  const arrays = new Set(
+    Object.values(world.luns).flatMap(({ cluster, array }) => (cluster === id ? [array] : [])),
+  );
+  return [...arrays].map((array) => arrayObstacle(world, array)).find(Boolean) ?? null;
 };
 
 export const obstacleOn = (world: ReadWorld, vm: Machine, host: HostId): Obstacle | null => {

@@ -1,22 +1,31 @@
 /** Why users cannot reach a virtual machine that has a host. */
 import type { Blocker } from '../../domain/diagnosis.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { vmsOf } from '../cluster/resource.ts';
 import { isStalled } from '../hardware/lun-access.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../hardware/network.ts';
 import { HEARTBEAT_WAIT_MS } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { processorsFit } from '../orders/live-checks.ts';
 import { fullLun } from '../storage-checks.ts';
-import { pathObstacle } from './obstacles.ts';
+import { obstacleOn, pathObstacle } from './obstacles.ts';
 import { candidatesOf } from './stopped-machine.ts';
 
 type Machine = ReadWorld['vms'][string];
+
+/** Whether the group of a running virtual machine can move to a host, and users can reach all of it there. */
+const canTake = (world: ReadWorld, vm: Machine, host: HostId): boolean =>
+  vm.group !== null &&
+  vmsOf(world, vm.group).every((id) => reachesGuest(world, world.hosts[host], world.vms[id])) &&
+  (vm.offlineAction !== 'save' || processorsFit(world, vm.id, host) === null) &&
+  obstacleOn(world, vm, host) === null;
 
 /** The wrong subnet comes first, because repairing a link would not help. */
 const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
   const host = world.hosts[id];
   if (!hasSubnetOf(world, host, vm)) {
-    const homes = candidatesOf(world, vm).filter((other) => hasSubnetOf(world, world.hosts[other], vm));
+    const homes = candidatesOf(world, vm).filter((other) => canTake(world, vm, other));
     return {
       kind: 'otherSubnet',
       host: id,

@@ -10,6 +10,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { serviceAbsence } from './absence.ts';
+import { arrayObstacleOf } from './obstacles.ts';
 import { cutsAmong, sidesAmong, witnessObstacle } from './sides.ts';
 
 const silenceOf = (world: ReadWorld, id: ClusterId, server: ReadWorld['servers'][string]) => {
@@ -105,7 +106,14 @@ const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) 
 
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const controllers = silentControllers(world, id);
-  const nothing = { cuts: [], witness: null, controllers, nodesShort: null, startsAt: null };
+  const nothing = {
+    cuts: [],
+    witness: null,
+    controllers,
+    array: arrayObstacleOf(world, id),
+    nodesShort: null,
+    startsAt: null,
+  };
   for (const node of world.clusters[id].nodes) {
     const { phase } = world.nodes[node];
     if (phase.kind === 'forming')

@@ -41,11 +41,12 @@ const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => ({
 
 /** No group changes its owner or starts anything until a lost node has been removed and quorum is decided. */
 const ofDecision = (world: ReadWorld, { cluster, owner, work }: Group): Blocker | null => {
-  const { phase, silences } = world.components[world.clusters[cluster].component!];
+  const { phase, silences, members } = world.components[world.clusters[cluster].component!];
   const nodes = [owner, work.kind === 'changingOwner' ? work.to : null];
   const silent = silences.find(({ node }) => nodes.includes(node));
   const deciding = {
     kind: 'deciding',
+    nodes: members.filter((node) => !silences.some((one) => one.node === node)).length,
     cluster,
     host: silent ? world.nodes[silent.node].host : null,
   } as const;
@@ -71,8 +72,9 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   if (state === 'Online') return { kind: 'unnoticed' };
   if (!wanted) return { kind: 'idle', why: vm.outage?.planned === false ? 'noAutoStart' : 'hostStopped' };
   if (isBusy(world, group)) return null;
-  const isWrong = owner !== null && obstacleOn(world, vm, owner.host) !== null;
-  return { kind: 'idle', why: isWrong ? 'wrongOwner' : 'failed' };
+  if (owner !== null && obstacleOn(world, vm, owner.host) !== null)
+    return { kind: 'wrongOwner', host: owner.host };
+  return { kind: 'idle', why: 'failed' };
 };
 
 /** What will still be in the way comes before what the cluster is busy with at the moment. */

@@ -4,7 +4,7 @@ import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { keptMB } from '../../domain/memory.ts';
 import type { PlanAction } from '../../domain/recovery-plan.ts';
 import { isActive } from '../../domain/vm-status.ts';
-import { resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { resourcesOf } from '../cluster/resource.ts';
 import { hostAbsence } from '../diagnosis/absence.ts';
 import { accepts } from '../diagnosis/accepts.ts';
 import { obstacleOn } from '../diagnosis/obstacles.ts';
@@ -12,7 +12,6 @@ import { diagnoseStopped } from '../diagnosis/stopped-cluster.ts';
 import { candidatesOf } from '../diagnosis/stopped-machine.ts';
 import { isController } from '../hardware/directory.ts';
 import { reachesGuest } from '../hardware/network.ts';
-import { processorsFit } from '../orders/live-checks.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 
@@ -61,18 +60,6 @@ const startOf = (world: ReadWorld, vm: Machine): PlanAction | null => {
   return { name: 'moveGroup', args: { group: vm.group, to } };
 };
 
-/** Moves a running virtual machine to a node on which users can reach it. */
-const moveOf = (world: ReadWorld, vm: Machine): PlanAction | null => {
-  if (vm.group === null) return null;
-  const together = vmsOf(world, vm.group).map((id) => world.vms[id]);
-  const fits = (host: HostId) =>
-    together.every((one) => reachesGuest(world, world.hosts[host], one)) &&
-    (vm.offlineAction !== 'save' || processorsFit(world, vm.id, host) === null) &&
-    obstacleOn(world, vm, host) === null;
-  const to = candidatesOf(world, vm).find(fits);
-  return to === undefined ? null : { name: 'moveGroup', args: { group: vm.group, to } };
-};
-
 const volumeOf = (
   world: ReadWorld,
   { obstacle }: Extract<Blocker, { kind: 'obstacle' }>,
@@ -89,13 +76,17 @@ export const actionFor = (world: ReadWorld, vm: Machine, blocker: Blocker): Plan
   switch (blocker.kind) {
     case 'idle':
       return blocker.why === 'paused' ? { name: 'resumeVm', args: { vm: vm.id } } : startOf(world, vm);
+    case 'wrongOwner':
+      return startOf(world, vm);
     case 'stopped':
       // It was not stopped on purpose when the plan began, or it would be left alone.
       return homesOf(world, vm).length === 0 ? null : startOf(world, vm);
     case 'guestHung':
       return { name: 'resetVm', args: { vm: vm.id } };
     case 'otherSubnet':
-      return moveOf(world, vm);
+      return blocker.homes.length === 0
+        ? null
+        : { name: 'moveGroup', args: { group: vm.group!, to: blocker.homes[0] } };
     case 'obstacle':
       return volumeOf(world, blocker);
     default:

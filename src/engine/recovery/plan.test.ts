@@ -58,7 +58,7 @@ describe('the recovery plan', () => {
     lab.after(7 * SECOND);
     expect(planOf(lab)).toMatchObject({
       texts: ['Turn on MD3000i'],
-      outlook: '16 virtual machines will not go down.',
+      outlook: 'The plan keeps 16 virtual machines from going down.',
     });
   });
 

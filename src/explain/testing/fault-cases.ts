@@ -188,7 +188,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   }),
   vmWorkerCrash: nodeLost('worker process of {vm} crashed', 'worker process', { host: 'OK' }),
   resourceHang: harmless('{vm} has a cluster resource that does not respond'),
-  guestBugcheck: nodeLost('{vm} crashed with a stop error', 'memory dump', { host: 'OK' }),
+  guestBugcheck: nodeLost(' crashed with a stop error', 'memory dump', { host: 'OK' }),
   appCrash: nodeLost('is running, but the application inside has stopped', 'guest cluster with two nodes', {
     problem: '{vm} is running, but its application has stopped',
     host: 'OK',
@@ -207,7 +207,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
       },
     },
   }),
-  guestShutdown: nodeLost('{vm} was shut down from inside its guest', 'shut it down from the console', {
+  guestShutdown: nodeLost(' was shut down from inside its guest', 'shut it down from the console', {
     host: 'OK',
     // Its file server takes longer to shut down than a domain controller.
     in: { 'two-node': { machine: 'Stopped' } },

@@ -105,7 +105,9 @@ describe('a failover', () => {
     runUntil(20_000);
     // The guests have booted after 72.5 s, and their applications need 30 s.
     expect(
-      region('What is happening').getByText(/kept quorum with 4 of 5 votes. Both .* in about 1 min 23 s/),
+      region('What is happening').getByText(
+        /^They .* in about 1 min 23 s. CLUSTER1 kept quorum with 4 of 5 votes/,
+      ),
     ).toBeTruthy();
     expect(region('Current problems').getAllByRole('listitem')[1].textContent).toMatch(
       /VM02 is booting on NODE\d1 min 23 s$/,

@@ -86,7 +86,7 @@ describe('why a VM was down', () => {
     killNode('NODE2');
     show();
     ask('VM02');
-    expect(await screen.findByText(/no longer receive heartbeats from NODE2.* At 08:00:05/)).toBeTruthy();
+    expect(await screen.findByText(/NODE2 will be considered down at 08:00:05/)).toBeTruthy();
     runUntil(5_200);
     expect(screen.getByText(/are checking quorum/)).toBeTruthy();
     runUntil(6_200);
@@ -110,7 +110,9 @@ describe('why a VM was down', () => {
     killNode('NODE2');
     runUntil(60_000);
     ask('VM02');
-    expect(await screen.findByText(/No possible owner can start VM02: NODE2 has no power/)).toBeTruthy();
+    expect(
+      await screen.findByText(/VM02 has no possible owner that is available: NODE2 has no power/),
+    ).toBeTruthy();
   });
 
   it('given a quick migration, then the gap was planned and the order that made it is the first cause', async () => {

@@ -20,7 +20,8 @@ describe('the diagnosis', () => {
   });
 
   it('given random histories, when it follows their frames, then it equals a new one, and changes nothing', () => {
-    for (const seed of seeds(sampleSize(30, 500))) {
+    // The first one ends with a repair that changes no record.
+    for (const seed of ['plan-127', ...seeds(sampleSize(30, 500))]) {
       const { scenario, journal, engine: played } = randomHistory(seed, PRODUCT_DATACENTERS);
       const engine = createEngine(scenario);
       const follow = createDiagnoser();

@@ -48,7 +48,11 @@ const keepIf = <Id>(ids: Set<Id>, id: Id, is: boolean): void => void (is ? ids.a
 export const createDiagnoser = (): Diagnoser => {
   let known: { vms: Set<VmId>; luns: Set<LunId> } | null = null;
   let last = HEALTHY;
+  let told = 0;
   return (world, changed) => {
+    // A repair may only remove its fault, which is an event but no changed record.
+    const hasNews = world.nextFact !== told;
+    told = world.nextFact;
     const isNew = changed === null || known === null;
     if (changed === null || known === null)
       known = { vms: new Set(unavailableIn(world)), luns: new Set(heldIn(world)) };
@@ -57,7 +61,7 @@ export const createDiagnoser = (): Diagnoser => {
     const clusters = troubledClusters(world);
     if (clusters.length + known.vms.size + known.luns.size === 0) return (last = HEALTHY);
     // Only a stopped cluster can depend on time alone: a domain controller outside may begin to respond.
-    const isStill = !isNew && Object.values(changed).every(({ length }) => length === 0);
+    const isStill = !isNew && !hasNews && Object.values(changed).every(({ length }) => length === 0);
     if (isStill && last.clusters.every(({ stop }) => stop === null)) return last;
     const next = forFrames(diagnoseAmong(world, { clusters, ...known }));
     return (last = same(last, next) ? last : next);

@@ -128,7 +128,7 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
       id,
       at,
       fault,
-      ...told('the network between {subject} and the rest of the cluster was cut', root, nameOf),
+      ...told('the network split, with {subject} on one side', root, nameOf),
     };
   if (root.kind === 'faultInjected' && isFault(fault))
     return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };

@@ -22,7 +22,15 @@ import { downIn, isLasting, isStuck, reasonsIn } from './down.ts';
 import { recoveringIn } from './machine-troubles.ts';
 import type { Outage } from './outage.ts';
 import { recoveryOf } from './recovery.ts';
-import { causesSentence, causesText, isSaid, mattering, repairedText, untold } from './trigger.ts';
+import {
+  causesSentence,
+  causesText,
+  isRepaired,
+  isSaid,
+  mattering,
+  repairedText,
+  untold,
+} from './trigger.ts';
 import { wordsOf } from './words.ts';
 
 /** The letters that fit into the first line of a window of 1280 px, and into the two lines below it. */
@@ -71,7 +79,8 @@ const plannedText = (down: readonly Vm[], isCounted: boolean, state: DatacenterS
   const who = isCounted
     ? `${formatCount(planned)} of the ${formatCount(vms - serving)} virtual machines`
     : formatQuantity(planned, 'other virtual machine');
-  return `${who} ${verbsFor(planned, {}).is} down on purpose.`;
+  const stopped = state.diagnosis.machines.flatMap((it) => (it.blocker.kind === 'stopped' ? it.vms : []));
+  return `${who} ${verbsFor(planned, {}).is} ${stopped.length === planned ? 'down on purpose' : 'in planned downtime'}.`;
 };
 
 const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) => {
@@ -95,7 +104,7 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
       leftMs < Infinity
         ? `${all} will be available again in about ${leftText(leftMs)}.`
         : isLeaving
-          ? 'The guest operating system is still shutting down.'
+          ? 'The shutdown has not finished yet.'
           : 'The time left is not known yet.',
       outage.quorum,
       plannedText(down, false, state),
@@ -187,7 +196,9 @@ const withReasons = ({ sentence: effect, detail }: Lines, outage: Outage | null,
   const all = mattering(outage?.causes ?? [], state);
   const causes = untold(all, state.diagnosis);
   const repaired = isStuck(state.diagnosis) ? repairedText(all, state.tables) : null;
-  const trigger = repaired ?? (causes.length === all.length ? causesSentence(all, nameOf) : '');
+  const isOver = isStuck(state.diagnosis) && all.some((cause) => isRepaired(cause, state.tables));
+  const isCurrent = causes.length === all.length && !isOver;
+  const trigger = repaired ?? (isCurrent ? causesSentence(all, nameOf) : '');
   const both = together(trigger, effect);
   if ((trigger !== '' && both.length <= LINE) || effect === '')
     return {

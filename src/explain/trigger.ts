@@ -37,7 +37,7 @@ export const causesText = (causes: readonly Cause[], nameOf: NameOf): string => 
     [...alike.values()].map((all) => {
       const [{ before, after }] = all;
       const names = [...new Set(all.map(({ name }) => name))].sort(compareTexts);
-      const who = `${before}${listed(names)}`;
+      const who = `${names.length > 1 ? before.replace(/(process|application|resource)(?= o[fn] $)/, (word) => (word === 'process' ? 'processes' : `${word}s`)) : before}${listed(names)}`;
       const isAgain = who !== '' && who === last;
       last = who;
       return `${isAgain ? 'then' : who}${before === '' && names.length > 1 ? inPlural(after) : after}`;
@@ -57,7 +57,7 @@ const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
   lunLost: ['is back', 'are back'],
 };
 
-const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
+export const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
   fault !== null &&
   FAULT_CATALOGUE[fault].heal !== null &&
   ![...faults.values()].some(({ because }) => because === id);

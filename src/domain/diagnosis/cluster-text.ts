@@ -27,8 +27,8 @@ const cutText = (fault: Fault, words: Words): string => {
       return `${nameOf(fault.host)} ${one.has} no link to ${networkPhrase(nameOf(fault.network))}`;
     case 'split':
       return fault.hosts.length === 1
-        ? `${namesOf(fault.hosts, words)} ${one.is} split off from the others`
-        : `the network between ${namesOf(fault.hosts, words)} and the rest of the cluster ${one.is} cut`;
+        ? `${namesOf(fault.hosts, words)} ${one.is} cut off by a network split`
+        : `${namesOf(fault.hosts, words)} ${two.is} on the other side of a network split`;
     case 'pairLoss':
       return `no traffic ${words.isPast ? 'got' : 'gets'} through between ${nameOf(fault.host)} and ${nameOf(fault.other)}`;
     case 'routeLoss':
@@ -112,7 +112,8 @@ const ofNetwork = (cluster: Stopped, words: Words): Explanation => {
       isCounted && `${who} ${v.has} only ${neededText(cluster, words)}.`,
       witnessText(cluster, words),
     ),
-    next: repairText(stop.cuts, words),
+    // With nodes absent, too, there are several ways back, and the recovery plan chooses one.
+    next: cluster.absent.some(({ why }) => why !== 'booting') ? '' : repairText(stop.cuts, words),
   };
 };
 
@@ -130,6 +131,8 @@ const countText = (cluster: Stopped, words: Words): string => {
 const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
   const more = sides.length > 0 || absent.some(({ why }) => why === 'booting') ? 'more node' : 'node';
+  if (sides.length === 0 && more === 'more node')
+    return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides those that are booting.`;
   return stop.nodesShort === 1
     ? `One ${more} is enough for quorum.`
     : `Quorum requires ${formatQuantity(stop.nodesShort, more)}.`;

@@ -58,8 +58,9 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
   const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
   return {
     reason: `${who} ${v.has} no possible owner that ${one.is} available: ${absentText(owners, context)}.`,
+    // While other owners are missing, too, the recovery plan knows what helps most.
     next:
-      paused.length === 0
+      paused.length === 0 || owners.some(({ why }) => why === 'cutOff')
         ? ''
         : `Resume ${paused.length === 1 ? namesOf(paused, context) : 'a paused node'}.`,
   };
@@ -68,7 +69,7 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
 const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Context): Explanation => {
   const { who, v, one, short, nameOf } = context;
   const after = startsWithHost
-    ? `${short === 'these virtual machines' ? 'They start' : `${short} starts`} with the host.`
+    ? `${v.it === 'it' ? short : 'They'} will start automatically when ${nameOf(host.host)} is back.`
     : `Start ${short} when ${nameOf(host.host)} is running again.`;
   return {
     reason: `${who} ${v.is} not highly available, so no other host ${one.can} take ${v.them} over, and ${absentText([host], context)}.`,

@@ -46,7 +46,7 @@ export const explainArray = ({ array, why }: Of<'array'>, words: Words): Explana
     case 'noReservations':
       return {
         reason: `${name} ${one.does} not support persistent reservations, so its LUNs ${one.cannot} move to another node.`,
-        next: 'Install firmware that supports them.',
+        next: '',
       };
   }
 };

@@ -19,7 +19,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
   nicFailure: 'Replace the adapter of {host} on {network}',
   networkDown: 'Repair the switch of {network}',
   partition: 'End the isolation of {host}',
-  split: 'Repair the network between {hosts} and the rest of the cluster',
+  split: 'Repair the network split that separates {hosts} from the rest of the cluster',
   trunkLoss: 'Repair the trunk at {host}',
   pairLoss: 'Reconnect {host} and {other}',
   routeLoss: 'Restore the route between {host} and {other} on {network}',

@@ -1,16 +1,17 @@
 /** What keeps a virtual machine from starting on a host: the checks of its disks, its configuration and the start itself. */
-import type { Obstacle, Obstructed, Stop, StorageObstacle } from '../../domain/diagnosis.ts';
+import type { Obstacle, Obstructed, StorageObstacle } from '../../domain/diagnosis.ts';
 import { pathsOf } from '../../domain/fabrics.ts';
-import type { ArrayId, ClusterId, HostId, LunId, NetworkId } from '../../domain/ids.ts';
+import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
 import { keptMB } from '../../domain/memory.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
-import { chainOf, hasPathTo, serves } from '../hardware/lun-access.ts';
+import { chainOf, hasPathTo } from '../hardware/lun-access.ts';
 import { canReserve } from '../hardware/lun.ts';
 import { accessOf, isShared } from '../hardware/shared-volume.ts';
 import { startFailure, type StartFailure } from '../hyperv/start-checks.ts';
 import { homeLun } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
+import { arrayObstacle } from './arrays.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -21,12 +22,6 @@ const networksToRepair = (world: ReadWorld, id: HostId): NetworkId[] => {
     host.nics.map((nic) => (nic.network === network && !nic.failed ? { ...nic, link: 'up' as const } : nic));
   const down = host.nics.flatMap(({ network }) => (network && world.networks[network].down ? [network] : []));
   return [...new Set(down)].filter((network) => pathsOf({ ...host, nics: withLink(network) }).up > 0);
-};
-
-const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
-  const array = world.arrays[id];
-  if (serves(array)) return null;
-  return { kind: 'array', array: id, why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController' };
 };
 
 /** Returns why a host has no path to a LUN, from the array outward; null if it has one. */
@@ -76,14 +71,6 @@ const ofFailure = (vm: Machine, { how, data }: StartFailure): Obstacle => {
     default:
       return { kind: 'savedState', why: how === 'vmStateUnreadable' ? 'corrupt' : 'otherProcessors' };
   }
-};
-
-/** Returns what keeps all nodes of a cluster from the disks of one of its arrays. */
-export const arrayObstacleOf = (world: ReadWorld, id: ClusterId): Stop['array'] => {
-  const arrays = new Set(
-    Object.values(world.luns).flatMap(({ cluster, array }) => (cluster === id ? [array] : [])),
-  );
-  return [...arrays].map((array) => arrayObstacle(world, array)).find(Boolean) ?? null;
 };
 
 export const obstacleOn = (world: ReadWorld, vm: Machine, host: HostId): Obstacle | null => {

@@ -10,7 +10,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { serviceAbsence } from './absence.ts';
-import { arrayObstacleOf } from './obstacles.ts';
+import { arrayObstacleOf } from './arrays.ts';
 import { cutsAmong, sidesAmong, witnessObstacle } from './sides.ts';
 
 const silenceOf = (world: ReadWorld, id: ClusterId, server: ReadWorld['servers'][string]) => {

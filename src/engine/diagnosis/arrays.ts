@@ -1,0 +1,19 @@
+/** Arrays that serve no host. */
+import type { Stop } from '../../domain/diagnosis.ts';
+import type { ArrayId, ClusterId } from '../../domain/ids.ts';
+import { serves } from '../hardware/lun-access.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
+  const array = world.arrays[id];
+  if (serves(array)) return null;
+  return { kind: 'array', array: id, why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController' };
+};
+
+/** Returns what keeps all nodes of a cluster from the disks of one of its arrays. */
+export const arrayObstacleOf = (world: ReadWorld, id: ClusterId): Stop['array'] => {
+  const arrays = new Set(
+    Object.values(world.luns).flatMap(({ cluster, array }) => (cluster === id ? [array] : [])),
+  );
+  return [...arrays].map((array) => arrayObstacle(world, array)).find(Boolean) ?? null;
+};

@@ -92,14 +92,17 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
   const isLeaving = down.every(
     ({ phase }) => phase.kind === 'running' && phase.guest.kind === 'shuttingDown',
   );
+  // The guest kept running.
+  const isApplication = outage.causes.length > 0 && outage.causes.every(({ fault }) => fault === 'appCrash');
   const all = down.length === 1 ? 'It' : 'They';
   const of = outage.back > 0 && down.length > 1 ? ` of ${formatCount(outage.hit.length)} affected` : '';
   const who =
     down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${of} virtual machines are`;
   return {
-    effect: isLeaving
-      ? `${who} unavailable.`
-      : `${who}${outage.back > 0 ? ' still' : ''} restarting${where}.`,
+    effect:
+      isLeaving || isApplication
+        ? `${who} unavailable.`
+        : `${who}${outage.back > 0 ? ' still' : ''} restarting${where}.`,
     outlook: sentences(
       leftMs < Infinity
         ? `${all} will be available again in about ${leftText(leftMs)}.`
@@ -116,7 +119,7 @@ const ofRestart = (down: readonly Vm[], outage: Outage, state: DatacenterState) 
 const reasonsText = (state: DatacenterState): string => {
   const [first, ...others] = reasonsIn(state);
   // A next step that several reasons share follows the last of them.
-  const texts = [first, ...others].flatMap(({ reason, next }) => [reason, next]);
+  const texts = [first, ...others].flatMap(({ reason, next }) => [...reason.split(/(?<=\.) /), next]);
   const all = sentences(...texts.filter((text, i) => !texts.includes(text, i + 1)));
   if (all.length <= DETAIL || others.length === 0) return all;
   return sentences(

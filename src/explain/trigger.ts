@@ -112,6 +112,7 @@ export const untold = (causes: readonly Cause[], { clusters, machines }: Diagnos
 
 const LEAVES: Partial<Record<FaultKind, string>> = {
   nodePowerLoss: 'no power',
+  partition: 'cut off',
   guestHang: 'hung',
   arrayDown: 'is off',
 };

@@ -167,7 +167,7 @@ const leftAloneText = (plan: RecoveryPlan): string => {
   const isTold = leftAlone.length > 0 && steps.some(({ fault }) => fault) && enoughText(plan) === '';
   return sentences(
     isTold && `The other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`} can wait.`,
-    keptDown.length > 0 && 'Virtual machines that were stopped on purpose stay down.',
+    keptDown.length > 0 && 'Other virtual machines that were stopped on purpose stay down.',
   );
 };
 

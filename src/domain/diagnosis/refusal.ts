@@ -3,12 +3,6 @@ import { formatQuantity } from '../../format/format.ts';
 import { votesIn, type Stopped } from '../diagnosis.ts';
 import type { Refusal } from '../refusals.ts';
 
-const NEXT = {
-  votes: 'Follow the recovery plan on the Overview, then try again.',
-  network: 'Restore the network between its nodes, then try again.',
-  time: 'Wait until the cluster has started, then try again.',
-};
-
 /** `cluster` is its name. */
 export const refusalOfStopped = (cluster: string, stopped: Stopped, field: string): Refusal => {
   const { total, need, stop } = stopped;
@@ -22,6 +16,6 @@ export const refusalOfStopped = (cluster: string, stopped: Stopped, field: strin
       : stop.lacks === 'time'
         ? 'has not started yet'
         : 'has no cluster network';
-  const facts = { cluster, votes, total, need, why, next: NEXT[stop.lacks] };
+  const facts = { cluster, votes, total, need, why };
   return { ok: false, because: 'no-quorum', field, facts };
 };

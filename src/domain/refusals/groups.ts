@@ -5,7 +5,7 @@ export const groupRefusals = {
   'no-quorum': {
     title: 'The cluster is down',
     reason: '{cluster} {why}.',
-    next: '{next}',
+    next: 'Use the recovery plan on the Overview to start the cluster, then try again.',
   },
   'no-directory-to-form': {
     title: 'No domain controller responds',

@@ -29,8 +29,7 @@ const stateOf = (group: Group, { resources }: Read) =>
 const withoutQuorum = (group: Group, { clusters }: Read): Refusal | null => {
   const cluster = clusters.get(group.cluster);
   if (!cluster || cluster.component !== null) return null;
-  const next = 'See the Overview for the reason and the recovery plan.';
-  return refuse('no-quorum', { cluster: cluster.name, why: 'is not running', next });
+  return refuse('no-quorum', { cluster: cluster.name, why: 'is not running' });
 };
 
 const TRANSIENT: ReadonlySet<Vm['phase']['kind']> = new Set(['starting', 'saving', 'restoring', 'stopping']);

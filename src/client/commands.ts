@@ -14,7 +14,7 @@ type Paired = { [N in CommandName]: { name: N; args: CommandArgs[N] } }[CommandN
 const partsOf = ({ name, args }: Paired): { params?: object; body?: object } => {
   if (name === 'injectFault') return { body: args.fault };
   const { on } = ACTIONS[name];
-  if (on === null) return {};
+  if (on === null) return name === 'healEverything' ? {} : { body: args };
   const fields: Record<string, unknown> = name === 'configureResource' ? flat(args) : args;
   const { [on]: id, ...body } = fields;
   return { params: { [on]: id }, body };

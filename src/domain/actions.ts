@@ -24,7 +24,7 @@ export type ObjectKind =
 type Action = {
   /** The kind of its object, which is also the name of the field that holds the object. */
   on: ObjectKind | null;
-  /** What follows the object in its path in the API. */
+  /** What follows the object in its path in the API. Without an object: its whole path, or null for that of the faults. */
   path: string | null;
   /** The label of its job. An action without a job takes effect at once. */
   job?: string;

@@ -89,7 +89,7 @@ const rowsOf = (state: DatacenterState): JobRow[] => {
   const nameOf = nameOfIn(tables);
   return [...tables.jobs.values()]
     .map((job) => {
-      const on = job.vm ?? job.group ?? job.guestCluster ?? job.host;
+      const on = job.vm ?? job.group ?? job.guestCluster ?? job.host ?? job.cluster ?? job.lun;
       const to = job.target === null ? '' : ` to ${nameOf(job.target)}`;
       const stepProgress = stepProgressOf(job, state);
       return {
@@ -98,7 +98,7 @@ const rowsOf = (state: DatacenterState): JobRow[] => {
         kind: job.kind,
         name: jobLabel(job.kind),
         state: job.state,
-        subject: on === null ? '' : `${nameOf(on)}${to}`,
+        subject: `${job.subject ?? (on === null ? '' : nameOf(on))}${to}`,
         vm: job.vm,
         group: job.group,
         host: job.host,

@@ -274,11 +274,10 @@ const done = { status: 200, schema: healedSchema } as const;
 
 const operationOf = (name: CommandName): Operation => {
   const { on, path } = actionOf(name);
-  // Only actions on faults have no object.
-  const [collection, tag] = PLACES[on ?? 'fault'];
+  const [collection, tag] = on === null && path !== null ? ['', 'Datacenter'] : PLACES[on ?? 'fault'];
   return operation({
     method: 'POST',
-    path: [collection, on && `{${on}}`, path].filter(Boolean).join('/'),
+    path: collection + (on === null ? '' : `/{${on}}`) + (path === null ? '' : `/${path}`),
     tag,
     params: on ? z.strictObject({ [on]: OBJECT_IDS[on] }) : nothing,
     body: nothing,

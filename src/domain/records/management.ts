@@ -1,7 +1,18 @@
 /** Jobs, and the faults that are in effect. */
 import type { Fault } from '../faults.ts';
 import type { Forecast } from '../forecast.ts';
-import type { FactId, FaultId, GroupId, GuestClusterId, HostId, JobId, MigrationId, VmId } from '../ids.ts';
+import type {
+  ClusterId,
+  FactId,
+  FaultId,
+  GroupId,
+  GuestClusterId,
+  HostId,
+  JobId,
+  LunId,
+  MigrationId,
+  VmId,
+} from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
 export type JobKind =
@@ -60,6 +71,10 @@ export type Job = {
   group: GroupId | null;
   guestCluster: GuestClusterId | null;
   host: HostId | null;
+  cluster: ClusterId | null;
+  lun: LunId | null;
+  /** What it acts on in words, where that has no id, such as a host group. */
+  subject: string | null;
   target: HostId | null;
   state: 'running' | 'completed' | 'failed' | 'canceled';
   startedAt: SimMs;

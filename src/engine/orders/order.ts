@@ -1,11 +1,11 @@
 /** What orders are made of: checks one after the other, a refusal, or acceptance with a job that does it. */
 import { jobLabel } from '../../domain/actions.ts';
-import type { GroupId, GuestClusterId, HostId, VmId } from '../../domain/ids.ts';
+import type { HostId } from '../../domain/ids.ts';
 import type { JobKind } from '../../domain/records/management.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { openJob } from '../vmm/job.ts';
+import { openJob, type JobOn } from '../vmm/job.ts';
 
 export type Check = Refusal | null;
 export type CommandRule<N extends CommandName> = (ctx: Ctx, args: Args<N>) => Reply<N>;
@@ -30,29 +30,35 @@ export const firstOf = (...checks: (() => Check)[]): Check => {
 export const knownHost = (world: ReadWorld, host: HostId, field: string): Check =>
   Object.hasOwn(world.hosts, host) ? null : refuse('unknown-host', field, { id: host });
 
-/** What a job is on: one thing, and where it is to go. */
-type On = { vm?: VmId; group?: GroupId; guestCluster?: GuestClusterId; host?: HostId; target?: HostId };
-
-const nameOf = (world: ReadWorld, { vm, group, guestCluster, host }: On): string => {
+const nameOf = (world: ReadWorld, { vm, group, guestCluster, host, cluster, lun }: JobOn): string => {
   if (vm !== undefined) return world.vms[vm].name;
   if (group !== undefined) return world.groups[group].name;
-  return guestCluster !== undefined ? world.guestClusters[guestCluster].name : world.hosts[host!].name;
+  if (guestCluster !== undefined) return world.guestClusters[guestCluster].name;
+  if (host !== undefined) return world.hosts[host].name;
+  return cluster !== undefined ? world.clusters[cluster].name : world.luns[lun!].name;
 };
 
-const subjectOf = (world: ReadWorld, on: On): string =>
-  on.target === undefined ? nameOf(world, on) : `${nameOf(world, on)} to ${world.hosts[on.target].name}`;
+const subjectOf = (world: ReadWorld, on: JobOn): string =>
+  (on.subject ?? nameOf(world, on)) + (on.target === undefined ? '' : ` to ${world.hosts[on.target].name}`);
 
 /** Says that an order was accepted, and opens its job. */
 export const accept = (
   ctx: Ctx,
   kind: JobKind,
-  on: On,
+  on: JobOn,
   /** In place of what its job is on. */
   subject?: string,
 ) => {
   const cause = ctx.tell(
     'ordered',
-    { vm: on.vm, group: on.group, guestCluster: on.guestCluster, host: on.host ?? on.target },
+    {
+      vm: on.vm,
+      group: on.group,
+      guestCluster: on.guestCluster,
+      host: on.host ?? on.target,
+      ...(on.cluster && { cluster: on.cluster }),
+      ...(on.lun && { lun: on.lun }),
+    },
     { data: { command: jobLabel(kind), subject: subject ?? subjectOf(ctx.world, on) } },
   );
   return { cause, job: openJob(ctx, kind, on, cause) };

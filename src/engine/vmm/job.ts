@@ -1,7 +1,7 @@
 /** Jobs as the console shows them: one per accepted order, with steps that follow the facts. */
 import { jobLabel } from '../../domain/actions.ts';
 import type { FactName } from '../../domain/facts.ts';
-import type { CauseId, GroupId, GuestClusterId, HostId, Ids, JobId, VmId } from '../../domain/ids.ts';
+import type { CauseId, HostId, Ids, JobId, VmId } from '../../domain/ids.ts';
 import type { Job, JobKind } from '../../domain/records/management.ts';
 import { vmsOf } from '../cluster/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
@@ -11,8 +11,11 @@ import { timingOf } from '../kernel/timing.ts';
 import type { World } from '../kernel/world.ts';
 import { newJob, newStep } from '../records/management.ts';
 
-/** The steps of a job, and the facts that end each of them. */
-const STEPS: Record<JobKind, readonly { name: string; endedBy: readonly FactName[] }[]> = {
+/**
+ * The steps of the jobs that follow facts, and the facts that end each step. Any other job is driven by its own rules, with
+ * `completeStep` and `endJob`.
+ */
+const STEPS: Partial<Record<JobKind, readonly { name: string; endedBy: readonly FactName[] }[]>> = {
   quickMigrate: [
     { name: 'Save the state of the virtual machine', endedBy: ['vmSaved'] },
     { name: 'Move its storage to the target', endedBy: ['vmRestoring'] },
@@ -140,16 +143,21 @@ const FAILED_ALONE: readonly FactName[] = [
   'vmStateUnfit',
 ];
 
-export const openJob = (
-  ctx: Ctx,
-  kind: JobKind,
-  on: { vm?: VmId; group?: GroupId; guestCluster?: GuestClusterId; host?: HostId; target?: HostId },
-  cause: CauseId,
-): JobId => {
+/** What a job acts on, and where that is to go. */
+export type JobOn = Pick<Ids, 'vm' | 'group' | 'guestCluster' | 'host' | 'cluster' | 'lun'> & {
+  target?: HostId;
+  /** The name of an object that has no id. */
+  subject?: string;
+  /** The steps of a job that is driven by its own rules; default: one, named like the job. */
+  steps?: readonly string[];
+};
+
+export const openJob = (ctx: Ctx, kind: JobKind, on: JobOn, cause: CauseId): JobId => {
   if (on.vm) stopWaiting(ctx, on.vm, cause);
   const id: JobId = `job:${ctx.newNumber('job')}`;
   const { now } = ctx.world;
-  const steps = STEPS[kind].map(({ name }, i) =>
+  const names = STEPS[kind]?.map(({ name }) => name) ?? on.steps ?? [jobLabel(kind)];
+  const steps = names.map((name, i) =>
     i === 0 ? newStep({ name, state: 'running', since: now }) : newStep({ name }),
   );
   ctx.add(
@@ -161,6 +169,9 @@ export const openJob = (
       group: on.group,
       guestCluster: on.guestCluster,
       host: on.host,
+      cluster: on.cluster,
+      lun: on.lun,
+      subject: on.subject,
       target: on.target,
       startedAt: now,
       steps,
@@ -216,7 +227,8 @@ export const jobsStop: Rule = (ctx, ids) => {
 /** Moves a job on by a fact; also called directly where an order is carried out at once. */
 export const follow = (ctx: Ctx, id: JobId, fact: FactName, cause: CauseId): void => {
   const job = ctx.world.jobs[id];
-  if (job.state !== 'running') return;
+  const steps = STEPS[job.kind];
+  if (job.state !== 'running' || steps === undefined) return;
   // A migration speaks for itself: what happens to its VM on the way is told by its own facts.
   const failed =
     job.kind === 'liveMigrate'
@@ -228,7 +240,7 @@ export const follow = (ctx: Ctx, id: JobId, fact: FactName, cause: CauseId): voi
           isElsewhere(ctx, job, fact);
   if (failed) return endJob(ctx, ctx.edit('jobs', id), 'failed', cause);
   const at = runningStep(job);
-  if (at >= 0 && STEPS[job.kind][at]?.endedBy.includes(fact)) endStep(ctx, ctx.edit('jobs', id), at, cause);
+  if (at >= 0 && steps[at]?.endedBy.includes(fact)) endStep(ctx, ctx.edit('jobs', id), at, cause);
 };
 
 type AsRead = ReadWorld['jobs'][string];
@@ -255,7 +267,7 @@ const endsBadly = ({ kind, group, guestCluster, host }: AsRead, fact: FactName):
 
 /** A move that ends on another node than it was to. */
 const isElsewhere = (ctx: Ctx, { kind, group, target }: AsRead, fact: FactName): boolean => {
-  if (kind !== 'moveGroup' || group === null || !STEPS.moveGroup[0].endedBy.includes(fact)) return false;
+  if (kind !== 'moveGroup' || group === null || !STEPS.moveGroup![0].endedBy.includes(fact)) return false;
   const { owner } = ctx.world.groups[group];
   return owner !== null && ctx.world.nodes[owner].host !== target;
 };
@@ -270,8 +282,14 @@ const endStep = (ctx: Ctx, job: Job, at: number, cause: CauseId): void => {
   if (next === undefined) return endJob(ctx, job, 'completed', cause);
   next.state = 'running';
   next.since = now;
-  if (STEPS[job.kind][at + 1].endedBy.length === 0)
+  if (STEPS[job.kind]?.[at + 1].endedBy.length === 0)
     ctx.after(timingOf(ctx.world).jobRefresh, 'vmm.jobRefreshed', { job: job.id }, { class: 9, cause });
+};
+
+/** Completes the running step of a job, and starts the next one. After the last step, the job is completed. */
+export const completeStep = (ctx: Ctx, id: JobId, cause: CauseId): void => {
+  const job = ctx.edit('jobs', id);
+  if (job.state === 'running') endStep(ctx, job, runningStep(job), cause);
 };
 
 /** Rule: the console has refreshed its record of the VM. */

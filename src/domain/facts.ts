@@ -6,6 +6,7 @@ import { quorumFacts } from './facts/quorum-facts.ts';
 import { groupFacts } from './facts/group-facts.ts';
 import { sharedVolumeFacts } from './facts/shared-volume-facts.ts';
 import { guestClusterFacts } from './facts/guest-cluster-facts.ts';
+import { lunFacts } from './facts/lun-facts.ts';
 import { managementFacts } from './facts/management-facts.ts';
 import { migrationFacts } from './facts/migration-facts.ts';
 import { virtualMachineFacts } from './facts/virtual-machine-facts.ts';
@@ -74,6 +75,7 @@ const facts = {
   ...groupFacts,
   ...directoryFacts,
   ...sharedVolumeFacts,
+  ...lunFacts,
   ...virtualMachineFacts,
   ...vmFileFacts,
   ...migrationFacts,

@@ -5,6 +5,7 @@ import { guestRefusals } from './refusals/guest-clusters.ts';
 import { hostRefusals } from './refusals/hosts.ts';
 import { memoryRefusals } from './refusals/memory.ts';
 import { storageRefusals } from './refusals/storage.ts';
+import { lunRefusals } from './refusals/luns.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
 import { vmFileRefusals } from './refusals/vm-files.ts';
 import { filled, type RefusalInfo } from './refusals/refusal-info.ts';
@@ -16,6 +17,7 @@ const refusals = {
   ...hostRefusals,
   ...memoryRefusals,
   ...storageRefusals,
+  ...lunRefusals,
   ...virtualMachineRefusals,
   ...vmFileRefusals,
 };

@@ -90,7 +90,10 @@ export type ScenarioArray = Omit<
   | 'rebuildLeftMs'
   | 'dataLost'
   | 'persistentReservations'
+  | 'capacityMB'
 > & {
+  /** Left out: it follows from the disks and the LUNs. */
+  capacityMB?: number;
   /** Left out: it takes them. */
   persistentReservations?: boolean;
   luns: ScenarioLun[];

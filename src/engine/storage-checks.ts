@@ -50,7 +50,10 @@ export const storageReached = (world: ReadWorld, id: GroupId, to: HostId): Check
     const { name, vms, witness } = world.luns[lun];
     if (witness) return refuse('lun-not-reached', { host, lun: name }, 'to');
     // The coordinator of a shared volume needs a path itself.
-    if (kind === 'csv') return filesMissing(world, host, lun, vms[0]);
+    if (kind !== 'csv') continue;
+    return vms.length > 0
+      ? filesMissing(world, host, lun, vms[0])
+      : refuse('array-not-reached', { host, what: name }, 'to');
   }
   return null;
 };

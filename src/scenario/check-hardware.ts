@@ -1,3 +1,4 @@
+import { allocatedMB } from '../domain/array-capacity.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';
@@ -135,6 +136,17 @@ const checkSas = (file: DatacenterFile, tell: Tell): void => {
   }
 };
 
+const checkCapacity = (file: DatacenterFile, tell: Tell): void =>
+  file.arrays.forEach(({ name, capacityMB = Infinity, luns }, i) => {
+    const neededMB = allocatedMB(luns);
+    if (neededMB > capacityMB)
+      tell(
+        ['arrays', i, 'capacityMB'],
+        `The LUNs of ${name} take ${neededMB} MB, but the array has only ${capacityMB} MB.`,
+        `Enter at least ${neededMB}, or remove this field.`,
+      );
+  });
+
 export const checkArrays = (file: DatacenterFile, tell: Tell): void => {
   unique(
     file.arrays.map(({ name }, i) => ({ name, path: ['arrays', i, 'name'] })),
@@ -143,6 +155,7 @@ export const checkArrays = (file: DatacenterFile, tell: Tell): void => {
   );
   checkReservations(file, tell);
   checkSas(file, tell);
+  checkCapacity(file, tell);
   const luns = file.arrays.flatMap((array, a) =>
     array.luns.map((lun, l) => ({ ...lun, path: ['arrays', a, 'luns', l] as const })),
   );

@@ -129,6 +129,12 @@ const array = z.strictObject({
     description: 'Maximum read throughput for all hosts together, MB/s',
   }),
   iops: whole(1, 10_000_000).meta({ description: 'Sustained random I/O operations per second' }),
+  capacityMB: whole(64, 262_144 * GIGANTIC_MB, 'MB')
+    .optional()
+    .meta({
+      description:
+        'Usable space for LUNs, MiB; default: that of the smallest disks with which a quarter of the array is free',
+    }),
   controllers: z
     .union([z.literal(1), z.literal(2)], { error: 'it must be 1 or 2' })
     .default(2)

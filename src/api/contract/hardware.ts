@@ -145,6 +145,7 @@ export const arraySchema = shows<StorageArray>()({
   writeMBs: z.number(),
   readMBs: z.number(),
   iops: z.number(),
+  capacityMB: z.number().meta({ description: 'Usable space for LUNs, in MiB' }),
   luns: z.array(lunId),
   down: z.boolean().meta({ description: 'The array does not respond' }),
   controllers: z.union([z.literal(1), z.literal(2)]),

@@ -169,6 +169,8 @@ export type StorageArray = {
   readMBs: number;
   /** Sustained random I/Os per second. */
   iops: number;
+  /** Usable space for LUNs, MiB. */
+  capacityMB: number;
   luns: LunId[];
   /** It answers nobody. */
   down: boolean;

@@ -1,4 +1,5 @@
 /** Hosts, arrays and their LUNs. */
+import { allocatedMB, usualCapacityMB } from '../../domain/array-capacity.ts';
 import { CONTROLLERS } from '../../domain/controllers.ts';
 import type { HostId, LunId } from '../../domain/ids.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -38,7 +39,8 @@ export const addHosts = (world: World, scenario: Scenario, names: Names): void =
 export const addArrays = (world: World, scenario: Scenario, names: Names): void => {
   for (const array of scenario.arrays) {
     const id = `array:${newNumber(world, 'array')}` as const;
-    const made = newArray({ ...array, id, luns: [] });
+    const capacityMB = array.capacityMB ?? usualCapacityMB(array, allocatedMB(array.luns));
+    const made = newArray({ ...array, id, capacityMB, luns: [] });
     world.arrays[id] = made;
     for (const [place, lun] of array.luns.entries()) {
       const lunId: LunId = `lun:${newNumber(world, 'lun')}`;

@@ -1,5 +1,5 @@
 /** Clustered disks that no service uses stand in a group of their own, Online on its owner (R-204). */
-import type { CauseId, ClusterId, GroupId, ResourceId } from '../../domain/ids.ts';
+import type { CauseId, ClusterId, GroupId, NodeId, ResourceId } from '../../domain/ids.ts';
 import { release, unmount } from '../hardware/lun.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newGroup } from '../records/groups.ts';
@@ -10,8 +10,7 @@ import { setState } from './resource.ts';
 export const storageGroup = (world: ReadWorld, cluster: ClusterId): GroupId | null =>
   world.clusters[cluster].groups.find((id) => world.groups[id].kind === 'storage') ?? null;
 
-const openStorage = (ctx: Ctx, id: ClusterId): GroupId => {
-  const { coreGroup } = ctx.world.clusters[id];
+export const openStorage = (ctx: Ctx, id: ClusterId, owner: NodeId | null): GroupId => {
   const group: GroupId = `group:${ctx.newNumber('group')}`;
   ctx.add(
     'groups',
@@ -20,7 +19,7 @@ const openStorage = (ctx: Ctx, id: ClusterId): GroupId => {
       cluster: id,
       kind: 'storage',
       name: 'Available Storage',
-      owner: ctx.world.groups[coreGroup].owner,
+      owner,
     }),
   );
   ctx.edit('clusters', id).groups.push(group);
@@ -53,7 +52,7 @@ export const takeDown = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
 export const toAvailableStorage = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
   const { lun, group: from, state } = ctx.world.resources[id];
   const { cluster } = ctx.world.groups[from];
-  const group = storageGroup(ctx.world, cluster) ?? openStorage(ctx, cluster);
+  const group = storageGroup(ctx.world, cluster) ?? openStorage(ctx, cluster, ctx.world.groups[from].owner);
   const { owner, stranded } = ctx.world.groups[group];
   const told = ctx.tell('diskAvailable', { lun: lun!, group }, { cause });
   const mountedBy = ctx.world.luns[lun!].mountedOn;

@@ -98,6 +98,7 @@ export const newArray = (given: Given<StorageArray, ArrayFields>): StorageArray 
   model: given.model,
   disks: given.disks,
   raid: given.raid,
+  capacityMB: given.capacityMB ?? 0,
 });
 
 export const newLun = (

@@ -36,6 +36,12 @@ export const BAD_HARDWARE: BadFile[] = [
     says: 'MD3000i has four SAS ports, enough for two hosts with two paths each or four hosts with one path each. No port is left for ALONE. Give each of up to four hosts a single storage port, or choose a fabric with switches: iSCSI or Fibre Channel.',
   },
   {
+    given: 'an array that is smaller than its LUNs',
+    changes: [['arrays[0].capacityMB', 64]],
+    field: 'arrays[0].capacityMB',
+    says: 'The LUNs of MD3000i take 124160 MB, but the array has only 64 MB. Enter at least 124160, or remove this field.',
+  },
+  {
     given: 'a LUN on the second of one controller',
     changes: [
       ['arrays[0].controllers', 1],

@@ -1,0 +1,56 @@
+/** Refusals of creating, presenting, extending and deleting LUNs. */
+import type { RefusalInfo } from './refusal-info.ts';
+
+export const lunRefusals = {
+  'no-array': {
+    title: 'No storage array',
+    reason: 'This datacenter has no storage array on which a LUN could be created.',
+    next: 'Add an array to the datacenter file.',
+  },
+  'lun-name-taken': {
+    title: 'The name is in use',
+    reason: 'There is already a LUN named {lun}.',
+    next: 'Enter another name, such as {free}.',
+  },
+  'array-full': {
+    title: 'Not enough space on the array',
+    reason: '{array} has {freeMB} MB that no LUN uses, but {needMB} MB are needed.',
+    next: 'Enter a smaller size, or delete a LUN that is no longer needed.',
+  },
+  'too-many-luns': {
+    title: 'Too many LUNs',
+    reason: '{array} already has {most} LUNs, the maximum for an array.',
+    next: 'Choose another array, or delete a LUN that is no longer needed.',
+  },
+  'volume-needs-r2': {
+    title: 'Cluster Shared Volumes need 2008 R2',
+    reason: '{cluster} runs Windows Server 2008, which has no Cluster Shared Volumes.',
+    next: 'Use a plain LUN for each virtual machine.',
+  },
+  'volume-needs-cluster': {
+    title: 'A shared volume needs a cluster',
+    reason: 'A shared volume is mounted by all nodes of a cluster, but no cluster was chosen.',
+    next: 'Choose a cluster, or use a plain LUN.',
+  },
+  'array-without-reservations': {
+    title: 'The array cannot be used by a cluster',
+    reason:
+      '{array} does not support SCSI-3 persistent reservations, which {cluster} needs to protect its disks.',
+    next: 'Choose another array, or update the firmware of {array}.',
+  },
+  'array-not-reached': {
+    title: 'The storage cannot be reached',
+    reason: '{host} cannot reach {what}.',
+    next: 'Check that {host} is on and that its storage paths work.',
+  },
+  'no-sas-port': {
+    title: 'No SAS port is left',
+    reason: '{array} has four SAS ports, and none is left for {host}.',
+    next: 'Choose another array, or a host that is already connected to {array}.',
+  },
+  'no-node-for-disk': {
+    title: 'No node can own the disk',
+    reason: 'No node of {cluster} is Up and staying in the cluster.',
+    next: 'Resume or start a node of {cluster} first.',
+  },
+} as const satisfies Record<string, RefusalInfo>;

@@ -1,0 +1,48 @@
+/** LUNs that are created while the datacenter runs, and the room that an array has for them. */
+import { allocatedMB } from '../../domain/array-capacity.ts';
+import { CONTROLLERS, otherController } from '../../domain/controllers.ts';
+import type { ArrayId, CauseId, LunId } from '../../domain/ids.ts';
+import { nameKey } from '../../domain/names.ts';
+import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { newLun } from '../records/hardware.ts';
+import { serves } from './lun-access.ts';
+
+export type NewLun = { name: string; array: ArrayId; sizeMB: number };
+
+/** The part of an array that no LUN takes, MiB. */
+export const unallocatedMB = (world: ReadWorld, id: ArrayId): number => {
+  const { capacityMB, luns } = world.arrays[id];
+  return Math.max(0, capacityMB - allocatedMB(luns.map((lun) => world.luns[lun])));
+};
+
+/** `wanted` if no LUN has this name, or else `wanted` with a number. Without it, the first free one of LUN01, LUN02 and so on. */
+export const freeLunName = (world: ReadWorld, wanted?: string): string => {
+  const taken = new Set(Object.values(world.luns).map(({ name }) => nameKey(name)));
+  const nameOf = (n: number): string => {
+    if (wanted === undefined) return `LUN${String(n).padStart(2, '0')}`;
+    return n === 1 ? wanted.slice(0, 63) : `${wanted.slice(0, 57)}-${n}`;
+  };
+  let n = 1;
+  while (taken.has(nameKey(nameOf(n)))) n += 1;
+  return nameOf(n);
+};
+
+/** The arrays that are best for a new LUN come first: those that respond, then those that have the most room. */
+export const arraysByRoom = (world: ReadWorld): ArrayId[] =>
+  Object.values(world.arrays)
+    .map((array) => ({ id: array.id, room: serves(array) ? unallocatedMB(world, array.id) : -1 }))
+    .sort((a, b) => b.room - a.room)
+    .map(({ id }) => id);
+
+/** Creates an empty LUN that is presented to no host. The controllers take turns, as they do for the LUNs of a file. */
+export const addLun = (ctx: Ctx, { name, array, sizeMB }: NewLun, cause: CauseId): LunId => {
+  const id: LunId = `lun:${ctx.newNumber('lun')}`;
+  const { luns, controllers, controllersOut } = ctx.edit('arrays', array);
+  const preferredController = CONTROLLERS[luns.length % controllers];
+  const isOut = controllersOut.includes(preferredController);
+  const controller = isOut ? otherController(preferredController) : preferredController;
+  ctx.add('luns', newLun({ id, name, array, sizeMB, controller, preferredController, letter: null }));
+  luns.push(id);
+  ctx.tell('lunCreated', { lun: id, array }, { data: { megabytes: sizeMB }, cause });
+  return id;
+};

@@ -18,6 +18,7 @@ export type ObjectKind =
   | 'guestCluster'
   | 'lun'
   | 'array'
+  | 'libraryItem'
   | 'fault'
   | 'job';
 

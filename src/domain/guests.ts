@@ -27,6 +27,8 @@ export type GuestProfile = {
   maxVcpus: number;
   /** It gives memory back, and takes more, while it runs: one of those that Dynamic Memory is supported with. */
   dynamicMemory: boolean;
+  /** Disk space of a fresh installation, MiB; our assumption. */
+  installedMB: number;
 };
 
 export const GUESTS: Record<GuestKey, GuestProfile> = {
@@ -39,6 +41,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 15_000,
     maxVcpus: 1,
     dynamicMemory: false,
+    installedMB: 1_536,
   },
   'windows-xp': {
     label: 'Windows XP Professional SP3',
@@ -49,6 +52,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 12_000,
     maxVcpus: 2,
     dynamicMemory: false,
+    installedMB: 2_048,
   },
   'windows-vista': {
     label: 'Windows Vista SP1',
@@ -59,6 +63,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 20_000,
     maxVcpus: 2,
     dynamicMemory: false,
+    installedMB: 10_240,
   },
   'windows-2003-r2': {
     label: 'Windows Server 2003 R2 SP2',
@@ -69,6 +74,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 20_000,
     maxVcpus: 2,
     dynamicMemory: true,
+    installedMB: 3_072,
   },
   'windows-2008-full': {
     label: 'Windows Server 2008 (Full)',
@@ -79,6 +85,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 25_000,
     maxVcpus: 4,
     dynamicMemory: true,
+    installedMB: 9_216,
   },
   'windows-2008-core': {
     label: 'Windows Server 2008 (Server Core)',
@@ -89,6 +96,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 15_000,
     maxVcpus: 4,
     dynamicMemory: true,
+    installedMB: 3_072,
   },
   'sles-10': {
     label: 'SUSE Linux Enterprise Server 10',
@@ -99,6 +107,7 @@ export const GUESTS: Record<GuestKey, GuestProfile> = {
     shutdownMs: 20_000,
     maxVcpus: 1,
     dynamicMemory: false,
+    installedMB: 3_072,
   },
 };
 

@@ -14,6 +14,7 @@ export type ResourceId = `resource:${number}`;
 export type VmId = `vm:${number}`;
 export type GuestClusterId = `guestCluster:${number}`;
 export type FlowId = `flow:${number}`;
+export type LibraryItemId = `libraryItem:${number}`;
 export type MigrationId = `migration:${number}`;
 export type JobId = `job:${number}`;
 export type FaultId = `fault:${number}`;
@@ -36,6 +37,7 @@ export type AnyId =
   | ResourceId
   | VmId
   | GuestClusterId
+  | LibraryItemId
   | FlowId
   | MigrationId
   | JobId
@@ -55,6 +57,7 @@ export type Ids = {
   resource?: ResourceId;
   vm?: VmId;
   guestCluster?: GuestClusterId;
+  libraryItem?: LibraryItemId;
   flow?: FlowId;
   migration?: MigrationId;
   job?: JobId;

@@ -6,6 +6,7 @@ import type { GuestCluster } from './guest-clusters.ts';
 import type { Cluster, Component, Node } from './records/failover-cluster.ts';
 import type { Group, Resource } from './records/groups.ts';
 import type { Host, Lun, Network, Server, StorageArray } from './records/hardware.ts';
+import type { LibraryItem } from './records/library.ts';
 import type { ActiveFault, Job } from './records/management.ts';
 import type { Flow, Migration, Vm } from './records/virtual-machines.ts';
 
@@ -27,6 +28,7 @@ export type Entities = {
   jobs: Job;
   faults: ActiveFault;
   servers: Server;
+  library: LibraryItem;
 };
 export type Kind = keyof Entities;
 export type EntityOf<K extends Kind> = Entities[K];
@@ -49,4 +51,5 @@ export const KINDS: readonly Kind[] = [
   'jobs',
   'faults',
   'servers',
+  'library',
 ];

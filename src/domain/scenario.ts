@@ -25,6 +25,7 @@ import type {
   StorageArray,
   VolumeKind,
 } from './records/hardware.ts';
+import type { ScenarioLibraryItem } from './records/library.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
 import type { MpioPolicy } from './mpio.ts';
 import type { PowerPlan } from './power.ts';
@@ -311,6 +312,8 @@ export type Scenario = {
   guestClusters?: ScenarioGuestCluster[];
   /** Left out: one computer outside that is both, and always there. */
   servers?: ScenarioServer[];
+  /** Besides the usual items. */
+  library?: ScenarioLibraryItem[];
   orders: ScenarioOrder[];
   randomFaults: ScenarioRandomFault[];
   expect: ScenarioExpectation[];

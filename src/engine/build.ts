@@ -10,6 +10,7 @@ import { awaitWindows } from './build/failback.ts';
 import { addGuestCluster } from './build/guest-clusters.ts';
 import { awaitGrowth } from './build/growth.ts';
 import { addArrays, addHosts } from './build/hardware.ts';
+import { addLibrary } from './build/library.ts';
 import { fitMemoryFiles } from './build/memory-files.ts';
 import { found, newNumber, type Names } from './build/names.ts';
 import { addServers } from './build/servers.ts';
@@ -71,6 +72,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   for (const vm of scenario.vms) addVm(world, vm, names, leaders.get(vm.name)!);
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
+  addLibrary(world, scenario.library);
   startSeries(world);
   awaitWindows(world);
   awaitGrowth(world);

@@ -21,6 +21,7 @@ export const named = <
     | 'arrays'
     | 'resources'
     | 'guestClusters'
+    | 'library'
     | 'servers',
 >(
   world: World,

@@ -87,13 +87,14 @@ const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: T
 };
 
 const TARGETS: Record<
-  TargetKind | 'guestCluster',
+  TargetKind | 'guestCluster' | 'libraryItem',
   { of: (index: Index) => ReadonlyMap<string, unknown>; what: string }
 > = {
   host: { of: (index) => index.hosts, what: 'host' },
   network: { of: (index) => index.networks, what: 'network' },
   lun: { of: (index) => index.luns, what: 'LUN' },
   array: { of: (index) => index.arrays, what: 'array' },
+  libraryItem: { of: (index) => index.library, what: 'library item' },
   vm: { of: (index) => index.vms, what: 'virtual machine' },
   cluster: { of: (index) => index.clusters, what: 'cluster' },
   server: { of: (index) => index.servers, what: 'server' },

@@ -1,5 +1,6 @@
 /** Checks what a schema cannot express: unique and defined names, enough capacity, and a possible initial state. */
 import { rootFinder } from '../domain/drive-letters.ts';
+import { USUAL_LIBRARY } from '../domain/library.ts';
 import { volumeName } from '../domain/lun-sharing.ts';
 import type { DatacenterFile } from './file-schema.ts';
 import { checkClusters } from './check-clusters.ts';
@@ -8,6 +9,7 @@ import { checkOrders, checkRandomFaults } from './check-orders.ts';
 import { checkArrays, checkHosts, checkNetworks } from './check-hardware.ts';
 import { checkGuestClusters } from './check-guest-clusters.ts';
 import { checkServers } from './check-servers.ts';
+import { checkLibrary } from './check-library.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkVms } from './check-vms.ts';
 import { checkVolumes } from './check-volumes.ts';
@@ -25,6 +27,7 @@ export type Index = {
   vms: Map<string, DatacenterFile['vms'][number]>;
   guestClusters: Map<string, DatacenterFile['guestClusters'][number]>;
   servers: Map<string, DatacenterFile['servers'][number]>;
+  library: Map<string, { name: string }>;
   clusterOf: Map<string, string>;
   witnesses: Map<string, string>;
   /** The groups of Cluster Shared Volumes. */
@@ -65,6 +68,7 @@ export const indexOf = (file: DatacenterFile): Index => {
     vms: byName(file.vms),
     guestClusters: byName(file.guestClusters),
     servers: byName(file.servers),
+    library: byName([...(file.library ?? []), ...USUAL_LIBRARY]),
     clusterOf: new Map(
       file.clusters.toReversed().flatMap(({ name, nodes }) => nodes.map((node) => [node, name] as const)),
     ),
@@ -92,6 +96,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkVms(file, index, tell);
   checkGuestClusters(file, index, tell);
   checkServers(file, index, tell);
+  checkLibrary(file, tell);
   checkOrders(file, index, tell);
   checkRandomFaults(file, index, tell);
   checkExpectations(file, index, tell);

@@ -7,6 +7,7 @@ import { MPIO_POLICIES } from '../domain/mpio.ts';
 import { POWER_PLANS } from '../domain/power.ts';
 import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/guest-clusters.ts';
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
+import { libraryItem } from './library-schema.ts';
 import { LIMITS } from './limits.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
@@ -392,6 +393,10 @@ export const datacenterFile = z.strictObject({
       description:
         'Domain controllers and DNS servers; default: one separate computer that is both and always available',
     }),
+  library: list(libraryItem, LIMITS.library).optional().meta({
+    description:
+      'Templates, profiles, disks, ISO images and stored virtual machines, besides those that every datacenter has',
+  }),
   orders: list(order, LIMITS.orders).default([]).meta({ description: 'Actions that start at a given time' }),
   randomFaults: list(randomFault, LIMITS.randomFaults)
     .default([])

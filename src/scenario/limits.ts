@@ -16,6 +16,7 @@ export const LIMITS = {
   networks: 32,
   guestClusters: 64,
   servers: 64,
+  library: 1_000,
   orders: 10_000,
   randomFaults: 100,
   expectations: 10_000,

@@ -88,6 +88,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
     quorumModel: quorumModel ?? usualModel(cluster),
   })),
   servers: file.servers.map(({ reachableAt, ...server }) => ({ ...server, reachableAtMs: reachableAt })),
+  ...(file.library && { library: file.library }),
   orders: file.orders.map(toOrder),
   randomFaults: file.randomFaults.map(
     ({ fault, on = null, perYear, repair = 0, spread, from, ...fields }) => ({

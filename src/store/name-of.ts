@@ -18,6 +18,7 @@ const TABLE_OF: Record<string, Kind | undefined> = {
   resource: 'resources',
   vm: 'vms',
   guestCluster: 'guestClusters',
+  libraryItem: 'library',
   flow: 'flows',
   migration: 'migrations',
   job: 'jobs',

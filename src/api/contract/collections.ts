@@ -10,6 +10,7 @@ import {
   guestClusterId,
   hostId,
   jobId,
+  libraryItemId,
   lunId,
   migrationId,
   networkId,
@@ -20,6 +21,7 @@ import {
 } from './ids.ts';
 import { activeFaultSchema, jobSchema } from './management.ts';
 import { guestClusterSchema } from './guest-cluster.ts';
+import { libraryItemSchema } from './library.ts';
 import { z } from './schema.ts';
 import { migrationSchema, vmSchema } from './virtual-machine.ts';
 
@@ -193,6 +195,15 @@ export const COLLECTIONS: { readonly [K in CollectionKind]: Collection<K> } = {
     id: faultId,
     item: activeFaultSchema,
     fields: ['id', 'fault.kind', 'fault.host', 'since'],
+  },
+  library: {
+    path: '/library',
+    tag: 'Library',
+    one: 'libraryItem',
+    what: 'library item',
+    id: libraryItemId,
+    item: libraryItemSchema,
+    fields: ['id', 'name', 'kind', 'system.guest', 'filesMB'],
   },
   servers: {
     path: '/servers',

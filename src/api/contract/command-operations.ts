@@ -264,6 +264,7 @@ const PLACES: Record<ObjectKind, readonly [path: string, tag: string]> = {
   resource: ['/resources', 'Clusters'],
   lun: ['/storage/luns', 'Storage'],
   array: ['/arrays', 'Storage'],
+  libraryItem: ['/library', 'Library'],
   fault: ['/faults', 'Faults'],
   job: ['/jobs', 'Jobs'],
 };

@@ -11,6 +11,7 @@ import type {
   GuestClusterId,
   HostId,
   JobId,
+  LibraryItemId,
   LunId,
   MigrationId,
   NetworkId,
@@ -41,6 +42,7 @@ export const groupId = idOf<GroupId>('group', 'a clustered service or applicatio
 export const resourceId = idOf<ResourceId>('resource', 'a cluster resource');
 export const vmId = idOf<VmId>('vm', 'a virtual machine');
 export const guestClusterId = idOf<GuestClusterId>('guestCluster', 'a guest cluster');
+export const libraryItemId = idOf<LibraryItemId>('libraryItem', 'a library item');
 export const flowId = idOf<FlowId>('flow', 'a transfer');
 export const migrationId = idOf<MigrationId>('migration', 'a migration');
 export const jobId = idOf<JobId>('job', 'a job');
@@ -57,6 +59,7 @@ export const OBJECT_IDS = {
   guestCluster: guestClusterId,
   lun: lunId,
   array: arrayId,
+  libraryItem: libraryItemId,
   fault: faultId,
   job: jobId,
 } satisfies Record<ObjectKind, z.ZodType>;

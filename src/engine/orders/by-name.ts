@@ -28,6 +28,7 @@ const TABLES = {
   network: 'networks',
   lun: 'luns',
   array: 'arrays',
+  libraryItem: 'library',
   vm: 'vms',
   cluster: 'clusters',
   server: 'servers',

@@ -58,7 +58,8 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   nextId: world.nextId,
   ordinals: world.ordinals,
   records: Object.fromEntries(
-    KINDS.map((kind) => [kind, Object.values(world[kind])]),
+    // Version 11 lacks the tables that were added since.
+    KINDS.map((kind) => [kind, Object.values(world[kind] ?? {})]),
   ) as StoredWorld['records'],
   links: Object.entries(world.links).map(([id, link]) => ({ id, ...link })),
   spareFlows: world.spareFlows,

@@ -11,6 +11,7 @@ import { newCluster, newComponent, newNode } from '../records/clusters.ts';
 import { newGroup, newResource } from '../records/groups.ts';
 import { newGuestCluster, newGuestMember } from '../records/guest-clusters.ts';
 import { newArray, newHost, newLun, newNetwork, newNic, newServer } from '../records/hardware.ts';
+import { newLibraryItem } from '../records/library.ts';
 import { newFault, newJob, newStep } from '../records/management.ts';
 import { newCheckpoint, newDisk, newMigration, newOutage, newVm } from '../records/virtual-machines.ts';
 
@@ -43,6 +44,7 @@ const COMPLETE: { [K in Kind]: (stored: Entities[K]) => Entities[K] } = {
   jobs: (job) => newJob({ ...job, steps: job.steps.map(newStep) }),
   faults: newFault,
   servers: newServer,
+  library: newLibraryItem,
 };
 
 /** `start`: the datacenter at its beginning, as today's engine builds it from the same file; null: nothing is missing. */

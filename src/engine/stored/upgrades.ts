@@ -5,6 +5,7 @@
 import { guestSubnets } from '../../domain/adapters.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
+import { libraryOf } from '../build/library.ts';
 import { chainOf, factOf, historyOf, type History } from '../kernel/history.ts';
 import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import type { Due, World } from '../kernel/world.ts';
@@ -77,11 +78,19 @@ const fromVersion15 = (state: StoredWorld): StoredWorld => {
   return { ...state, records: { ...records, vms } };
 };
 
+/** There was no library, and no file could name one. */
+const fromVersion17 = (state: StoredWorld): StoredWorld => {
+  const library = libraryOf();
+  const nextId = { ...state.nextId, libraryItem: library.length };
+  return { ...state, nextId, records: { ...state.records, library } };
+};
+
 /** From the version that is its key to the next one; each takes what that version stored. */
 const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   11: fromVersion11,
   12: fromVersion12,
   15: fromVersion15,
+  17: fromVersion17,
 };
 
 /** What pending entries, flows and the history call by a name that is another one today: the old one, then the new one. */

@@ -1,0 +1,39 @@
+/** The library at the start: the usual items, then those of the file. */
+import { GUESTS, type GuestKey } from '../../domain/guests.ts';
+import { USUAL_DISK_MB, USUAL_LIBRARY } from '../../domain/library.ts';
+import { nameKey } from '../../domain/names.ts';
+import type { LibraryDisk, LibraryItem, ScenarioLibraryItem } from '../../domain/records/library.ts';
+import type { World } from '../kernel/world.ts';
+import { newLibraryItem } from '../records/library.ts';
+
+/** A disk with a fresh installation of a guest, unless the size of its file is given. */
+export const installedDisk = (
+  guest: GuestKey,
+  {
+    diskType: type = 'dynamic',
+    diskMB: sizeMB = USUAL_DISK_MB,
+    fileMB = GUESTS[guest].installedMB,
+  }: Pick<ScenarioLibraryItem, 'diskType' | 'diskMB' | 'fileMB'>,
+): LibraryDisk => ({ type, sizeMB, usedMB: type === 'fixed' ? sizeMB : Math.min(sizeMB, fileMB) });
+
+const itemOf = (item: ScenarioLibraryItem, i: number): LibraryItem => {
+  const { kind, guest, app = 'none', ramMB, vcpus = 1, highlyAvailable = true } = item;
+  return newLibraryItem({
+    ...item,
+    id: `libraryItem:${i + 1}`,
+    hardware: ramMB === undefined ? null : { ramMB, vcpus, highlyAvailable },
+    system: guest && { guest, app },
+    disks: guest && kind !== 'guestProfile' ? [installedDisk(guest, item)] : [],
+    filesMB: kind === 'iso' ? item.fileMB : null,
+  });
+};
+
+/** An item of the file takes the place of the usual one with the same name. */
+export const libraryOf = (own: readonly ScenarioLibraryItem[] = []): LibraryItem[] =>
+  [...new Map([...USUAL_LIBRARY, ...own].map((item) => [nameKey(item.name), item])).values()].map(itemOf);
+
+export const addLibrary = (world: World, own?: readonly ScenarioLibraryItem[]): void => {
+  const items = libraryOf(own);
+  for (const item of items) world.library[item.id] = item;
+  world.nextId.libraryItem = items.length;
+};

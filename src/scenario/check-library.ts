@@ -1,0 +1,29 @@
+import { GUESTS } from '../domain/guests.ts';
+import { counted } from '../domain/listed.ts';
+import { unique } from './check-names.ts';
+import type { Tell } from './check.ts';
+import type { DatacenterFile } from './file-schema.ts';
+
+export const checkLibrary = ({ library = [] }: DatacenterFile, tell: Tell): void => {
+  unique(
+    library.map(({ name }, i) => ({ name, path: ['library', i, 'name'] })),
+    'library item',
+    tell,
+  );
+  library.forEach((item, i) => {
+    if ('vcpus' in item && 'guest' in item && item.vcpus > GUESTS[item.guest].maxVcpus) {
+      const { label, maxVcpus } = GUESTS[item.guest];
+      tell(
+        ['library', i, 'vcpus'],
+        `${label} supports at most ${counted(maxVcpus, 'virtual processor')}.`,
+        `Enter at most ${maxVcpus}.`,
+      );
+    }
+    if ('diskMB' in item && (item.fileMB ?? 0) > item.diskMB)
+      tell(
+        ['library', i, 'fileMB'],
+        `The file has ${item.fileMB} MB, but the disk holds only ${item.diskMB} MB.`,
+        `Enter ${item.diskMB} or less, or increase "diskMB".`,
+      );
+  });
+};

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
 import { FACTS } from '../../src/domain/facts.ts';
 import { RENAMED } from '../../src/engine/stored/upgrades.ts';
+import { laterRules } from '../../src/engine/later.ts';
 import { wiring } from '../../src/engine/wiring.ts';
 
 /** `Vm.disks` and the like, to a type. */
@@ -151,7 +152,10 @@ export const shapeOf = (
 };
 
 /** What is stored by name, and has to be found under it in every later version. */
-const names = { rules: Object.keys(wiring.rules).toSorted(), facts: Object.keys(FACTS).toSorted() };
+const names = {
+  rules: Object.keys({ ...wiring.rules, ...laterRules }).toSorted(),
+  facts: Object.keys(FACTS).toSorted(),
+};
 type Names = typeof names;
 
 /** What is kept beside the source, to compare with. */

@@ -46,20 +46,18 @@ export const step = (world: World, nextAt: Engine['nextAt'], runUntil: Engine['r
   return true;
 };
 
-/** An engine on a world, which is its own from here on. `orders` is asked for when the first order comes. */
-export const engineOn = (
-  world: World,
-  wires: Wiring,
-  orders: () => CommandRules,
-  chance?: Chance,
-): Engine => {
+/** What an engine does not need before its first action. */
+export type Later = { commands: CommandRules; rules: Wiring['rules'] };
+
+/** An engine on a world, which is its own from here on. `later` is asked for when the first order comes. */
+export const engineOn = (world: World, wires: Wiring, later: () => Later, chance?: Chance): Engine => {
   invariant(world.version === WORLD_VERSION, 'a world of this version of the engine');
-  const kernel = createKernel(world, wires, chance);
+  const kernel = createKernel(world, wires, () => later().rules, chance);
   const nextAt = () => firstAt(world.queue);
   return {
     world,
     order: <N extends CommandName>(name: N, args: Args<N>) => {
-      const rule = orders()[name] as CommandRule<N>;
+      const rule = later().commands[name] as CommandRule<N>;
       const reply = kernel.as(0, (ctx) => rule(ctx, args));
       if (reply.ok) kernel.settle();
       return reply;

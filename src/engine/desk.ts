@@ -1,5 +1,5 @@
 /** What the engine needs only when somebody asks or orders, or wants to know whether all is sound. */
-export { commandRules } from './commands.ts';
+export { later } from './later.ts';
 export { createDiagnoser } from './diagnosis/diagnose.ts';
 export { checkInvariants } from './invariants.ts';
 export { optimizeWorld } from './kernel/optimize-world.ts';

@@ -1,17 +1,17 @@
 /** Engines with all that can be ordered, for whoever needs no part later than the others. */
 import type { Scenario } from '../domain/scenario.ts';
 import { buildWorld } from './build.ts';
-import { commandRules } from './commands.ts';
 import { engineOn, type Engine } from './core.ts';
 import { optimizeWorld } from './kernel/optimize-world.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import type { World } from './kernel/world.ts';
+import { later } from './later.ts';
 import { readWorld } from './stored/read.ts';
 import { wiring } from './wiring.ts';
 
 export { everything, type Engine } from './core.ts';
 
-const orders = () => commandRules;
+const orders = () => later;
 
 /** A datacenter at t = 0. The scenario is checked already. `wires` lets a test override rules. */
 export const createEngine = (scenario: Scenario, options: { seed?: string; wires?: Wiring } = {}): Engine =>

@@ -1,7 +1,7 @@
 /** Dynamic Memory where machines are kept, moved and looked at. */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../domain/scenario.ts';
-import { commandRules } from './commands.ts';
+import { later } from './later.ts';
 import { engineOn } from './core.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { assignedMB } from './hyperv/memory.ts';
@@ -105,7 +105,7 @@ describe('the memory file', () => {
 
   it('given a machine that version 15 stored, then its memory is not limited by its file until its next cold start', () => {
     const stored = { ...storedForm(opened().world), version: 15 };
-    const engine = engineOn(readWorld(stored, null), wiring, () => commandRules);
+    const engine = engineOn(readWorld(stored, null), wiring, () => later);
     const seen = () => [assignedMB(engine.world, vm), engine.world.vms[vm]!.memoryFileMB];
     expect(seen()).toEqual([2_400, null]);
     for (const order of ['turnOffVm', 'startVm'] as const) {

@@ -32,7 +32,7 @@ const there = (): typeof Desk => {
   return desk;
 };
 
-const orders = () => there().commandRules;
+const orders = () => there().later;
 
 export const partsLater: EngineParts = {
   ready,

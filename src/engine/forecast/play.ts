@@ -6,11 +6,11 @@ import type { Fact } from '../../domain/facts.ts';
 import type { Span } from '../../domain/forecast.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR } from '../../domain/units.ts';
-import { commandRules } from '../commands.ts';
 import { engineOn, type Engine } from '../core.ts';
 import type { Chance } from '../kernel/kernel.ts';
 import { lazyCopy } from '../kernel/lazy-copy.ts';
 import type { World } from '../kernel/world.ts';
+import { later } from '../later.ts';
 import { wiring } from '../wiring.ts';
 import { concerning } from './bystanders.ts';
 
@@ -43,7 +43,7 @@ export const playOnce = <T>(
   isConcerned: ReturnType<typeof concerning>,
   chance?: Chance,
 ): Played<T> | null => {
-  const engine = engineOn(lazyCopy(world, isConcerned), wiring, () => commandRules, chance);
+  const engine = engineOn(lazyCopy(world, isConcerned), wiring, () => later, chance);
   const until = world.now + limits.ms;
   const lastSeq = world.nextSeq + limits.work;
   const started = start(engine);

@@ -59,7 +59,13 @@ export const placeIn = (world: World): Place => {
   };
 };
 
-export const createKernel = (world: World, wiring: Wiring, chance: Chance = keyed): Kernel => {
+/** `laterRules` is asked for a rule that the wiring lacks. */
+export const createKernel = (
+  world: World,
+  wiring: Wiring,
+  laterRules: () => Wiring['rules'],
+  chance: Chance = keyed,
+): Kernel => {
   const changeSets = newChangeSets(world);
   /** What is told from here on has not been taken yet; what of it the history was about to lose lies in `putAside`. */
   let toldFrom = world.nextFact;
@@ -201,7 +207,7 @@ export const createKernel = (world: World, wiring: Wiring, chance: Chance = keye
   };
 
   const carryOut = (name: string, ids: Ids, why: CauseId): void => {
-    const rule = rules.get(name);
+    const rule: Rule | undefined = rules.get(name) ?? laterRules()[name];
     if (rule === undefined) invariant(false, `no rule is called ${name}`);
     const { cause } = ctx;
     ctx.cause = why;

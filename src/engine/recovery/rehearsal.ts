@@ -3,7 +3,7 @@ import type { VmId } from '../../domain/ids.ts';
 import type { PlanAction, PlanStep } from '../../domain/recovery-plan.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import { commandRules } from '../commands.ts';
+import { later } from '../later.ts';
 import { engineOn, type Engine } from '../core.ts';
 import { unavailableIn } from '../diagnosis/diagnose.ts';
 import { copy } from '../kernel/copy.ts';
@@ -56,7 +56,7 @@ export class Rehearsal {
   #progressAt: SimMs;
 
   constructor(world: World, leftAlone: ReadonlySet<VmId>) {
-    this.#engine = engineOn(lazyCopy(world), wiring, () => commandRules);
+    this.#engine = engineOn(lazyCopy(world), wiring, () => later);
     this.world = this.#engine.world;
     this.#leftAlone = leftAlone;
     this.down = new Set(unavailableIn(world).filter((vm) => !leftAlone.has(vm)));

@@ -6,7 +6,7 @@ import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { buildWorld } from '../../engine/build.ts';
-import { commandRules } from '../../engine/commands.ts';
+import { later } from '../../engine/later.ts';
 import { engineOn, type Engine } from '../../engine/core.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
@@ -115,7 +115,7 @@ export class Replay {
 
   #engineOn(world?: World): Engine {
     const { scenario, chance } = this.#plan;
-    return engineOn(world ?? buildWorld(scenario, scenario.seed), wiring, () => commandRules, chance);
+    return engineOn(world ?? buildWorld(scenario, scenario.seed), wiring, () => later, chance);
   }
 
   /** Yields after each instant at which something happens. */

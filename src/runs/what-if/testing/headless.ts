@@ -4,7 +4,7 @@ import type { Outcome } from '../../../domain/comparison.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { isServing, vmStatus } from '../../../domain/vm-status.ts';
 import { buildWorld } from '../../../engine/build.ts';
-import { commandRules } from '../../../engine/commands.ts';
+import { later } from '../../../engine/later.ts';
 import { engineOn, type Engine } from '../../../engine/core.ts';
 import { assignedMB } from '../../../engine/hyperv/memory.ts';
 import type { Chance } from '../../../engine/kernel/kernel.ts';
@@ -33,7 +33,7 @@ export const headlessWith = (file: Scenario, change: Change, original: World): W
     return keyed(seed, concern, known?.id ?? name, ordinal);
   };
   const addsGroup = change.kind === 'separateLun' || change.kind === 'highlyAvailable';
-  const engine = engineOn(world, wiring, () => commandRules, addsGroup ? byGroupName : keyed);
+  const engine = engineOn(world, wiring, () => later, addsGroup ? byGroupName : keyed);
   const order: Engine['order'] = (name, args) => {
     if (name === 'quickMigrate' && change.kind === 'liveMigration') {
       const live = engine.order('liveMigrate' as typeof name, args);

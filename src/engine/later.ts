@@ -1,0 +1,9 @@
+/** What the worker loads after the first view: the rules of actions, and the rules that only an action sets off. */
+import { commandRules } from './commands.ts';
+import type { Later } from './core.ts';
+import type { Rule } from './kernel/context.ts';
+
+/** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
+export const laterRules: Readonly<Record<string, Rule>> = {};
+
+export const later: Later = { commands: commandRules, rules: laterRules };

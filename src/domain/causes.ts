@@ -49,6 +49,8 @@ const CLAUSES: Record<FaultKind, string> = {
   guestBugcheck: '{vm} crashed with a stop error',
   appCrash: 'the application on {vm} crashed',
   guestHang: '{vm} stopped responding',
+  cpuSurge: 'the CPU load of {vm} surged',
+  memorySurge: 'the memory use of {vm} surged',
   guestShutdown: '{vm} was shut down from inside its guest',
   duplicateIP: '{cluster} lost its IP address to another computer',
   dcDown: '{server} stopped working as a domain controller',

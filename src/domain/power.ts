@@ -4,9 +4,6 @@
  */
 import { hostOs, type ClusterOs } from './cluster-os.ts';
 import type { Host } from './records/hardware.ts';
-import type { Vm } from './records/virtual-machines.ts';
-import type { SimMs } from './units.ts';
-import { busyProcessors } from './utilisation.ts';
 
 /** As Windows Server has them; Balanced is the usual one. Power saver, which slows the processors down, is left out. */
 export const POWER_PLANS = ['balanced', 'highPerformance'] as const;
@@ -15,9 +12,6 @@ export const POWER_PLAN_NAMES: Record<PowerPlan, string> = {
   balanced: 'Balanced',
   highPerformance: 'High performance',
 };
-
-/** What the parent partition does for itself, in logical processors. Our model. */
-const PARENT_BUSY = 0.2;
 
 /**
  * So many stay awake however little there is to do: on an idle host with two processors of four cores six of the eight
@@ -58,17 +52,14 @@ export const canPark = (
 export const parkedProcessors = (logicalCpus: number, busy: number): number =>
   Math.max(0, logicalCpus - Math.max(AWAKE_AT_LEAST, Math.ceil(busy / PACKED_TO)));
 
-/** What a host does at an instant: `machines` are those that use its memory, `time` is that of the day, or more. */
+/** What a host draws while `busy` of its logical processors have work. */
 export const hostDraw = (
   host: Drawing,
   cluster: { os: ClusterOs } | null | undefined,
-  machines: readonly Pick<Vm, 'phase' | 'app' | 'vcpus'>[],
-  time: SimMs,
+  busy: number,
 ): HostDraw => {
   const { power, logicalCpus, powerPlan } = host;
   if (power.kind === 'off') return { busy: 0, parked: 0, watts: 0 };
-  const work = machines.reduce((sum, vm) => sum + busyProcessors(vm, time), PARENT_BUSY);
-  const busy = Math.min(logicalCpus, work);
   const parks = power.kind === 'on' && powerPlan === 'balanced' && canPark(host, cluster);
   const parked = parks ? parkedProcessors(logicalCpus, busy) : 0;
   const awake = logicalCpus - parked;

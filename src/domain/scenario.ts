@@ -12,6 +12,7 @@ import type { GroupSettings } from './group-settings.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
 import type { GivenIntegration } from './integration.ts';
 import type { Edition } from './limits.ts';
+import type { LoadSettings } from './load/profiles.ts';
 import type { AppKey, GuestKey } from './guests.ts';
 import type { MaintenanceChoice } from './maintenance.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
@@ -111,6 +112,8 @@ export type ScenarioVm = {
   ramMB: number;
   /** R2 only; left out: its memory is static. `demandMB`: what it needs on average; null takes what is usual. */
   dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
+  /** Left out: typical for its application. */
+  load?: LoadSettings;
   /** Memory that a save writes; null takes the guest's usual fraction of `ramMB`. */
   usedMB: number | null;
   vcpus: number;

@@ -1,61 +1,150 @@
 /**
- * How busy processors are: a function of what a machine does, where, and what time it is. Nothing in the simulation
- * keeps it or waits for it; whoever wants to know works it out.
+ * The load of processors, memory, disks and network (rule R-880): a function of what a virtual machine does and of the
+ * time. The simulation neither stores it nor waits for it. All factors are our own model.
  */
-import type { AppKey } from './guests.ts';
+import { calendarAt, CURVE_KEYS, CURVES, localMs, multiplierAt } from './load/curves.ts';
+import type { Calendar, CurveKey } from './load/curves.ts';
+import { PROFILES } from './load/profiles.ts';
+import type { Host } from './records/hardware.ts';
 import type { GuestPhase, Vm } from './records/virtual-machines.ts';
-import { DAY, HOUR, type SimMs } from './units.ts';
+import { FNV_START, fold, mix } from './text-hash.ts';
+import { MINUTE, type SimMs } from './units.ts';
 
-/**
- * The part of its virtual processors that an application keeps busy in office hours. Our model, around the 20 % that VMM
- * 2008 expects of a virtual machine of which nobody says more.
- */
-const BUSY_BY_APP: Record<AppKey, number> = {
-  none: 0.03,
-  dns: 0.05,
-  'domain-controller': 0.1,
-  'file-server': 0.1,
-  print: 0.05,
-  'web-static': 0.1,
-  'web-aspnet': 0.2,
-  sharepoint: 0.25,
-  'line-of-business': 0.2,
-  'sql-server': 0.3,
-  exchange: 0.3,
-  scvmm: 0.15,
-  'terminal-server': 0.35,
-  proxy: 0.15,
-  desktop: 0.1,
+/** What load depends on besides the time. Without `jitter` there is no noise. */
+export type LoadClock = { startsAt: string; seed: string; timing: { readonly jitter: boolean } };
+
+/** What all virtual machines have in common at an instant, so that it is calculated once for thousands of them. */
+export type Moment = {
+  /** Of each curve: the multiple of its daily average, and the part of its peak. */
+  levels: Record<CurveKey, { ofAverage: number; ofPeak: number }>;
+  isMonthEnd: boolean;
+  /** The hash of the seed, the slot of five minutes, and how much of it has passed. */
+  noise: { seed: number; slot: number; passed: number } | null;
 };
 
-/** A guest that does nothing for its users has a system that does. Our model, as what follows. */
-const BUSY_IDLE = 0.03;
-const BUSY_FROM_DISK = 0.2;
-const BUSY_STARTING = 0.6;
+const NOISE_SLOT_MS = 5 * MINUTE;
+const NOISE = 0.1;
+const MONDAY_MORNING = 1.15;
 
-/** What is left of the work at night; it comes from seven to nine, and goes from five to seven. */
-const AT_NIGHT = 0.25;
-const within = (share: number): number => Math.min(1, Math.max(0, share));
-const ofTheDay = (time: SimMs): number => {
-  const hour = (time % DAY) / HOUR;
-  return AT_NIGHT + (1 - AT_NIGHT) * Math.min(within((hour - 7) / 2), within((19 - hour) / 2));
+/** On Monday morning, offices reach the peak of their processors earlier, but do not exceed it. */
+const levelOf = (key: CurveKey, { time, isWeekend, isMondayMorning }: Calendar) => {
+  const { peak, weekend } = CURVES[key];
+  const usual = multiplierAt(key, time) * (isWeekend ? weekend : 1);
+  if (key !== 'office' || !isMondayMorning) return { ofAverage: usual, ofPeak: usual / peak };
+  return { ofAverage: usual * MONDAY_MORNING, ofPeak: Math.min(1, (usual * MONDAY_MORNING) / peak) };
 };
 
-const busyShare = (guest: GuestPhase, app: AppKey, time: SimMs): number => {
-  switch (guest.kind) {
-    case 'booting':
-      return guest.stage === 'cpu' ? 1 : BUSY_FROM_DISK;
-    case 'applicationStarting':
-    case 'shuttingDown':
-      return BUSY_STARTING;
-    case 'ready':
-      return Math.max(BUSY_IDLE, BUSY_BY_APP[app] * ofTheDay(time));
-    case 'applicationFailed':
-    case 'hung':
-      return BUSY_IDLE;
-  }
+/** Returns the moments of a datacenter by their simulated time, which may lie before its start. */
+export const momentsOf = ({ startsAt, seed, timing }: LoadClock): ((at: SimMs) => Moment) => {
+  const start = localMs(startsAt);
+  const hash = fold(seed, FNV_START);
+  return (at) => {
+    const calendar = calendarAt(start + at);
+    const levels = {} as Moment['levels'];
+    for (const key of CURVE_KEYS) levels[key] = levelOf(key, calendar);
+    const slot = Math.floor(at / NOISE_SLOT_MS);
+    const noise = timing.jitter ? { seed: hash, slot, passed: at / NOISE_SLOT_MS - slot } : null;
+    return { levels, isMonthEnd: calendar.isMonthEnd, noise };
+  };
 };
 
-/** Logical processors that a machine keeps busy; `time` is that of the day, or more. One that stands still needs none. */
-export const busyProcessors = (vm: Pick<Vm, 'phase' | 'app' | 'vcpus'>, time: SimMs): number =>
-  vm.phase.kind === 'running' ? vm.vcpus * busyShare(vm.phase.guest, vm.app, time) : 0;
+const noiseIn = (hash: number, slot: number): number =>
+  1 - NOISE + (2 * NOISE * mix(hash ^ mix(slot))) / 4_294_967_296;
+
+const noiseOf = (id: string, { noise }: Moment): number => {
+  if (noise === null) return 1;
+  const hash = fold(id, noise.seed);
+  const from = noiseIn(hash, noise.slot);
+  return from + (noiseIn(hash, noise.slot + 1) - from) * noise.passed;
+};
+
+/** The books are closed on the last two working days of a month. */
+const monthEndFactor = (app: Vm['app'], curve: CurveKey): number => {
+  if (curve === 'batch') return 1.5;
+  return curve === 'office' && (app === 'sql-server' || app === 'line-of-business') ? 1.6 : 1;
+};
+
+export type Load = {
+  /** Logical processors that are busy. */
+  processors: number;
+  /** In use by the guest; with Dynamic Memory, the same share of its startup RAM. */
+  memoryMB: number;
+  iops: number;
+  networkMbps: number;
+};
+export const NO_LOAD: Load = { processors: 0, memoryMB: 0, iops: 0, networkMbps: 0 };
+
+export type Workload = Readonly<Pick<Vm, 'id' | 'app' | 'vcpus' | 'ramMB' | 'load' | 'surge'>>;
+
+/** An operating system keeps this part of its processors busy without any user. */
+const IDLE_SHARE = 0.03;
+
+/** The load of a virtual machine whose application is working, whatever its state is now. */
+export const workingLoad = (vm: Workload, moment: Moment): Load => {
+  const { app, vcpus, ramMB, load, surge } = vm;
+  const usual = PROFILES[app];
+  const curve = load?.curve ?? usual.curve;
+  const { ofAverage, ofPeak } = moment.levels[curve];
+  const factor = (moment.isMonthEnd ? monthEndFactor(app, curve) : 1) * noiseOf(vm.id, moment);
+  const share = Math.max(IDLE_SHARE, ((load?.cpuPercent ?? usual.cpuPercent) / 100) * ofPeak * factor);
+  const atPeak = load?.memoryPercent ?? usual.memoryPercent;
+  const atNight = (atPeak * usual.nightMemoryPercent) / usual.memoryPercent;
+  const memoryPercent = atPeak - (atPeak - atNight) * Math.max(0, 1 - ofPeak);
+  return {
+    processors: Math.min(vcpus, Math.max(share * vcpus, surge?.processors ?? 0)),
+    memoryMB: Math.min(ramMB, Math.max(Math.floor((ramMB * memoryPercent) / 100), surge?.memoryMB ?? 0)),
+    iops: (load?.iops ?? usual.iops) * ofAverage * factor,
+    networkMbps: (load?.networkMbps ?? usual.networkMbps) * ofAverage * factor,
+  };
+};
+
+/** What the processors of a virtual machine are doing. `none`: they do not execute. */
+export type Activity = 'none' | 'working' | 'starting' | 'idle';
+
+const ACTIVITIES: Record<GuestPhase['kind'], Activity> = {
+  booting: 'starting',
+  applicationStarting: 'starting',
+  shuttingDown: 'starting',
+  ready: 'working',
+  applicationFailed: 'idle',
+  hung: 'idle',
+};
+
+export const activityOf = (phase: Readonly<Vm['phase']>): Activity =>
+  phase.kind === 'running' ? ACTIVITIES[phase.guest.kind] : 'none';
+
+/** A guest that boots or shuts down has no users, but keeps its processors and disks busy. */
+const STARTING = { share: 0.6, iops: 300 };
+
+export const loadDuring = (activity: Activity, vm: Workload, moment: Moment): Load => {
+  if (activity === 'none') return NO_LOAD;
+  const working = workingLoad(vm, moment);
+  if (activity === 'working') return working;
+  const { share, iops } = activity === 'starting' ? STARTING : { share: IDLE_SHARE, iops: 0 };
+  return { processors: share * vm.vcpus, memoryMB: working.memoryMB, iops, networkMbps: 0 };
+};
+
+export type LoadedVm = Workload & { readonly phase: Readonly<Vm['phase']> };
+
+export const vmLoad = (vm: LoadedVm, moment: Moment): Load => loadDuring(activityOf(vm.phase), vm, moment);
+
+export const addLoad = (a: Load, b: Load): Load => ({
+  processors: a.processors + b.processors,
+  memoryMB: a.memoryMB + b.memoryMB,
+  iops: a.iops + b.iops,
+  networkMbps: a.networkMbps + b.networkMbps,
+});
+
+/** What the parent partition does for itself. */
+export const PARENT_LOAD: Load = { ...NO_LOAD, processors: 0.2 };
+
+/** The load of a host with the virtual machines that use its memory. */
+export const hostLoad = (
+  { power, logicalCpus }: Readonly<Pick<Host, 'power' | 'logicalCpus'>>,
+  machines: readonly LoadedVm[],
+  moment: Moment,
+): Load => {
+  if (power.kind === 'off') return NO_LOAD;
+  const sum = machines.reduce((load, vm) => addLoad(load, vmLoad(vm, moment)), PARENT_LOAD);
+  return { ...sum, processors: Math.min(logicalCpus, sum.processors) };
+};

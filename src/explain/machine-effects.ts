@@ -46,6 +46,8 @@ export const hyperVEffects: Effects<HyperVFaults> = {
         : 'does not respond',
   }),
   guestShutdown: null,
+  cpuSurge: () => ({ severity: 'warning', text: 'has an unusually high CPU load' }),
+  memorySurge: () => ({ severity: 'warning', text: 'uses an unusual amount of memory' }),
 };
 
 export const directoryEffects: Effects<DirectoryFaults> = {

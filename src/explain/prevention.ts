@@ -225,6 +225,8 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
         'Build a guest cluster with two nodes: it restarts the application, or moves it to the other node.',
     ),
   guestHang: ofHang,
+  cpuSurge: null,
+  memorySurge: null,
   guestShutdown: (victim) =>
     isClustered(victim)
       ? 'The cluster treats a shutdown from inside the guest as a failure. To keep the virtual machine off, shut it down from the console.'

@@ -9,6 +9,7 @@ import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/guest-clusters.
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
 import { libraryItem } from './library-schema.ts';
 import { LIMITS } from './limits.ts';
+import { load } from './load-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
 import { order, randomFault } from './order-schema.ts';
@@ -231,6 +232,7 @@ const vm = z.strictObject({
   name,
   guest: oneOf(keysOf<GuestKey>(GUESTS)),
   app: oneOf(keysOf<AppKey>(APPS)).default('none'),
+  load,
   ramMB: ramMB.meta({ description: 'Memory or, with Dynamic Memory, startup RAM, MiB' }),
   dynamicMemory: z
     .strictObject({

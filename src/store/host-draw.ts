@@ -1,8 +1,8 @@
 /** What hosts draw now, as the datacenter would say it: worked out from the mirror, for those that somebody looks at. */
 import { useMemo } from 'react';
-import { timeOfDay } from '../domain/failback.ts';
 import type { HostId } from '../domain/ids.ts';
 import { hostDraw, type HostDraw } from '../domain/power.ts';
+import { hostLoad, momentsOf } from '../domain/utilisation.ts';
 import { useDerived } from './rows.ts';
 import { stableRows } from './stable-rows.ts';
 
@@ -10,13 +10,15 @@ export type DrawRow = HostDraw & { id: HostId; logicalCpus: number };
 
 const drawsOf = (ids: readonly string[]) =>
   stableRows<DrawRow>(({ tables, datacenter, at }) => {
-    const time = at + (datacenter ? timeOfDay(datacenter.startsAt) : 0);
+    if (!datacenter) return [];
+    const moment = momentsOf(datacenter)(at);
     return ids.flatMap((id) => {
       const host = tables.hosts.get(id as HostId);
       if (!host) return [];
       const cluster = host.cluster === null ? null : tables.clusters.get(host.cluster);
       const machines = host.vms.flatMap((vm) => tables.vms.get(vm) ?? []);
-      return [{ id: host.id, logicalCpus: host.logicalCpus, ...hostDraw(host, cluster, machines, time) }];
+      const { processors } = hostLoad(host, machines, moment);
+      return [{ id: host.id, logicalCpus: host.logicalCpus, ...hostDraw(host, cluster, processors) }];
     });
   });
 

@@ -2,6 +2,7 @@
 import { FAILURE_SWITCHES } from './switches/failures.ts';
 import { GROUP_SWITCHES } from './switches/groups.ts';
 import { GUEST_SWITCHES } from './switches/guests.ts';
+import { LOAD_SWITCHES } from './switches/load.ts';
 import { MACHINE_SWITCHES } from './switches/machines.ts';
 import { MEMBER_SWITCHES } from './switches/members.ts';
 import { NAME_SWITCHES } from './switches/names.ts';
@@ -19,6 +20,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...FAILURE_SWITCHES,
   ...MACHINE_SWITCHES,
   ...GUEST_SWITCHES,
+  ...LOAD_SWITCHES,
   ...STORAGE_SWITCHES,
   ...VOLUME_SWITCHES,
   ...VALIDATION_SWITCHES,

@@ -2,6 +2,7 @@
 import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../domain/virtual-disks.ts';
 import type { AppKey, GuestKey } from '../../domain/guests.ts';
 import { APPS, GUESTS } from '../../domain/guests.ts';
+import { CURVE_KEYS } from '../../domain/load/curves.ts';
 import type {
   FileWork,
   GuestPhase,
@@ -113,6 +114,16 @@ export const vmSchema = shows<Vm>()({
   name: z.string(),
   guest: z.enum(Object.keys(GUESTS) as GuestKey[]),
   app: z.enum(Object.keys(APPS) as AppKey[]),
+  load: z
+    .object({
+      curve: z.enum(CURVE_KEYS).optional(),
+      cpuPercent: z.number().optional(),
+      memoryPercent: z.number().optional(),
+      iops: z.number().optional(),
+      networkMbps: z.number().optional(),
+    })
+    .nullable()
+    .meta({ description: 'Load that the datacenter file sets; null: typical for the application' }),
   ramMB: z.number().meta({ description: 'Memory in MiB; with Dynamic Memory, the startup RAM' }),
   dynamicMemory: z
     .object({

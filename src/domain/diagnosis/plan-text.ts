@@ -51,6 +51,8 @@ const REPAIRS: Record<FaultKind, string | null> = {
   appCrash: 'Start the application on {vm}',
   guestHang: 'Reset {vm}',
   guestShutdown: null,
+  cpuSurge: 'Return the CPU load of {vm} to normal',
+  memorySurge: 'Return the memory use of {vm} to normal',
   duplicateIP: 'Change the address of the computer that uses the IP address of {cluster}',
   dcDown: 'Start the directory service on {server}',
   dnsDown: 'Start the DNS service on {server}',

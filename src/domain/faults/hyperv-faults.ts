@@ -16,6 +16,8 @@ export type HyperVFaults = {
   appCrash: { vm: VmId };
   guestHang: { vm: VmId };
   guestShutdown: { vm: VmId };
+  cpuSurge: { vm: VmId };
+  memorySurge: { vm: VmId };
 };
 
 export const HYPERV_FAULTS: CatalogueOf<HyperVFaults> = {
@@ -131,6 +133,24 @@ export const HYPERV_FAULTS: CatalogueOf<HyperVFaults> = {
     summary:
       'A user shuts down the guest from inside. If the virtual machine is highly available, the cluster starts it again.',
     rule: 'F-28',
+    fields: { vm: { is: 'vm', label: 'Virtual machine' } },
+  },
+  cpuSurge: {
+    label: 'High CPU load in the guest',
+    inject: 'Drive up the CPU load',
+    heal: 'Return the CPU load to normal',
+    summary:
+      'The application keeps all virtual processors busy that the virtual machine has now, also after a restart or a migration. Nothing fails.',
+    rule: 'F-60',
+    fields: { vm: { is: 'vm', label: 'Virtual machine' } },
+  },
+  memorySurge: {
+    label: 'High memory use in the guest',
+    inject: 'Drive up the memory use',
+    heal: 'Return the memory use to normal',
+    summary:
+      'The application uses all memory that the virtual machine has now, also after a restart or a migration. Nothing fails.',
+    rule: 'F-60',
     fields: { vm: { is: 'vm', label: 'Virtual machine' } },
   },
 };

@@ -17,6 +17,7 @@ import type {
   VmId,
 } from '../ids.ts';
 import type { IntegrationServices } from '../integration.ts';
+import type { LoadSettings, Surge } from '../load/profiles.ts';
 import type { SimMs } from '../units.ts';
 import type { DiskType, OwnDiskType } from '../virtual-disks.ts';
 import type { Host } from './hardware.ts';
@@ -143,6 +144,9 @@ export type Vm = {
   name: string;
   guest: GuestKey;
   app: AppKey;
+  /** null: its load is typical for its application. */
+  load: LoadSettings | null;
+  surge: Surge | null;
   /** Its memory, MiB; with Dynamic Memory its startup RAM, below which it never has less. */
   ramMB: number;
   /** null: its memory is static. */

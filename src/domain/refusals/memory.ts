@@ -7,6 +7,11 @@ export const memoryRefusals = {
     reason: '{where}. Dynamic Memory requires Windows Server 2008 R2 Service Pack 1.',
     next: 'Choose static memory, or choose a virtual machine in a 2008 R2 cluster.',
   },
+  'memory-is-dynamic': {
+    title: 'The virtual machine has Dynamic Memory',
+    reason: '{vm} has Dynamic Memory. This fault is simulated only for static memory.',
+    next: 'Choose a virtual machine with static memory, or use up memory on the host of {vm}.',
+  },
   'memory-in-use': {
     title: 'The memory is in use',
     reason:

@@ -63,6 +63,7 @@ export const addVm = (world: World, scenario: ScenarioVm, names: Names, leader: 
     startedOn: { ...host.cpu },
     name: scenario.name,
     app: scenario.app,
+    load: scenario.load ? { ...scenario.load } : null,
     guest: scenario.guest,
     vcpus: scenario.vcpus,
     diskMB: scenario.diskMB + disks.slice(luns.length).reduce((sum, { sizeMB }) => sum + sizeMB, 0),

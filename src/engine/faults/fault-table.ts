@@ -18,6 +18,7 @@ import { appCrash } from './app-crash.ts';
 import { guestBugcheck } from './guest-bugcheck.ts';
 import { guestHang } from './guest-hang.ts';
 import { guestShutdown } from './guest-shutdown.ts';
+import { cpuSurge, memorySurge } from './load-surge.ts';
 import { nodePowerLoss } from './node-power-loss.ts';
 import {
   arrayDown,
@@ -84,6 +85,8 @@ export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
   appCrash,
   guestHang,
   guestShutdown,
+  cpuSurge,
+  memorySurge,
   duplicateIP,
   dcDown,
   dnsDown,

@@ -1,10 +1,10 @@
 /** The power plan of a host, and what it draws: worked out when somebody looks (Core Parking, 2008 R2). */
 import { hostOs, OS_NAMES } from '../../domain/cluster-os.ts';
-import { timeOfDay } from '../../domain/failback.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { canPark, hostDraw, POWER_PLAN_NAMES, type HostDraw, type PowerPlan } from '../../domain/power.ts';
 import type { Reply } from '../../protocol/commands.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { loadOfHost, momentNow } from '../load/present.ts';
 import { isOn } from './nodes.ts';
 import { firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
@@ -13,11 +13,8 @@ const clusterOf = (world: ReadWorld, id: HostId) => {
   return cluster === null ? null : world.clusters[cluster];
 };
 
-export const drawOf = (world: ReadWorld, id: HostId): HostDraw => {
-  const host = world.hosts[id];
-  const machines = host.vms.map((vm) => world.vms[vm]);
-  return hostDraw(host, clusterOf(world, id), machines, timeOfDay(world.datacenter.startsAt) + world.now);
-};
+export const drawOf = (world: ReadWorld, id: HostId): HostDraw =>
+  hostDraw(world.hosts[id], clusterOf(world, id), loadOfHost(world, id, momentNow(world)).processors);
 
 const parks = (world: ReadWorld, id: HostId): Check => {
   const host = world.hosts[id];

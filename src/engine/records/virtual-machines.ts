@@ -39,6 +39,8 @@ export const newVm = (
   startedOn: given.startedOn,
   name: given.name,
   app: given.app,
+  load: given.load ?? null,
+  surge: given.surge ?? null,
   guest: given.guest,
   heldMB: given.heldMB ?? null,
   memoryFileMB: given.memoryFileMB ?? null,

@@ -197,6 +197,8 @@ const ROWS: Record<FaultKind, Row> = {
   appCrash: { fault: { vm: 'vm:2' }, finds: [] },
   guestHang: { fault: { vm: 'vm:2' }, finds: [] },
   guestShutdown: { fault: { vm: 'vm:2' }, finds: [] },
+  cpuSurge: { fault: { vm: 'vm:2' }, finds: [] },
+  memorySurge: { fault: { vm: 'vm:2' }, finds: [] },
   duplicateIP: {
     fault: { cluster: 'cluster:1' },
     finds: ['Failed Validate IP Configuration: Another computer uses the IP address of R2CLUSTER01.'],

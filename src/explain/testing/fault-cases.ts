@@ -207,6 +207,8 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
       },
     },
   }),
+  cpuSurge: harmless('{vm} has an unusually high CPU load'),
+  memorySurge: harmless('{vm} uses an unusual amount of memory'),
   guestShutdown: nodeLost(' was shut down from inside its guest', 'shut it down from the console', {
     host: 'OK',
     // Its file server takes longer to shut down than a domain controller.

@@ -162,6 +162,8 @@ const FAULTS: Record<FaultKind, Words> = {
   appCrash: ['Crash the application of {vm}', 'app crash'],
   guestHang: ['Hang the guest of {vm}', 'hang, freeze, frozen, unresponsive'],
   guestShutdown: ['Shut down {vm} from inside', 'user shutdown'],
+  cpuSurge: ['Drive up the CPU load of {vm}', 'overload, high cpu, busy, stress, spike'],
+  memorySurge: ['Drive up the memory use of {vm}', 'overload, high memory, stress, spike'],
   duplicateIP: ['Duplicate the IP address of {cluster}', 'ip conflict'],
   dcDown: ['Stop the directory service on {server}', 'active directory, ad, dc down, kerberos'],
   dnsDown: ['Stop the DNS service on {server}', 'name resolution'],

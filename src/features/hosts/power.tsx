@@ -1,6 +1,7 @@
 /** Power consumption and parked processors, of a host and of all nodes of a cluster together. */
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/power.ts';
+import { PARENT_LOAD } from '../../domain/utilisation.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { useDraws, type DrawRow } from '../../store/host-draw.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
@@ -46,7 +47,7 @@ export function PowerWhenEmpty({ id }: { id: HostId }) {
   const cluster = useEntity('clusters', host?.cluster);
   const [draw] = useDraws([id]);
   if (!host || !draw) return null;
-  const empty = hostDraw(host, cluster, [], 0);
+  const empty = hostDraw(host, cluster, PARENT_LOAD.processors);
   if (empty.watts >= draw.watts || empty.parked === 0) return null;
   return (
     <p className="ui-muted">

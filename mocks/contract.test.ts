@@ -7,6 +7,7 @@ import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import type { Args, CommandName } from '../src/protocol/commands.ts';
 import { ofR2 } from './testing/files.ts';
+import { INFRASTRUCTURE_REQUESTS } from './testing/infrastructure-requests.ts';
 import { openLab, type ApiLab, type Sent } from './testing/api-lab.ts';
 
 /** `before`: what happens first, and how long afterwards it is asked. */
@@ -76,6 +77,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     before: [['POST /hosts/host:3/evict', {}, 120_000]],
   },
   evictNode: { path: '/hosts/host:2/evict', ...empty },
+  ...INFRASTRUCTURE_REQUESTS,
   startMaintenanceMode: { path: '/hosts/host:2/start-maintenance-mode', body: { machines: 'save' } },
   evacuateNode: { path: '/hosts/host:2/evacuate', ...empty },
   stopMaintenanceMode: {

@@ -17,6 +17,8 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
   ],
   memorySettings: ['/virtual-machines/vm:5/memory-settings', { ramMB: 1_536 }],
   quorum: ['/clusters/cluster:1/quorum', { model: 'NM', lun: null, share: null }],
+  heartbeat: ['/clusters/cluster:1/heartbeat', { threshold: 10 }],
+  networkRole: ['/networks/network:2/role', { role: 3 }],
   powerPlan: [PLAN, { plan: 'highPerformance' }],
   driveLetter: ['/storage/luns/lun:1/drive-letter', { letter: 'R' }],
 };
@@ -26,7 +28,7 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
  * 2008 R2 have a power plan that matters.
  */
 const CHANGES_NOTHING =
-  /(nothing-to-change|same-quorum|same-power-plan|letter-unchanged|not-a-vm-group|no-core-parking)$/;
+  /(nothing-to-change|same-quorum|same-heartbeat|same-network-role|same-power-plan|letter-unchanged|not-a-vm-group|no-core-parking)$/;
 
 /** Where these settings can be changed. */
 const labFor = async (path: string): Promise<ApiLab> => {

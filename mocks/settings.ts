@@ -46,6 +46,16 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
     const asked = await call.link.ask('quorum', { cluster }, call.view);
     return answered(asked, call, unknownOne('unknown-cluster', 'cluster', cluster), (value) => value);
   },
+  heartbeat: async (call) => {
+    const { cluster } = call.params;
+    const asked = await call.link.ask('heartbeat', { cluster }, call.view);
+    return answered(asked, call, unknownOne('unknown-cluster', 'cluster', cluster), (value) => value);
+  },
+  networkRole: async (call) => {
+    const { network } = call.params;
+    const asked = await call.link.ask('networkRole', { network }, call.view);
+    return answered(asked, call, unknownOne('unknown-network', 'network', network), (value) => value);
+  },
   powerPlan: async (call) => {
     const { host } = call.params;
     const asked = await call.link.ask('powerPlan', { host }, call.view);

@@ -86,6 +86,11 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { guestCluster: 'guestCluster:1', to: null },
     'POST /guest-clusters/guestCluster:1/fail-over {"to":null}',
   ],
+  configureHeartbeat: [
+    { cluster: 'cluster:1', threshold: 10 },
+    'POST /clusters/cluster:1/heartbeat {"threshold":10}',
+  ],
+  changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
   changePowerPlan: [
     { host: 'host:1', plan: 'balanced' },
     'POST /hosts/host:1/power-plan {"plan":"balanced"}',

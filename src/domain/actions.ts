@@ -3,6 +3,7 @@
  * jobs and the timed actions of datacenter files follow from it. The types `ScenarioOrder`, `JobKind` and `Commands` stay
  * written out, because the stored shape is read from their source text; the compiler checks the catalogue against them.
  */
+import { INFRASTRUCTURE_ACTIONS } from './infrastructure.ts';
 import type { JobKind } from './records/management.ts';
 import type { ScenarioOrder } from './scenario.ts';
 
@@ -13,6 +14,7 @@ export type ObjectKind =
   | 'vm'
   | 'host'
   | 'cluster'
+  | 'network'
   | 'group'
   | 'resource'
   | 'guestCluster'
@@ -139,6 +141,7 @@ export const ACTIONS = {
   },
   bringWitnessOnline: { on: 'cluster', path: 'witness-online', job: 'Bring witness online' },
   forceQuorum: { on: 'host', path: 'force-quorum', job: 'Force quorum' },
+  ...INFRASTRUCTURE_ACTIONS,
   failOverApplication: {
     on: 'guestCluster',
     path: 'fail-over',

@@ -2,6 +2,7 @@ import type { CauseId, FactId, Ids } from './ids.ts';
 import { hardwareFacts } from './facts/hardware-facts.ts';
 import { membershipFacts } from './facts/membership-facts.ts';
 import { directoryFacts } from './facts/directory-facts.ts';
+import { infrastructureFacts } from './facts/infrastructure-facts.ts';
 import { quorumFacts } from './facts/quorum-facts.ts';
 import { groupFacts } from './facts/group-facts.ts';
 import { sharedVolumeFacts } from './facts/shared-volume-facts.ts';
@@ -72,6 +73,7 @@ const facts = {
   ...hardwareFacts,
   ...membershipFacts,
   ...quorumFacts,
+  ...infrastructureFacts,
   ...groupFacts,
   ...directoryFacts,
   ...sharedVolumeFacts,

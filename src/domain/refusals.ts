@@ -3,6 +3,7 @@ import { clusterRefusals } from './refusals/failover-cluster.ts';
 import { groupRefusals } from './refusals/groups.ts';
 import { guestRefusals } from './refusals/guest-clusters.ts';
 import { hostRefusals } from './refusals/hosts.ts';
+import { infrastructureRefusals } from './refusals/infrastructure.ts';
 import { memoryRefusals } from './refusals/memory.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { lunRefusals } from './refusals/luns.ts';
@@ -15,6 +16,7 @@ const refusals = {
   ...groupRefusals,
   ...guestRefusals,
   ...hostRefusals,
+  ...infrastructureRefusals,
   ...memoryRefusals,
   ...storageRefusals,
   ...lunRefusals,

@@ -10,6 +10,7 @@ import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './failback.ts';
 import type { GroupSettings } from './group-settings.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
+import type { InfrastructureOrder } from './infrastructure.ts';
 import type { GivenIntegration } from './integration.ts';
 import type { Edition } from './limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
@@ -264,6 +265,7 @@ export type ScenarioOrder =
   | { at: SimMs; do: 'changeQuorum'; cluster: string; model: QuorumModel; lun?: string; share?: string }
   | { at: SimMs; do: 'bringWitnessOnline'; cluster: string }
   | { at: SimMs; do: 'addNode'; cluster: string; host: string }
+  | InfrastructureOrder
   /** Without `to`: to its next node. */
   | { at: SimMs; do: 'failOverApplication'; guestCluster: string; to?: string }
   | { at: SimMs; do: 'rebalanceLuns'; array: string }

@@ -12,6 +12,7 @@ import { configureMemory } from './orders/memory.ts';
 import { evictNode } from './orders/evict.ts';
 import { moveGroup, offlineGroup, onlineGroup } from './orders/groups.ts';
 import { failOverApplication } from './orders/guest-clusters.ts';
+import { infrastructureOrders } from './orders/infrastructure.ts';
 import { evacuateNode, startMaintenanceMode, stopMaintenanceMode } from './orders/maintenance.ts';
 import {
   nodeOrder,
@@ -77,6 +78,7 @@ export const commandRules: CommandRules = {
   configureGroup,
   configureResource,
   forceQuorum,
+  ...infrastructureOrders,
   failOverApplication,
   changeDriveLetter,
   rebalanceLuns,

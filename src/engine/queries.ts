@@ -2,6 +2,7 @@
 import type { HostId, VmId } from '../domain/ids.ts';
 import type { Answer, MigrationTarget, Queries, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
 import { rivals } from './cluster/failover-policy.ts';
+import { infrastructureQueries } from './orders/infrastructure.ts';
 import { busyWith, checkLive, processorsFit } from './orders/live-checks.ts';
 import { drawOf } from './orders/power-plan.ts';
 import { whyUnfit } from './orders/placement.ts';
@@ -78,6 +79,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
       .map(({ id }) => ({ host: id, ...drawOf(world, id) })),
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
   validation: (world, { cluster }) => validate(world, cluster),
+  ...infrastructureQueries,
   ...settings,
 };
 

@@ -137,6 +137,7 @@ export const wiring: Wiring = {
     networkReturned: [paths, routes, volumes, guestLinks],
     pathLost: [live, routes, volumes],
     pathReturned: [routes, volumes],
+    networkRoleChanged: [routes, volumes, address],
     nodeJoined: [{ rule: 'cluster.networksChange', class: 1 }, volumes],
     clusterFormed: [volumes],
     volumeLost: [{ rule: 'hyperv.loseVolume', class: 7 }, files],

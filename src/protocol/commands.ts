@@ -25,6 +25,7 @@ import type { ResourcePolicies } from '../domain/policies.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { OwnDiskType } from '../domain/virtual-disks.ts';
+import type { InfrastructureCommands } from './infrastructure.ts';
 import type {
   ClusterIsDown,
   NodeRefusal,
@@ -41,7 +42,7 @@ import type {
 
 type OnVm = { vm: VmId };
 /** `forecast`: what was shown before it was ordered. */
-export type Commands = {
+export type Commands = InfrastructureCommands & {
   /** Save, change owner, restore: a planned move with a gap. */
   quickMigrate: {
     args: { vm: VmId; to: HostId; forecast?: Forecast | undefined };

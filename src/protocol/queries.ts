@@ -19,6 +19,7 @@ import type { SimMs } from '../domain/units.ts';
 import type { ValidationReport } from '../domain/validation.ts';
 import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
+import type { InfrastructureQueries } from './infrastructure.ts';
 import type { Saved } from './saved.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
@@ -127,7 +128,7 @@ export type EventFilter = {
   to?: SimMs;
 };
 
-export type Queries = {
+export type Queries = InfrastructureQueries & {
   /** Every entity of a kind, in id order. */
   entities: { args: { kind: Kind }; answer: EntityOf<Kind>[] };
   /** Events between two others (exclusive), newest first unless asked otherwise. */

@@ -27,6 +27,7 @@ import {
   text,
   whole,
 } from './fields.ts';
+import { infrastructureOrders } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { failbackWindow, policies } from './policies.ts';
@@ -145,6 +146,7 @@ export const order = z.discriminatedUnion(
     }),
     plain('cluster'),
     z.strictObject({ at, do: z.literal('addNode'), cluster: name, host: name }),
+    ...infrastructureOrders,
     z.strictObject({
       at,
       do: z.literal('configureGroup'),

@@ -54,6 +54,14 @@ export const toOrder = (order: DatacenterFile['orders'][number]): ScenarioOrder 
     const { policies, ...rest } = order;
     return (policies === undefined ? rest : { ...rest, policies: toPolicies(policies) }) as ScenarioOrder;
   }
+  if (order.do === 'configureHeartbeat') {
+    const { delay, crossSubnetDelay, ...rest } = order;
+    return {
+      ...rest,
+      ...(delay !== undefined && { delayMs: delay }),
+      ...(crossSubnetDelay !== undefined && { crossSubnetDelayMs: crossSubnetDelay }),
+    };
+  }
   if (order.do !== 'configureGroup') return order as ScenarioOrder;
   const { failoverPeriod, ...rest } = order;
   const told = failoverPeriod === undefined ? rest : { ...rest, failoverPeriodMs: failoverPeriod };

@@ -32,7 +32,8 @@ const orderIn = (order: ScenarioOrder): Plain => {
     const { policies, ...rest } = order;
     return { ...timed(rest), ...(policies && { policies: policiesIn(policies) }) };
   }
-  return order.do === 'configureGroup' ? withTimes(timed(order)) : timed(order);
+  const hasTimes = order.do === 'configureGroup' || order.do === 'configureHeartbeat';
+  return hasTimes ? withTimes(timed(order)) : timed(order);
 };
 
 const expectationIn = (expectation: ScenarioExpectation): Plain => withTimes(timed(expectation));

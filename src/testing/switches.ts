@@ -3,6 +3,7 @@ import { FAILURE_SWITCHES } from './switches/failures.ts';
 import { GROUP_SWITCHES } from './switches/groups.ts';
 import { GUEST_SWITCHES } from './switches/guests.ts';
 import { LOAD_SWITCHES } from './switches/load.ts';
+import { INFRASTRUCTURE_SWITCHES } from './switches/infrastructure.ts';
 import { MACHINE_SWITCHES } from './switches/machines.ts';
 import { MEMBER_SWITCHES } from './switches/members.ts';
 import { NAME_SWITCHES } from './switches/names.ts';
@@ -15,6 +16,7 @@ import { VOLUME_SWITCHES } from './switches/volumes.ts';
 export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...MEMBER_SWITCHES,
   ...NAME_SWITCHES,
+  ...INFRASTRUCTURE_SWITCHES,
   ...QUORUM_SWITCHES,
   ...GROUP_SWITCHES,
   ...FAILURE_SWITCHES,

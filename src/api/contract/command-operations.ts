@@ -8,6 +8,7 @@ import type { CommandName } from './commands.ts';
 import { acceptedSchema, allHealedSchema, healedSchema, injectedSchema } from './commands.ts';
 import { shownForecast } from './forecast.ts';
 import { hostId, lunId, OBJECT_IDS, vmId } from './ids.ts';
+import { INFRASTRUCTURE_DETAILS } from './infrastructure.ts';
 import { faultSchema } from './management.ts';
 import { newName } from './names.ts';
 import type { Operation } from './operation.ts';
@@ -235,6 +236,7 @@ const DETAILS = {
     summary:
       'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',
   },
+  ...INFRASTRUCTURE_DETAILS,
   injectFault: {
     summary: 'Inject fault',
     body: faultSchema,
@@ -260,6 +262,7 @@ const PLACES: Record<ObjectKind, readonly [path: string, tag: string]> = {
   guestCluster: ['/guest-clusters', 'Virtual machines'],
   host: ['/hosts', 'Hosts'],
   cluster: ['/clusters', 'Clusters'],
+  network: ['/networks', 'Clusters'],
   group: ['/groups', 'Clusters'],
   resource: ['/resources', 'Clusters'],
   lun: ['/storage/luns', 'Storage'],

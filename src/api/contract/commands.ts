@@ -19,6 +19,7 @@ import type {
   LunId,
   VmId,
 } from '../../domain/ids.ts';
+import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
 import { MAINTENANCE_CHOICES, type MaintenanceChoice } from '../../domain/maintenance.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { quorumModel } from './failover-cluster.ts';
@@ -28,6 +29,7 @@ import { POWER_PLANS, type PowerPlan } from '../../domain/power.ts';
 import type { ResourcePolicies } from '../../domain/policies.ts';
 import { faultSchema } from './management.ts';
 import { shownForecast } from './forecast.ts';
+import { infrastructureArgs } from './infrastructure.ts';
 import {
   clusterId,
   faultId,
@@ -46,7 +48,7 @@ import { groupSettings, letter, memoryBody, resourceSettings } from './settings.
 import { z } from './schema.ts';
 
 /** The arguments of the commands that take more than their object. */
-type OwnArgs = {
+type OwnArgs = InfrastructureArgs & {
   quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
   liveMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
   createCheckpoint: { vm: VmId; checkpoint: string; description: string };
@@ -113,6 +115,7 @@ const ownSchemas = {
   expandDisk: z.object({ vm: vmId, disk: z.string(), sizeMB: z.int() }),
   configureMemory: z.object({ vm: vmId, ...memoryBody.shape }),
   addNode: z.object({ cluster: clusterId, host: hostId }),
+  ...infrastructureArgs,
   startMaintenanceMode: z.object({
     host: hostId,
     machines: z.enum(MAINTENANCE_CHOICES),

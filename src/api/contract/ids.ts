@@ -54,6 +54,7 @@ export const OBJECT_IDS = {
   vm: vmId,
   host: hostId,
   cluster: clusterId,
+  network: networkId,
   group: groupId,
   resource: resourceId,
   guestCluster: guestClusterId,

@@ -25,6 +25,8 @@ export type PresentName =
   | 'resourceSettings'
   | 'memorySettings'
   | 'quorum'
+  | 'heartbeat'
+  | 'networkRole'
   | 'powerPlan'
   | 'driveLetter';
 

@@ -1,5 +1,6 @@
 /** The current settings, at the address where they are changed. A request that changes them sends back their `ETag`. */
 import { clusterId, groupId, hostId, lunId, resourceId, vmId } from './ids.ts';
+import { infrastructureSettings } from './infrastructure.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
 import {
   letterBody,
@@ -44,6 +45,7 @@ export const presentOperations = {
     params: z.strictObject({ cluster: clusterId }),
     answer: { status: 200, schema: quorumBody },
   }),
+  ...infrastructureSettings,
   powerPlan: operation({
     method: 'GET',
     path: '/hosts/{host}/power-plan',

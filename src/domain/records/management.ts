@@ -13,6 +13,7 @@ import type {
   MigrationId,
   VmId,
 } from '../ids.ts';
+import type { InfrastructureJob } from '../infrastructure.ts';
 import type { SimMs } from '../units.ts';
 
 export type JobKind =
@@ -54,6 +55,7 @@ export type JobKind =
   | 'changeQuorum'
   | 'bringWitnessOnline'
   | 'forceQuorum'
+  | InfrastructureJob
   | 'failOverApplication';
 
 export type JobStep = {

@@ -12,7 +12,7 @@ import { setState } from './resource.ts';
 export type Obstacle = { fact: FactName; network?: NetworkId; reason: string };
 
 /** The network that clients reach the cluster on: its first with role 3. */
-const clientNetwork = (world: ReadWorld, cluster: ClusterId): NetworkId | null =>
+export const clientNetwork = (world: ReadWorld, cluster: ClusterId): NetworkId | null =>
   world.clusters[cluster].networks.find((network) => world.networks[network].role === 3) ?? null;
 
 /** A file may leave the ports of a host out; then nothing is known of them, and nothing is wrong with them. */

@@ -60,6 +60,12 @@ export const startJitter = (
   lookAhead(ctx, host, network, cause);
 };
 
+/** The heartbeat settings were changed, so other runs are noticed. A run that has begun goes on. */
+export const redrawJitters = (ctx: Ctx, host: HostId, cause: CauseId): void => {
+  for (const { network, from } of ctx.world.hosts[host].jitters)
+    if (from > ctx.world.now) lookAhead(ctx, host, network, cause);
+};
+
 const between = (network: NetworkId) => [{ other: null, network }];
 
 /** Rule: a run begins, or nothing is to be noticed for as far as was looked. */

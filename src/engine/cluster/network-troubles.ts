@@ -1,5 +1,5 @@
 /** Interfaces and networks that are not well. Nothing moves because of them: they are found, logged and shown. */
-import type { ClusterId, NetworkId, NodeId } from '../../domain/ids.ts';
+import type { CauseId, ClusterId, NetworkId, NodeId } from '../../domain/ids.ts';
 import type { NetworkTrouble } from '../../domain/records/failover-cluster.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { hasLink, isCutBetween, isPlugged } from '../hardware/network.ts';
@@ -109,6 +109,19 @@ export const refreshTroubles = (ctx: Ctx, id: ClusterId): void => {
   for (const at of lasting) ctx.after(at - now, 'cluster.troubleLasts', { cluster: id }, { class: 1 });
   const heard = new Set(ending.map((it) => silenceOf(ctx.world, id, it, now).firstLostAt));
   for (const at of heard) ctx.after(at - now, 'cluster.troubleEnds', { cluster: id }, { class: 1 });
+};
+
+/** The heartbeat settings were changed: what was not reported yet, or not yet heard again, counts anew from now. */
+export const recountTroubles = (ctx: Ctx, id: ClusterId, cause: CauseId): void => {
+  const { now } = ctx.world;
+  for (const trouble of ctx.edit('clusters', id).networkTroubles) {
+    const { firstLostAt, downAt } = silenceOf(ctx.world, id, trouble, now);
+    const [at, rule] = trouble.reported
+      ? [firstLostAt, 'cluster.troubleEnds']
+      : [downAt, 'cluster.troubleLasts'];
+    if (!trouble.reported) trouble.since = now;
+    ctx.after(at - now, rule, { cluster: id }, { class: 1, cause });
+  }
 };
 
 const REPORTS = {

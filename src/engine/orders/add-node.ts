@@ -11,7 +11,7 @@ import { isDecided, noTrunkIsCut } from './evict.ts';
 import { clusterIsUp } from './groups.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
-const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
+export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
   Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
 
 const isFree = (world: ReadWorld, id: HostId): Check => {

@@ -12,6 +12,7 @@ import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
+import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -211,6 +212,7 @@ export const ORDERS: Record<CommandName, Order> = {
     },
   }),
   evictNode: onHost('evictNode', ({ node }) => node !== null),
+  ...INFRASTRUCTURE_ORDERS,
   startMaintenanceMode: (engine, dice) => ({
     name: 'startMaintenanceMode',
     args: { host: anyHost(engine, dice), machines: dice.pick(MAINTENANCE_CHOICES) },

@@ -7,6 +7,7 @@ import type { OrderForm } from '../../client/order-forms.ts';
 import type { CommandName } from '../../client/order.tsx';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { IconName } from '../../ui/icons.tsx';
+import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
 
 type Words = readonly [phrase: string, synonyms: string];
 type Row = readonly [icon: IconName, ...Words];
@@ -77,6 +78,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
     'quorum, change witness, majority, votes, tiebreaker',
   ],
   bringWitnessOnline: ['play', 'Bring the witness of {cluster} online', 'start witness'],
+  ...INFRASTRUCTURE_WORDS,
   configureGroup: [
     'settings',
     'Change the failover settings of {group}',

@@ -1,15 +1,20 @@
+import type { CommandName } from '../../client/order.tsx';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ClusterNetworks } from './cluster-networks.tsx';
 import { ClusterOverview } from './cluster-overview.tsx';
+import { ClusterServices } from './cluster-services.tsx';
 import type { HostSlots } from './slots.ts';
 
-type ClusterDetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & { slots: HostSlots };
+type ClusterDetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
+  slots: HostSlots;
+  onCommand: (name: CommandName, on: string) => void;
+};
 
 /** The cluster that was chosen in the tree. */
 export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHealth }) {
-  const { cluster, slots, tab, onTab, goTo } = props;
+  const { cluster, slots, tab, onTab, goTo, onCommand } = props;
   return (
     <Tabs
       label={`Details of ${cluster.name}`}
@@ -22,7 +27,16 @@ export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHe
           title: 'Overview',
           content: () => <ClusterOverview health={cluster} goTo={goTo} />,
         },
-        { id: 'networks', title: 'Networks', content: () => <ClusterNetworks id={cluster.id} /> },
+        {
+          id: 'services',
+          title: 'Services and Applications',
+          content: () => <ClusterServices id={cluster.id} onCommand={onCommand} />,
+        },
+        {
+          id: 'networks',
+          title: 'Networks',
+          content: () => <ClusterNetworks id={cluster.id} onCommand={onCommand} />,
+        },
         { id: 'performance', title: 'Performance', content: () => slots.performance(cluster.id) },
         { id: 'events', title: 'Events', content: () => slots.events(cluster.id) },
       ]}

@@ -464,17 +464,65 @@ describe('the details of a cluster', () => {
   });
 
   it('given Networks, then each has its role, and which carry heartbeats', () => {
-    const { look } = opened();
+    const { look, onCommand } = opened();
     look({ within: 'cluster:1', tab: 'networks' });
     expect(table('Networks of CLUSTER1')).toEqual([
-      ['Public', 'Cluster and clients', 'Yes', 'Management', '10.0.0.0/24', '4 of 4'],
-      ['Private', 'Cluster only', 'Yes', 'Heartbeat', '10.0.1.0/24', '4 of 4'],
+      [
+        'Public',
+        'Up',
+        'Cluster and clients Change the role of Public…',
+        'Yes',
+        'Management',
+        '10.0.0.0/24',
+        '4 of 4',
+      ],
+      [
+        'Private',
+        'Up',
+        'Cluster only Change the role of Private…',
+        'Yes',
+        'Heartbeat',
+        '10.0.1.0/24',
+        '4 of 4',
+      ],
     ]);
     expect(
       details().getByText(
         /every 1 s over every network that the cluster uses\. A node counts as lost when 5 heartbeats in a row/,
       ),
     ).toBeTruthy();
+    fireEvent.click(details().getByRole('button', { name: /role of Private/ }));
+    fireEvent.click(details().getByRole('button', { name: 'Change heartbeat settings…' }));
+    expect(onCommand.mock.calls).toEqual([
+      ['changeNetworkRole', 'network:2'],
+      ['configureHeartbeat', 'cluster:1'],
+    ]);
+  });
+
+  it('given an adapter that has failed for five heartbeats, then its network names the interface', () => {
+    const { look, engine, show } = opened();
+    accepted(engine, 'injectFault', {
+      fault: { kind: 'nicFailure', host: 'host:2', network: 'network:2', adapter: 'all' },
+    });
+    engine.runUntil(5_000);
+    show();
+    look({ within: 'cluster:1', tab: 'networks' });
+    expect(table('Networks of CLUSTER1').map((row) => row[1])).toEqual(['Up', 'UpNODE2 failed']);
+  });
+
+  it('given Services and Applications, then the resources of a group stand above what they depend on, with its actions', () => {
+    const { look, onCommand } = opened();
+    look({ within: 'cluster:1', tab: 'services' });
+    expect(table('Resources of VM01').map((row) => row.slice(1, 3))).toEqual([
+      ['Online', 'Configuration VM01, Disk LUN01'],
+      ['Online', 'Disk LUN01'],
+      ['Online', 'Nothing'],
+    ]);
+    expect(reasonAt(details().getByRole('button', { name: 'Bring online…' }))).toBe(
+      'VM01 is already Online.',
+    );
+    fireEvent.click(details().getByRole('button', { name: 'Move…' }));
+    expect(onCommand).toHaveBeenCalledWith('moveGroup', 'group:2');
   });
 
   it('given the witness, then its disk is one click away', () => {

@@ -2,6 +2,7 @@
 import type { ScriptOrder } from '../../client/view-script.tsx';
 import type { CommandName } from '../../client/order.tsx';
 import { GROUP_SCRIPTS } from './groups.ts';
+import { INFRASTRUCTURE_SCRIPTS } from './infrastructure.ts';
 import { MACHINE_SCRIPTS } from './machines.ts';
 import { NODE_SCRIPTS } from './nodes.ts';
 import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
@@ -15,6 +16,7 @@ const WITHOUT = Object.fromEntries(
 export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...MACHINE_SCRIPTS,
   ...NODE_SCRIPTS,
+  ...INFRASTRUCTURE_SCRIPTS,
   ...GROUP_SCRIPTS,
   ...OTHER_SCRIPTS,
   ...WITHOUT,

@@ -1,0 +1,14 @@
+/** The rules and queries of the actions that set up hosts, host groups and clusters. */
+import { heartbeatSettingsOf } from '../../domain/cluster-networks.ts';
+import type { Answer, QueryArgs } from '../../protocol/queries.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { changeNetworkRole, configureHeartbeat } from './cluster-networks.ts';
+
+export const infrastructureOrders = { configureHeartbeat, changeNetworkRole };
+
+export const infrastructureQueries = {
+  heartbeat: (world: ReadWorld, { cluster }: QueryArgs<'heartbeat'>): Answer<'heartbeat'> =>
+    Object.hasOwn(world.clusters, cluster) ? heartbeatSettingsOf(world.clusters[cluster]) : null,
+  networkRole: (world: ReadWorld, { network }: QueryArgs<'networkRole'>): Answer<'networkRole'> =>
+    Object.hasOwn(world.networks, network) ? { role: world.networks[network].role } : null,
+};

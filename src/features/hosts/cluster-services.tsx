@@ -1,0 +1,150 @@
+/** Services and Applications of a cluster: its groups, and the resources of the selected one with their dependencies. */
+import { useMemo, useState } from 'react';
+import type { CommandName } from '../../client/order.tsx';
+import type { ClusterId } from '../../domain/ids.ts';
+import { useEntity } from '../../store/hooks.tsx';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import { stableRows } from '../../store/stable-rows.ts';
+import type { Action } from '../../ui/action.ts';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
+import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
+import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { LinkButton } from '../../ui/link-button.tsx';
+import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+import { StatusBadge } from '../../ui/status-badge.tsx';
+import { ToolButton } from '../../ui/tool-button.tsx';
+import { useOneSelected } from '../../ui/use-one-selected.ts';
+import {
+  GROUP_TYPES,
+  resourceRows,
+  serviceRows,
+  STATE_LOOKS,
+  type ResourceRow,
+  type ServiceRow,
+} from './service-rows.ts';
+import './cluster-tabs.css';
+
+type OnCommand = (name: CommandName, on: string) => void;
+
+const COLUMNS: readonly GridColumn<ServiceRow>[] = [
+  { id: 'name', title: 'Name', value: ({ name }) => name, width: 110, names: true },
+  {
+    id: 'state',
+    title: 'Status',
+    value: ({ state }) => STATE_LOOKS[state].text,
+    render: ({ state }) => <StatusBadge {...STATE_LOOKS[state]} />,
+    width: 125,
+  },
+  { id: 'owner', title: 'Current Owner', value: ({ owner }) => owner, width: 110, names: true },
+  { id: 'type', title: 'Type', value: ({ kind }) => GROUP_TYPES[kind], width: 120, optional: 1 },
+];
+
+const rowId = ({ id }: { id: string }): string => id;
+
+/** `blocked`: why nothing in the cluster can be changed now. */
+const groupActions = (
+  { id, name, kind, state }: ServiceRow,
+  blocked: string | undefined,
+  onCommand: OnCommand,
+): Action[] => {
+  const form = (
+    command: CommandName,
+    label: string,
+    icon: Action['icon'],
+    obstacle?: string | false,
+  ): Action => ({
+    id: command,
+    label,
+    icon,
+    disabled: blocked ?? (obstacle || undefined),
+    run: () => onCommand(command, id),
+  });
+  return [
+    form('moveGroup', 'Move…', 'migrate'),
+    form('onlineGroup', 'Bring online…', 'play', state === 'Online' && `${name} is already Online.`),
+    form('offlineGroup', 'Take offline…', 'stop', state === 'Offline' && `${name} is already Offline.`),
+    form(
+      'configureGroup',
+      'Failover settings…',
+      'settings',
+      kind !== 'vm' && `The settings of ${name} cannot be changed.`,
+    ),
+  ];
+};
+
+export function ClusterServices({ id, onCommand }: { id: ClusterId; onCommand: OnCommand }) {
+  const cluster = useEntity('clusters', id);
+  const readOnly = useReadOnly();
+  const rows = useDerived(useMemo(() => stableRows(({ tables }) => serviceRows(tables, id)), [id]));
+  const memory = useGridMemory('services', COLUMNS);
+  const [selected, select] = useState<string | null>(null);
+  const group =
+    rows.find((row) => row.id === selected) ?? rows.find(({ kind }) => kind === 'vm') ?? rows.at(0);
+  const selection = useOneSelected(group?.id ?? null, select);
+  if (!cluster || !group) return null;
+  const blocked = readOnly ?? (cluster.component === null ? `${cluster.name} is down.` : undefined);
+  return (
+    <div className="hosts-services">
+      <div className="hosts-services-list">
+        <PersistentGrid
+          label="Services and applications"
+          memory={memory}
+          rows={rows}
+          getRowId={rowId}
+          {...selection}
+          actionsOf={(ids) =>
+            rows.filter((row) => row.id === ids[0]).flatMap((row) => groupActions(row, blocked, onCommand))
+          }
+          noun="service or application"
+        />
+      </div>
+      <section className="hosts-stack" aria-label={group.name}>
+        <div className="hosts-tools" role="group" aria-label={`Actions of ${group.name}`}>
+          {groupActions(group, blocked, onCommand).map((action) => (
+            <ToolButton key={action.id} action={action} />
+          ))}
+        </div>
+        <Resources
+          group={group}
+          onCommand={group.kind === 'vm' && blocked === undefined ? onCommand : null}
+        />
+      </section>
+    </div>
+  );
+}
+
+/** `onCommand` is null while the policies of the resources cannot be changed. */
+function Resources({ group: { id, name }, onCommand }: { group: ServiceRow; onCommand: OnCommand | null }) {
+  const rows = useDerived(useMemo(() => stableRows(({ tables }) => resourceRows(tables, id)), [id]));
+  const columns: TableColumn<ResourceRow>[] = [
+    {
+      title: 'Resource',
+      word: 'resource',
+      cell: (resource) => (
+        <>
+          {resource.name}
+          <span className="hosts-below ui-muted">{resource.type}</span>
+        </>
+      ),
+    },
+    { title: 'Status', cell: ({ state }) => <StatusBadge {...STATE_LOOKS[state]} /> },
+    { title: 'Depends on', cell: ({ needs }) => needs || 'Nothing' },
+  ];
+  const policies: TableColumn<ResourceRow> = {
+    title: 'Policies',
+    cell: (resource) => (
+      <LinkButton onClick={() => onCommand?.('configureResource', resource.id)}>
+        Change<span className="ui-visually-hidden"> the policies of {resource.name}</span>…
+      </LinkButton>
+    ),
+  };
+  return (
+    <PlainTable
+      title={`Resources of ${name}`}
+      rows={rows}
+      columns={onCommand ? [...columns, policies] : columns}
+      rowId={rowId}
+      emptyText={`${name} has no resources.`}
+    />
+  );
+}

@@ -1,20 +1,14 @@
 /** Virtual machines, and their groups where they are highly available. */
-import type { DynamicMemory } from '../../domain/memory-settings.ts';
-import { GUESTS } from '../../domain/guests.ts';
 import { volumeName } from '../../domain/lun-sharing.ts';
 import type { ClusterId, HostId, LunId, NodeId, ResourceId, VmId } from '../../domain/ids.ts';
-import { integrationOf } from '../../domain/integration.ts';
 import { policiesSet } from '../../domain/policies.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { GuestPhase, VmPhase } from '../../domain/records/virtual-machines.ts';
-import { layDisks } from '../../domain/virtual-disks.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
-import { guestSubnetsOn } from '../hardware/network.ts';
-import { withDemand } from '../hyperv/memory.ts';
 import type { World } from '../kernel/world.ts';
-import { newDisk, newVm } from '../records/virtual-machines.ts';
 import { addGroup, addResource } from './groups.ts';
 import { attach } from './hardware.ts';
+import { machineOf } from './machine.ts';
 import { found, newNumber, type Names } from './names.ts';
 
 const startPhase = (scenario: ScenarioVm, host: HostId, lun: LunId, world: World): VmPhase => {
@@ -25,52 +19,16 @@ const startPhase = (scenario: ScenarioVm, host: HostId, lun: LunId, world: World
   return { kind: 'off', since: 0, because: 0 };
 };
 
-const dynamicMemoryOf = (world: World, id: VmId, { app, dynamicMemory }: ScenarioVm): DynamicMemory | null =>
-  dynamicMemory ? withDemand(world, { id, app }, dynamicMemory, dynamicMemory.demandMB ?? undefined) : null;
-
 /** `leader`: the virtual machine whose group it belongs to, by a LUN that both use; its own name where it has one. */
 export const addVm = (world: World, scenario: ScenarioVm, names: Names, leader: string): void => {
   const id: VmId = `vm:${newNumber(world, 'vm')}`;
   const host = world.hosts[found(names.host, scenario.on)];
   names.vm.set(scenario.name, id);
   const node = (scenario.highlyAvailable ?? true) ? host.node : null;
-  const luns = scenario.luns.map((name) => found(names.lun, name));
-  const disks = layDisks(scenario, (name) => world.luns[found(names.lun, name)].sizeMB).map((disk, i) => {
-    const parent = scenario.disks?.[i]?.parent ?? null;
-    return newDisk({
-      ...disk,
-      lun: found(names.lun, disk.lun),
-      parent: parent === null ? null : found(names.lun, parent),
-    });
-  });
-  const phase = startPhase(scenario, host.id, luns[0], world);
-  world.vms[id] = newVm({
-    id,
-    phase,
-    lastHost: host.id,
-    subnet: guestSubnetsOn(world, host)[0],
-    luns,
-    dynamicMemory: dynamicMemoryOf(world, id, scenario),
-    usedMB: scenario.usedMB ?? Math.round(scenario.ramMB * GUESTS[scenario.guest].memoryFraction),
-    ramMB: scenario.ramMB,
-    frozenSince: phase.kind === 'saved' ? 0 : null,
-    disks,
-    checkHeartbeat: scenario.checkHeartbeat,
-    integration: integrationOf(scenario.integrationServices),
-    integrationServices: scenario.integrationServices !== false,
-    offlineAction: scenario.offlineAction,
-    cpuUses: !scenario.cpuCompatibility,
-    startedOn: { ...host.cpu },
-    name: scenario.name,
-    app: scenario.app,
-    load: scenario.load ? { ...scenario.load } : null,
-    guest: scenario.guest,
-    vcpus: scenario.vcpus,
-    diskMB: scenario.diskMB + disks.slice(luns.length).reduce((sum, { sizeMB }) => sum + sizeMB, 0),
-    changesMBh: scenario.changesMBPerHour,
-    cpuCompatibility: scenario.cpuCompatibility,
-    startsWithHost: scenario.startsWithHost,
-  });
+  const lunOf = (name: string) => found(names.lun, name);
+  const phase = startPhase(scenario, host.id, lunOf(scenario.luns[0]), world);
+  world.vms[id] = machineOf(world, scenario, { id, on: host.id, phase, lunOf });
+  const { luns, disks } = world.vms[id];
   if (phase.kind === 'running') host.vms.push(id);
   if (phase.kind !== 'off') world.luns[luns[0]].usedMB += scenario.ramMB;
   for (const { lun, type, usedMB, growMBh } of disks) {

@@ -1,0 +1,67 @@
+/** The record of a virtual machine, whether a datacenter file describes it or an action creates it. */
+import { GUESTS } from '../../domain/guests.ts';
+import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import { integrationOf } from '../../domain/integration.ts';
+import type { DynamicMemory } from '../../domain/memory-settings.ts';
+import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
+import type { ScenarioVm } from '../../domain/scenario.ts';
+import { layDisks } from '../../domain/virtual-disks.ts';
+import { guestSubnetsOn } from '../hardware/network.ts';
+import { withDemand } from '../hyperv/memory.ts';
+import type { World } from '../kernel/world.ts';
+import { newDisk, newVm } from '../records/virtual-machines.ts';
+
+type OfGroup =
+  | 'preferredOwners'
+  | 'possibleOwners'
+  | 'antiAffinity'
+  | 'autoStart'
+  | 'persistent'
+  | 'failoverThreshold'
+  | 'failoverPeriodMs';
+
+/** What a file says about a virtual machine itself, without its place and its group. */
+type VmSettings = Omit<ScenarioVm, 'on' | 'state' | OfGroup>;
+
+/** `lunOf` finds a LUN that the settings name. */
+type Place = { id: VmId; on: HostId; phase: VmPhase; lunOf: (name: string) => LunId };
+
+const dynamicMemoryOf = (world: World, id: VmId, { app, dynamicMemory }: VmSettings): DynamicMemory | null =>
+  dynamicMemory ? withDemand(world, { id, app }, dynamicMemory, dynamicMemory.demandMB ?? undefined) : null;
+
+/** Returns the record without changing the world. */
+export const machineOf = (world: World, settings: VmSettings, { id, on, phase, lunOf }: Place): Vm => {
+  const host = world.hosts[on];
+  const luns = settings.luns.map(lunOf);
+  const disks = layDisks(settings, (name) => world.luns[lunOf(name)].sizeMB).map((disk, i) => {
+    const parent = settings.disks?.[i]?.parent ?? null;
+    return newDisk({ ...disk, lun: lunOf(disk.lun), parent: parent === null ? null : lunOf(parent) });
+  });
+  return newVm({
+    id,
+    phase,
+    lastHost: on,
+    subnet: guestSubnetsOn(world, host)[0],
+    luns,
+    dynamicMemory: dynamicMemoryOf(world, id, settings),
+    usedMB: settings.usedMB ?? Math.round(settings.ramMB * GUESTS[settings.guest].memoryFraction),
+    ramMB: settings.ramMB,
+    frozenSince: phase.kind === 'saved' ? 0 : null,
+    disks,
+    checkHeartbeat: settings.checkHeartbeat,
+    integration: integrationOf(settings.integrationServices),
+    integrationServices: settings.integrationServices !== false,
+    offlineAction: settings.offlineAction,
+    cpuUses: !settings.cpuCompatibility,
+    startedOn: { ...host.cpu },
+    name: settings.name,
+    app: settings.app,
+    load: settings.load ? { ...settings.load } : null,
+    guest: settings.guest,
+    vcpus: settings.vcpus,
+    diskMB: settings.diskMB + disks.slice(luns.length).reduce((sum, { sizeMB }) => sum + sizeMB, 0),
+    changesMBh: settings.changesMBPerHour,
+    cpuCompatibility: settings.cpuCompatibility,
+    startsWithHost: settings.startsWithHost,
+  });
+};

@@ -63,6 +63,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   memorySettings: { path: '/virtual-machines/vm:6/memory-settings' },
   memory: { path: '/virtual-machines/vm:1/memory' },
   resetVm: { path: '/virtual-machines/vm:1/reset', ...empty },
+  deleteVm: { path: '/virtual-machines/vm:6/delete', ...empty },
   pauseNode: { path: '/hosts/host:3/pause-node', ...empty },
   resumeNode: { path: '/hosts/host:2/resume-node', ...empty },
   stopClusterService: { path: '/hosts/host:3/stop-cluster-service', ...empty },

@@ -21,6 +21,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   resumeVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/resume {}'],
   discardSavedState: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/discard-saved-state {}'],
   resetVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/reset {}'],
+  deleteVm: [{ vm: 'vm:1', keepLuns: true }, 'POST /virtual-machines/vm:1/delete {"keepLuns":true}'],
   createCheckpoint: [
     { vm: 'vm:1', checkpoint: 'Before SP1', description: '' },
     'POST /virtual-machines/vm:1/create-checkpoint {"checkpoint":"Before SP1","description":""}',

@@ -4,6 +4,7 @@
  * written out, because the stored shape is read from their source text; the compiler checks the catalogue against them.
  */
 import { INFRASTRUCTURE_ACTIONS } from './infrastructure.ts';
+import { LIFECYCLE_ACTIONS } from './lifecycle.ts';
 import type { JobKind } from './records/management.ts';
 import type { ScenarioOrder } from './scenario.ts';
 
@@ -33,6 +34,8 @@ type Action = {
   job?: string;
   /** The fields that name other objects, one or a list, and the kind of those. */
   names?: Readonly<Record<string, ObjectKind>>;
+  /** The fields that give a name to a new or renamed object, and its kind. Later actions of a file may use that name. */
+  creates?: Readonly<Record<string, ObjectKind>>;
   /** Whether it has fields that name no object, such as a size. */
   values?: true;
   /** The fields that are null if a datacenter file leaves them out. */
@@ -90,6 +93,7 @@ export const ACTIONS = {
     job: 'Change memory of virtual machine',
     values: true,
   },
+  ...LIFECYCLE_ACTIONS,
   pauseNode: { on: 'host', path: 'pause-node', job: 'Pause node' },
   resumeNode: { on: 'host', path: 'resume-node', job: 'Resume node' },
   stopClusterService: { on: 'host', path: 'stop-cluster-service', job: 'Stop cluster service' },

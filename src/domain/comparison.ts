@@ -1,5 +1,6 @@
 /** The results of running two histories side by side. */
 import type { Change } from './changes.ts';
+import type { VmId } from './ids.ts';
 import type { SimMs } from './units.ts';
 import type { VmStatus } from './vm-status.ts';
 
@@ -9,7 +10,7 @@ export const SIDES = ['left', 'right'] as const;
 /** What has become of a virtual machine at the end of a run. */
 export type Outcome = {
   host: string | null;
-  status: VmStatus;
+  status: VmStatus | 'Does not exist';
   isAvailable: boolean;
   downtimeMs: SimMs;
   memoryMB: number;
@@ -46,8 +47,8 @@ export type Comparison = Pair<SideResult> & {
 
 export type NotApplicable = { reason: string };
 
-/** An outage of a virtual machine, and the time of its first cause. */
-export type Incident = { vm: string; causedAt: SimMs; from: SimMs; to: SimMs | null };
+/** An outage of a virtual machine, and the time of its first cause. Without `id`, `vm` is the name that it had then. */
+export type Incident = { vm: string; id?: VmId; causedAt: SimMs; from: SimMs; to: SimMs | null };
 
 export type Measured = { downtimeMs: SimMs; isStillDown: boolean };
 

@@ -9,6 +9,7 @@ export type Amount = number | string;
 export type Condition =
   | {
       vm: string;
+      exists?: boolean;
       state?: string;
       /** The host that runs it; null: none does. */
       on?: string | null;
@@ -30,6 +31,7 @@ export type Condition =
     }
   | {
       host: string;
+      exists?: boolean;
       power?: string;
       node?: string;
       machines?: Amount;
@@ -40,6 +42,7 @@ export type Condition =
     }
   | {
       cluster: string;
+      exists?: boolean;
       up?: boolean;
       spareVotes?: Amount;
       nodes?: Amount;

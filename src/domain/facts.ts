@@ -9,6 +9,7 @@ import { sharedVolumeFacts } from './facts/shared-volume-facts.ts';
 import { guestClusterFacts } from './facts/guest-cluster-facts.ts';
 import { lunFacts } from './facts/lun-facts.ts';
 import { managementFacts } from './facts/management-facts.ts';
+import { lifecycleFacts } from './facts/lifecycle-facts.ts';
 import { migrationFacts } from './facts/migration-facts.ts';
 import { virtualMachineFacts } from './facts/virtual-machine-facts.ts';
 import { vmFileFacts } from './facts/vm-file-facts.ts';
@@ -80,6 +81,7 @@ const facts = {
   ...lunFacts,
   ...virtualMachineFacts,
   ...vmFileFacts,
+  ...lifecycleFacts,
   ...migrationFacts,
   ...managementFacts,
   ...guestClusterFacts,

@@ -5,6 +5,7 @@ import { guestRefusals } from './refusals/guest-clusters.ts';
 import { hostRefusals } from './refusals/hosts.ts';
 import { infrastructureRefusals } from './refusals/infrastructure.ts';
 import { memoryRefusals } from './refusals/memory.ts';
+import { lifecycleRefusals } from './refusals/lifecycle.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { lunRefusals } from './refusals/luns.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
@@ -18,6 +19,7 @@ const refusals = {
   ...hostRefusals,
   ...infrastructureRefusals,
   ...memoryRefusals,
+  ...lifecycleRefusals,
   ...storageRefusals,
   ...lunRefusals,
   ...virtualMachineRefusals,

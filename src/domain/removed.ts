@@ -1,8 +1,11 @@
-/** Names for objects that were removed while events still refer to them: evicted nodes, and file share witnesses. */
+/** Names for objects that were removed while events, outages and jobs still refer to them. */
 import type { Fact, FactName } from './facts.ts';
-import type { AnyId, HostId, NodeId } from './ids.ts';
+import type { AnyId, ClusterId, HostId, NodeId } from './ids.ts';
 
-/** A node has the name of its host, and hosts are never removed. */
+/** What is remembered of an object that was deleted. `cluster`: that of a highly available virtual machine. */
+export type RemovedObject = { name: string; cluster?: ClusterId };
+
+/** An evicted node has the name of its host. */
 export type NodeAndHost = [NodeId, HostId];
 
 /** Returns the node and the host of an eviction, or nothing for another event. */
@@ -40,6 +43,11 @@ export const hostsOfNodes = (facts: readonly Fact[]): NodeAndHost[] => {
   return [...inferred, ...facts.flatMap(evictionOf)];
 };
 
-/** Returns what a sentence calls an object whose name is not known. The only resource that can be removed is a witness. */
-export const removedName = (id: AnyId): string =>
-  id.startsWith('node:') ? 'an evicted node' : id.startsWith('resource:') ? 'File Share Witness' : id;
+/** By the prefix of an id. The only resource that is removed without leaving its name is a witness. */
+const WITHOUT_NAME: Partial<Record<string, string>> = {
+  node: 'an evicted node',
+  resource: 'File Share Witness',
+};
+
+/** Returns what a sentence calls an object whose name is not known. */
+export const removedName = (id: AnyId): string => WITHOUT_NAME[id.slice(0, id.indexOf(':'))] ?? id;

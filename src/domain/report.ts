@@ -24,6 +24,8 @@ export type MachineDowntime = {
   firstDownAt: SimMs;
   /** null: still down at the end of the period. */
   lastBackAt: SimMs | null;
+  /** It did not come back at that time, but was deleted. */
+  deleted?: true;
   outages: number;
   downtimeMs: SimMs;
   plannedMs: SimMs;

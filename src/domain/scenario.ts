@@ -12,6 +12,7 @@ import type { GroupSettings } from './group-settings.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
 import type { InfrastructureOrder } from './infrastructure.ts';
 import type { GivenIntegration } from './integration.ts';
+import type { LifecycleOrder } from './lifecycle.ts';
 import type { Edition } from './limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
 import type { AppKey, GuestKey } from './guests.ts';
@@ -227,6 +228,7 @@ export type ScenarioOrder =
       lun?: string;
     }
   | { at: SimMs; do: 'removeDisk'; vm: string; disk: string }
+  | LifecycleOrder
   | { at: SimMs; do: 'convertDisk'; vm: string; disk: string; type: OwnDiskType }
   | { at: SimMs; do: 'expandDisk'; vm: string; disk: string; sizeMB: number }
   | {

@@ -40,6 +40,7 @@ export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): W
   unsettledLinks: [],
   history: newHistory(),
   outages: { past: [], dropped: {} },
+  removed: {},
   spareFlows: [],
   endedJobs: [],
   endedMigrations: [],

@@ -9,6 +9,7 @@ import { rebalanceLuns } from './orders/arrays.ts';
 import { addDisk, removeDisk } from './orders/added-disks.ts';
 import { convertDisk, expandDisk } from './orders/disks.ts';
 import { configureMemory } from './orders/memory.ts';
+import { lifecycleRules } from './orders/lifecycle.ts';
 import { evictNode } from './orders/evict.ts';
 import { moveGroup, offlineGroup, onlineGroup } from './orders/groups.ts';
 import { failOverApplication } from './orders/guest-clusters.ts';
@@ -52,6 +53,7 @@ const healEverything: CommandRule<'healEverything'> = (ctx) => {
 /** One rule per command of the protocol; leave one out and it does not compile. */
 export const commandRules: CommandRules = {
   ...vmOrders,
+  ...lifecycleRules,
   addDisk,
   removeDisk,
   convertDisk,

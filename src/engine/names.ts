@@ -8,7 +8,7 @@ import { hostsOfNodes, removedName, type NodeAndHost } from '../domain/removed.t
 import { allFacts } from './kernel/history.ts';
 import type { World } from './kernel/world.ts';
 
-/** The thing with this name; a checked file names only what is there. */
+/** The thing with this name; undefined if it does not exist yet, or was removed. */
 export const named = <
   K extends
     | 'vms'
@@ -43,7 +43,7 @@ export const evictedIn = (world: World): NodeAndHost[] =>
 /** The name of anything that events can name, even if it was removed since. */
 export const nameIn = (world: World): NameOf => {
   let evicted = new Map<string, HostId>();
-  return (id) => {
+  const nameOf: NameOf = (id) => {
     for (const kind of KINDS) {
       const table = world[kind] as Partial<Record<string, EntityOf<Kind>>>;
       const thing = Object.hasOwn(table, id) ? table[id] : undefined;
@@ -51,8 +51,10 @@ export const nameIn = (world: World): NameOf => {
       if ('name' in thing) return thing.name;
       if ('fault' in thing) return FAULT_CATALOGUE[thing.fault.kind].label;
     }
+    if (Object.hasOwn(world.removed, id)) return world.removed[id].name;
     if (id.startsWith('node:') && !evicted.has(id)) evicted = new Map(evictedIn(world));
     const host = evicted.get(id);
-    return host ? world.hosts[host].name : removedName(id);
+    return host ? nameOf(host) : removedName(id);
   };
+  return nameOf;
 };

@@ -1,10 +1,11 @@
 /** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
 import type { Fact } from '../domain/facts.ts';
 import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../domain/outage-cause.ts';
-import type { FactId, HostId, VmId } from '../domain/ids.ts';
+import type { ClusterId, FactId, HostId, VmId } from '../domain/ids.ts';
 import type { Outage } from '../domain/records/virtual-machines.ts';
 import { factOf, factsSince } from './kernel/history.ts';
 import type { World } from './kernel/world.ts';
+import { nameIn } from './names.ts';
 
 type Span = { injected: Fact; healedBy: FactId };
 
@@ -43,7 +44,7 @@ const tookSpare = (world: World, fact: Fact, root: Fact, host: HostId | undefine
   if (purposeOf(world, fact) !== purposeOf(world, root)) return false;
   if (fact.ids.network !== undefined && fact.ids.network === root.ids.network) return false;
   const hit = String(fact.data?.subject).split(', ');
-  return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(world.hosts[id].name));
+  return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(nameIn(world)(id)));
 };
 
 /** `decision` is the cause of the stop. Without a loss of quorum, the last node was lost and the witness played no part. */
@@ -56,7 +57,13 @@ const tookVote = (world: World, fact: Fact, stop: Fact, decision: Fact | null | 
     decision?.kind === 'quorumLost'
       ? whose === 'witness' || (whose === 'node' && !isDiskOnly)
       : kind === 'nodePowerLoss';
-  return counts && (cluster ?? world.hosts[host!].cluster) === stop.ids.cluster;
+  return counts && (cluster ?? world.hosts[host!]?.cluster) === stop.ids.cluster;
+};
+
+const clusterOf = ({ vms, groups, removed }: World, vm: VmId): ClusterId | undefined => {
+  if (!Object.hasOwn(vms, vm)) return removed[vm]?.cluster;
+  const { group } = vms[vm];
+  return group === null ? undefined : groups[group].cluster;
 };
 
 /**
@@ -69,8 +76,7 @@ export const circumstancesIn = (world: World) => {
     const [root] = chain;
     if (planned || !root) return [];
     const { spans, stops } = (known ??= readHistory(world));
-    const { group } = world.vms[vm];
-    const cluster = group && world.groups[group].cluster;
+    const cluster = clusterOf(world, vm);
     const stop = stops.find(({ at, ids }) => at >= from && at < (to ?? Infinity) && ids.cluster === cluster);
     const decision = stop && factOf(world.history, stop.cause);
     // A fault of one virtual machine or LUN has nothing to do with the votes, unless the stop follows from it.

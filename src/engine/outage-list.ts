@@ -1,6 +1,6 @@
 /** The list of outages, and why there was one. */
 import { FACTS } from '../domain/facts.ts';
-import type { FactId, VmId } from '../domain/ids.ts';
+import type { VmId } from '../domain/ids.ts';
 import { outageCause } from '../domain/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../domain/records/outages.ts';
 import type { Outage } from '../domain/records/virtual-machines.ts';
@@ -14,8 +14,10 @@ import { circumstancesIn } from './outage-circumstances.ts';
 
 const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id);
 
+type AnyOutage = Outage & Pick<PastOutage, 'vm'> & Partial<Pick<PastOutage, 'reasons' | 'deleted'>>;
+
 /** Those that last, the longest first, then those that are over, the last first. */
-const outagesOf = (world: World, vm: VmId | undefined): (Outage & { vm: VmId; reasons?: FactId[] })[] => {
+const outagesOf = (world: World, vm: VmId | undefined): AnyOutage[] => {
   const machines = vm === undefined ? Object.values(world.vms) : isThere(world, vm) ? [world.vms[vm]] : [];
   const open = machines.flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
   const past = world.outages.past.filter((one) => vm === undefined || one.vm === vm);
@@ -26,7 +28,7 @@ const outagesOf = (world: World, vm: VmId | undefined): (Outage & { vm: VmId; re
 export const causeIn = (world: World) => {
   const nameOf = nameIn(world);
   const circumstancesOf = circumstancesIn(world);
-  return (outage: Outage & { vm: VmId; reasons?: FactId[] }): string => {
+  return (outage: AnyOutage): string => {
     const { because, planned, reasons } = outage;
     const known =
       reasons?.flatMap((id) => factOf(world.history, id) ?? []) ?? chainOf(world.history, because);
@@ -49,6 +51,8 @@ const downtimeOf = (world: World, vm: VmId | undefined, listed: readonly Outage[
   };
 };
 
+const DELETED = ' (ended when the virtual machine was deleted)';
+
 export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): Answer<'outages'> => {
   const causeOf = causeIn(world);
   const nameOf = nameIn(world);
@@ -63,22 +67,21 @@ export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): 
     ms: (one.to ?? world.now) - one.from,
     planned: one.planned,
     memory: one.memory ?? 'kept',
-    cause: causeOf(one),
+    cause: causeOf(one) + (one.deleted ? DELETED : ''),
   }));
   return { outages: listed, downtime: downtimeOf(world, vm, all) };
 };
 
 /** The outage that began at an instant; without one the open outage, or else the last one. */
 const chosen = (world: World, id: VmId, from: SimMs | undefined): Outage | PastOutage | null => {
-  const { outage, pastOutages } = world.vms[id];
-  if (from === undefined) return outage ?? pastOutages[0] ?? null;
-  const all = [outage, ...pastOutages, ...world.outages.past.filter(({ vm }) => vm === id)];
-  return all.find((one) => one?.from === from) ?? null;
+  const own = isThere(world, id) ? [world.vms[id].outage ?? [], world.vms[id].pastOutages].flat() : [];
+  const all = [...own, ...world.outages.past.filter(({ vm }) => vm === id).reverse()];
+  return all.find((one) => one.from === (from ?? one.from)) ?? null;
 };
 
-/** Root, loss of service, and the way back; null where there is no such machine, or no such outage of it. */
+/** Root, loss of service, and the way back; null where there never was such a machine, or no such outage of it. */
 export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | null => {
-  if (!isThere(world, id)) return null;
+  if (!isThere(world, id) && !Object.hasOwn(world.removed, id)) return null;
   const outage = chosen(world, id, from);
   if (outage === null)
     return from === undefined ? { vm: id, outage, causes: [], recovery: [], truncated: false } : null;

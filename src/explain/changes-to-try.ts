@@ -166,7 +166,8 @@ export const distinct = (changes: readonly Change[]): Change[] => [
   ...new Map(changes.map((change) => [`${change.kind} ${change.name}`, change])).values(),
 ];
 
-export const incidentOf = ({ outage: { from, to }, causes }: Told, { name }: Vm): Incident => ({
+export const incidentOf = ({ outage: { from, to }, causes }: Told, { id, name }: Vm): Incident => ({
+  id,
   vm: name,
   causedAt: causes.at(0)?.at ?? from,
   from,

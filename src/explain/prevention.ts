@@ -126,7 +126,8 @@ const ofWorker = (victim: Victim): string => {
 };
 
 const ofResourceHang = ({ cause, tables }: Victim): string => {
-  const hung = tables.vms.get(cause.ids.vm!)!;
+  const hung = tables.vms.get(cause.ids.vm!);
+  if (!hung) return '';
   const { deadlockTimeoutMs, separateMonitor } = policiesIn({ vm: hung, tables });
   return sentences(
     `After ${formatDuration(deadlockTimeoutMs)} without a response, the cluster ends the resource monitor, and every resource in it fails.`,

@@ -79,6 +79,8 @@ export type Frame = Partial<Viewpoint> & {
   facts: Fact[];
   /** In full frames only, if a node was evicted. */
   evicted?: NodeAndHost[];
+  /** The names of the objects that it removes; in a full frame, of all that were removed and are still known. */
+  names?: [id: string, name: string][];
   /** Without the virtual machines that are merely under way. If left out: as before, or healthy in a full frame. */
   diagnosis?: Diagnosis;
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */

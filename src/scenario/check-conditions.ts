@@ -1,7 +1,8 @@
 /** Checks that a condition has one subject, only the fields of that subject, and names that are defined. */
 import { known } from './check-names.ts';
 import { inTime, knownGroup, onlyFields } from './check-orders.ts';
-import type { Index, Tell } from './check.ts';
+import type { Tell } from './check.ts';
+import type { Names } from './created-names.ts';
 import type { DatacenterFile } from './file-schema.ts';
 import { ORDERS } from './order-schema.ts';
 import type { Path } from './problems.ts';
@@ -38,9 +39,10 @@ const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
     'offlineAction',
     'apartFrom',
     'togetherWith',
+    'exists',
   ],
-  host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted'],
-  cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes'],
+  host: ['power', 'node', 'parked', 'watts', 'machines', 'restarted', 'exists'],
+  cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes', 'exists'],
   group: ['state', 'owner'],
   guestCluster: ['application', 'active', 'votes', 'outage', 'longest'],
   fact: ['count'],
@@ -72,18 +74,18 @@ const subjectOf = (expectation: Expectation): Subject | null => {
   return subjects.length === 1 ? subjects[0] : null;
 };
 
-const checkSubject = (e: Expectation, path: Path, index: Index, tell: Tell): void => {
+const checkSubject = (e: Expectation, path: Path, names: Names, tell: Tell): void => {
   for (const field of ['vm', 'active', 'apartFrom', 'togetherWith'] as const) {
     const vm = e[field];
-    if (typeof vm === 'string') known(vm, index.vms, 'virtual machine', [...path, field], tell);
+    if (typeof vm === 'string') known(vm, names.of('vm'), 'virtual machine', [...path, field], tell);
   }
-  if (e.host !== undefined) known(e.host, index.hosts, 'host', [...path, 'host'], tell);
-  if (e.cluster !== undefined) known(e.cluster, index.clusters, 'cluster', [...path, 'cluster'], tell);
-  if (e.group !== undefined) knownGroup(e.group, index, [...path, 'group'], tell);
+  if (e.host !== undefined) known(e.host, names.of('host'), 'host', [...path, 'host'], tell);
+  if (e.cluster !== undefined) known(e.cluster, names.of('cluster'), 'cluster', [...path, 'cluster'], tell);
+  if (e.group !== undefined) knownGroup(e.group, names, [...path, 'group'], tell);
   if (e.guestCluster !== undefined)
-    known(e.guestCluster, index.guestClusters, 'guest cluster', [...path, 'guestCluster'], tell);
-  if (typeof e.on === 'string') known(e.on, index.hosts, 'host', [...path, 'on'], tell);
-  if (typeof e.owner === 'string') known(e.owner, index.hosts, 'host', [...path, 'owner'], tell);
+    known(e.guestCluster, names.of('guestCluster'), 'guest cluster', [...path, 'guestCluster'], tell);
+  if (typeof e.on === 'string') known(e.on, names.of('host'), 'host', [...path, 'on'], tell);
+  if (typeof e.owner === 'string') known(e.owner, names.of('host'), 'host', [...path, 'owner'], tell);
   if (e.test !== undefined && e.result === undefined)
     tell(
       [...path, 'test'],
@@ -112,7 +114,7 @@ const checkRefusal = (e: Expectation, path: Path, file: DatacenterFile, tell: Te
     );
 };
 
-export const checkCondition = (expectation: Expectation, path: Path, index: Index, tell: Tell): void => {
+export const checkCondition = (expectation: Expectation, path: Path, names: Names, tell: Tell): void => {
   const subject = subjectOf(expectation);
   if (subject === null) {
     tell(path, 'An expectation must have exactly one subject.', `Use one of: ${SUBJECTS.join(', ')}.`);
@@ -125,14 +127,14 @@ export const checkCondition = (expectation: Expectation, path: Path, index: Inde
         `An expectation about a ${NAMES[subject]} has no field "${field}".`,
         onlyFields(FIELDS[subject], `for a ${NAMES[subject]}`),
       );
-  checkSubject(expectation, path, index, tell);
+  checkSubject(expectation, path, names, tell);
 };
 
-export const checkExpectations = (file: DatacenterFile, index: Index, tell: Tell): void => {
+export const checkExpectations = (file: DatacenterFile, names: Names, tell: Tell): void => {
   file.expect.forEach((expectation, i) => {
     const path = ['expect', i];
     inTime(expectation.at ?? file.until, file.until, path, tell);
-    checkCondition(expectation, path, index, tell);
+    checkCondition(expectation, path, names, tell);
     checkRefusal(expectation, path, file, tell);
   });
 };

@@ -12,7 +12,8 @@ import {
 } from '../domain/faults.ts';
 import { formatDuration } from './duration.ts';
 import { known } from './check-names.ts';
-import type { Index, Tell } from './check.ts';
+import type { Tell } from './check.ts';
+import { Creation, type Names } from './created-names.ts';
 import type { DatacenterFile } from './file-schema.ts';
 import { checkPolicies } from './policies.ts';
 import type { Path } from './problems.ts';
@@ -86,19 +87,16 @@ const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: T
     );
 };
 
-const TARGETS: Record<
-  TargetKind | 'guestCluster' | 'libraryItem',
-  { of: (index: Index) => ReadonlyMap<string, unknown>; what: string }
-> = {
-  host: { of: (index) => index.hosts, what: 'host' },
-  network: { of: (index) => index.networks, what: 'network' },
-  lun: { of: (index) => index.luns, what: 'LUN' },
-  array: { of: (index) => index.arrays, what: 'array' },
-  libraryItem: { of: (index) => index.library, what: 'library item' },
-  vm: { of: (index) => index.vms, what: 'virtual machine' },
-  cluster: { of: (index) => index.clusters, what: 'cluster' },
-  server: { of: (index) => index.servers, what: 'server' },
-  guestCluster: { of: (index) => index.guestClusters, what: 'guest cluster' },
+const NOUNS: Record<TargetKind | Exclude<ObjectKind, 'group' | 'resource' | 'job' | 'fault'>, string> = {
+  host: 'host',
+  network: 'network',
+  lun: 'LUN',
+  array: 'array',
+  libraryItem: 'library item',
+  vm: 'virtual machine',
+  cluster: 'cluster',
+  server: 'server',
+  guestCluster: 'guest cluster',
 };
 
 /** The next step for an unknown field. */
@@ -108,7 +106,7 @@ export const onlyFields = (fields: readonly string[], of: string): string =>
     : `Remove this field. The fields ${of} are: ${fields.join(', ')}.`;
 
 /** Checks that a fault has exactly the fields of its kind, and that the names in them are defined. */
-const checkFault = (order: FaultOrder, path: Path, index: Index, tell: Tell): void => {
+const checkFault = (order: FaultOrder, path: Path, names: Names, tell: Tell): void => {
   const fields = new Map(faultFields(order.fault));
   for (const [name, field] of fields) {
     const value = valueOf(order, name);
@@ -117,10 +115,9 @@ const checkFault = (order: FaultOrder, path: Path, index: Index, tell: Tell): vo
     if (value === undefined && !isTarget(field) && !isAmount(field)) continue;
     if (value === undefined)
       tell([...path, name], `The fault ${order.fault} needs this field.`, `Add "${name}".`);
-    else if (isTarget(field)) {
-      const { of, what } = TARGETS[field.is];
-      for (const one of [value].flat()) known(String(one), of(index), what, [...path, name], tell);
-    }
+    else if (isTarget(field))
+      for (const one of [value].flat())
+        known(String(one), names.of(field.is), NOUNS[field.is], [...path, name], tell);
   }
   for (const name of FAULT_FIELDS.keys())
     if (valueOf(order, name) !== undefined && !fields.has(name))
@@ -132,7 +129,7 @@ const checkFault = (order: FaultOrder, path: Path, index: Index, tell: Tell): vo
 };
 
 /** Checks a random fault like an action that injects it on each of its possible targets. */
-export const checkRandomFaults = ({ randomFaults }: DatacenterFile, index: Index, tell: Tell): void =>
+export const checkRandomFaults = ({ randomFaults }: DatacenterFile, names: Names, tell: Tell): void =>
   randomFaults.forEach((plan, i) => {
     const path = ['randomFaults', i];
     const [first, field] = faultFields(plan.fault)[0];
@@ -149,26 +146,25 @@ export const checkRandomFaults = ({ randomFaults }: DatacenterFile, index: Index
         'Add "repair", the time that a repair takes.',
       );
     if (!isTarget(field)) return;
-    const { of, what } = TARGETS[field.is];
-    const [target, ...others] = plan.on ?? [...of(index).keys()].slice(0, 1);
+    const [target, ...others] = plan.on ?? [...names.of(field.is).keys()].slice(0, 1);
     if (target === undefined) return;
     // The other fields are the same for all targets, so they are checked once.
-    checkFault({ ...plan, at: plan.from, do: 'injectFault', [first]: target }, path, index, tell);
-    for (const other of others) known(other, of(index), what, [...path, first], tell);
+    checkFault({ ...plan, at: plan.from, do: 'injectFault', [first]: target }, path, names, tell);
+    for (const other of others) known(other, names.of(field.is), NOUNS[field.is], [...path, first], tell);
   });
 
 /** Groups are named after their virtual machine or shared volume. The core groups are those of the first cluster. */
-export const knownGroup = (group: string, index: Index, path: Path, tell: Tell): void => {
+export const knownGroup = (group: string, names: Names, path: Path, tell: Tell): void => {
   const core = group === 'Cluster Group' || group === 'Available Storage';
-  if (!core && !index.volumes.has(group)) known(group, index.vms, 'group', path, tell);
+  if (!core && !names.volumes.has(group)) known(group, names.of('vm'), 'group', path, tell);
 };
 
 /** A resource is named after its virtual machine, its configuration or its disk. */
-const isResource = (resource: string, { vms, luns }: Index): boolean =>
-  vms.has(resource.replace(/^Configuration /, '')) || luns.has(resource.replace(/^Disk /, ''));
+const isResource = (resource: string, { of }: Names): boolean =>
+  of('vm').has(resource.replace(/^Configuration /, '')) || of('lun').has(resource.replace(/^Disk /, ''));
 
-const knownResource = (resource: string, index: Index, path: Path, tell: Tell): void => {
-  if (!isResource(resource, index))
+const knownResource = (resource: string, names: Names, path: Path, tell: Tell): void => {
+  if (!isResource(resource, names))
     tell(
       path,
       `There is no resource with the name ${resource}.`,
@@ -177,14 +173,14 @@ const knownResource = (resource: string, index: Index, path: Path, tell: Tell): 
 };
 
 /** Checks the fields and names of an action, whatever its time. */
-export const checkOrder = (order: Order, path: Path, index: Index, tell: Tell): void => {
-  if (isFaultOrder(order)) return checkFault(order, path, index, tell);
+export const checkOrder = (order: Order, path: Path, names: Names, tell: Tell): void => {
+  if (isFaultOrder(order)) return checkFault(order, path, names, tell);
   const checkName = (kind: ObjectKind, name: unknown, at: Path): void => {
     // Jobs and faults exist only while the datacenter runs.
     if (typeof name !== 'string' || kind === 'job' || kind === 'fault') return;
-    if (kind === 'group') knownGroup(name, index, at, tell);
-    else if (kind === 'resource') knownResource(name, index, at, tell);
-    else known(name, TARGETS[kind].of(index), TARGETS[kind].what, at, tell);
+    if (kind === 'group') knownGroup(name, names, at, tell);
+    else if (kind === 'resource') knownResource(name, names, at, tell);
+    else known(name, names.of(kind), NOUNS[kind], at, tell);
   };
   for (const [field, kind] of namingFields(order.do)) {
     const value: unknown = Reflect.get(order, field);
@@ -195,12 +191,32 @@ export const checkOrder = (order: Order, path: Path, index: Index, tell: Tell): 
     checkPolicies(order.policies, [...path, 'policies'], tell);
 };
 
-export const checkOrders = (file: DatacenterFile, index: Index, tell: Tell): void => {
+const fieldsNaming = (order: Order): [field: string, kind: string][] =>
+  isFaultOrder(order)
+    ? faultFields(order.fault).flatMap(([name, field]) => (isTarget(field) ? [[name, field.is]] : []))
+    : namingFields(order.do);
+
+/** A name that an action gives can be used only after that action. */
+const checkNotEarly = (order: Order, place: number, names: Names, tell: Tell): void => {
+  for (const [field, kind] of fieldsNaming(order))
+    for (const name of [Reflect.get(order, field) as unknown].flat()) {
+      const given = names.of(kind === 'group' || kind === 'resource' ? 'vm' : kind).get(String(name));
+      if (!(given instanceof Creation) || (given.at - order.at || given.place - place) < 0) continue;
+      tell(
+        ['orders', place, field],
+        `The name ${String(name)} does not exist yet: orders[${given.place}] gives it at ${formatDuration(given.at)}.`,
+        'Choose a later time for this action, or use a name that exists by then.',
+      );
+    }
+};
+
+export const checkOrders = (file: DatacenterFile, names: Names, tell: Tell): void => {
   const injections = firstInjections(file.orders);
   file.orders.forEach((order, i) => {
     const path = ['orders', i];
     inTime(order.at, file.until, path, tell);
-    checkOrder(order, path, index, tell);
+    checkOrder(order, path, names, tell);
+    checkNotEarly(order, i, names, tell);
     if (isFaultOrder(order)) checkHeal(order, injections, i, tell);
   });
 };

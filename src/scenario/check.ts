@@ -13,6 +13,7 @@ import { checkLibrary } from './check-library.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkVms } from './check-vms.ts';
 import { checkVolumes } from './check-volumes.ts';
+import { namesIn } from './created-names.ts';
 import { fieldOf, type Path, type ScenarioProblem } from './problems.ts';
 
 export type Tell = (path: Path, reason: string, next: string) => void;
@@ -97,8 +98,9 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkGuestClusters(file, index, tell);
   checkServers(file, index, tell);
   checkLibrary(file, tell);
-  checkOrders(file, index, tell);
-  checkRandomFaults(file, index, tell);
-  checkExpectations(file, index, tell);
+  const names = namesIn(index, file.orders);
+  checkOrders(file, names, tell);
+  checkRandomFaults(file, names, tell);
+  checkExpectations(file, names, tell);
   return problems;
 };

@@ -47,6 +47,9 @@ export const condition = z
         error: `a state is needed; of a VM: ${VM_STATES.join(', ')}; of a group: ${GROUP_STATES.join(', ')}`,
       })
       .optional(),
+    exists: z.boolean().optional().meta({
+      description: 'For a VM, host or cluster: whether an object with this name exists',
+    }),
     on: name.nullable().optional().meta({ description: 'For a VM: the host that it is running on' }),
     guest: oneOf([
       'booting',

@@ -29,6 +29,7 @@ import {
 } from './fields.ts';
 import { infrastructureOrders } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
+import { lifecycleOrders } from './lifecycle-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { failbackWindow, policies } from './policies.ts';
 
@@ -119,6 +120,7 @@ export const order = z.discriminatedUnion(
         .optional()
         .meta({ description: 'null: static memory' }),
     }),
+    ...lifecycleOrders,
     plain('host'),
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
     z.strictObject({

@@ -12,7 +12,7 @@ import type { DatacenterInfo, Frame, Transport, Viewpoint } from '../protocol/fr
 import { FACTS_KEPT } from '../protocol/frames.ts';
 import type { LinkStatus } from '../protocol/messages.ts';
 import { same } from '../domain/same.ts';
-import { noteEvictions } from './name-of.ts';
+import { noteRemoved } from './name-of.ts';
 
 export type Tables = { [K in Kind]: Map<IdOf<K>, EntityOf<K>> };
 
@@ -133,7 +133,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
   // Another datacenter reuses the ids: its things are new ones, even where they look the same.
   if (another) for (const kind of KINDS) state.tables[kind].clear();
   let versions = state.versions;
-  let names = another;
+  let names = another || (!frame.full && frame.names !== undefined);
   const ids: Partial<Record<Kind, readonly string[]>> = {};
   for (const kind of KINDS) {
     const different = applyKind(state.tables[kind], frame, kind);
@@ -142,7 +142,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     ids[kind] = different.ids;
     names ||= different.names;
   }
-  noteEvictions(state.tables, frame);
+  noteRemoved(state.tables, frame);
   return {
     ...state,
     branch: frame.branch,

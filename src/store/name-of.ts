@@ -29,23 +29,29 @@ const TABLE_OF: Record<string, Kind | undefined> = {
 /** The table of a kind of thing, by the prefix of its ids. */
 export const tableOf = (prefix: string): Kind | undefined => TABLE_OF[prefix];
 
-/** The host of each evicted node, which events still name. */
-const evictedOf = new WeakMap<Tables, Map<string, HostId>>();
+/** What events still name: the host of each evicted node, and the name of each other object that was removed. */
+type Gone = { evicted: Map<string, HostId>; names: Map<string, string> };
+const goneOf = new WeakMap<Tables, Gone>();
 
-export const noteEvictions = (tables: Tables, { full, evicted, facts }: Frame): void => {
-  if (full) evictedOf.set(tables, new Map(evicted));
-  else for (const [node, host] of facts.flatMap(evictionOf)) evictedOf.get(tables)?.set(node, host);
+export const noteRemoved = (tables: Tables, { full, evicted, names = [], facts }: Frame): void => {
+  if (full) return void goneOf.set(tables, { evicted: new Map(evicted), names: new Map(names) });
+  const gone = goneOf.get(tables);
+  for (const [node, host] of facts.flatMap(evictionOf)) gone?.evicted.set(node, host);
+  for (const [id, name] of names) gone?.names.set(id, name);
 };
+
+/** Whether the object was part of the datacenter, and has been deleted. */
+export const wasRemoved = (tables: Tables, id: string): boolean => goneOf.get(tables)?.names.has(id) ?? false;
 
 /** Names as an administrator gave them; the id itself for what has no name. */
 export const nameOfIn =
   (tables: Tables): NameOf =>
   (id) => {
     const kind = TABLE_OF[id.slice(0, id.indexOf(':'))];
-    if (!kind) return id;
     // The prefix chose the table, which the types can't follow.
-    const entity = (tables[kind] as ReadonlyMap<string, { name?: unknown }>).get(id);
+    const entity = kind && (tables[kind] as ReadonlyMap<string, { name?: unknown }>).get(id);
     if (typeof entity?.name === 'string') return entity.name;
-    const host = evictedOf.get(tables)?.get(id);
-    return host ? tables.hosts.get(host)!.name : removedName(id);
+    const gone = goneOf.get(tables);
+    const host = gone?.evicted.get(id);
+    return host ? nameOfIn(tables)(host) : (gone?.names.get(id) ?? removedName(id));
   };

@@ -4,14 +4,16 @@ import { factSentence, type NameOf } from '../domain/fact-text.ts';
 import type { Fact } from '../domain/facts.ts';
 import { MINUTE } from '../domain/units.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
-import { allFacts, keepFacts, noteFact } from '../engine/kernel/history.ts';
+import { allFacts, keepFacts, NAMES_KEPT, noteFact } from '../engine/kernel/history.ts';
 import { nameIn } from '../engine/names.ts';
-import { outages } from '../engine/outage-list.ts';
+import { outages, why } from '../engine/outage-list.ts';
+import { storedForm } from '../engine/stored/form.ts';
+import { readWorld } from '../engine/stored/read.ts';
 import { datacenter } from '../engine/testing/datacenters.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
-import { accepted, factsOf, hostNamed, kill } from '../engine/testing/run.ts';
+import { accepted, factsOf, hostNamed, kill, vmNamed } from '../engine/testing/run.ts';
 import { createFrames } from '../runs/what-if/side-frames.ts';
 import { applySideFrame } from '../store/comparison-player.ts';
 import { createDatacenterStore } from '../store/datacenter-store.ts';
@@ -19,7 +21,16 @@ import { nameOfIn } from '../store/name-of.ts';
 import { sampleSize } from './sample-size.ts';
 
 const ID = /\b[a-z]\w+:\d+\b/;
-const REMOVING = ['evictNode', 'evictNode', 'addNode', 'changeQuorum', 'injectFault', 'healFault'] as const;
+const REMOVING = [
+  'evictNode',
+  'evictNode',
+  'addNode',
+  'changeQuorum',
+  'injectFault',
+  'healFault',
+  'turnOffVm',
+  'deleteVm',
+] as const;
 
 /** Returns a function that sends the next frame to one window, and returns the names that it has then. */
 const windowOn = (engine: Engine) => {
@@ -52,10 +63,51 @@ const played = (seed: string) => {
   return { engine, nodes, followed: step() };
 };
 
+const dropOldEvents = ({ world }: Engine): void => {
+  for (const end = world.nextFact + 40_000; world.nextFact < end; world.nextFact += 1) {
+    const filler: Fact = { id: world.nextFact, at: world.now, cause: 0, kind: 'guestBooted', ids: {} };
+    noteFact(world.history, filler);
+  }
+  keepFacts(world);
+};
+
+/** VM01 went down with its host, was turned off after its failover, and was deleted a minute later. */
+const withDeleted = () => {
+  const engine = createEngine(datacenter({ nodes: 4, vmsPerNode: 1 }));
+  const vm = vmNamed(engine, 'VM01');
+  kill(engine, 'NODE1');
+  engine.runUntil(5 * MINUTE);
+  accepted(engine, 'turnOffVm', { vm });
+  engine.runUntil(6 * MINUTE);
+  accepted(engine, 'deleteVm', { vm, keepLuns: false });
+  return { engine, vm };
+};
+
+describe('a virtual machine that was deleted', () => {
+  it('given that it was stored and read, then its outages keep its name and their causes', () => {
+    const { engine, vm } = withDeleted();
+    const world = readWorld(storedForm(engine.world), null);
+    expect(outages(world, { vm }).outages).toMatchObject([
+      { name: 'VM01', ms: MINUTE, planned: true, cause: expect.stringContaining('was deleted') },
+      { name: 'VM01', from: 0, planned: false, cause: expect.stringContaining('NODE1 lost power') },
+    ]);
+    expect(why(world, { vm, from: 0 })?.causes[0]?.kind).toBe('faultInjected');
+    expect(why(world, { vm })?.recovery.at(-1)?.kind).toBe('vmDeleted');
+  });
+
+  it('given more names than are kept, then only those stay that something refers to, and the newest', () => {
+    const { engine, vm } = withDeleted();
+    const { removed } = engine.world;
+    for (let i = 0; i < NAMES_KEPT + 10; i += 1) removed[`vm:${100 + i}`] = { name: `OLD${i}` };
+    dropOldEvents(engine);
+    expect(Object.keys(removed).slice(0, 2)).toEqual([vm, 'vm:110']);
+  });
+});
+
 describe('the names in events', () => {
-  it('given random histories with evictions, then no sentence has an id, and each node keeps its name', () => {
+  it('given random histories with evictions and deletions, then no sentence has an id, and each node keeps its name', () => {
     let evictions = 0;
-    for (let number = 0; number < sampleSize(25, 400); number += 1) {
+    for (let number = 0; number < sampleSize(30, 400); number += 1) {
       const seed = `names/${number}`;
       const { engine, nodes, followed } = played(seed);
       const facts = allFacts(engine.world.history);
@@ -93,11 +145,7 @@ describe('the names in events', () => {
     const { name } = world.nodes[ids.node!];
     accepted(engine, 'evictNode', { host: hostNamed(engine, name) });
     engine.runUntil(10 * MINUTE);
-    for (const end = world.nextFact + 40_000; world.nextFact < end; world.nextFact += 1) {
-      const filler: Fact = { id: world.nextFact, at: world.now, cause: 0, kind: 'guestBooted', ids: {} };
-      noteFact(world.history, filler);
-    }
-    keepFacts(world);
+    dropOldEvents(engine);
     expect(factsOf(engine, 'serviceLeft')).toEqual([]);
     expect(nameIn(world)(ids.node!)).toBe(name);
   });

@@ -12,11 +12,13 @@ import { REFUSED_OF_CLUSTERS } from './refused/clusters.ts';
 import { REFUSED_FAULTS } from './refused/faults.ts';
 import { refusedFile } from './refused/file.ts';
 import { REFUSED_OF_INFRASTRUCTURE } from './refused/infrastructure.ts';
+import { REFUSED_OF_LIFECYCLE } from './refused/lifecycle.ts';
 import { REFUSED_OF_MACHINES } from './refused/machines.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
+  ...REFUSED_OF_LIFECYCLE,
   ...REFUSED_OF_CLUSTERS,
   ...REFUSED_OF_INFRASTRUCTURE,
   ...REFUSED_FAULTS,

@@ -4,6 +4,7 @@ import { GROUP_SWITCHES } from './switches/groups.ts';
 import { GUEST_SWITCHES } from './switches/guests.ts';
 import { LOAD_SWITCHES } from './switches/load.ts';
 import { INFRASTRUCTURE_SWITCHES } from './switches/infrastructure.ts';
+import { LIFECYCLE_SWITCHES } from './switches/lifecycle.ts';
 import { MACHINE_SWITCHES } from './switches/machines.ts';
 import { MEMBER_SWITCHES } from './switches/members.ts';
 import { NAME_SWITCHES } from './switches/names.ts';
@@ -21,6 +22,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...GROUP_SWITCHES,
   ...FAILURE_SWITCHES,
   ...MACHINE_SWITCHES,
+  ...LIFECYCLE_SWITCHES,
   ...GUEST_SWITCHES,
   ...LOAD_SWITCHES,
   ...STORAGE_SWITCHES,

@@ -3,7 +3,7 @@ import type { PlanStep } from '../domain/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { Engine } from '../engine/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
-import { fullContent } from '../runs/play/frames.ts';
+import { fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import { createPatcher } from './patches.ts';
@@ -79,6 +79,7 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
       transport,
       ...patch(changed, removed),
       removed,
+      ...removedNames(engine.world, removed),
       facts,
       ...news,
       datacenter: null,

@@ -10,6 +10,7 @@ import { shownForecast } from './forecast.ts';
 import { hostId, lunId, OBJECT_IDS, vmId } from './ids.ts';
 import { INFRASTRUCTURE_DETAILS } from './infrastructure.ts';
 import { faultSchema } from './management.ts';
+import { LIFECYCLE_DETAILS } from './lifecycle.ts';
 import { newName } from './names.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
@@ -139,6 +140,7 @@ const DETAILS = {
     present: 'memorySettings',
   },
   resetVm: { summary: 'Reset virtual machine: the guest restarts at once, and all data in memory is lost' },
+  ...LIFECYCLE_DETAILS,
   pauseNode: {
     summary: 'Pause node: its services and applications keep running, but no others can be moved to it',
     ifMatch: 'the node',

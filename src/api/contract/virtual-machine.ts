@@ -183,6 +183,28 @@ export const vmSchema = shows<Vm>()({
   guestCluster: guestClusterId
     .nullable()
     .meta({ description: 'Guest cluster in which the virtual machine is a node' }),
+  adapters: z
+    .array(
+      z.object({
+        macType: z.enum(['static', 'dynamic']),
+        mac: z.string(),
+        guestMac: z.string().nullable().meta({
+          description:
+            'MAC address with which the network settings of the guest were made; null: none were made yet',
+        }),
+        dhcpReservation: z.boolean(),
+        connected: z.boolean(),
+      }),
+    )
+    .nullable()
+    .meta({ description: 'Network adapters; null: a single one with a static MAC address' }),
+  dvd: z
+    .object({
+      iso: z.string(),
+      host: hostId.nullable().meta({ description: 'Host that has the file; null: shared from the library' }),
+    })
+    .nullable()
+    .meta({ description: 'ISO image in the DVD drive' }),
   connected: z.boolean().meta({
     description: 'Whether its network adapter is connected to a virtual network on which its address works',
   }),
@@ -200,6 +222,11 @@ export const vmSchema = shows<Vm>()({
   startsWithHost: z
     .boolean()
     .meta({ description: 'For a virtual machine that is not clustered: it starts when its host has booted' }),
+  startsIfRunning: z.boolean().meta({
+    description:
+      'For a virtual machine that is not clustered: it starts with its host if it was running when the host stopped',
+  }),
+  startDelayMs: simMs.meta({ description: 'Time between the boot of its host and its automatic start' }),
   integration: z.object({
     shutdown: z.boolean(),
     timeSync: z.boolean(),

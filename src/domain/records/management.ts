@@ -14,6 +14,7 @@ import type {
   VmId,
 } from '../ids.ts';
 import type { InfrastructureJob } from '../infrastructure.ts';
+import type { LifecycleJob } from '../lifecycle.ts';
 import type { SimMs } from '../units.ts';
 
 export type JobKind =
@@ -35,6 +36,7 @@ export type JobKind =
   | 'convertDisk'
   | 'expandDisk'
   | 'configureMemory'
+  | LifecycleJob
   | 'pauseNode'
   | 'resumeNode'
   | 'stopClusterService'

@@ -9,6 +9,8 @@ export type PastOutage = Outage & {
   to: SimMs;
   /** Facts that name the cause, the root first. They are kept for as long as the outage is. */
   reasons: FactId[];
+  /** It ended because the virtual machine was deleted. */
+  deleted?: true;
 };
 
 export type ExplainedOutage = Outage & {

@@ -20,6 +20,7 @@ import type { IntegrationServices } from '../integration.ts';
 import type { LoadSettings, Surge } from '../load/profiles.ts';
 import type { SimMs } from '../units.ts';
 import type { DiskType, OwnDiskType } from '../virtual-disks.ts';
+import type { Dvd, VmAdapter } from '../vm-devices.ts';
 import type { Host } from './hardware.ts';
 import type { Timer } from './timer.ts';
 
@@ -177,6 +178,9 @@ export type Vm = {
   resource: ResourceId | null;
   /** The failover cluster that its guest is a node of, if any; hosts know nothing of it. */
   guestCluster: GuestClusterId | null;
+  /** null: a single adapter with a static MAC address from the pool, which nearly all have. */
+  adapters: VmAdapter[] | null;
+  dvd: Dvd | null;
   /** Its network adapter has a port on a virtual network with a link, and its address works there. */
   connected: boolean;
   /** The subnet of its static address; null: its first host has no port for guests, and the address works anywhere. */
@@ -202,6 +206,11 @@ export type Vm = {
   offlineAction: OfflineAction;
   /** Not clustered: it is started when its host has booted. */
   startsWithHost: boolean;
+  /** The same, but only if it was running when its host stopped, which `wasRunning` remembers until the host is back. */
+  startsIfRunning: boolean;
+  wasRunning: boolean;
+  /** How long its host waits after booting before it starts it. */
+  startDelayMs: SimMs;
   phase: VmPhase;
   /** The last host it was on; where it starts when it isn't highly available. */
   lastHost: HostId;

@@ -12,7 +12,7 @@ const stop = (): never => {
 
 /** A rule checks first and changes nothing if it refuses. Its first attempt at a change therefore means yes. */
 export const accepts = <N extends CommandName>(world: ReadWorld, name: N, args: Args<N>): boolean => {
-  const writes = { edit: stop, add: stop, remove: stop, newNumber: stop, draw: stop };
+  const writes = { edit: stop, add: stop, remove: stop, discard: stop, newNumber: stop, draw: stop };
   const ctx: Ctx = { world, cause: 0, ...writes, tell: stop, ask: stop, after: stop };
   try {
     return (commandRules[name] as CommandRule<N>)(ctx, args).ok;

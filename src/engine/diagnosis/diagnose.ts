@@ -58,6 +58,8 @@ export const createDiagnoser = (): Diagnoser => {
       known = { vms: new Set(unavailableIn(world)), luns: new Set(heldIn(world)) };
     for (const vm of changed?.vms ?? []) keepIf(known.vms, vm.id, !isServing(vm));
     for (const lun of changed?.luns ?? []) keepIf(known.luns, lun.id, isHeld(lun));
+    for (const id of known.vms) keepIf(known.vms, id, Object.hasOwn(world.vms, id));
+    for (const id of known.luns) keepIf(known.luns, id, Object.hasOwn(world.luns, id));
     const clusters = troubledClusters(world);
     if (clusters.length + known.vms.size + known.luns.size === 0) return (last = HEALTHY);
     // Only a stopped cluster can depend on time alone: a domain controller outside may begin to respond.

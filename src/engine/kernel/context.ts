@@ -38,6 +38,8 @@ export type Ctx = {
   edit<K extends Kind>(kind: K, id: IdOf<K>): EntityOf<K>;
   add<K extends Kind>(kind: K, entity: EntityOf<K>): void;
   remove<K extends Kind>(kind: K, id: IdOf<K>): void;
+  /** Drops all pending entries that name an object. */
+  discard(id: AnyId): void;
   /** The next id of a kind, never used before. */
   newNumber(prefix: string): number;
   /** Says what happened; the rules that hear it are queued at this instant. */

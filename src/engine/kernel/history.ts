@@ -165,4 +165,18 @@ const cut = (world: World, blocks: number): void => {
     .filter((fact) => fact !== null);
   history.blocks = kept;
   history.from = from;
+  forgetNames(world);
+};
+
+/** The names of so many removed objects stay although nothing refers to them, for reports that span a longer time. */
+export const NAMES_KEPT = 2_000;
+
+/** Drops the older names of removed objects that no event, outage or job refers to any more. */
+const forgetNames = ({ removed, history, outages, jobs, migrations }: World): void => {
+  const older = new Set(Object.keys(removed).slice(0, -NAMES_KEPT));
+  if (older.size === 0) return;
+  const records = [...outages.past, ...Object.values(jobs), ...Object.values(migrations)];
+  for (const naming of [...allFacts(history).map(({ ids }) => ids), ...records])
+    for (const value of Object.values<unknown>(naming)) if (typeof value === 'string') older.delete(value);
+  for (const id of older) delete removed[id];
 };

@@ -7,7 +7,7 @@ import type { Ask, Ctx, Rule } from './context.ts';
 import { forget } from './small-tables.ts';
 import { factsSince, keepFacts, noteFact } from './history.ts';
 import { invariant } from './invariant.ts';
-import { before, first, isEmpty, newQueue, pop, push, UNPLACED, type Place } from './queue.ts';
+import { before, dropWhere, first, isEmpty, newQueue, pop, push, UNPLACED, type Place } from './queue.ts';
 import { keyed } from './random.ts';
 import { numberOf, type Class, type Due, type World } from './world.ts';
 
@@ -140,6 +140,11 @@ export const createKernel = (
       delete changeSet.table[id];
       forget(changeSet.table);
       noteRemoved(changeSet, id);
+    },
+    discard: (id) => {
+      const namesIt = ({ ids, owner }: Due) => owner?.id === id || Object.values(ids).includes(id);
+      if (alone !== null && namesIt(alone)) alone = null;
+      for (const queue of [world.queue, present]) dropWhere(queue, namesIt, place);
     },
     newNumber: (prefix) => {
       const n = (world.nextId[prefix] ?? 0) + 1;

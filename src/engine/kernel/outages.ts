@@ -40,7 +40,7 @@ const namesCause = ({ kind }: Fact, place: number): boolean =>
 export const listOutage = (
   world: Pick<World, 'history' | 'outages' | 'nextId'>,
   vm: VmId,
-  outage: Outage,
+  outage: Outage & Pick<PastOutage, 'deleted'>,
   to: number,
 ): void => {
   if (to === outage.from) return;

@@ -126,3 +126,11 @@ export const pop = (queue: Queue, place: Place): Due => {
   heap[i + 1] = slot;
   return due;
 };
+
+/** Takes out the entries that pass a test. It costs as much as there are entries. */
+export const dropWhere = (queue: Queue, isDropped: (due: Due) => boolean, place: Place): void => {
+  const all = inHeapOrder(queue);
+  if (!all.some(isDropped)) return;
+  queue.heap.length = queue.entries.length = queue.free.length = 0;
+  for (const due of all) if (!isDropped(due)) push(queue, due, place);
+};

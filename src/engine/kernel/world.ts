@@ -1,6 +1,7 @@
 import type { CauseId, ClusterId, FactId, Ids } from '../../domain/ids.ts';
 import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
+import type { RemovedObject } from '../../domain/removed.ts';
 import type { TimingProfileName } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { History } from './history.ts';
@@ -97,6 +98,8 @@ export type World = Tables & {
   unsettledLinks: string[];
   history: History;
   outages: OutageLog;
+  /** By id, oldest first: objects that were deleted. `history.ts` bounds it. */
+  removed: Record<string, RemovedObject>;
   series: Record<string, Steps>;
 };
 

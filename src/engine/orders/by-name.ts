@@ -82,11 +82,18 @@ const argsOf = (world: World, order: ScenarioOrder): Args<CommandName> => {
   return args;
 };
 
-/** Gives the order at the engine's present instant. */
-export const giveOrder = (engine: Orderable, order: ScenarioOrder): Outcome => {
+const carryOut = (engine: Orderable, order: ScenarioOrder): Outcome => {
   if (order.do === 'injectFault') return engine.order('injectFault', { fault: faultOf(engine, order) });
   if (order.do === 'healFault') return healed(engine, order);
   return engine.order(order.do, argsOf(engine.world, order));
+};
+
+/** Gives the order at the engine's present instant. An object that does not exist then is refused by its name. */
+export const giveOrder = (engine: Orderable, order: ScenarioOrder): Outcome => {
+  const outcome = carryOut(engine, order);
+  if (outcome.ok || !String(outcome.facts.id).endsWith(':0')) return outcome;
+  const name: unknown = Reflect.get(order, outcome.field.replace('fault.', ''));
+  return typeof name === 'string' ? { ...outcome, facts: { ...outcome.facts, id: name } } : outcome;
 };
 
 /** What the datacenter file ordered, and why it was refused. */

@@ -27,6 +27,8 @@ export const newVm = (
   frozenSince: given.frozenSince ?? null,
   connected: given.connected ?? true,
   subnet: given.subnet ?? null,
+  adapters: given.adapters ?? null,
+  dvd: given.dvd ?? null,
   fileWork: given.fileWork ?? null,
   checkpoint: given.checkpoint ?? null,
   disks: given.disks,
@@ -53,6 +55,9 @@ export const newVm = (
   cpuCompatibility: given.cpuCompatibility ?? false,
   clockBehindMs: given.clockBehindMs ?? 0,
   startsWithHost: given.startsWithHost ?? false,
+  startsIfRunning: given.startsIfRunning ?? false,
+  wasRunning: given.wasRunning ?? false,
+  startDelayMs: given.startDelayMs ?? 0,
   memoryLost: given.memoryLost ?? false,
   coldBootAt: given.coldBootAt ?? null,
 });

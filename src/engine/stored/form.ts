@@ -6,6 +6,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { ClusterId, FactId, FlowId, JobId, MigrationId } from '../../domain/ids.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
+import type { RemovedObject } from '../../domain/removed.ts';
 import type { TimingProfileName } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { copy } from '../kernel/copy.ts';
@@ -44,11 +45,13 @@ export type StoredWorld = {
   /** What is remembered of what happened, oldest first. */
   facts: Fact[];
   outages: OutageLog;
+  /** Left out before version 18. */
+  removed?: Record<string, RemovedObject>;
   series: { id: string; steps: Steps }[];
 };
 
 /** All but what the engine keeps in structures of its own: pending entries and the history. */
-export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 'outages'>) => ({
+export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 'outages' | 'removed'>) => ({
   now: world.now,
   seed: world.seed,
   timing: world.timing,
@@ -77,4 +80,5 @@ export const storedForm = (world: World): StoredWorld =>
     pending: inHeapOrder(world.queue),
     facts: allFacts(world.history),
     outages: world.outages,
+    removed: world.removed,
   });

@@ -13,6 +13,7 @@ import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
+import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -147,6 +148,7 @@ export const ORDERS: Record<CommandName, Order> = {
   resumeVm: onVm('resumeVm', 'paused'),
   discardSavedState: onVm('discardSavedState', 'saved'),
   resetVm: onVm('resetVm', 'running', 'paused'),
+  ...LIFECYCLE_ORDERS,
   createCheckpoint: (engine, dice) => ({
     name: 'createCheckpoint',
     args: {

@@ -63,7 +63,7 @@ export const watchGroups = (): Watches => {
       const { id, kind, ids, data } = fact;
       const { node } = ids;
       const group = groupOf(world, ids);
-      if (group === undefined) return [];
+      if (group === undefined || !Object.hasOwn(world.groups, group)) return [];
       if (ENDS.has(kind) || goesForItsWitness(world, world.groups[group]!)) tried.delete(group);
       const before = tried.get(group);
       if (kind === 'groupOwnerChanged' && before?.has(node!)) return goesBack(world, fact, before);

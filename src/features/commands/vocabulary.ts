@@ -8,6 +8,7 @@ import type { CommandName } from '../../client/order.tsx';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
+import { LIFECYCLE_WORDS } from './lifecycle-vocabulary.ts';
 
 type Words = readonly [phrase: string, synonyms: string];
 type Row = readonly [icon: IconName, ...Words];
@@ -48,6 +49,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
     'memory, ram, add memory, increase memory, dynamic memory, balloon',
   ],
   resetVm: ['refresh', 'Reset {vm}', 'reset, reboot vm, restart vm'],
+  ...LIFECYCLE_WORDS,
   pauseNode: ['pause', 'Pause {host}', 'cordon'],
   resumeNode: ['play', 'Resume {host}', 'uncordon, unpause node'],
   stopClusterService: ['stop', 'Stop the cluster service on {host}', 'stop clussvc'],

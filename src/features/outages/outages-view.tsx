@@ -5,7 +5,7 @@ import { useGoToTime } from '../../client/timeline.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useScope } from '../../store/use-scope.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
@@ -72,6 +72,8 @@ export function OutagesView(props: OutagesViewProps) {
   const memory = useGridMemory('outages', columns);
   const selection = useOneSelected(selected, onSelect);
   const outage = rows.find(({ id }) => id === selected);
+  const { vms } = useStore().getState().tables;
+  const ifDeleted = (row: ListedOutage) => (vms.has(row.vm) ? undefined : `${row.name} was deleted.`);
   const actionsOf = (row: ListedOutage | undefined): Action[] =>
     row === undefined
       ? []
@@ -80,10 +82,17 @@ export function OutagesView(props: OutagesViewProps) {
             id: 'why',
             label: `Why was ${row.name} down?`,
             icon: 'why',
+            disabled: ifDeleted(row),
             run: () => goTo('virtual-machines', row.vm, `why-${row.from}`),
           },
           { id: 'report', label: 'Report on this incident…', icon: 'jobs', run: () => onReport(row.from) },
-          { id: 'vm', label: `Go to ${row.name}`, icon: 'vm', run: () => goTo('virtual-machines', row.vm) },
+          {
+            id: 'vm',
+            label: `Go to ${row.name}`,
+            icon: 'vm',
+            disabled: ifDeleted(row),
+            run: () => goTo('virtual-machines', row.vm),
+          },
           {
             id: 'own',
             label: `All outages of ${row.name}`,
@@ -163,7 +172,9 @@ export function OutagesView(props: OutagesViewProps) {
               {...selection}
               filterText={query}
               actionsOf={([id]) => actionsOf(rows.find((row) => row.id === id))}
-              onActivate={(row) => goTo('virtual-machines', row.vm, `why-${row.from}`)}
+              onActivate={(row) => {
+                if (vms.has(row.vm)) goTo('virtual-machines', row.vm, `why-${row.from}`);
+              }}
               selectFirst={!isLoading}
               noun="outage"
               onClearFilter={() => onQuery('')}

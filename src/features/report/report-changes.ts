@@ -11,9 +11,10 @@ const isNarrow = ({ kind }: Change): number => Number(CHANGES[kind].of === 'vms'
 
 /** The changes that Why? tries, those against reasons first. Those that concern a single virtual machine come last. */
 export const changesFor = ({ longest }: Report, tables: Tables): Change[] => {
+  const present = longest.filter(({ vm }) => tables.vms.has(vm));
   const all = [
-    ...longest.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
-    ...longest.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables)),
+    ...present.flatMap(({ vm, reasons }) => changesAgainst(reasons, tables.vms.get(vm)!, tables)),
+    ...present.flatMap((told) => changesToTry(told, tables.vms.get(told.vm)!, tables)),
   ];
   // An evacuated node stays on, so a virtual machine that cannot leave it would count as saved.
   return distinct(all.filter(({ kind }) => kind !== 'evacuation'))

@@ -66,7 +66,9 @@ const downtime = ({ machines }: Report, clock: ClockText): Table => ({
   rows: machines.map((machine) => [
     machine.name,
     clock(machine.firstDownAt),
-    machine.lastBackAt === null ? 'Still down' : clock(machine.lastBackAt),
+    machine.lastBackAt === null
+      ? 'Still down'
+      : clock(machine.lastBackAt) + (machine.deleted ? ' (deleted)' : ''),
     downtimeOf(machine),
     machine.lostMemory ? 'Lost' : 'Not lost',
     causeText(machine),

@@ -15,11 +15,11 @@ import { clusterOfHost, nameIn, type Around, type Part, type Write, type Writer 
 const server = ({ tables }: Around): string =>
   quoted([...tables.vms.values()].find(({ app }) => app === 'scvmm')?.name ?? 'localhost');
 
-const inVmm = (around: Around, ...lines: string[]): Part[] => [
+export const inVmm = (around: Around, ...lines: string[]): Part[] => [
   { shell: 'vmm', on: null, lines: [`$VMMServer = Get-VMMServer -ComputerName ${server(around)}`, ...lines] },
 ];
 
-const vmLine = ({ tables }: Around, vm: VmId): string =>
+export const vmLine = ({ tables }: Around, vm: VmId): string =>
   `$VM = Get-VM -VMMServer $VMMServer | where { $_.Name -eq ${quoted(nameIn(tables.vms, vm))} }`;
 const hostLine = ({ tables }: Around, host: HostId): string =>
   `$VMHost = Get-VMHost -VMMServer $VMMServer -ComputerName ${quoted(nameIn(tables.hosts, host))}`;

@@ -3,6 +3,7 @@ import type { ScriptOrder } from '../../client/view-script.tsx';
 import type { CommandName } from '../../client/order.tsx';
 import { GROUP_SCRIPTS } from './groups.ts';
 import { INFRASTRUCTURE_SCRIPTS } from './infrastructure.ts';
+import { LIFECYCLE_SCRIPTS } from './lifecycle.ts';
 import { MACHINE_SCRIPTS } from './machines.ts';
 import { NODE_SCRIPTS } from './nodes.ts';
 import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
@@ -15,6 +16,7 @@ const WITHOUT = Object.fromEntries(
 /** The type demands an entry for every command. */
 export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...MACHINE_SCRIPTS,
+  ...LIFECYCLE_SCRIPTS,
   ...NODE_SCRIPTS,
   ...INFRASTRUCTURE_SCRIPTS,
   ...GROUP_SCRIPTS,

@@ -8,6 +8,7 @@ import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/changes.ts';
 import type { Incident } from '../../domain/comparison.ts';
 import type { VmId } from '../../domain/ids.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useEntity, useNameOf, useNow, useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -28,6 +29,14 @@ type WhyPaneProps = {
   goTo?: ViewProps['goTo'];
   /** Runs the history with each change, and shows what it would have saved. */
   proofs?: (incident: Incident, changes: readonly Change[]) => ReactNode;
+};
+
+const badgeOf = ({ planned, to }: Outage, endsDeleted: boolean) => {
+  if (endsDeleted) return { status: 'info', text: 'Deleted' } as const;
+  if (planned) return { status: 'info', text: 'Planned downtime' } as const;
+  return to === null
+    ? ({ status: 'error', text: 'Down' } as const)
+    : ({ status: 'ok', text: 'Available again' } as const);
 };
 
 export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
@@ -64,15 +73,12 @@ export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
     );
   const host = causes.find(({ kind }) => kind === 'hostPowerLost' || kind === 'hostStopError')?.ids.host;
   const told = { outage, causes, recovery };
+  const endsDeleted = recovery.some(({ kind }) => kind === 'vmDeleted');
   const changes = vm ? changesToTry(told, vm, tables) : [];
   return (
     <div className="why">
       <p className="why-summary">
-        <StatusBadge
-          pill
-          status={outage.planned ? 'info' : outage.to === null ? 'error' : 'ok'}
-          text={outage.planned ? 'Planned downtime' : outage.to === null ? 'Down' : 'Available again'}
-        />
+        <StatusBadge pill {...badgeOf(outage, endsDeleted)} />
         <span>{whySummary({ outage, causes }, { name, nameOf, clock, now })}</span>
       </p>
       {vm && <OutageBar vm={vm} outage={outage} causes={causes} recovery={recovery} />}
@@ -101,7 +107,7 @@ export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
         <CauseChain goTo={goTo} title="What took it down" facts={causes} />
         {recovery.length > 0 && (
           <CauseChain
-            title={outage.to === null ? 'What has happened since' : 'How it came back'}
+            title={outage.to === null || endsDeleted ? 'What has happened since' : 'How it came back'}
             facts={recovery}
             after={outage.from}
             goTo={goTo}
@@ -109,7 +115,7 @@ export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
         )}
       </div>
       <Advice texts={adviceFor(told, { vm, tables, facts })} />
-      {goTo && (
+      {goTo && vm && (
         <p className="why-links">
           {host && <Button onClick={() => goTo('hosts', host)}>Go to {nameOf(host)}</Button>}
           <Button onClick={() => goTo('map', id)}>Show on the Map</Button>

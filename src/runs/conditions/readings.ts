@@ -14,25 +14,30 @@ import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
 
 export type Value = string | number | boolean | null;
 type About<Subject extends string> = Extract<Condition, Record<Subject, unknown>>;
-type Readings<Subject extends string> = Record<Exclude<keyof About<Subject>, Subject | 'test'>, () => Value>;
+type Readings<Subject extends string> = Record<
+  Exclude<keyof About<Subject>, Subject | 'test' | 'exists'>,
+  () => Value
+>;
 
-const ofOutages = (world: World, tally: Tally, services: readonly Service[]) => ({
-  downtime: () => sumsOf(world, tally, services).downtime,
-  longest: () => sumsOf(world, tally, services).longest,
-  lostMemory: () => sumsOf(world, tally, services).lostMemory,
+const ofOutages = (world: World, tally: Tally, services: () => readonly Service[]) => ({
+  downtime: () => sumsOf(world, tally, services()).downtime,
+  longest: () => sumsOf(world, tally, services()).longest,
+  lostMemory: () => sumsOf(world, tally, services()).lostMemory,
 });
 
 const ofService = (world: World, tally: Tally, service: Service) => ({
   outageMs: () => lastOutageMs(world, service),
   outage: () => lastOutageMs(world, service),
-  ...ofOutages(world, tally, [service]),
+  ...ofOutages(world, tally, () => [service]),
 });
 
 export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readings<'vm'> => {
   const vm = named(world, 'vms', condition.vm)!;
   const host = vmHost(vm.phase);
-  const placed = (other: string, together: boolean) =>
-    host !== null && (vmHost(named(world, 'vms', other)!.phase) === host) === together ? other : 'not true';
+  const placed = (name: string, together: boolean) => {
+    const other = named(world, 'vms', name);
+    return other && host !== null && (vmHost(other.phase) === host) === together ? name : 'not true';
+  };
   return {
     state: () => vmStatus(vm.phase),
     on: () => (host === null ? null : world.hosts[host].name),
@@ -104,9 +109,13 @@ export const ofGuestCluster = (world: World, tally: Tally, name: string): Readin
 
 export const ofAll = (world: World, tally: Tally): Readings<'all'> => {
   const vms = Object.values(world.vms);
+  const deleted = () =>
+    [...tally.ended.keys()]
+      .filter((id) => id.startsWith('vm:') && !Object.hasOwn(world.vms, id))
+      .map((id) => ({ id, outage: null, pastOutages: [] }));
   return {
     unavailable: () => vms.filter((vm) => !isServing(vm)).length,
     hostsOn: () => Object.values(world.hosts).filter(({ power }) => power.kind === 'on').length,
-    ...ofOutages(world, tally, vms),
+    ...ofOutages(world, tally, () => [...vms, ...deleted()]),
   };
 };

@@ -60,11 +60,12 @@ const countUp = (counts: Map<string, number>, key: string) => counts.set(key, (c
 
 /** Adds the changes of the engine, and returns its new events. Call it after every instant. */
 export const takeIn = (tally: Tally, engine: Engine): Fact[] => {
-  const { changed, facts } = engine.takeChanges();
+  const { changed, removed, facts } = engine.takeChanges();
   for (const { kind, ids } of facts) {
     countUp(tally.facts, kind);
     if (ids.host && (kind === 'hostStarted' || kind === 'hostBooted')) countUp(tally.boots, ids.host);
   }
+  if (removed.vms) for (const outage of engine.world.outages.past) noteOutage(tally, outage.vm, outage);
   noteServices(tally, changed.vms);
   noteServices(tally, changed.guestClusters);
   return facts;

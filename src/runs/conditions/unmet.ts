@@ -1,6 +1,7 @@
 /** Compares a condition with the state of a run. */
 import type { Amount, Condition } from '../../domain/condition.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { named } from '../../engine/names.ts';
 import { isWithin } from '../../scenario/comparison.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { ofAll, ofCluster, ofGroup, ofGuestCluster, ofHost, ofVm, type Value } from './readings.ts';
@@ -21,6 +22,17 @@ const differences = (
     return `${subject}: ${field} is ${TIMES.has(field) ? formatDuration(Number(found)) : found}, expected ${expected}`;
   });
 
+/** An object that does not exist meets a condition only if the condition expects that. */
+const ofObject = (
+  world: World,
+  [kind, name]: ['vms' | 'hosts' | 'clusters', string],
+  wanted: Partial<Record<string, Value>>,
+  readings: () => Record<string, () => Value>,
+): string[] => {
+  if (named(world, kind, name)) return differences(name, wanted, { exists: () => true, ...readings() });
+  return wanted.exists === false ? [] : [`${name}: exists is false, expected true`];
+};
+
 const actions = ({ orders }: Tally, outcome: 'accepted' | 'refused', only?: string): number =>
   [...orders.values()].filter(
     ({ name, refused }) => (only ?? name) === name && (refused === null) === (outcome === 'accepted'),
@@ -28,9 +40,9 @@ const actions = ({ orders }: Tally, outcome: 'accepted' | 'refused', only?: stri
 
 /** Returns one line for each value that is not as expected. */
 export const unmet = (world: World, tally: Tally, c: Condition): string[] => {
-  if ('vm' in c) return differences(c.vm, c, ofVm(world, tally, c));
-  if ('host' in c) return differences(c.host, c, ofHost(world, tally, c.host));
-  if ('cluster' in c) return differences(c.cluster, c, ofCluster(world, c));
+  if ('vm' in c) return ofObject(world, ['vms', c.vm], c, () => ofVm(world, tally, c));
+  if ('host' in c) return ofObject(world, ['hosts', c.host], c, () => ofHost(world, tally, c.host));
+  if ('cluster' in c) return ofObject(world, ['clusters', c.cluster], c, () => ofCluster(world, c));
   if ('group' in c) return differences(c.group, c, ofGroup(world, c.group));
   if ('guestCluster' in c)
     return differences(c.guestCluster, c, ofGuestCluster(world, tally, c.guestCluster));

@@ -3,14 +3,27 @@ import { everything } from '../../engine/core.ts';
 import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { evictedIn } from '../../engine/names.ts';
-import { FACTS_KEPT, type DatacenterInfo, type Frame } from '../../protocol/frames.ts';
+import { FACTS_KEPT, type DatacenterInfo, type Frame, type Removed } from '../../protocol/frames.ts';
+
+/** Returns the names of removed objects as a frame carries them; without `removed`, all that are known. */
+export const removedNames = (world: World, removed?: Removed): Pick<Frame, 'names'> => {
+  const ids = removed
+    ? Object.values(removed)
+        .flat()
+        .filter((id) => Object.hasOwn(world.removed, id))
+    : Object.keys(world.removed);
+  return ids.length === 0 ? {} : { names: ids.map((id) => [id, world.removed[id].name]) };
+};
 
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
-export const fullContent = (world: World): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted'> => ({
+export const fullContent = (
+  world: World,
+): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names'> => ({
   changed: everything(world),
   removed: {},
   facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
   ...(hasEvicted(world) && { evicted: evictedIn(world) }),
+  ...removedNames(world),
 });
 
 /** Describes a datacenter that is only replayed. A new `run` makes the store forget what it derived from another instant. */

@@ -4,22 +4,23 @@ import { checkCondition } from '../../scenario/check-conditions.ts';
 import { known } from '../../scenario/check-names.ts';
 import { checkOrder } from '../../scenario/check-orders.ts';
 import type { Index, Tell } from '../../scenario/check.ts';
+import { namesIn, type Names } from '../../scenario/created-names.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
 import { FIGURE_NAMES, figuresIn, readFigure } from './figures.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';
 
-type Context = { index: Index; parts: ReadonlyMap<string, unknown>; hasMoney: boolean; tell: Tell };
+type Context = { names: Names; parts: ReadonlyMap<string, unknown>; hasMoney: boolean; tell: Tell };
 
 const PART = 'cluster, host, guest cluster or virtual machine';
 const ADD_MONEY = 'Add "money" to the story.';
 
-const checkFigure = (written: string, path: Path, { index, parts, hasMoney, tell }: Context): void => {
+const checkFigure = (written: string, path: Path, { names, parts, hasMoney, tell }: Context): void => {
   const { name, of } = readFigure(written);
   if (!FIGURE_NAMES.includes(name))
     tell(path, `There is no figure ${shown(name)}.`, `Use one of: ${FIGURE_NAMES.join(', ')}.`);
   else if (/^(cost|repair)/.test(name) && !hasMoney)
     tell(path, `The figure "${name}" needs amounts.`, ADD_MONEY);
-  else if (name === 'votes' && !index.clusters.has(of ?? ''))
+  else if (name === 'votes' && !names.of('cluster').has(of ?? ''))
     tell(path, 'The figure "votes" needs a cluster.', 'Write "votes of" and the name of a cluster.');
   else if (of !== null) known(of, parts, PART, path, tell);
 };
@@ -27,10 +28,10 @@ const checkFigure = (written: string, path: Path, { index, parts, hasMoney, tell
 const checkActions = (
   { orders, repair, until }: WrittenScene,
   path: Path,
-  { index, hasMoney, tell }: Context,
+  { names, hasMoney, tell }: Context,
 ): void => {
   orders.forEach((order, i) => {
-    checkOrder(order, [...path, 'orders', i], index, tell);
+    checkOrder(order, [...path, 'orders', i], names, tell);
     if (order.at === 0)
       tell(
         [...path, 'orders', i, 'at'],
@@ -50,9 +51,9 @@ const checkActions = (
 const checkInStory = (
   condition: WrittenScene['expect'][number],
   path: Path,
-  { index, tell }: Context,
+  { names, tell }: Context,
 ): void => {
-  checkCondition(condition, path, index, tell);
+  checkCondition(condition, path, names, tell);
   const { when: _, fact, used, steps, refused, ...rest } = condition;
   if (refused !== undefined)
     tell([...path, 'refused'], 'In a story, every action must be accepted.', 'Remove this condition.');
@@ -84,15 +85,15 @@ const checkScene = (
 export const checkStory = ({ beats, money }: StoryFile, index: Index): ScenarioProblem[] => {
   const problems: ScenarioProblem[] = [];
   const tell: Tell = (path, reason, next) => problems.push({ field: fieldOf(path), reason, next });
-  const parts = new Map<string, unknown>([
-    ...index.clusters,
-    ...index.hosts,
-    ...index.guestClusters,
-    ...index.vms,
-  ]);
-  const context = { index, parts, hasMoney: money !== undefined, tell };
+  const scenes = beats.flatMap((beat) => [beat, ...beat.whatIfs]);
+  const names = namesIn(
+    index,
+    scenes.flatMap(({ orders }) => orders),
+  );
+  const parts = new Map(['cluster', 'host', 'guestCluster', 'vm'].flatMap((kind) => [...names.of(kind)]));
+  const context = { names, parts, hasMoney: money !== undefined, tell };
   for (const vm of Object.keys(money?.perHour ?? {}))
-    known(vm, index.vms, 'virtual machine', ['money', 'perHour'], tell);
+    known(vm, names.of('vm'), 'virtual machine', ['money', 'perHour'], tell);
   beats.forEach((beat, i) => {
     checkScene(beat, ['beats', i], context);
     beat.whatIfs.forEach((whatIf, key) => checkScene(whatIf, ['beats', i, 'whatIfs', key], context));

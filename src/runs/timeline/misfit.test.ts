@@ -19,6 +19,7 @@ describe('values and the types that they are stored as', () => {
       for (const { at, name, args } of randomRun(seed).journal) {
         engine.runUntil(at);
         engine.order(name, args as never);
+        expect([name, misfit(`Commands.${name}.args`, args)]).toEqual([name, null]);
         const state = storedForm(engine.world);
         expect(misfit('StoredWorld', state)).toBeNull();
         for (const kind of KINDS)

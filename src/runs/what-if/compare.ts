@@ -11,9 +11,21 @@ import type {
 import type { SimMs } from '../../domain/units.ts';
 import { isServing, vmHost, vmStatus } from '../../domain/vm-status.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
+import { nameIn } from '../../engine/names.ts';
 import { plansOf, type History } from './history.ts';
-import { part, Replay, type Run, type VmOutage, type Work } from './replay.ts';
+import { part, Replay, type Run, type Work } from './replay.ts';
 
+/** Of a virtual machine that was deleted, or that was created on the other side only. */
+const ABSENT: Outcome = {
+  host: null,
+  status: 'Does not exist',
+  isAvailable: false,
+  downtimeMs: 0,
+  memoryMB: 0,
+  memoryLosses: 0,
+};
+
+/** By name, because ids may differ between the sides. */
 const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
   const outcomes = new Map<string, Outcome>();
   for (const vm of Object.values(world.vms)) {
@@ -27,8 +39,10 @@ const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
       memoryLosses: 0,
     });
   }
+  const nameOf = nameIn(world);
   for (const { vm, from, to, memory } of outages) {
-    const outcome = outcomes.get(world.vms[vm].name)!;
+    const outcome = outcomes.get(nameOf(vm)) ?? { ...ABSENT };
+    outcomes.set(nameOf(vm), outcome);
     outcome.downtimeMs += (to ?? world.now) - from;
     if (memory === 'lost') outcome.memoryLosses += 1;
   }
@@ -37,20 +51,28 @@ const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
 
 const gapOf = ({ left, right }: Difference): SimMs => Math.abs(left.downtimeMs - right.downtimeMs);
 
-const differencesOf = (runs: Pair<Run>): Difference[] => {
-  const others = outcomesOf(runs.right);
-  return [...outcomesOf(runs.left)]
-    .map(([name, left]) => ({ name, left, right: others.get(name)! }))
-    .filter(({ left, right }) => JSON.stringify(left) !== JSON.stringify(right))
-    .toSorted((a, b) => gapOf(b) - gapOf(a));
+const sideBySide = (runs: Pair<Run>): Difference[] => {
+  const [left, right] = [outcomesOf(runs.left), outcomesOf(runs.right)];
+  return Array.from(new Set([...left.keys(), ...right.keys()]), (name) => ({
+    name,
+    left: left.get(name) ?? ABSENT,
+    right: right.get(name) ?? ABSENT,
+  }));
 };
 
-const outageKey = ({ vm, from, to }: VmOutage): string => `${vm} ${from} ${to}`;
+const differing = (all: readonly Difference[]): Difference[] =>
+  all
+    .filter(({ left, right }) => JSON.stringify(left) !== JSON.stringify(right))
+    .toSorted((a, b) => gapOf(b) - gapOf(a));
+
+const keyedOutages = ({ world, outages }: Run): [key: string, from: SimMs][] => {
+  const nameOf = nameIn(world);
+  return outages.map(({ vm, from, to }) => [`${nameOf(vm)} ${from} ${to}`, from]);
+};
 
 const differsFrom = ({ left, right }: Pair<Run>): SimMs | null => {
-  const unmatched = new Map(left.outages.map((outage) => [outageKey(outage), outage.from]));
-  for (const outage of right.outages)
-    if (!unmatched.delete(outageKey(outage))) unmatched.set(outageKey(outage), outage.from);
+  const unmatched = new Map(keyedOutages(left));
+  for (const [key, from] of keyedOutages(right)) if (!unmatched.delete(key)) unmatched.set(key, from);
   return unmatched.size === 0 ? null : [...unmatched.values()].reduce((a, b) => Math.min(a, b));
 };
 
@@ -94,12 +116,13 @@ export function* compare(
     left: yield* part(replays.left.run(until, { checkpoints: true }), 0, 2),
     right: yield* part(replays.right.run(until, { checkpoints: true }), 1, 2),
   };
+  const machines = sideBySide(runs);
   const comparison: Comparison = {
     until,
-    vms: left.scenario.vms.length,
+    vms: machines.length,
     left: resultOf(runs.left, left),
     right: resultOf(runs.right, 'kind' in right ? left : right),
-    differences: differencesOf(runs),
+    differences: differing(machines),
     differsFrom: differsFrom(runs),
     isFaithful: plans.isFaithful() && others.isFaithful(),
   };

@@ -1,11 +1,13 @@
 /** Finds the same objects in a changed datacenter, where they may have other ids. */
-import { sameFault, type Fault } from '../../domain/faults.ts';
+import { namingFields } from '../../domain/actions.ts';
+import { faultFields, isTarget, sameFault, type Fault } from '../../domain/faults.ts';
 import type { AnyId } from '../../domain/ids.ts';
+import { KINDS, type Kind } from '../../domain/records.ts';
 import type { Job } from '../../domain/records/management.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
 import { keyed } from '../../engine/kernel/random.ts';
 import { numberOf, type World } from '../../engine/kernel/world.ts';
-import { named } from '../../engine/names.ts';
+import { nameIn } from '../../engine/names.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 
 /** An action names an object that the changed datacenter does not have. */
@@ -20,48 +22,84 @@ type Finder<T> = (changed: World) => T;
 
 const absent = (name: string) => missing(`${name} does not exist in the changed datacenter.`);
 
+type Named = { id: AnyId; name?: string };
+
+const tableOf = (world: World, kind: Kind): Partial<Record<string, Named>> => world[kind];
+
+const kindOf = (world: World, id: string): Kind | undefined =>
+  KINDS.find((kind) => Object.hasOwn(world[kind], id));
+
+/** An object is the same if it has the same name. Nearly always it has the same id too, which spares the search. */
+const namesakeFinder = (original: World, id: string): Finder<AnyId | undefined> => {
+  const kind = kindOf(original, id)!;
+  const { name } = tableOf(original, kind)[id]!;
+  return (changed) => {
+    const table = tableOf(changed, kind);
+    return (table[id]?.name === name ? table[id] : Object.values(table).find((it) => it!.name === name))?.id;
+  };
+};
+
+const namedFinder = (original: World, id: string): Finder<AnyId> => {
+  const [find, name] = [namesakeFinder(original, id), nameIn(original)(id as AnyId)];
+  return (changed) => find(changed) ?? absent(name);
+};
+
 /** The groups of a changed datacenter that do the work of a group: several if its virtual machines were separated. */
 const groupFinder = (original: World, id: string): Finder<AnyId[]> => {
   const { name, kind, cluster, resources } = original.groups[id];
-  const vms = resources.flatMap((resource) => original.resources[resource].vm ?? []);
+  const vms = resources
+    .flatMap((resource) => original.resources[resource].vm ?? [])
+    .map((vm) => namesakeFinder(original, vm));
+  const findCluster = namedFinder(original, cluster);
   return (changed) =>
     kind === 'vm'
-      ? [...new Set(vms.flatMap((vm) => changed.vms[vm].group ?? []))]
-      : changed.clusters[cluster].groups.filter((group) => changed.groups[group].name === name);
+      ? [...new Set(vms.flatMap((find) => find(changed) ?? []).flatMap((vm) => changed.vms[vm].group ?? []))]
+      : changed.clusters[findCluster(changed)].groups.filter((group) => changed.groups[group].name === name);
 };
 
 const resourceFinder = (original: World, id: string): Finder<AnyId> => {
   const { name, type, group } = original.resources[id];
-  const { cluster } = original.groups[group];
-  return ({ resources, groups }) =>
-    Object.values(resources).find(
-      (it) => it.name === name && it.type === type && groups[it.group].cluster === cluster,
-    )?.id ?? absent(name);
+  const findCluster = namedFinder(original, original.groups[group].cluster);
+  return (changed) => {
+    const cluster = findCluster(changed);
+    const found = Object.values(changed.resources).find(
+      (it) => it.name === name && it.type === type && changed.groups[it.group].cluster === cluster,
+    );
+    return found?.id ?? absent(name);
+  };
 };
 
-const subjectOf = ({ vm, host }: Job) => vm ?? host;
+const subjectOf = (world: World, { vm, host, cluster, lun, subject }: Job): string | null => {
+  const id = vm ?? host ?? cluster ?? lun;
+  return id === null ? subject : nameIn(world)(id);
+};
 
 /** Jobs are numbered as they start, so the same job is the one that does the same to the same object. */
 const jobFinder = (original: World, id: string): Finder<AnyId> => {
-  const [kind, subject] = [original.jobs[id].kind, subjectOf(original.jobs[id])];
-  return ({ jobs }) =>
-    Object.values(jobs).find(
-      (job) => job.state === 'running' && job.kind === kind && subjectOf(job) === subject,
+  const [kind, subject] = [original.jobs[id].kind, subjectOf(original, original.jobs[id])];
+  return (changed) =>
+    Object.values(changed.jobs).find(
+      (job) => job.state === 'running' && job.kind === kind && subjectOf(changed, job) === subject,
     )?.id ?? missing('The job is not running in the changed datacenter.');
 };
 
-const lunFinder = (original: World, id: string): Finder<AnyId> => {
-  const { name } = original.luns[id];
-  return (changed) => named(changed, 'luns', name)?.id ?? absent(name);
-};
+const targetFields = ({ kind }: Fault): string[] =>
+  faultFields(kind).flatMap(([name, field]) => (isTarget(field) ? name : []));
 
 const faultFinder = (original: World, fault: Fault): Finder<Fault> => {
-  if (fault.kind !== 'nicFailure') return fieldsFinder(original, fault);
-  const adapters = ({ hosts }: World) =>
-    hosts[fault.host].nics.filter((it) => it.network === fault.network).length;
-  const wasSingle = adapters(original) === 1;
-  // "All adapters" of a host that had only one means that adapter, and not the one that was added.
-  return (changed) => (wasSingle && adapters(changed) > 1 ? { ...fault, adapter: '1' } : fault);
+  const find = fieldsFinder(original, fault, targetFields(fault));
+  const adapters = ({ hosts }: World, it: Fault) =>
+    it.kind === 'nicFailure'
+      ? hosts[it.host]?.nics.filter(({ network }) => network === it.network).length
+      : 0;
+  const wasSingle = adapters(original, fault) === 1;
+  return (changed) => {
+    const found = find(changed);
+    // "All adapters" of a host that had only one means that adapter, and not the one that was added.
+    return found.kind === 'nicFailure' && wasSingle && adapters(changed, found) > 1
+      ? { ...found, adapter: '1' }
+      : found;
+  };
 };
 
 const activeFaultFinder = (original: World, id: string): Finder<AnyId> => {
@@ -75,63 +113,80 @@ const activeFaultFinder = (original: World, id: string): Finder<AnyId> => {
   };
 };
 
-/** By the field that holds the id. Changes add all other named objects at the end of their lists, so those ids stay. */
-const FINDERS = { lun: lunFinder, resource: resourceFinder, job: jobFinder, fault: activeFaultFinder };
+/** For the kinds whose objects have no name, or none that is unique. */
+const FINDERS: Partial<Record<Kind, (original: World, id: string) => Finder<AnyId>>> = {
+  resources: resourceFinder,
+  jobs: jobFinder,
+  faults: activeFaultFinder,
+};
 
-const fieldsFinder = <T extends object>(original: World, fields: T): Finder<T> => {
-  const finders = Object.entries(FINDERS).flatMap(([field, finder]) => {
-    const id: unknown = Reflect.get(fields, field);
-    return typeof id === 'string' ? [{ field, find: finder(original, id) }] : [];
-  });
+const valueFinder = (original: World, value: unknown): Finder<unknown> => {
+  if (Array.isArray(value)) {
+    const finders = value.map((one) => valueFinder(original, one));
+    return (changed) => finders.map((find) => find(changed));
+  }
+  if (typeof value !== 'string') return () => value;
+  const kind = kindOf(original, value);
+  return kind ? (FINDERS[kind] ?? namedFinder)(original, value) : () => absent('The object of the action');
+};
+
+/** `naming`: the fields that hold an id or a list of ids. */
+const fieldsFinder = <T extends object>(original: World, fields: T, naming: readonly string[]): Finder<T> => {
+  const finders = naming
+    .filter((field) => field in fields)
+    .map((field) => ({ field, find: valueFinder(original, Reflect.get(fields, field)) }));
   return (changed) => ({
     ...fields,
     ...Object.fromEntries(finders.map(({ field, find }) => [field, find(changed)])),
   });
 };
 
-const TABLES = { lun: 'luns', resource: 'resources', job: 'jobs', fault: 'faults', group: 'groups' } as const;
-
-const namesUnknown = (original: World, fields: object): boolean =>
-  Object.entries(TABLES).some(([field, table]) => {
-    const value: unknown = Reflect.get(fields, field);
-    if (typeof value === 'string') return !Object.hasOwn(original[table], value);
-    return typeof value === 'object' && value !== null && namesUnknown(original, value);
-  });
-
 /** Returns what an action means in a changed datacenter. To be called just before the original carries it out. */
 export const actionFinder = (original: World, entry: JournalEntry): Finder<JournalEntry[]> => {
-  if (namesUnknown(original, entry.args)) return () => absent('The object of the action');
   if (entry.name === 'injectFault') {
     const find = faultFinder(original, entry.args.fault);
     return (changed) => [{ ...entry, args: { fault: find(changed) } }];
   }
   // A forecast was made for the original.
-  const { forecast: _, ...args }: Record<string, unknown> = entry.args;
-  const withArgs = (others: object) => ({ ...entry, args: others }) as JournalEntry;
-  if (typeof args.group !== 'string') {
-    const find = fieldsFinder(original, args);
-    return (changed) => [withArgs(find(changed))];
-  }
-  const [find, { name }] = [groupFinder(original, args.group), original.groups[args.group]];
+  const { forecast: _, group, ...others }: Record<string, unknown> = entry.args;
+  const naming = namingFields(entry.name).map(([field]) => field);
+  const findOthers = fieldsFinder(original, others, naming);
+  const withArgs = (args: object) => ({ ...entry, args }) as JournalEntry;
+  if (typeof group !== 'string') return (changed) => [withArgs(findOthers(changed))];
+  if (!Object.hasOwn(original.groups, group)) return () => absent('The object of the action');
+  const [findGroups, { name }] = [groupFinder(original, group), original.groups[group]];
   return (changed) => {
-    const groups = find(changed);
-    return groups.length > 0 ? groups.map((group) => withArgs({ ...args, group })) : absent(name);
+    const groups = findGroups(changed);
+    return groups.length > 0
+      ? groups.map((id) => withArgs({ group: id, ...findOthers(changed) }))
+      : absent(name);
   };
 };
 
 /**
- * Returns random draws with which each group and LUN of a changed datacenter draws what it does in the original. Draws
- * depend on ids, so a shifted id would send an untouched virtual machine to another node. Both worlds are at the start.
+ * Returns random draws with which each object of a changed datacenter draws what it does in the original. Draws depend on
+ * ids, so a shifted id would send an untouched virtual machine to another node. Both worlds are at the start.
  */
 export const sameChance = (original: World, changed: World): Chance => {
   const keys = new Map<string, string>();
-  const luns = new Map(Object.values(original.luns).map(({ name, id }) => [name, id]));
-  for (const { id, name } of Object.values(changed.luns)) keys.set(id, luns.get(name) ?? name);
+  for (const kind of ['luns', 'vms', 'hosts', 'nodes'] as const) {
+    const ids = new Map(Object.values<Named>(original[kind]).map(({ name, id }) => [name, id]));
+    for (const { id, name } of Object.values<Named>(changed[kind]))
+      keys.set(id, ids.get(name) ?? (kind === 'luns' ? name! : id));
+  }
   for (const { id, name } of Object.values(changed.groups)) keys.set(id, name);
   for (const id of Object.keys(original.groups))
     for (const group of groupFinder(original, id)(changed)) keys.set(group, id);
-  const added = Object.keys(changed.groups).length - Object.keys(original.groups).length;
-  // Available Storage is created during the run, after all other groups.
-  const later = (id: string) => (id.startsWith('group:') ? `group:${numberOf(id) - added}` : id);
+  // An object that is created during the run gets its number after those that the change has added.
+  const added = new Map(
+    ['group', 'lun', 'vm', 'host', 'node'].map((it) => [
+      it,
+      (changed.nextId[it] ?? 0) - (original.nextId[it] ?? 0),
+    ]),
+  );
+  const later = (id: string): string => {
+    const [prefix] = id.split(':');
+    return added.get(prefix) ? `${prefix}:${numberOf(id) - added.get(prefix)!}` : id;
+  };
   return (seed, concern, id, ordinal) => keyed(seed, concern, keys.get(id) ?? later(id), ordinal);
 };

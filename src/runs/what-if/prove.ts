@@ -1,12 +1,15 @@
 /** Measures how much of an outage a change would have saved, by running the history with it. */
 import type { Change } from '../../domain/changes.ts';
 import type { Incident, Measured, Proof } from '../../domain/comparison.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Reason } from '../../domain/report.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import type { Engine } from '../../engine/core.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/names.ts';
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
-import { part, Replay, type Run, type VmOutage, type Work } from './replay.ts';
+import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 
 /** The runs continue after the outage, because a change can also make it longer or later. */
 export const AFTERWARDS_MS = 10 * MINUTE;
@@ -15,8 +18,27 @@ const NOT_REPEATED = 'This version does not come to the same outage when it runs
 
 type Period = { from: SimMs; until: SimMs };
 
-const outagesOf = ({ world, outages }: Run, name: string): VmOutage[] =>
-  outages.filter(({ vm }) => world.vms[vm].name === name);
+/**
+ * Returns a plan that notes which virtual machine the incident concerns when its outage begins. It may have another name
+ * by the end of the run, and in a changed datacenter another id, so `find` is asked at that instant.
+ */
+const watching = (plan: Plan, { from }: Incident, find: (world: World) => Vm | undefined) => {
+  const found: { vm?: Pick<Vm, 'id' | 'name'> } = {};
+  const take = ({ world }: Engine): undefined => {
+    const vm = find(world);
+    found.vm = vm && { id: vm.id, name: vm.name };
+  };
+  const steps = [...plan.steps, { at: from, take }].toSorted((a, b) => a.at - b.at);
+  return { replay: new Replay({ ...plan, steps }), found };
+};
+
+const inOriginal = (plan: Plan, incident: Incident) =>
+  watching(plan, incident, (world) =>
+    incident.id ? world.vms[incident.id] : named(world, 'vms', incident.vm),
+  );
+
+const outagesOf = ({ outages }: Run, of: Pick<Vm, 'id'> | undefined): VmOutage[] =>
+  outages.filter(({ vm }) => vm === of?.id);
 
 export const measure = (outages: readonly VmOutage[], { from, until }: Period): Measured => {
   const within = outages.filter((outage) => outage.from < until && (outage.to ?? Infinity) > from);
@@ -30,11 +52,12 @@ export const measure = (outages: readonly VmOutage[], { from, until }: Period): 
 };
 
 /** What kept the virtual machine down, the longest first. An outage that is not over continues without new actions. */
-export function* reasonsOf(history: History, { vm, from, to }: Incident): Work<Reason[]> {
-  const replay = new Replay(plansOf(history).original);
+export function* reasonsOf(history: History, incident: Incident): Work<Reason[]> {
+  const { from, to } = incident;
+  const { replay, found } = inOriginal(plansOf(history).original, incident);
   const reasons = new Reasons(replay, { from, to: to ?? history.at + AFTERWARDS_MS });
-  const { world } = yield* reasons.run();
-  return reasons.of(named(world, 'vms', vm)!.id);
+  yield* reasons.run();
+  return found.vm ? reasons.of(found.vm.id) : [];
 }
 
 /** Leaves out the changes that do not apply, such as those that the datacenter had from its start. */
@@ -42,7 +65,8 @@ export function* prove(history: History, incident: Incident, changes: readonly C
   const plans = plansOf(history);
   const parts = changes.length + 1;
   const horizon = (incident.to ?? history.at) + AFTERWARDS_MS;
-  const outages = outagesOf(yield* part(new Replay(plans.original).run(horizon), 0, parts), incident.vm);
+  const { replay, found } = inOriginal(plans.original, incident);
+  const outages = outagesOf(yield* part(replay.run(horizon), 0, parts), found.vm);
   const place = outages.findIndex(({ from, to }) => from === incident.from && to === (incident.to ?? to));
   if (place === -1) return changes.map((change) => ({ change, reason: NOT_REPEATED }));
   // The period holds no other outage of the original, so nothing is credited that belongs to another incident.
@@ -57,15 +81,18 @@ export function* prove(history: History, incident: Incident, changes: readonly C
   for (const [i, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
-    const run = yield* part(new Replay(plan).run(whole.until), i + 1, parts);
+    const changed = watching(plan, incident, (world) => named(world, 'vms', found.vm!.name));
+    const run = yield* part(changed.replay.run(whole.until), i + 1, parts);
     const both = (period: Period) => ({
       left: measure(outages, period),
-      right: measure(outagesOf(run, incident.vm), period),
+      right: measure(outagesOf(run, changed.found.vm), period),
       until: period.until,
     });
     const continued = incident.to === null ? both(whole) : null;
+    if (!changed.found.vm)
+      proofs.push({ change, reason: `${incident.vm} would not have existed at the time of this outage.` });
     // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
-    if (change.kind === 'evacuation' && both(whole).right.downtimeMs === 0)
+    else if (change.kind === 'evacuation' && both(whole).right.downtimeMs === 0)
       proofs.push({ change, reason: `${incident.vm} was not migrated within the time that was run.` });
     else proofs.push({ change, from: shown.from, ...both(shown), continued, refused: run.refused.length });
   }

@@ -133,7 +133,7 @@ export class Reasons {
         ? Object.values(vms).map(({ id }) => id)
         : factsSince(history, this.#unread).flatMap(({ ids }) => ids.vm ?? []);
     for (const vm of touched)
-      if (vms[vm].outage) this.#down.add(vm);
+      if (vms[vm]?.outage) this.#down.add(vm);
       else this.#down.delete(vm);
     this.#unread = nextFact;
     this.#isStale = true;

@@ -1,6 +1,5 @@
 /** Runs a history from its start, and afterwards goes to any instant of it. */
 import type { RefusedAction } from '../../domain/comparison.ts';
-import type { VmId } from '../../domain/ids.ts';
 import type { PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -37,7 +36,7 @@ export function* part<T>(work: Work<T>, place: number, parts: number): Work<T> {
   }
 }
 
-export type VmOutage = Outage & { vm: VmId };
+export type VmOutage = Outage & Pick<PastOutage, 'vm' | 'deleted'>;
 export type Run = { world: World; outages: VmOutage[]; refused: RefusedAction[] };
 
 /** Changes that no frame takes are dropped after so many instants, or the engine would keep all of their events. */

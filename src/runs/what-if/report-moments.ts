@@ -28,7 +28,7 @@ export const isNotable = (fact: Fact): boolean => rankOf(fact) !== undefined;
 
 const returnsOf = (machines: readonly MachineDowntime[]): Moment[] => {
   const back = machines
-    .flatMap(({ name, lastBackAt: at }) => (at === null ? [] : { name, at }))
+    .flatMap(({ name, lastBackAt: at, deleted }) => (at === null || deleted ? [] : { name, at }))
     .toSorted((a, b) => a.at - b.at);
   if (back.length < 2) return back.map(({ name, at }) => ({ at, text: `${name} was available again` }));
   const [first, last] = [back[0], back.at(-1)!];

@@ -57,9 +57,10 @@ const machinesOf = ({ world, reasons }: Watched, outages: readonly Counted[], pe
     const inOrder = own.toSorted((a, b) => a.from - b.from);
     return {
       vm,
-      name: world.vms[vm].name,
+      name: nameIn(world)(vm),
       firstDownAt: Math.max(inOrder[0].from, period.from),
       lastBackAt: inOrder.at(-1)!.to,
+      ...(inOrder.at(-1)!.deleted && { deleted: true }),
       outages: own.length,
       downtimeMs: sumOf(own),
       plannedMs: sumOf(own.filter(({ planned }) => planned)),
@@ -78,7 +79,7 @@ export function* report(history: History, period: Period): Work<Report> {
   const machines = machinesOf(run, counted, period);
   const roots = counted.flatMap(({ because }) => chainOf(world.history, because).slice(0, 1));
   const starts = roots.map(({ at }) => at).filter((at) => at >= period.from - LONGEST_LEAD_MS);
-  const { name, startsAt, seed, timing, clusters, hosts, vms } = history.scenario;
+  const { name, startsAt, seed, timing, clusters } = history.scenario;
   return {
     name,
     startsAt,
@@ -86,8 +87,8 @@ export function* report(history: History, period: Period): Work<Report> {
     timing,
     clusters,
     period,
-    hosts: hosts.length,
-    vms: vms.length,
+    hosts: Object.keys(world.hosts).length,
+    vms: Object.keys(world.vms).length + machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     machines,
     reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),
     ...momentsOf({ roots, notable, earlier, machines }, nameIn(world)),

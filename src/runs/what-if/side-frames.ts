@@ -3,7 +3,7 @@ import type { Engine } from '../../engine/core.ts';
 import { createDiagnoser } from '../../engine/diagnosis/diagnose.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
-import { fullContent, replayedInfo } from '../play/frames.ts';
+import { fullContent, removedNames, replayedInfo } from '../play/frames.ts';
 
 /**
  * Makes the frames of one side of a comparison. After a jump, only records that differ are sent: all of them stall the page
@@ -29,7 +29,7 @@ export const createFrames = () => {
     if (!full) {
       for (const { id } of Object.values(changes.changed).flat()) sent.delete(id);
       for (const id of Object.values(changes.removed).flat()) sent.delete(id);
-      return { ...head, ...changes, datacenter: null };
+      return { ...head, ...changes, ...removedNames(world, changes.removed), datacenter: null };
     }
     const ids = Object.fromEntries(KINDS.map((kind) => [kind, Object.keys(world[kind])]));
     const present = new Set(Object.values(ids).flat());

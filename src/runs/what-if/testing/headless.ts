@@ -26,10 +26,13 @@ export const headless = (file: Scenario, engine?: Engine): World => {
 export const headlessWith = (file: Scenario, change: Change, original: World): World => {
   const edited = editedFile(file, change);
   const world = buildWorld(edited, edited.seed);
+  const start = buildWorld(file, file.seed);
   const byGroupName: Chance = (seed, concern, id, ordinal) => {
     const name =
       concern === 'owner' ? world.groups[id].name : concern.startsWith('chkdsk') ? world.luns[id].name : id;
-    const known = concern === 'owner' ? groupNamed(original, name) : original.luns[id];
+    const known = [start, original]
+      .map((it) => (concern === 'owner' ? groupNamed(it, name) : it.luns[id]))
+      .find((it) => it !== undefined);
     return keyed(seed, concern, known?.id ?? name, ordinal);
   };
   const addsGroup = change.kind === 'separateLun' || change.kind === 'highlyAvailable';
@@ -50,15 +53,15 @@ export const headlessWith = (file: Scenario, change: Change, original: World): W
 };
 
 export const outcomeIn = (world: World, name: string): Outcome => {
-  const vm = Object.values(world.vms).find((it) => it.name === name)!;
-  const host = Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
-  const listed = outages(world, { vm: vm.id });
+  const vm = Object.values(world.vms).find((it) => it.name === name);
+  const host = vm && Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
+  const listed = outages(world, {}).outages.filter((it) => it.name === name);
   return {
     host: host?.name ?? null,
-    status: vmStatus(vm.phase),
-    isAvailable: isServing(vm),
-    downtimeMs: listed.downtime.ms,
+    status: vm ? vmStatus(vm.phase) : 'Does not exist',
+    isAvailable: vm !== undefined && isServing(vm),
+    downtimeMs: listed.reduce((sum, { ms }) => sum + ms, 0),
     memoryMB: host ? assignedMB(world, vm.id) : 0,
-    memoryLosses: listed.outages.filter(({ memory }) => memory === 'lost').length,
+    memoryLosses: listed.filter(({ memory }) => memory === 'lost').length,
   };
 };

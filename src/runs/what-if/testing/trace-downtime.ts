@@ -3,6 +3,8 @@ import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { Period } from '../../../domain/report.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { createEngine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { nameIn } from '../../../engine/names.ts';
 import { runCase } from '../../conditions/run-case.ts';
 
 type State = { executes: boolean; isReady: boolean; isConnected: boolean };
@@ -55,17 +57,20 @@ const gapsIn = (facts: readonly Fact[], state: State) => {
     const wasUp = isUp(state);
     for (const [effect, kinds] of EFFECTS) if (kinds.includes(kind)) Object.assign(state, effect);
     if (wasUp && !isUp(state)) gaps.push({ from: at, to: null });
-    if (!wasUp && isUp(state) && gaps.length > 0) gaps.at(-1)!.to = at;
+    const ends = kind === 'vmDeleted' || isUp(state);
+    if (!wasUp && ends && gaps.length > 0) gaps.at(-1)!.to = at;
   }
   return gaps;
 };
 
 export const downtimeInTrace = (file: Scenario, { from, to }: Period) => {
-  const trace = runCase({ ...file, untilMs: to }).lines.flatMap(({ data }) =>
-    'kind' in data ? (data as Fact) : [],
-  );
-  return Object.values(createEngine(file).world.vms).flatMap(({ id, name, phase, connected }) => {
-    const start = { executes: phase.kind === 'running', isReady: true, isConnected: connected };
+  const { lines, engine } = runCase({ ...file, untilMs: to });
+  const trace = lines.flatMap(({ data }) => ('kind' in data ? (data as Fact) : []));
+  const first: Partial<World['vms']> = createEngine(file).world.vms;
+  return [...new Set(trace.flatMap(({ ids }) => ids.vm ?? []))].flatMap((id) => {
+    const name = nameIn(engine.world)(id);
+    const { phase, connected = true } = first[id] ?? {};
+    const start = { executes: phase?.kind === 'running', isReady: true, isConnected: connected };
     const gaps = gapsIn(
       trace.filter(({ ids }) => ids.vm === id),
       start,

@@ -40,8 +40,13 @@ export const comparisonTrial = (series: string, number: number): Trial =>
     const { comparison } = finished(compare(history, change, history.at)) as Compared;
     const original = headless(file);
     const changed = headlessWith(file, change, original);
-    const expected = file.vms
-      .map(({ name }) => ({ name, left: outcomeIn(original, name), right: outcomeIn(changed, name) }))
+    const names = [original, changed].flatMap((world) => [
+      ...Object.values(world.vms),
+      ...outages(world, {}).outages,
+    ]);
+    const expected = [...new Set(names.map(({ name }) => name))]
+      .toSorted((a, b) => a.localeCompare(b))
+      .map((name) => ({ name, left: outcomeIn(original, name), right: outcomeIn(changed, name) }))
       .filter(({ left, right }) => !isDeepStrictEqual(left, right));
     const got = comparison.differences.toSorted((a, b) => a.name.localeCompare(b.name));
     // Most changes have no effect on a random history, so every second trial looks a little further for one that has.
@@ -57,7 +62,9 @@ export const incidentTrials = (series: string, number: number): Trial[] =>
   firstOf(`${series}-incident-${number}`, (seed) => {
     const { history, file, engine } = randomHistory(seed);
     const { world } = engine;
-    const all = outages(world, {}).outages;
+    // Why? tries nothing for a deleted virtual machine, and the runs below find one by its name.
+    const isRenamed = (vm: string) => file.orders.some((it) => 'vm' in it && 'name' in it && it.name === vm);
+    const all = outages(world, {}).outages.filter(({ vm, name }) => vm in world.vms && !isRenamed(name));
     if (all.length === 0) return null;
     const outage = diceOf(seed).pick(all);
     const answer = why(world, outage)!;

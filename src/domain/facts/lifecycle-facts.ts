@@ -1,0 +1,8 @@
+/** Virtual machines that are changed or deleted. */
+import type { FactInfo } from '../facts.ts';
+
+export const lifecycleFacts = {
+  vmDeleted: { area: 'vm', level: 'info', text: '{vm} was deleted with {disks|disk|disks}', rule: 'R-530' },
+  vmLunDeleted: { area: 'disk', level: 'info', text: '{lun} was deleted from {array}', rule: 'R-531' },
+  vmLunFreed: { area: 'disk', level: 'info', text: '{lun} is no longer in use', rule: 'R-531' },
+} as const satisfies Record<string, FactInfo>;

@@ -1,0 +1,49 @@
+/** Which LUNs a virtual machine needs, and which of them nothing else does. */
+import type { LunId, VmId } from '../../domain/ids.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { allOf } from '../kernel/small-tables.ts';
+
+const withRoots = (world: ReadWorld, lun: LunId | null): LunId[] =>
+  lun === null ? [] : [lun, ...withRoots(world, world.luns[lun].mountedUnder)];
+
+/** The LUNs with its files, and the disks in whose folders those are mounted. */
+export const lunsNeededBy = (world: ReadWorld, vm: VmId): LunId[] => [
+  ...new Set(world.vms[vm].luns.flatMap((lun) => withRoots(world, lun))),
+];
+
+const mountedUnder = (world: ReadWorld, root: LunId): LunId[] =>
+  allOf(world.luns).flatMap(({ id, mountedUnder: under }) => (under === root ? id : []));
+
+/** The virtual machines that need a LUN. */
+export const usersOf = (world: ReadWorld, lun: LunId): VmId[] => [
+  ...world.luns[lun].vms,
+  ...mountedUnder(world, lun).flatMap((child) => usersOf(world, child)),
+];
+
+/** The plain LUNs that no virtual machine needs besides these. A shared volume belongs to its cluster. */
+export const lunsOwnedBy = (world: ReadWorld, vms: readonly VmId[]): LunId[] => {
+  const own = new Set(vms);
+  return [...new Set(vms.flatMap((vm) => lunsNeededBy(world, vm)))].filter(
+    (lun) => world.luns[lun].kind === 'plain' && usersOf(world, lun).every((vm) => own.has(vm)),
+  );
+};
+
+/** The LUNs that can be deleted with virtual machines: not one that holds the parent disk or the folder of another. */
+export const lunsGoingWith = (world: ReadWorld, vms: readonly VmId[]): LunId[] => {
+  const [own, owned] = [new Set(vms), new Set(lunsOwnedBy(world, vms))];
+  const parents = new Set(
+    allOf(world.vms).flatMap(({ id, disks }) => (own.has(id) ? [] : disks.map(({ parent }) => parent))),
+  );
+  const goes = (lun: LunId): boolean =>
+    owned.has(lun) && !parents.has(lun) && mountedUnder(world, lun).every(goes);
+  return [...owned].filter(goes);
+};
+
+/** The space that the files of a virtual machine take on a LUN, without its memory file, MiB. */
+export const storedOnMB = ({ disks, checkpoints, luns }: ReadWorld['vms'][string], lun: LunId): number => {
+  const ofDisks = disks.flatMap((disk, i) =>
+    disk.lun === lun ? [disk.usedMB, ...checkpoints.map(({ files }) => files[i])] : [],
+  );
+  const ofMemory = luns[0] === lun ? checkpoints.map(({ memory }) => memory?.ramMB ?? 0) : [];
+  return [...ofDisks, ...ofMemory].reduce((sum, sizeMB) => sum + sizeMB, 0);
+};

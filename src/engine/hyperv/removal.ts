@@ -1,0 +1,95 @@
+/** Takes a virtual machine out of its cluster, and out of the datacenter (R-530, R-531). */
+import type { CauseId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
+import { writeDatabase } from '../cluster/database.ts';
+import { noteLeaving } from '../cluster/group.ts';
+import { detachLun } from '../cluster/presentation.ts';
+import { resourcesOf, vmsOf } from '../cluster/resource.ts';
+import type { Ctx } from '../kernel/context.ts';
+import { erase } from '../kernel/erase.ts';
+import { listOutage } from '../kernel/outages.ts';
+import { shift } from '../kernel/series.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import type { World } from '../kernel/world.ts';
+import { stateFileMB } from './memory.ts';
+import { lunsOwnedBy, storedOnMB } from './own-luns.ts';
+import { stateClass } from './virtual-machine.ts';
+import { dropWork } from './vm-files.ts';
+
+/** Removes the resources of a virtual machine and of the disks that only it needs. Its group goes with its last one. */
+export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { world } = ctx;
+  const vm = ctx.edit('vms', id);
+  if (vm.group === null) return;
+  const group = ctx.edit('groups', vm.group);
+  const owned = lunsOwnedBy(world, [id]);
+  const goes = (it: ResourceId) =>
+    world.resources[it].vm === id || owned.some((lun) => lun === world.resources[it].lun);
+  const gone = group.resources.filter(goes);
+  group.resources = group.resources.filter((it) => !goes(it));
+  for (const resource of gone) erase(ctx, 'resources', resource, { cause });
+  vm.group = vm.resource = vm.silentSince = null;
+  writeDatabase(ctx, group.cluster, cause);
+  const [next] = vmsOf(world, group.id);
+  if (next === undefined) {
+    const cluster = ctx.edit('clusters', group.cluster);
+    cluster.groups = cluster.groups.filter((other) => other !== group.id);
+    noteLeaving(ctx, group.owner);
+    return erase(ctx, 'groups', group.id, { cause });
+  }
+  if (group.name === vm.name) group.name = world.vms[next].name;
+  if (resourcesOf(world, group).every(({ state }) => state !== 'Failed')) group.retryAt = group.timer = null;
+};
+
+/** Leaves a LUN without virtual machines as one that was never used. */
+const freeLun = (ctx: Ctx, id: LunId): void => {
+  detachLun(ctx, id);
+  const lun = ctx.edit('luns', id);
+  lun.growth = null;
+  lun.passThrough = false;
+};
+
+/** Removes a LUN that no virtual machine or resource uses from its array. */
+export const removeLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  freeLun(ctx, id);
+  const array = ctx.edit('arrays', ctx.world.luns[id].array);
+  array.luns = array.luns.filter((other) => other !== id);
+  erase(ctx, 'luns', id, { cause: ctx.tell('vmLunDeleted', { lun: id, array: array.id }, { cause }) });
+};
+
+const deleteFiles = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  dropWork(ctx, id);
+  const vm = ctx.world.vms[id];
+  for (const it of vm.luns) {
+    const lun = ctx.edit('luns', it);
+    const freedMB = storedOnMB(vm, it) + (it === vm.luns[0] ? stateFileMB(vm) : 0);
+    lun.usedMB = Math.max(0, lun.usedMB - freedMB);
+    lun.vms = lun.vms.filter((other) => other !== id);
+    lun.memoryWaits = lun.memoryWaits.filter((other) => other !== id);
+    ctx.after(0, 'hyperv.watchSpace', { lun: it }, { class: 7, cause });
+    ctx.ask('filesFollow', { lun: it }, cause);
+  }
+};
+
+/**
+ * Removes a virtual machine that is off or saved, with its files. Its job must have ended, and `cause` is the event that
+ * tells of it. Of the LUNs that only it needed, `luns` are removed too, and the others are left unused.
+ */
+export const removeVm = (ctx: Ctx, id: VmId, cause: CauseId, luns: readonly LunId[] = []): void => {
+  const world = ctx.world as World;
+  const { outage, phase, group } = world.vms[id];
+  const cluster = group === null ? undefined : world.groups[group].cluster;
+  const owned = lunsOwnedBy(world, [id]);
+  if (outage) listOutage(world, id, { ...outage, endedBy: cause, deleted: true }, world.now);
+  leaveCluster(ctx, id, cause);
+  deleteFiles(ctx, id, cause);
+  shift(world, `vms|${stateClass(phase)}`, -1);
+  for (const server of allOf(world.servers))
+    if (server.vm === id) erase(ctx, 'servers', server.id, { cause });
+  erase(ctx, 'vms', id, { cause, cluster });
+  for (const lun of owned)
+    if (luns.includes(lun)) removeLun(ctx, lun, cause);
+    else {
+      freeLun(ctx, lun);
+      ctx.tell('vmLunFreed', { lun }, { cause });
+    }
+};

@@ -1,0 +1,36 @@
+/** Removes objects that have a name, so that nothing pending or active refers to them and the history keeps the name. */
+import type { CauseId, ClusterId } from '../../domain/ids.ts';
+import type { EntityOf, IdOf, Kind } from '../../domain/records.ts';
+import type { Ctx } from './context.ts';
+import { factOf } from './history.ts';
+import { allOf } from './small-tables.ts';
+import type { World } from './world.ts';
+
+type NamedKind = { [K in Kind]: EntityOf<K> extends { name: string } ? K : never }[Kind];
+
+/** A fault ends with its object. Its event repeats that of the injection, because the catalogue may not be loaded. */
+const endFaultsOn = (ctx: Ctx, id: string, cause: CauseId): void => {
+  for (const { id: active, fault, because } of allOf(ctx.world.faults)) {
+    if (!Object.values<unknown>(fault).flat().includes(id)) continue;
+    const injected = factOf(ctx.world.history, because);
+    ctx.remove('faults', active);
+    if (injected) ctx.tell('faultHealed', injected.ids, { data: injected.data, cause });
+  }
+};
+
+/**
+ * Removes an object for good. Call it last: an event that is told about the object afterward must have no subscribers.
+ * Other records that point to it, and the effects of its faults on them, are left to the caller.
+ */
+export const erase = <K extends NamedKind>(
+  ctx: Ctx,
+  kind: K,
+  id: IdOf<K>,
+  { cause, cluster }: { cause: CauseId; cluster?: ClusterId },
+): void => {
+  const { name } = ctx.world[kind][id] as { name: string };
+  endFaultsOn(ctx, id, cause);
+  ctx.discard(id);
+  (ctx.world as World).removed[id] = { name, ...(cluster && { cluster }) };
+  ctx.remove(kind, id);
+};

@@ -1,0 +1,56 @@
+/** Names that a file does not define, but that its actions give to the objects that they create or rename. */
+import { actionOf, type ActionName, type ObjectKind } from '../domain/actions.ts';
+import { volumeName } from '../domain/lun-sharing.ts';
+import type { Index } from './check.ts';
+
+/** The action that first gives a name. Actions at the same time run in the order of the file. */
+export class Creation {
+  readonly at: number;
+  readonly place: number;
+
+  constructor(at: number, place: number) {
+    this.at = at;
+    this.place = place;
+  }
+}
+
+type Order = { at: number; do: ActionName };
+
+/** All that actions and expectations may name. The value of a name is its `Creation`, unless the file defines it. */
+export type Names = {
+  of: (kind: string) => ReadonlyMap<string, unknown>;
+  /** The groups of Cluster Shared Volumes. */
+  volumes: ReadonlySet<string>;
+};
+
+/** The objects that a file defines, by the prefix of their ids. */
+const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> => ({
+  host: index.hosts,
+  network: index.networks,
+  lun: index.luns,
+  array: index.arrays,
+  libraryItem: index.library,
+  vm: index.vms,
+  cluster: index.clusters,
+  server: index.servers,
+  guestCluster: index.guestClusters,
+});
+
+const givenBy = (order: Order): [ObjectKind, string][] =>
+  Object.entries(actionOf(order.do).creates ?? {}).flatMap(([field, kind]) => {
+    const name: unknown = Reflect.get(order, field);
+    return typeof name === 'string' ? [[kind, name]] : [];
+  });
+
+export const namesIn = (index: Index, orders: readonly Order[]): Names => {
+  const defined = definedIn(index);
+  const all = new Map<string, Map<string, unknown>>();
+  const of = (kind: string) => all.get(kind) ?? all.set(kind, new Map(defined[kind])).get(kind)!;
+  const volumes = new Set(index.volumes);
+  for (const [place, order] of [...orders.entries()].toSorted(([, a], [, b]) => a.at - b.at))
+    for (const [kind, name] of givenBy(order)) {
+      if (!of(kind).has(name)) of(kind).set(name, new Creation(order.at, place));
+      if (kind === 'lun') volumes.add(volumeName(name));
+    }
+  return { of, volumes };
+};

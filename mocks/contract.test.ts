@@ -9,6 +9,7 @@ import type { Args, CommandName } from '../src/protocol/commands.ts';
 import { ofR2 } from './testing/files.ts';
 import { INFRASTRUCTURE_REQUESTS } from './testing/infrastructure-requests.ts';
 import { openLab, type ApiLab, type Sent } from './testing/api-lab.ts';
+import { PLACEMENT_REQUESTS } from './testing/placement-requests.ts';
 
 /** `before`: what happens first, and how long afterwards it is asked. */
 type Asked = Sent & { path: string; before?: [request: string, body: object, waitMs: number][] };
@@ -124,6 +125,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   quorum: { path: '/clusters/cluster:1/quorum' },
   powerPlan: { path: '/hosts/host:1/power-plan' },
   power: { path: '/power' },
+  ...PLACEMENT_REQUESTS,
   driveLetter: { path: '/storage/luns/lun:1/drive-letter' },
   forceQuorum: {
     path: '/hosts/host:3/force-quorum',

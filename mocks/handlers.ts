@@ -13,6 +13,7 @@ import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Call, Handlers } from './handling.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
+import { placement } from './placement.ts';
 import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
@@ -228,5 +229,6 @@ export const HANDLERS = {
   ...lab,
   ...timeline,
   ...recovery,
+  ...placement,
   ...collections,
 } as unknown as Handlers;

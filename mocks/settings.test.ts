@@ -20,6 +20,9 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
   heartbeat: ['/clusters/cluster:1/heartbeat', { threshold: 10 }],
   networkRole: ['/networks/network:2/role', { role: 3 }],
   powerPlan: [PLAN, { plan: 'highPerformance' }],
+  placementSettings: ['/placement/settings', { goal: 'resourceMaximization', diskWeight: 7 }],
+  hostReserves: ['/hosts/host:1/reserves', { memoryMB: 1_024 }],
+  clusterReserve: ['/clusters/cluster:1/reserve', { nodes: 2 }],
   driveLetter: ['/storage/luns/lun:1/drive-letter', { letter: 'R' }],
 };
 
@@ -65,7 +68,7 @@ describe.each(Object.values(CHANGES))('given the settings at %s', (path, change)
 });
 
 const settingOperations = (Object.values(OPERATIONS) as Operation[]).filter(
-  ({ present }) => present !== null,
+  ({ present, path }) => present !== null && path.includes('{'),
 );
 
 it.each(settingOperations.map(({ path }) => path))(
@@ -87,7 +90,7 @@ it('given a group that only moves, then its settings keep their tag', async () =
   expect(await tagNow()).toBe(tag);
 });
 
-it.each(Object.values(CHANGES).map(([path]) => path))(
+it.each(Object.values(CHANGES).flatMap(([path]) => (path.includes(':') ? [path] : [])))(
   'given nothing at %s, then the answer says so',
   async (path) => {
     const lab = await openLab();

@@ -4,6 +4,7 @@ import type { RefusalCode } from '../src/domain/refusals.ts';
 import type { LinkError } from '../src/protocol/messages.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Answer, Call, Handlers } from './handling.ts';
+import { placementSettings } from './placement.ts';
 import { linkProblem, problem, refused, type Problem } from './problem.ts';
 
 type Asked<T> = { ok: true; value: T | null } | LinkError;
@@ -41,6 +42,7 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
     const asked = await call.link.ask('memorySettings', { vm }, call.view);
     return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), (value) => value);
   },
+  ...placementSettings,
   quorum: async (call) => {
     const { cluster } = call.params;
     const asked = await call.link.ask('quorum', { cluster }, call.view);

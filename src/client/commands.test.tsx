@@ -92,6 +92,12 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     'POST /clusters/cluster:1/heartbeat {"threshold":10}',
   ],
   changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
+  configurePlacement: [{ cpuWeight: 9 }, 'POST /placement/settings {"cpuWeight":9}'],
+  configureHostReserves: [{ host: 'host:1', memoryMB: 512 }, 'POST /hosts/host:1/reserves {"memoryMB":512}'],
+  configureClusterReserve: [
+    { cluster: 'cluster:1', nodes: 2 },
+    'POST /clusters/cluster:1/reserve {"nodes":2}',
+  ],
   changePowerPlan: [
     { host: 'host:1', plan: 'balanced' },
     'POST /hosts/host:1/power-plan {"plan":"balanced"}',

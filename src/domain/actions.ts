@@ -112,6 +112,14 @@ export const ACTIONS = {
   restartHost: { on: 'host', path: 'restart', job: 'Restart host' },
   startHost: { on: 'host', path: 'start', job: 'Start host' },
   changePowerPlan: { on: 'host', path: 'power-plan', values: true },
+  configurePlacement: {
+    on: null,
+    path: 'placement/settings',
+    job: 'Change placement settings',
+    values: true,
+  },
+  configureHostReserves: { on: 'host', path: 'reserves', job: 'Change host reserves', values: true },
+  configureClusterReserve: { on: 'cluster', path: 'reserve', job: 'Change cluster reserve', values: true },
   moveGroup: {
     on: 'group',
     path: 'move',

@@ -6,6 +6,7 @@ import { hostRefusals } from './refusals/hosts.ts';
 import { infrastructureRefusals } from './refusals/infrastructure.ts';
 import { memoryRefusals } from './refusals/memory.ts';
 import { lifecycleRefusals } from './refusals/lifecycle.ts';
+import { placementRefusals } from './refusals/placement.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { lunRefusals } from './refusals/luns.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
@@ -20,6 +21,7 @@ const refusals = {
   ...infrastructureRefusals,
   ...memoryRefusals,
   ...lifecycleRefusals,
+  ...placementRefusals,
   ...storageRefusals,
   ...lunRefusals,
   ...virtualMachineRefusals,

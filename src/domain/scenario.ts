@@ -31,6 +31,7 @@ import type {
 import type { ScenarioLibraryItem } from './records/library.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
 import type { MpioPolicy } from './mpio.ts';
+import type { PlacementOrder } from './placement.ts';
 import type { PowerPlan } from './power.ts';
 import type { ResourcePolicies } from './policies.ts';
 import type { SimMs } from './units.ts';
@@ -248,6 +249,7 @@ export type ScenarioOrder =
       host: string;
     }
   | { at: SimMs; do: 'changePowerPlan'; host: string; plan: PowerPlan }
+  | PlacementOrder
   | { at: SimMs; do: 'startMaintenanceMode'; host: string; machines: MaintenanceChoice }
   /** Without `to`: to the best possible node. */
   | { at: SimMs; do: 'moveGroup'; group: string; to?: string }

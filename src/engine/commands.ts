@@ -28,6 +28,7 @@ import { changePowerPlan } from './orders/power-plan.ts';
 import { bringWitnessOnline, changeQuorum, forceQuorum } from './orders/quorum.ts';
 import { changeDriveLetter } from './orders/volumes.ts';
 import { vmOrders } from './orders/virtual-machines.ts';
+import { placementOrders } from './placement/settings.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
@@ -72,6 +73,7 @@ export const commandRules: CommandRules = {
   shutDownHost,
   startHost,
   changePowerPlan,
+  ...placementOrders,
   moveGroup,
   offlineGroup,
   onlineGroup,

@@ -20,6 +20,7 @@ import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
 import { numberOf, type World } from './kernel/world.ts';
 import { outages, why } from './outage-list.ts';
+import { placementAnswers } from './placement/settings.ts';
 import { toldDiagnosis, toldPlan } from './recovery/told.ts';
 import { validate } from './validation/report.ts';
 
@@ -66,6 +67,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   diagnosis: toldDiagnosis,
   recoveryPlan: toldPlan,
   series: measurements,
+  ...placementAnswers,
   departures: (world, { host, machines }) =>
     Object.hasOwn(world.hosts, host) ? departures(world, host, machines) : null,
   migrationTargets: (world, { vm }) => migrationTargets(world, vm),

@@ -20,6 +20,7 @@ import type { ValidationReport } from '../domain/validation.ts';
 import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
+import type { PlacementQueries } from './placement.ts';
 import type { Saved } from './saved.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
@@ -128,7 +129,7 @@ export type EventFilter = {
   to?: SimMs;
 };
 
-export type Queries = InfrastructureQueries & {
+type BasicQueries = {
   /** Every entity of a kind, in id order. */
   entities: { args: { kind: Kind }; answer: EntityOf<Kind>[] };
   /** Events between two others (exclusive), newest first unless asked otherwise. */
@@ -218,6 +219,8 @@ export type Queries = InfrastructureQueries & {
     };
   };
 };
+
+export type Queries = BasicQueries & InfrastructureQueries & PlacementQueries;
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;

@@ -31,6 +31,7 @@ import { infrastructureOrders } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
 import { lifecycleOrders } from './lifecycle-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
+import { placementOrders } from './placement-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });
@@ -123,6 +124,7 @@ export const order = z.discriminatedUnion(
     ...lifecycleOrders,
     plain('host'),
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
+    ...placementOrders,
     z.strictObject({
       at,
       do: z.literal('startMaintenanceMode'),

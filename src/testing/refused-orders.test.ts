@@ -14,6 +14,7 @@ import { refusedFile } from './refused/file.ts';
 import { REFUSED_OF_INFRASTRUCTURE } from './refused/infrastructure.ts';
 import { REFUSED_OF_LIFECYCLE } from './refused/lifecycle.ts';
 import { REFUSED_OF_MACHINES } from './refused/machines.ts';
+import { REFUSED_OF_PLACEMENT } from './refused/placement.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
 
 const REFUSED = [
@@ -22,6 +23,7 @@ const REFUSED = [
   ...REFUSED_OF_CLUSTERS,
   ...REFUSED_OF_INFRASTRUCTURE,
   ...REFUSED_FAULTS,
+  ...REFUSED_OF_PLACEMENT,
 ];
 
 const timed = (orders: readonly FileOrder[], at: string): FileOrder[] =>

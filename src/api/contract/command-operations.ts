@@ -14,6 +14,7 @@ import { LIFECYCLE_DETAILS } from './lifecycle.ts';
 import { newName } from './names.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
+import { PLACEMENT_DETAILS } from './placement.ts';
 import { groupSettings, letterBody, memoryBody, planBody, quorumBody, resourceBody } from './settings.ts';
 import { whole, z } from './schema.ts';
 import { ownDiskType } from './virtual-machine.ts';
@@ -188,6 +189,7 @@ const DETAILS = {
     ifMatch: 'the power plan',
     present: 'powerPlan',
   },
+  ...PLACEMENT_DETAILS,
   moveGroup: {
     summary:
       'Move service or application: it moves to the node that you choose, or to the best possible node',

@@ -26,6 +26,8 @@ import { quorumModel } from './failover-cluster.ts';
 import type { OwnDiskType } from '../../domain/virtual-disks.ts';
 import type { GroupSettings } from '../../domain/group-settings.ts';
 import { POWER_PLANS, type PowerPlan } from '../../domain/power.ts';
+import type { PlacementArgs } from '../../domain/placement.ts';
+import { placementArgs } from './placement.ts';
 import type { ResourcePolicies } from '../../domain/policies.ts';
 import { faultSchema } from './management.ts';
 import { lifecycleArgs, type LifecycleArgs } from './lifecycle.ts';
@@ -49,46 +51,47 @@ import { groupSettings, letter, memoryBody, resourceSettings } from './settings.
 import { z } from './schema.ts';
 
 /** The arguments of the commands that take more than their object. */
-type OwnArgs = InfrastructureArgs &
-  LifecycleArgs & {
-    quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
-    liveMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
-    createCheckpoint: { vm: VmId; checkpoint: string; description: string };
-    restoreCheckpoint: { vm: VmId; checkpoint: string };
-    deleteCheckpoint: { vm: VmId; checkpoint: string };
-    addDisk: {
-      vm: VmId;
-      disk: string;
-      type: OwnDiskType;
-      sizeMB: number;
-      place: string | null;
-      lun: LunId | null;
-    };
-    removeDisk: { vm: VmId; disk: string };
-    convertDisk: { vm: VmId; disk: string; type: OwnDiskType };
-    expandDisk: { vm: VmId; disk: string; sizeMB: number };
-    configureMemory: {
-      vm: VmId;
-      ramMB?: number | undefined;
-      dynamicMemory?: MemorySettings | null | undefined;
-    };
-    addNode: { cluster: ClusterId; host: HostId };
-    startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
-    evacuateNode: { host: HostId; forecast?: Forecast | undefined };
-    changePowerPlan: { host: HostId; plan: PowerPlan };
-    moveGroup: { group: GroupId; to: HostId | null };
-    changeQuorum: { cluster: ClusterId; model: QuorumModel; lun: LunId | null; share: string | null };
-    configureGroup: { group: GroupId } & Partial<GroupSettings>;
-    configureResource: {
-      resource: ResourceId;
-      possibleOwners?: HostId[] | null | undefined;
-      policies?: Partial<ResourcePolicies> | undefined;
-    };
-    failOverApplication: { guestCluster: GuestClusterId; to: VmId | null };
-    changeDriveLetter: { lun: LunId; letter: string | null };
-    injectFault: { fault: Fault };
-    healEverything: Record<never, never>;
+type BasicArgs = {
+  quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
+  liveMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
+  createCheckpoint: { vm: VmId; checkpoint: string; description: string };
+  restoreCheckpoint: { vm: VmId; checkpoint: string };
+  deleteCheckpoint: { vm: VmId; checkpoint: string };
+  addDisk: {
+    vm: VmId;
+    disk: string;
+    type: OwnDiskType;
+    sizeMB: number;
+    place: string | null;
+    lun: LunId | null;
   };
+  removeDisk: { vm: VmId; disk: string };
+  convertDisk: { vm: VmId; disk: string; type: OwnDiskType };
+  expandDisk: { vm: VmId; disk: string; sizeMB: number };
+  configureMemory: {
+    vm: VmId;
+    ramMB?: number | undefined;
+    dynamicMemory?: MemorySettings | null | undefined;
+  };
+  addNode: { cluster: ClusterId; host: HostId };
+  startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
+  evacuateNode: { host: HostId; forecast?: Forecast | undefined };
+  changePowerPlan: { host: HostId; plan: PowerPlan };
+  moveGroup: { group: GroupId; to: HostId | null };
+  changeQuorum: { cluster: ClusterId; model: QuorumModel; lun: LunId | null; share: string | null };
+  configureGroup: { group: GroupId } & Partial<GroupSettings>;
+  configureResource: {
+    resource: ResourceId;
+    possibleOwners?: HostId[] | null | undefined;
+    policies?: Partial<ResourcePolicies> | undefined;
+  };
+  failOverApplication: { guestCluster: GuestClusterId; to: VmId | null };
+  changeDriveLetter: { lun: LunId; letter: string | null };
+  injectFault: { fault: Fault };
+  healEverything: Record<never, never>;
+};
+
+type OwnArgs = BasicArgs & InfrastructureArgs & LifecycleArgs & PlacementArgs;
 export type CommandName = ActionName;
 export type CommandArgs = {
   [N in CommandName]: N extends keyof OwnArgs
@@ -126,6 +129,7 @@ const ownSchemas = {
   }),
   evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),
+  ...placementArgs,
   moveGroup: z.object({ group: groupId, to: hostId.nullable() }),
   changeQuorum: z.object({
     cluster: clusterId,

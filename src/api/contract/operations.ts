@@ -23,6 +23,7 @@ import { migrationForecastQuery, migrationForecastSchema, restartSchema } from '
 import { clusterId, hostId, vmId } from './ids.ts';
 import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { operation } from './operation.ts';
+import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
 import { recoveryOperations } from './recovery-operations.ts';
@@ -298,6 +299,7 @@ export const OPERATIONS = {
   ...lab,
   ...timelineOperations,
   ...recoveryOperations,
+  ...placementOperations,
   ...lists,
   ...gets,
 };

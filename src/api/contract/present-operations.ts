@@ -2,6 +2,7 @@
 import { clusterId, groupId, hostId, lunId, resourceId, vmId } from './ids.ts';
 import { infrastructureSettings } from './infrastructure.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
+import { placementSettingOperations } from './placement.ts';
 import {
   letterBody,
   planBody,
@@ -37,6 +38,7 @@ export const presentOperations = {
     params: z.strictObject({ vm: vmId }),
     answer: { status: 200, schema: presentMemory },
   }),
+  ...placementSettingOperations,
   quorum: operation({
     method: 'GET',
     path: '/clusters/{cluster}/quorum',

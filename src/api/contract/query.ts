@@ -1,8 +1,8 @@
 /** Query parameters. They arrive as text; a parameter that can be repeated arrives as a list. */
-import { rangeWords } from '../../domain/ranges.ts';
 import { anyId, hostId, vmId } from './ids.ts';
 import { levelSchema, logSchema, objectSchema } from './management.ts';
 import { OUTAGE_FIELDS, SERIES_WORDS, seriesKeySchema } from './answers.ts';
+import { queryNumber } from './query-number.ts';
 import { z } from './schema.ts';
 
 /** The branch and the instant that a request is about; every path accepts both. */
@@ -13,17 +13,8 @@ export const VIEW_PARAMETERS = ['branch', 'asOf'] as const;
 /** Parameters that can be repeated. */
 export const REPEATABLE: ReadonlySet<string> = new Set(['filter', 'key', 'move']);
 
-/** A whole number written with digits only: `1e3`, `0x10` and empty text are refused. */
-const number = (least: number, most: number) => {
-  const error = rangeWords({ least, most, whole: true });
-  return z.preprocess(
-    (text) => (typeof text === 'string' && /^-?\d{1,15}$/.test(text) ? Number(text) : text),
-    z.int({ error }).min(least, { error }).max(most, { error }),
-  );
-};
-
 /** Simulated milliseconds since the start. */
-export const instant = number(0, Number.MAX_SAFE_INTEGER).optional();
+export const instant = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 
 const MAX_PAGE = 1000;
 const DEFAULT_PAGE = 200;
@@ -50,7 +41,7 @@ export const listQuery = <F extends string>(fields: readonly [F, ...F[]]) =>
       .enum([...fields, ...fields.map((field) => `-${field}` as const)])
       .optional()
       .meta({ description: 'Field to sort by, with `-` in front for descending order. Default: by id' }),
-    limit: number(1, MAX_PAGE)
+    limit: queryNumber(1, MAX_PAGE)
       .default(DEFAULT_PAGE)
       .meta({ description: 'Maximum number of items in the response' }),
     after: z
@@ -78,14 +69,14 @@ export const whyQuery = z.strictObject({
 const words = z.string().min(1).max(100).optional();
 
 export const eventsQuery = z.strictObject({
-  before: number(0, Number.MAX_SAFE_INTEGER).optional().meta({
+  before: queryNumber(0, Number.MAX_SAFE_INTEGER).optional().meta({
     description: 'Only events with a smaller number: `next` of the previous page, newest first',
   }),
-  after: number(0, Number.MAX_SAFE_INTEGER).optional().meta({
+  after: queryNumber(0, Number.MAX_SAFE_INTEGER).optional().meta({
     description: 'Only events with a larger number: `next` of the previous page, oldest first',
   }),
   sort: z.enum(['at', '-at']).default('-at').meta({ description: 'By time: oldest first, or newest first' }),
-  limit: number(1, MAX_PAGE).default(DEFAULT_PAGE),
+  limit: queryNumber(1, MAX_PAGE).default(DEFAULT_PAGE),
   vm: vmId.optional(),
   host: hostId.optional(),
   level: levelSchema.optional().meta({ description: 'Only events of this level or a more severe one' }),
@@ -105,10 +96,10 @@ export const performanceQuery = z.strictObject({
     .array(seriesKeySchema, { error: SERIES_WORDS })
     .min(1, { error: SERIES_WORDS })
     .max(64, { error: 'at most 64 measured quantities' }),
-  from: number(0, Number.MAX_SAFE_INTEGER)
+  from: queryNumber(0, Number.MAX_SAFE_INTEGER)
     .optional()
     .meta({ description: 'Simulated milliseconds. Default: an hour before `to`' }),
-  to: number(0, Number.MAX_SAFE_INTEGER)
+  to: queryNumber(0, Number.MAX_SAFE_INTEGER)
     .optional()
     .meta({ description: 'Simulated milliseconds. Default: now' }),
 });

@@ -46,6 +46,12 @@ export const managementFacts = {
     text: '{host} left maintenance mode: virtual machines can be placed on it again, but none are moved back automatically',
     rule: 'R-311',
   },
+  placementConfigured: {
+    area: 'job',
+    level: 'info',
+    text: 'placement settings were changed: {what}',
+    rule: 'R-884',
+  },
   jobCompleted: { area: 'job', level: 'info', text: 'job {job} ({what}) completed' },
   jobFailed: { area: 'job', level: 'error', text: 'job {job} ({what}) failed' },
   jobCanceled: { area: 'job', level: 'info', text: 'job {job} ({what}) was canceled', rule: 'R-317' },

@@ -70,6 +70,8 @@ export type Cluster = {
   crossSubnet: { delayMs: number; threshold: number };
   /** Node loss without preferred owners picks at random unless this is false. */
   randomizeOwners: boolean;
+  /** The cluster reserve of VMM: how many nodes may fail. Only placement and the console use it. */
+  reserveNodes: number;
   /** The membership that has quorum, or none: then the cluster is down. */
   component: ComponentId | null;
   /** The membership that was started by force and has not got the votes yet: quorum is not evaluated for it. */

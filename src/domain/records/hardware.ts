@@ -14,6 +14,7 @@ import type {
 } from '../ids.ts';
 import type { Edition } from '../limits.ts';
 import type { MpioPolicy } from '../mpio.ts';
+import type { HostReserves } from '../placement.ts';
 import type { PowerPlan } from '../power.ts';
 import type { SimMs } from '../units.ts';
 import type { Timer } from './timer.ts';
@@ -94,6 +95,8 @@ export type Host = {
   cpu: { vendor: 'Intel' | 'AMD'; family: string };
   /** Whether 2008 R2 may park processors that have nothing to do; in 2008 it makes no difference. */
   powerPlan: PowerPlan;
+  /** What placement leaves free on it; null: the defaults of VMM. */
+  reserves: HostReserves | null;
   /** Its processors lack instructions that those of the other hosts have. */
   cpuLacks: boolean;
   /** It was installed with another Windows Server than the nodes of its cluster. */

@@ -37,6 +37,9 @@ export type JobKind =
   | 'expandDisk'
   | 'configureMemory'
   | LifecycleJob
+  | 'configurePlacement'
+  | 'configureHostReserves'
+  | 'configureClusterReserve'
   | 'pauseNode'
   | 'resumeNode'
   | 'stopClusterService'

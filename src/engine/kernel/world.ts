@@ -1,4 +1,5 @@
 import type { CauseId, ClusterId, FactId, Ids } from '../../domain/ids.ts';
+import type { PlacementSettings } from '../../domain/placement.ts';
 import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
 import type { RemovedObject } from '../../domain/removed.ts';
@@ -80,6 +81,8 @@ export type World = Tables & {
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
   datacenter: { name: string; description: string; startsAt: string };
+  /** Left out: the defaults of VMM. */
+  placement?: PlacementSettings;
   nextSeq: number;
   nextFact: FactId;
   nextId: Record<string, number>;

@@ -1,23 +1,22 @@
 /** Where the manager sends a virtual machine that is to leave its host, as it places one by itself. */
-import type { GroupId, HostId, NodeId, VmId } from '../../domain/ids.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/memory.ts';
 import type { RefusalCode } from '../../domain/refusals.ts';
+import { addLoad } from '../../domain/utilisation.ts';
 import { rivals } from '../cluster/failover-policy.ts';
 import { isActiveNode } from '../cluster/resource.ts';
 import { hasSubnetOf, reachesGuest } from '../hardware/network.ts';
-import { assignedMB, balloonedMB, freeMemoryMB } from '../hyperv/memory.ts';
+import { assignedMB, freeMemoryMB } from '../hyperv/memory.ts';
 import { travellers } from '../hyperv/migration-forecast.ts';
 import { hasProcessorsFor } from '../hyperv/processors.ts';
 import { isFull } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { momentNow } from '../load/present.ts';
+import { byRank, carriedBy, demandOf, placementOf, reservesOf, scoreOf, useOf } from '../placement/score.ts';
 import { busyWith, checkLive, processorsFit } from './live-checks.ts';
 import type { Check } from './order.ts';
 import { whyNotTo, whyStays } from './reasons.ts';
 import { checkMigration } from './vm-checks.ts';
-
-/** Machines that are placed already and not there yet: the memory that they will take, MiB, and where their groups go. */
-type Placed = { taken: ReadonlyMap<HostId, number>; moved: ReadonlyMap<GroupId, NodeId> };
-const NOTHING_PLACED: Placed = { taken: new Map(), moved: new Map() };
 
 type Place = { to: HostId } | { wait: true } | { why: string };
 
@@ -53,29 +52,32 @@ const checkQuick = (world: ReadWorld, id: VmId, host: HostId): Check =>
   checkMigration(world, id, host) ??
   travellers(world, id).reduce<Check>((refusal, vm) => refusal ?? processorsFit(world, vm, host), null);
 
+const rankOf = (world: ReadWorld, id: VmId, host: HostId, leftMB: number): number[] => {
+  const moment = momentNow(world);
+  const use = useOf(world, host, addLoad(carriedBy(world, host, moment), demandOf(world, [id], moment)));
+  return [
+    Number(rivals(world, world.vms[id].group!, world.hosts[host].node!).length > 0),
+    Number(leftMB < reservesOf(world, host).memoryMB || Math.max(use.cpu, use.disk, use.network) > 1),
+    -scoreOf(use, placementOf(world)),
+  ];
+};
+
 /**
- * The node with the largest part of its memory free, as load balancing rates it, of those that may have it and have the
- * room: the manager looks at memory, other than the cluster. One that has what it shall be kept apart from comes last (rule
- * R-87).
+ * The node with the best score (R-881), of those that may have it and have the room: the manager looks at memory, other
+ * than the cluster. One that has what it shall be kept apart from comes last (rule R-87), and a reserve is used only if
+ * no other node has room.
  */
-export const placeVm = (
-  world: ReadWorld,
-  id: VmId,
-  live: boolean,
-  { taken, moved } = NOTHING_PLACED,
-): Place => {
+export const placeVm = (world: ReadWorld, id: VmId, live: boolean): Place => {
   const { group, lastHost } = world.vms[id];
   const nodes = world.clusters[world.groups[group!].cluster].nodes.map((node) => world.nodes[node].host);
   const needMB = vmMemoryMB(assignedMB(world, id));
   const reasons: string[] = [];
   let waits = false;
-  let best: { to: HostId; free: number } | null = null;
+  const suitable: { to: HostId; rank: number[] }[] = [];
   for (const host of nodes) {
     if (host === lastHost) continue;
     const refusal = (live ? checkLive : checkQuick)(world, id, host);
-    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - (taken.get(host) ?? 0) - needMB;
-    const met = rivals(world, group!, world.hosts[host].node!, moved).length > 0 ? 1 : 0;
-    const free = (leftMB - balloonedMB(world, host)) / world.hosts[host].ramMB - met;
+    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - needMB;
     const busy = live && refusal === null && busyWith(world, id, host) !== null;
     // One that died is a member until it is missed; the manager gets no answer from it.
     const silent = refusal === null && !isActiveNode(world, world.hosts[host].node);
@@ -87,8 +89,8 @@ export const placeVm = (
     else if (leftMB < 0) reasons.push(`${world.hosts[host].name} does not have enough memory`);
     else if (isFull(world, world.hosts[host]))
       reasons.push(`${world.hosts[host].name} already runs its maximum number of virtual machines`);
-    else if (best === null || free > best.free) best = { to: host, free };
+    else suitable.push({ to: host, rank: rankOf(world, id, host, leftMB) });
   }
-  if (best !== null) return { to: best.to };
+  if (suitable.length > 0) return { to: suitable.sort(byRank)[0].to };
   return waits ? { wait: true } : { why: reasons.join('; ') || 'its cluster has no other node' };
 };

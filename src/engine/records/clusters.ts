@@ -24,6 +24,7 @@ export const newCluster = (
   heartbeat: given.heartbeat,
   crossSubnet: given.crossSubnet ?? { delayMs: 1_000, threshold: 5 },
   randomizeOwners: given.randomizeOwners,
+  reserveNodes: given.reserveNodes ?? 1,
   component: given.component,
   forced: given.forced ?? null,
   dbEpoch: given.dbEpoch ?? 1,

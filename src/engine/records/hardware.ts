@@ -49,6 +49,7 @@ export const newHost = (
   install: given.install,
   edition: given.edition ?? 'Enterprise',
   powerPlan: given.powerPlan ?? 'balanced',
+  reserves: given.reserves ?? null,
   otherOs: given.otherOs ?? false,
   otherUpdates: given.otherUpdates ?? false,
   shutdownGraceMs: given.shutdownGraceMs,

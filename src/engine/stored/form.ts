@@ -4,6 +4,7 @@
  */
 import type { Fact } from '../../domain/facts.ts';
 import type { ClusterId, FactId, FlowId, JobId, MigrationId } from '../../domain/ids.ts';
+import type { PlacementSettings } from '../../domain/placement.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
 import type { RemovedObject } from '../../domain/removed.ts';
@@ -28,6 +29,7 @@ export type StoredWorld = {
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
   datacenter: { name: string; description: string; startsAt: string };
+  placement?: PlacementSettings;
   nextSeq: number;
   nextFact: FactId;
   nextId: Record<string, number>;
@@ -56,6 +58,7 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   seed: world.seed,
   timing: world.timing,
   datacenter: world.datacenter,
+  ...(world.placement && { placement: world.placement }),
   nextSeq: world.nextSeq,
   nextFact: world.nextFact,
   nextId: world.nextId,

@@ -14,6 +14,7 @@ import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
+import { PLACEMENT_ORDERS } from './random-placement.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -288,6 +289,7 @@ export const ORDERS: Record<CommandName, Order> = {
     const to = dice.roll() < 0.5 ? null : dice.pick(members).vm;
     return { name: 'failOverApplication', args: { guestCluster: id, to } };
   },
+  ...PLACEMENT_ORDERS,
   changePowerPlan: ({ world }, dice) => ({
     name: 'changePowerPlan',
     args: { host: dice.pick(Object.keys(world.hosts)) as HostId, plan: dice.pick(POWER_PLANS) },

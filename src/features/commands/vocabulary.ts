@@ -71,6 +71,21 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   startHost: ['play', 'Start {host}', 'start, boot, power on, turn on, wake'],
   restartHost: ['refresh', 'Restart {host}', 'reboot, restart, power cycle'],
   changePowerPlan: ['settings', 'Change the power plan of {host}', 'energy, core parking, watts'],
+  configurePlacement: [
+    'settings',
+    'Change the placement settings',
+    'placement goal, star ratings, weights, resource maximization, intelligent placement',
+  ],
+  configureHostReserves: [
+    'settings',
+    'Change the reserves of {host}',
+    'host reserves, cpu reserve, memory reserve',
+  ],
+  configureClusterReserve: [
+    'settings',
+    'Change the cluster reserve of {cluster}',
+    'cluster reserve, slots, admission control, failover capacity',
+  ],
   moveGroup: ['migrate', 'Move the group {group}[ to {to}]', 'move group, move role, change owner'],
   offlineGroup: ['stop', 'Take {group} offline', 'offline, stop role, stop group'],
   onlineGroup: ['play', 'Bring {group} online', 'online, start role, start group'],

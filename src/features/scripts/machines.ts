@@ -21,7 +21,7 @@ export const inVmm = (around: Around, ...lines: string[]): Part[] => [
 
 export const vmLine = ({ tables }: Around, vm: VmId): string =>
   `$VM = Get-VM -VMMServer $VMMServer | where { $_.Name -eq ${quoted(nameIn(tables.vms, vm))} }`;
-const hostLine = ({ tables }: Around, host: HostId): string =>
+export const hostLine = ({ tables }: Around, host: HostId): string =>
   `$VMHost = Get-VMHost -VMMServer $VMMServer -ComputerName ${quoted(nameIn(tables.hosts, host))}`;
 
 const onVm =

@@ -1,8 +1,47 @@
 /** Load and placement. */
+import { DEFAULT_PLACEMENT, type Ratings } from '../../domain/placement.ts';
 import { NO_LOAD } from '../../domain/utilisation.ts';
+import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
+
+const PLACED = 'placement-follows-its-settings';
+const RATED = 'src/engine/placement/ratings.test.ts';
 
 export const LOAD_SWITCHES: readonly SwitchedOff[] = [
   off('R-880', 'hosts have no load', 'a-surge-of-load', ['load/present.ts', 'loadOfHost'], always(NO_LOAD)),
   off('F-60', 'a surge changes no load', 'a-surge-of-load', ['hyperv/surge.ts', 'setSurge'], idle),
+  off('R-881', 'all hosts score the same', PLACED, ['placement/score.ts', 'scoreOf'], always(3)),
+  off(
+    'R-884',
+    'the goal is ignored',
+    PLACED,
+    ['placement/score.ts', 'placementOf'],
+    always(DEFAULT_PLACEMENT),
+  ),
+  off('R-885', 'no slots are counted', PLACED, ['placement/slot-nodes.ts', 'slotsOf'], always({})),
+];
+
+/** For the two virtual machines of NODE1. */
+const rated = (lab: Lab): Ratings => {
+  const engine = lab.createEngine(lab.datacenter({ nodes: 3, vmsPerNode: 2, quorumModel: 'NM' }));
+  return lab.answer(engine, 'ratings', { vms: engine.world.hosts['host:1'].vms }) as Ratings;
+};
+
+export const LOAD_CHECKS: readonly Checked[] = [
+  {
+    ...off(
+      'R-882',
+      'every host has stars',
+      RATED,
+      ['placement/zero-stars.ts', 'zeroStarReasons'],
+      always([]),
+    ),
+    check: (lab) => rated(lab).items.filter(({ stars }) => stars === 0).length,
+    sees: 1,
+  },
+  {
+    ...off('R-883', 'nothing is spread', RATED, ['placement/spread.ts', 'spread'], always([])),
+    check: (lab) => rated(lab).spread.map(({ to }) => to),
+    sees: ['host:2', 'host:3'],
+  },
 ];

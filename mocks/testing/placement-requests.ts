@@ -1,0 +1,12 @@
+/** A good request for each operation of load and placement. */
+export const PLACEMENT_REQUESTS = {
+  configurePlacement: { path: '/placement/settings', body: { goal: 'resourceMaximization' } },
+  placementSettings: { path: '/placement/settings' },
+  configureHostReserves: { path: '/hosts/host:1/reserves', body: { memoryMB: 1_024 } },
+  hostReserves: { path: '/hosts/host:1/reserves' },
+  configureClusterReserve: { path: '/clusters/cluster:1/reserve', body: { nodes: 2 } },
+  clusterReserve: { path: '/clusters/cluster:1/reserve' },
+  clusterSlots: { path: '/clusters/cluster:1/slots' },
+  ratings: { path: '/placement/ratings?vms=vm:1,vm:2' },
+  plannedRatings: { path: '/placement/ratings-for-new?ramMB=1024' },
+};

@@ -1,0 +1,192 @@
+/** Placement in the API: ratings of hosts, and the settings that they follow. */
+import {
+  CLUSTER_RESERVE_AMOUNTS,
+  GOAL_NAMES,
+  GOALS,
+  RESERVE_AMOUNTS,
+  WEIGHT_AMOUNTS,
+  ZERO_STAR_KINDS,
+  type Amounts,
+  type Ratings,
+} from '../../domain/placement.ts';
+import type { Slots } from '../../domain/slots.ts';
+import { clusterId, hostId, vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { queryNumber } from './query-number.ts';
+import { whole, z } from './schema.ts';
+
+const tag = 'Hosts';
+
+const fieldsOf = <K extends string>(amounts: Amounts<K>) =>
+  Object.fromEntries(
+    Object.entries<Amounts<K>[K]>(amounts).map(([name, [title, least, most]]) => [
+      name,
+      whole(least, most).meta({ title }),
+    ]),
+  ) as Record<K, z.ZodInt>;
+
+const settings = z.strictObject({
+  goal: z.enum(GOALS).meta({
+    title: 'Placement goal',
+    description:
+      'Load balancing prefers the host with the least load; resource maximization fills one host before the next',
+    'x-words': GOAL_NAMES,
+  }),
+  ...fieldsOf(WEIGHT_AMOUNTS),
+});
+const reserves = z.strictObject(fieldsOf(RESERVE_AMOUNTS));
+const clusterReserve = z.strictObject(fieldsOf(CLUSTER_RESERVE_AMOUNTS));
+
+export const placementArgs = {
+  configurePlacement: z.object(settings.partial().shape),
+  configureHostReserves: z.object({ host: hostId, ...reserves.partial().shape }),
+  configureClusterReserve: z.object({ cluster: clusterId, ...clusterReserve.shape }),
+};
+
+export const PLACEMENT_DETAILS = {
+  configurePlacement: {
+    tag,
+    summary: 'Placement settings: the goal of host ratings, and the importance of each resource from 0 to 10',
+    body: settings.partial(),
+    ifMatch: 'the placement settings',
+    present: 'placementSettings',
+  },
+  configureHostReserves: {
+    summary: 'Host reserves: what placement leaves free on the host. A failover ignores these reserves',
+    body: reserves.partial(),
+    ifMatch: 'the host reserves',
+    present: 'hostReserves',
+  },
+  configureClusterReserve: {
+    summary:
+      'Cluster reserve: the number of node failures after which all virtual machines must still find memory',
+    body: clusterReserve,
+    ifMatch: 'the cluster reserve',
+    present: 'clusterReserve',
+  },
+} as const;
+
+const onCluster = z.strictObject({ cluster: clusterId });
+
+export const placementSettingOperations = {
+  placementSettings: operation({
+    method: 'GET',
+    path: '/placement/settings',
+    tag,
+    summary: 'Goal and weights of host ratings',
+    answer: { status: 200, schema: z.object(settings.shape) },
+  }),
+  hostReserves: operation({
+    method: 'GET',
+    path: '/hosts/{host}/reserves',
+    tag,
+    summary: 'Reserves of a host',
+    params: z.strictObject({ host: hostId }),
+    answer: { status: 200, schema: z.object(reserves.shape) },
+  }),
+  clusterReserve: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/reserve',
+    tag: 'Clusters',
+    summary: 'Number of nodes that a cluster keeps in reserve',
+    params: onCluster,
+    answer: { status: 200, schema: z.object(clusterReserve.shape) },
+  }),
+};
+
+const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+const share = z.number();
+
+const ratingsSchema = z
+  .object({
+    settings: z.object(settings.shape),
+    items: about(
+      z.array(
+        z.object({
+          host: hostId,
+          cluster: clusterId.nullable(),
+          stars: about(z.number(), 'From 0 to 5 in halves; 0 if there are reasons'),
+          score: about(z.number(), 'From 0 to 5, not rounded, and regardless of the reasons'),
+          use: about(
+            z.object({ cpu: share, memory: share, disk: share, network: share }),
+            'Use after the placement, as a share of what the reserves leave',
+          ),
+          availableMB: about(z.number(), 'Memory beyond the reserve before the placement'),
+          reasons: about(
+            z.array(z.object({ kind: z.enum(ZERO_STAR_KINDS), text: z.string(), blocks: z.boolean() })),
+            'Why the host has zero stars. A reason that does not block can be overridden',
+          ),
+          keepApartFrom: about(
+            z.array(z.string()),
+            'Virtual machines on the host in the same anti-affinity class',
+          ),
+        }),
+      ),
+      'For all of the virtual machines together, the best host first',
+    ),
+    spread: about(
+      z.array(z.object({ vm: vmId, to: hostId })),
+      'For several virtual machines inside their clusters: the best node for each, given where the others go',
+    ),
+  })
+  .meta({ id: 'Ratings' }) satisfies z.ZodType<Ratings>;
+
+const goal = about(z.enum(GOALS).optional(), 'Default: the goal in the placement settings');
+const flag = z.enum(['true', 'false']);
+const VMS = 'ids of virtual machines with commas between them, such as vm:1,vm:2';
+
+const slotsSchema = z.object({
+  slotMB: about(z.number(), 'Memory of the largest highly available virtual machine'),
+  nodes: z.array(z.object({ name: z.string(), used: z.int(), free: z.int() })),
+  free: z.int(),
+  needed: about(z.int(), 'All slots of the largest nodes, as many as are in reserve; `free` must be larger'),
+  isOverCommitted: z.boolean(),
+}) satisfies z.ZodType<Slots>;
+
+export const placementOperations = {
+  ratings: operation({
+    method: 'GET',
+    path: '/placement/ratings',
+    tag,
+    summary: 'Ratings of hosts as the target of one or several virtual machines',
+    query: z.strictObject({
+      vms: about(
+        z
+          .string({ error: VMS })
+          .max(300_000)
+          .regex(/^vm:\d{1,9}(,vm:\d{1,9})*$/, { error: VMS }),
+        `The ${VMS}`,
+      ),
+      among: about(
+        z.enum(['cluster', 'datacenter']).default('cluster'),
+        'The nodes of their clusters, or every host',
+      ),
+      way: about(z.enum(['quick', 'live']).default('quick'), 'The kind of migration for `spread`'),
+      goal,
+    }),
+    answer: { status: 200, schema: ratingsSchema },
+  }),
+  plannedRatings: operation({
+    method: 'GET',
+    path: '/placement/ratings-for-new',
+    tag,
+    summary: 'Ratings of every host for a virtual machine that does not exist yet',
+    query: z.strictObject({
+      ramMB: queryNumber(1, 1_048_576),
+      vcpus: queryNumber(1, 4).default(1),
+      diskMB: about(queryNumber(0, 67_108_864).default(0), 'Space that its files need on one volume'),
+      highlyAvailable: flag.default('true'),
+      dynamicMemory: flag.default('false'),
+      goal,
+    }),
+    answer: { status: 200, schema: ratingsSchema },
+  }),
+  clusterSlots: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/slots',
+    tag: 'Clusters',
+    summary: 'Whether a cluster is over-committed, counted in slots as VMM 2008 does',
+    params: onCluster,
+    answer: { status: 200, schema: slotsSchema },
+  }),
+};

@@ -1,0 +1,41 @@
+/** Loads the ratings of hosts, and keeps them up to date while they are shown. */
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Goal, RatingRequest, Ratings } from '../domain/placement.ts';
+import { call } from './call.ts';
+import { useClient, type Client } from './client.tsx';
+import type { ApiProblem } from './problem.ts';
+
+/** Load changes with the time, so there is no event to wait for. */
+const AGAIN_MS = 2_000;
+
+const load = (
+  { transporter, view }: Client,
+  request: RatingRequest,
+  signal: AbortSignal,
+): Promise<Ratings> => {
+  if ('vms' in request)
+    return call(transporter, 'ratings', { query: { ...request, vms: request.vms.join(',') }, view, signal });
+  const { highlyAvailable, dynamicMemory = false, ramMB, vcpus, diskMB } = request.planned;
+  const flags = { highlyAvailable: String(highlyAvailable), dynamicMemory: String(dynamicMemory) };
+  const query = { ramMB, vcpus, diskMB, ...flags, goal: request.goal };
+  return call(transporter, 'plannedRatings', { query, view, signal });
+};
+
+/**
+ * `ratings` is undefined until the first answer to this request is there. `setGoal` rates by another goal, without
+ * changing the settings of the datacenter. A change of `fresh` loads them again at once.
+ */
+export const useRatings = (request: RatingRequest | null, fresh: string | number = '') => {
+  const client = useClient();
+  const [goal, setGoal] = useState<Goal | undefined>(undefined);
+  const subject = `${client.scope} ${JSON.stringify(request)}`;
+  const { data, error } = useQuery<Ratings, ApiProblem>({
+    queryKey: [client.scope, 'ratings', subject, goal, fresh],
+    queryFn: ({ signal }) => load(client, { goal, ...request! }, signal),
+    placeholderData: (previous, query) => (query?.queryKey[2] === subject ? previous : undefined),
+    enabled: request !== null,
+    refetchInterval: AGAIN_MS,
+  });
+  return { ratings: data, error, subject, goal: goal ?? data?.settings.goal, setGoal };
+};

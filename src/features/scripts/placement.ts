@@ -1,0 +1,48 @@
+/** Scripts for the settings of placement, with the cmdlets of VMM. */
+import type { CommandName } from '../../client/order.tsx';
+import type { Goal } from '../../domain/placement.ts';
+import { hostLine, inVmm } from './machines.ts';
+import { inPowerShell as quoted } from './quoting.ts';
+import { nameIn, type NoScript, type Writer } from './script.ts';
+
+const GOAL_VALUES: Record<Goal, string> = {
+  loadBalancing: 'LoadBalance',
+  resourceMaximization: 'Consolidate',
+};
+const UNCHANGED: NoScript = { none: 'There is nothing to change.' };
+
+/** The parameters that have a value. */
+const parameters = (values: Record<string, string | number | undefined>): string =>
+  Object.entries(values)
+    .flatMap(([name, value]) => (value === undefined ? [] : [`-${name} ${value}`]))
+    .join(' ');
+
+export const PLACEMENT_SCRIPTS = {
+  configurePlacement: (around, settings) => {
+    const set = parameters({
+      PlacementGoal: settings.goal && GOAL_VALUES[settings.goal],
+      CPUPriority: settings.cpuWeight,
+      MemoryPriority: settings.memoryWeight,
+      DiskIOPriority: settings.diskWeight,
+      NetworkPriority: settings.networkWeight,
+    });
+    return set === '' ? UNCHANGED : inVmm(around, `Set-VMMServer -VMMServer $VMMServer ${set}`);
+  },
+  configureHostReserves: (around, { host, ...reserves }) => {
+    const set = parameters({
+      CPUPercentageReserve: reserves.cpuPercent,
+      MemoryReserveMB: reserves.memoryMB,
+      DiskSpaceReserveMB: reserves.diskSpaceMB,
+      MaxDiskIOReservation: reserves.maximumIops,
+      NetworkPercentageReserve: reserves.networkPercent,
+    });
+    const line = `Set-VMHost -VMHost $VMHost -OverrideHostGroupReserves $true ${set}`;
+    return set === '' ? UNCHANGED : inVmm(around, hostLine(around, host), line);
+  },
+  configureClusterReserve: (around, { cluster, nodes }) =>
+    inVmm(
+      around,
+      `$Cluster = Get-VMHostCluster -VMMServer $VMMServer -Name ${quoted(nameIn(around.tables.clusters, cluster))}`,
+      `Set-VMHostCluster -VMHostCluster $Cluster -ClusterReserve ${nodes}`,
+    ),
+} satisfies { [N in CommandName]?: Writer<N> };

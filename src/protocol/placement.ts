@@ -1,0 +1,41 @@
+/** The commands and queries of placement. */
+import type { ClusterId, HostId, JobId } from '../domain/ids.ts';
+import type {
+  HostReserves,
+  PlacementArgs,
+  PlacementSettings,
+  RatingRequest,
+  Ratings,
+} from '../domain/placement.ts';
+import type { Refusal } from '../domain/refusals.ts';
+import type { Slots } from '../domain/slots.ts';
+
+type Unchanged = 'amount-out-of-range' | 'nothing-to-change';
+
+export type PlacementCommands = {
+  configurePlacement: {
+    args: PlacementArgs['configurePlacement'];
+    ok: { job: JobId };
+    no: Unchanged | 'no-placement-weight';
+  };
+  configureHostReserves: {
+    args: PlacementArgs['configureHostReserves'];
+    ok: { job: JobId };
+    no: Unchanged | 'unknown-host';
+  };
+  configureClusterReserve: {
+    args: PlacementArgs['configureClusterReserve'];
+    ok: { job: JobId };
+    no: Unchanged | 'unknown-cluster';
+  };
+};
+
+/** An answer of null means that there is no such object. */
+export type PlacementQueries = {
+  placementSettings: { args: Record<string, never>; answer: PlacementSettings };
+  hostReserves: { args: { host: HostId }; answer: HostReserves | null };
+  clusterReserve: { args: { cluster: ClusterId }; answer: { nodes: number } | null };
+  clusterSlots: { args: { cluster: ClusterId }; answer: Slots | null };
+  /** Refused if a virtual machine does not exist. */
+  ratings: { args: RatingRequest; answer: Ratings | Refusal };
+};

@@ -1,16 +1,7 @@
 import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { Button } from './button.tsx';
+import { toClipboard } from './clipboard.ts';
 import './copy-button.css';
-
-/** A browser may refuse, and a page that was loaded over plain http has no clipboard at all. */
-const toClipboard = async (text: string): Promise<boolean> => {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-};
 
 type CopyButtonProps = {
   text: string;

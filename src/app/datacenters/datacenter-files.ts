@@ -1,5 +1,5 @@
 /** Opens and saves datacenters: files, links, and those that are kept in this browser. */
-import { download } from './download.ts';
+import { download } from '../../ui/download.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
 import type { NoLink, Period } from '../../domain/report.ts';

@@ -62,6 +62,7 @@ const CLAUSES: Record<FaultKind, string> = {
 const ACTED: Partial<Record<FactName, string>> = {
   hostShuttingDown: '{host} was shut down',
   nodeLeaving: 'the cluster service on {host} was stopped',
+  vmReset: '{vm} was reset',
   groupMoving: '{group} was moved to {node}',
   groupFailingBack: '{group} failed back to {node}',
   migrationStarted: '{vm} was migrated to {host}',
@@ -115,7 +116,7 @@ const told = (clause: string, { ids, data }: Fact, nameOf: NameOf) => {
     });
   const text = filled(clause);
   const [name = ''] = /^\{(?!network)\w+\}/.exec(clause) ?? [];
-  return { ids, text, sentence: text.replace(/^the /, 'The '), subject: filled(name) };
+  return { ids, text, sentence: text.replace(/^the /, 'The ').replace(/^a /, 'A '), subject: filled(name) };
 };
 
 /** What a chain of facts began with; undefined where nothing of it is known any more. */
@@ -130,7 +131,7 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
       id,
       at,
       fault,
-      ...told('the network split, with {subject} on one side', root, nameOf),
+      ...told('a network split separated {subject} from the other nodes', root, nameOf),
     };
   if (root.kind === 'faultInjected' && isFault(fault))
     return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };

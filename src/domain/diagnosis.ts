@@ -27,8 +27,8 @@ export const ABSENCES = [
   'paused',
 ] as const;
 
-/** A host that cannot do its part, and why. */
-export type Absent = { host: HostId; why: (typeof ABSENCES)[number] };
+/** A host that cannot do its part, and why. `isGoingDown`: it counts as booting, but is still in the first half of a restart. */
+export type Absent = { host: HostId; why: (typeof ABSENCES)[number]; isGoingDown?: true };
 
 export const WITNESS_OBSTACLES = [
   'shareDown',
@@ -55,7 +55,7 @@ export type Stop = {
   lacks: 'votes' | 'network' | 'directory' | 'time';
   /** The faults that separate its nodes. */
   cuts: Fault[];
-  /** What is wrong with the witness, if its vote would be enough. */
+  /** What is wrong with the witness, if its vote is missing. */
   witness: WitnessObstacle | null;
   /** Null while a domain controller responds. */
   controllers: SilentController[] | null;
@@ -78,7 +78,7 @@ export type ClusterDiagnosis = {
   absent: Absent[];
   /** Null while it runs. */
   stop: Stop | null;
-  /** It still runs, but has already lost the votes that it needs. */
+  /** It still runs, but has lost the votes that it needs, or loses them with a node that is leaving. */
   isAboutToStop: boolean;
   /** Its witness is Failed, and Bring witness online would be accepted. */
   canRetryWitness: boolean;
@@ -145,8 +145,15 @@ export type Blocker =
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
   | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null }
   | { kind: 'applicationStopped' }
-  /** `homes` are the nodes on its own subnet that could take it now. */
-  | { kind: 'otherSubnet'; host: HostId; subnet: string; offered: string; homes: HostId[] }
+  /** `homes` are the nodes on its own subnet that could take it now. `isInMaintenance`: all of them are in maintenance mode. */
+  | {
+      kind: 'otherSubnet';
+      host: HostId;
+      subnet: string;
+      offered: string;
+      homes: HostId[];
+      isInMaintenance: boolean;
+    }
   | { kind: 'noVirtualNetwork'; host: HostId }
   | { kind: 'noLink'; host: HostId; network: NetworkId }
   | { kind: 'networkDown'; network: NetworkId }
@@ -167,6 +174,8 @@ export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
 export type Blocked = {
   vms: VmId[];
   blocker: Blocker;
+  /** What would stop them on every host, once the blocker is gone. */
+  behind?: Obstacle;
   /** When the cluster will have tried all of them again; null if it has no such plan, or if that would not help. */
   retryAt: SimMs | null;
   /** The action that each of them would accept now, if nothing else is in their way. */

@@ -30,8 +30,10 @@ const REASONS: Record<(typeof QUESTIONS)[number]['id'], [RegExp, number?]> = {
   'how-many-hosts': [/not a majority|only 2 of 4 votes.*NODE2 and NODE4 have no power/, 3 * MINUTE],
   'failover-time': [/no longer receives? heartbeats|restarting/],
   'quick-migration': [/Quick migration: (saving memory|changing the owner|restoring memory)/],
-  'not-enough-memory': [/SQL01 needs 4 GB of memory, but NODE2 has only \d\.\d GB free/],
-  'not-highly-available': [/FILE01 is not highly available/],
+  'not-enough-memory': [
+    /(SQL01|SQL01 is unavailable\. It) needs 4 GB of memory, but NODE2 has only \d\.\d GB free/,
+  ],
+  'not-highly-available': [/(FILE01|FILE01 is unavailable\. It) is not highly available/],
   'guest-hangs': [/FILE01 .* It is hung, but the cluster checks only that it is running/],
   'shared-lun': [/FILE01 is on the same LUN as WEB01/],
   'power-is-back': [/domain controller.* DC01 is a virtual machine that the cluster itself has to start/],

@@ -1,8 +1,10 @@
 /** The virtual machines that are down although nobody wanted that, and the reasons that the diagnosis gives. */
-import { isStopped, isTrouble, type Blocked, type Blocker, type Diagnosis } from '../domain/diagnosis.ts';
-import { explainCluster } from '../domain/diagnosis/cluster-text.ts';
-import { explainMachines } from '../domain/diagnosis/machine-text.ts';
+import { isStopped, isTrouble, type Blocked, type Diagnosis } from '../domain/diagnosis.ts';
+import { aboutToStopText, explainCluster } from '../domain/diagnosis/cluster-text.ts';
+import { explainMachines, type Told } from '../domain/diagnosis/machine-text.ts';
+import { EVERYWHERE } from '../domain/diagnosis/obstacle-text.ts';
 import type { Explanation } from '../domain/diagnosis/wording.ts';
+import type { ClusterId } from '../domain/ids.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
@@ -29,26 +31,62 @@ export const isLasting = (blocked: Blocked): boolean =>
 export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
   stalled.length > 0 || clusters.some(isStopped) || machines.some(isLasting);
 
-/**
- * Why virtual machines are down: the stopped clusters that they wait for, then what concerns the most. The seconds in which a
- * cluster decides count only if nothing lasts.
- */
+/** The seconds in which a cluster decides count only if nothing lasts. */
+export const shownIn = ({ machines }: Diagnosis): Blocked[] =>
+  machines.filter(machines.some(isLasting) ? isLasting : isTrouble);
+
+/** Blockers that differ only in their host or their time have the same key. */
+const keyOf = ({ vms, blocker, behind }: Blocked): string => {
+  if (behind) return vms[0];
+  if (blocker.kind === 'noVirtualNetwork') return blocker.kind;
+  if (blocker.kind === 'obstacle' && EVERYWHERE.has(blocker.obstacle.kind))
+    return JSON.stringify(blocker.obstacle);
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'noPath')
+    return JSON.stringify(blocker.obstacle);
+  if (blocker.kind === 'noLink') return blocker.network;
+  if (blocker.kind === 'deciding') return blocker.cluster;
+  return blocker.kind === 'guestHung' && blocker.resetAt !== null ? blocker.kind : vms[0];
+};
+
+const together = (all: readonly Blocked[]): Told => {
+  const [first] = all;
+  const vms = all.flatMap((it) => it.vms);
+  const { blocker } = first;
+  const hosts = new Set(
+    all.flatMap(({ blocker: it }) => ('host' in it && typeof it.host === 'string' ? it.host : [])),
+  );
+  if (blocker.kind === 'obstacle') {
+    const where = all.flatMap(({ blocker: it }) => (it.kind === 'obstacle' ? it.hosts : []));
+    return { ...first, vms, blocker: { ...blocker, hosts: [...new Set(where)] } };
+  }
+  // The loss of several nodes is one decision.
+  if (blocker.kind === 'deciding')
+    return { ...first, vms, blocker: hosts.size > 1 ? { ...blocker, host: null } : blocker };
+  if (blocker.kind !== 'guestHung' || blocker.resetAt === null)
+    return { ...first, vms, alike: [...hosts].slice(1) };
+  const resetAt = Math.max(...all.map(({ blocker: it }) => (it.kind === 'guestHung' && it.resetAt) || 0));
+  return { ...first, vms, blocker: { ...blocker, resetAt } };
+};
+
+/** Why virtual machines are down: the stopped clusters that they wait for, then what concerns the most. */
 export const reasonsIn = (state: DatacenterState): Explanation[] => {
   const { diagnosis } = state;
   const words = wordsOf(state);
-  const isShown = diagnosis.machines.some(isLasting) ? isLasting : isTrouble;
-  const machines = diagnosis.machines
-    .filter((blocked) => isShown(blocked) && blocked.blocker.kind !== 'clusterStopped')
-    .toSorted((a, b) => b.vms.length - a.vms.length);
+  const shown = shownIn(diagnosis).filter(({ blocker }) => blocker.kind !== 'clusterStopped');
+  const own = [...Map.groupBy(shown, keyOf).values()]
+    .map(together)
+    .toSorted((a, b) => b.vms.length - a.vms.length)
+    .map((told) => explainMachines(told, diagnosis, words));
   const clusters = diagnosis.clusters.filter(isStopped).map((cluster) => explainCluster(cluster, words));
-  const lost = new Set(
-    machines.flatMap(({ blocker }) => (blocker.kind === 'deciding' && blocker.host) || []),
-  );
-  // The loss of several nodes is one decision.
-  const asOne = (blocker: Blocker): Blocker =>
-    blocker.kind === 'deciding' && lost.size > 1 ? { ...blocker, host: null } : blocker;
-  const own = machines.map((it) => explainMachines({ ...it, blocker: asOne(it.blocker) }, diagnosis, words));
   const isWaitedFor = diagnosis.machines.some(({ blocker }) => blocker.kind === 'clusterStopped');
   const all = isWaitedFor ? [...clusters, ...own] : [...own, ...clusters];
   return [...new Map(all.map((one) => [one.reason, one])).values()];
+};
+
+/** Warns of the first cluster that is about to stop; empty if none is. */
+export const stopWarning = (state: DatacenterState, cluster?: ClusterId): string => {
+  const found = state.diagnosis.clusters.find(
+    (it) => it.isAboutToStop && (cluster ?? it.cluster) === it.cluster,
+  );
+  return found ? aboutToStopText(found, wordsOf(state)) : '';
 };

@@ -7,6 +7,7 @@ import { isServing } from '../domain/vm-status.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { activityOf, activityText } from '../store/vm-activity.ts';
+import { stopWarning } from './down.ts';
 import { wordsOf } from './words.ts';
 
 /** For a virtual machine that nothing blocks. */
@@ -16,7 +17,7 @@ const progressText = (vm: Vm, { tables, at }: DatacenterState): string => {
   const { work, owner } = (vm.group && tables.groups.get(vm.group)) ?? {};
   if (work?.kind === 'changingOwner') return `${tables.nodes.get(work.to)?.name} is taking over ${vm.name}.`;
   return work?.kind === 'comingOnline' && owner
-    ? `${tables.nodes.get(owner)?.name} is bringing the disk and the configuration of ${vm.name} online.`
+    ? `The cluster is trying to restart ${vm.name} on ${tables.nodes.get(owner)?.name}.`
     : `The cluster is about to restart ${vm.name}.`;
 };
 
@@ -39,7 +40,10 @@ const moreText = (blocker: Blocker, state: DatacenterState): string => {
 export const nextStep = (vm: Vm | undefined, state: DatacenterState): string => {
   if (!vm || isServing(vm)) return '';
   const blocked = blockedIn(state, vm.id);
-  if (!blocked) return progressText(vm, state);
+  if (!blocked) {
+    const cluster = vm.group && state.tables.groups.get(vm.group)?.cluster;
+    return sentences(progressText(vm, state), cluster && stopWarning(state, cluster));
+  }
   const { reason, next } = explainMachines({ ...blocked, vms: [vm.id] }, state.diagnosis, wordsOf(state));
   return sentences(reason, next, moreText(blocked.blocker, state));
 };

@@ -64,16 +64,16 @@ describe('the headline', () => {
     lab.after(5 * MINUTE);
     const outage = lab.outage()!;
     expect(told(lab)).toMatch(
-      /^NODE1 lost power\. 2 virtual machines are unavailable\. .* and NODE1 has no power/,
+      /^NODE1 lost power\. 2 virtual machines are unavailable\. .* while NODE1 has no power/,
     );
     expect(lab.nextStep(outage.hit[0]!)).toMatch(
-      /^FILE01 is not highly available, .* and NODE1 has no power/,
+      /^FILE01 is not highly available, .* while NODE1 has no power/,
     );
     healAll(lab);
     lab.after(10 * MINUTE);
     // It does not start with its host unless its file says so.
     expect(lab.nextStep(outage.hit[0]!)).toMatch(
-      /^FILE01 is not highly available, so no cluster restarts it\. Start/,
+      /^FILE01 is not highly available, so it is not restarted automatically\. Start/,
     );
   });
 

@@ -2,6 +2,8 @@
  * The outage that is under way, or the last one while it is news: what failed, who is affected, what happens next. It
  * spans all unplanned outages that overlap, so that there is one count for everything that is down.
  */
+import type { Cause } from '../domain/causes.ts';
+import { heartbeatsText } from '../domain/diagnosis/machine-text.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';
 import type { Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
@@ -12,8 +14,8 @@ import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { recordsWhere } from '../store/records-where.ts';
 import { stableValue } from '../store/stable-rows.ts';
-import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
-import { asOutage, causesSentence } from './trigger.ts';
+import { causesSentence } from './causes-text.ts';
+import { causesAt, lastBlows, LOSSES } from './trigger.ts';
 
 /** How long the end of an outage is news. */
 const NEWS_MS = 15 * 60_000;
@@ -72,9 +74,6 @@ const overlapping = (
   return { hits, begins };
 };
 
-/** How a host is lost at once, whether or not something ran there. */
-const LOSSES: ReadonlySet<FactName> = new Set(['hostPowerLost', 'hostStopError', 'serviceKilled']);
-
 const latestLoss = ({ facts, at }: DatacenterState): Fact | undefined => {
   const loss = facts.findLast(({ kind }) => LOSSES.has(kind));
   return loss && at - loss.at < NEWS_MS ? loss : undefined;
@@ -91,21 +90,16 @@ const decisionOf = (facts: readonly Fact[], since: SimMs): Fact | undefined => {
     : later.slice(0, down).findLast(({ kind }) => kind === 'quorumLost');
 };
 
-const causesOf = (hits: readonly Hit[], loss: Fact | undefined, state: DatacenterState): Cause[] => {
-  const nameOf = nameOfIn(state.tables);
-  const ids = [...new Set(hits.map(({ outage }) => outage.because)), ...(loss ? [loss.id] : [])];
-  const found = new Map<number, Cause>();
-  for (const id of ids) {
-    const cause = causeOf(chainOf(state.facts, id), nameOf);
-    if (cause) found.set(cause.id, asOutage(cause, state.tables));
-  }
-  return [...found.values()].toSorted((a, b) => a.id - b.id);
-};
-
 /** Whether a lost node still counts as a member, or the regroup that removes it is running. */
 const isUndecided = (id: NodeId, { nodes, components }: Tables): boolean =>
   nodes.get(id)?.phase.kind !== 'active' &&
   [...components.values()].some(({ members, lost }) => members.includes(id) || lost.includes(id));
+
+/** The number of nodes that miss it. */
+const watchersOf = (id: NodeId, { nodes }: Tables): number =>
+  [...nodes.values()].filter(
+    ({ cluster, phase }) => cluster === nodes.get(id)?.cluster && phase.kind === 'active',
+  ).length;
 
 /** The votes are those of this moment, as they stand elsewhere on the screen. */
 const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
@@ -136,8 +130,14 @@ const outageOf = (state: DatacenterState): Outage | null => {
   const isDeciding = lostNode !== null && isUndecided(lostNode, tables);
   // While some are down, the causes of those that are back are no news.
   const open = hits.filter(({ outage }) => outage.to === null);
-  const causes =
-    open.length > 0 ? causesOf(open, isDeciding ? loss : undefined, state) : causesOf(hits, loss, state);
+  const blows =
+    open.length > 0
+      ? lastBlows(
+          open.map(({ vm }) => vm),
+          facts,
+        )
+      : hits.map(({ outage }) => outage.because);
+  const causes = causesAt(loss && (isDeciding || open.length === 0) ? [...blows, loss.id] : blows, state);
   const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
   const isStopped = clusterHealthIn(state).some(({ up }) => !up);
   const isOver = back === hits.length && !isDeciding && !isStopped;
@@ -154,7 +154,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
     host,
     cause: causesSentence(causes, nameOfIn(tables)),
     quorum: isDeciding
-      ? `The other nodes no longer receive heartbeats from ${nameOfIn(tables)(lostNode)} and are checking quorum.`
+      ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
       : decision
         ? quorumText(decision, state)
         : '',

@@ -44,9 +44,18 @@ const cluster = z.object({
     z.array(z.object({ nodes: z.array(nodeId), hasWitness: z.boolean(), votes: z.int() })),
     'Nodes that can reach each other, and their votes. The first side has quorum, or else the most votes',
   ),
-  absent: z.array(z.object({ host: hostId, why: z.enum(ABSENCES) })),
+  absent: z.array(
+    z.object({
+      host: hostId,
+      why: z.enum(ABSENCES),
+      isGoingDown: described(z.literal(true), 'It restarts, and has not begun to boot yet').optional(),
+    }),
+  ),
   stop: described(stop.nullable(), 'Why it is not running; null if it is'),
-  isAboutToStop: described(z.boolean(), 'It still runs, but has already lost the votes that it needs'),
+  isAboutToStop: described(
+    z.boolean(),
+    'It still runs, but has lost the votes that it needs, or is about to',
+  ),
   canRetryWitness: described(z.boolean(), 'Its witness has failed, and can be brought online again'),
 });
 

@@ -1,6 +1,12 @@
 /** A stopped cluster in words. */
 import { formatQuantity } from '../../format/format.ts';
-import { votesIn, type SilentController, type Stopped, type WitnessObstacle } from '../diagnosis.ts';
+import {
+  votesIn,
+  type ClusterDiagnosis,
+  type SilentController,
+  type Stopped,
+  type WitnessObstacle,
+} from '../diagnosis.ts';
 import type { Fault } from '../faults.ts';
 import { listed } from '../listed.ts';
 import { networkPhrase, networksPhrase } from '../network-phrase.ts';
@@ -68,7 +74,7 @@ const repairText = (cuts: readonly Fault[], { nameOf }: Words): string => {
 const WITNESS: Record<WitnessObstacle, (v: Verbs) => string> = {
   shareDown: (v) => `its file server ${v.is} down`,
   diskFailed: (v) => `it ${v.has} failed`,
-  unreachable: (v) => `the running nodes ${v.cannot} reach it`,
+  unreachable: (v) => `no running node ${v.can} reach it`,
   noReservations: (v) => `its array ${v.does} not support persistent reservations`,
   slow: (v) => `it ${v.does} not respond in time`,
   newerDatabase: (v) => `a node that ${v.is} down ${v.has} a newer cluster configuration`,
@@ -96,7 +102,7 @@ const ofNetwork = (cluster: Stopped, words: Words): Explanation => {
     2;
   const apart = isAlone
     ? `${name} ${v.has} no cluster network${because}.`
-    : `The nodes of ${name} ${v.cannot} ${sides.some(({ nodes }) => nodes.length > 1) && sides.length > 2 ? 'all ' : ''}reach each other${because}.`;
+    : `The nodes of ${name} ${v.cannot} ${sides.some(({ nodes }) => nodes.length > 1) ? 'all ' : ''}reach each other${because}.`;
   const isEven = sides.every(({ votes }) => votes === sides[0].votes);
   const isSingly = sides.every(({ nodes }) => nodes.length === 1);
   const who = !isEven
@@ -123,16 +129,17 @@ const countText = (cluster: Stopped, words: Words): string => {
   const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
   const why = absent.length > 0 ? `: ${absentText(absent, words)}` : '';
   if (model === 'DO' && stop.witness !== null)
-    return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v).replace(/^it /, 'that disk ')}.`;
+    return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v).replace(/^it /, 'that disk ')}.${sides.length === 0 ? ` Also, ${absentText(absent, words)}.` : ''}`;
   if (sides.length === 0) return `No node of ${name} ${v.is} running${why}.`;
   return sentences(`${name} ${v.has} only ${neededText(cluster, words)}${why}.`, witnessText(cluster, words));
 };
 
 const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
-  const more = sides.length > 0 || absent.some(({ why }) => why === 'booting') ? 'more node' : 'node';
+  const booting = absent.filter(({ why }) => why === 'booting');
+  const more = sides.length > 0 || booting.length > 0 ? 'more node' : 'node';
   if (sides.length === 0 && more === 'more node')
-    return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides those that are booting.`;
+    return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;
   return stop.nodesShort === 1
     ? `One ${more} is enough for quorum.`
     : `Quorum requires ${formatQuantity(stop.nodesShort, more)}.`;
@@ -140,8 +147,9 @@ const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
 
 const ofVotes = (cluster: Stopped, words: Words): Explanation => {
   const { cuts } = cluster.stop;
+  // With cuts, too, there are several ways back, and the recovery plan chooses one.
   const also = cuts.length > 0 && `Also, ${cutsText(cuts, words)}.`;
-  return { reason: sentences(countText(cluster, words), also), next: moreNodesText(cluster) };
+  return { reason: sentences(countText(cluster, words), also), next: also ? '' : moreNodesText(cluster) };
 };
 
 const CONTROLLERS: Record<SilentController['why'], (who: string, v: Verbs, one: Verbs) => string> = {
@@ -163,7 +171,7 @@ const controllersText = (controllers: readonly SilentController[], words: Words)
   return clauses(all) || `this datacenter ${verbsFor(1, words).has} none`;
 };
 
-const ofDirectory = ({ cluster, stop }: Stopped, words: Words): Explanation => {
+const ofDirectory = ({ cluster, stop, absent }: Stopped, words: Words): Explanation => {
   const controllers = stop.controllers ?? [];
   const has = (why: SilentController['why']) => controllers.some((one) => one.why === why);
   const next = has('starting')
@@ -175,18 +183,20 @@ const ofDirectory = ({ cluster, stop }: Stopped, words: Words): Explanation => {
         : '';
   const { cannot } = verbsFor(1, words);
   return {
-    reason: `${words.nameOf(cluster)} ${cannot} start because no domain controller ${words.isPast ? 'responded' : 'responds'}: ${controllersText(controllers, words)}.`,
+    reason: `${words.nameOf(cluster)} ${cannot} start because no domain controller ${words.isPast ? 'responded' : 'responds'}: ${controllersText(controllers, words)}.${absent.length > 0 ? ` Also, ${absentText(absent, words)}.` : ''}`,
     next,
   };
 };
 
 const ofTime = (cluster: Stopped, words: Words): Explanation => {
   const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
-  const booting = cluster.absent.filter(({ why }) => why === 'booting');
+  const booting = cluster.absent.flatMap(({ host, why }) => (why === 'booting' ? host : []));
   const reason =
     votesIn(cluster) >= cluster.need
-      ? `${name} ${v.has} enough votes and ${v.is} waiting for its nodes to form the cluster again.`
-      : `${name} ${v.is} stopped while ${absentText(booting, words)}.`;
+      ? `${name} ${v.has} stopped, but the nodes that ${v.can} reach each other ${verbsFor(2, words).has} enough votes to form it again.`
+      : booting.length === 1
+        ? `${name} ${v.is} waiting for ${namesOf(booting, words)} to finish booting.`
+        : `${name} ${v.is} waiting until enough of its nodes ${verbsFor(2, words).has} booted.`;
   return {
     reason,
     next: `The cluster will start by itself in about ${leftText(cluster.stop.startsAt! - words.now)}.`,
@@ -213,6 +223,19 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
     );
   return {
     reason: sentences(reason, also, storage?.reason, witness),
-    next: words.isPast ? '' : (storage?.next ?? next),
+    // A count of nodes would read as all that is missing.
+    next: words.isPast ? '' : (storage?.next ?? (also && lacks === 'votes' ? '' : next)),
   };
+};
+
+/** Why a cluster that still runs will stop; empty if it will not. */
+export const aboutToStopText = ({ isAboutToStop, absent, model }: ClusterDiagnosis, words: Words): string => {
+  if (!isAboutToStop) return '';
+  const leaving = absent.flatMap(({ host, why }) => (why === 'leaving' ? host : []));
+  if (leaving.length > 0)
+    return `The cluster will lose quorum and stop as soon as ${namesOf(leaving, words)} ${verbsFor(leaving.length, {}).has} left it.`;
+  const out = absent.flatMap(({ host, why }) => (why === 'paused' ? [] : host));
+  return model === 'DO'
+    ? 'No running node can hold the witness disk, which has the only vote, so the cluster is about to stop.'
+    : `${out.length > 1 ? `Without ${namesOf(out, words)}, the` : 'The'} remaining votes are not a majority, so the cluster is about to stop.`;
 };

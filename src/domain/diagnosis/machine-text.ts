@@ -1,9 +1,10 @@
 /** What blocks virtual machines, in words. */
 import { formatMB } from '../../format/format.ts';
 import { isStopped, type Blocked, type Blocker, type Diagnosis, type Stalled } from '../diagnosis.ts';
+import type { HostId } from '../ids.ts';
 import { networkPhrase } from '../network-phrase.ts';
 import { witnessName } from '../quorum.ts';
-import { explainCluster } from './cluster-text.ts';
+import { aboutToStopText, explainCluster } from './cluster-text.ts';
 import { explainObstacle } from './obstacle-text.ts';
 import {
   absentText,
@@ -18,10 +19,14 @@ import {
 
 type Of<Kind> = Extract<Blocker, { kind: Kind }>;
 
+/** `alike`: further hosts with the same blocker, which one sentence names together. */
+export type Told = Blocked & { alike?: HostId[] };
+
 /** `who` are the virtual machines, and `v` their verbs. `short` names them again in a next step. */
-const contextOf = ({ vms }: Blocked, { clusters }: Diagnosis, words: Words) => ({
+const contextOf = ({ vms, alike = [] }: Told, { clusters }: Diagnosis, words: Words) => ({
   ...words,
   clusters,
+  alike,
   who: machinesText(vms, words),
   short: vms.length === 1 ? words.nameOf(vms[0]) : 'these virtual machines',
   v: verbsFor(vms.length, words),
@@ -31,25 +36,28 @@ type Context = ReturnType<typeof contextOf>;
 
 const only = (reason: string): Explanation => ({ reason, next: '' });
 
-const ofDecision = (
-  { cluster: id, step, host, nodes }: Of<'deciding'>,
-  { clusters, nameOf, isPast }: Context,
-): Explanation => {
+/** `nodes` miss the heartbeats of the node `lost`. */
+export const heartbeatsText = (lost: string, nodes: number, tense: Pick<Words, 'isPast'>): string => {
+  const { is, receives } = verbsFor(nodes, tense);
+  return `The other ${nodes === 1 ? 'node' : 'nodes'} no longer ${receives} heartbeats from ${lost} and ${is} checking quorum.`;
+};
+
+const ofDecision = ({ cluster: id, step, host, nodes }: Of<'deciding'>, context: Context): Explanation => {
+  const { clusters, nameOf, isPast } = context;
   const cluster = clusters.find((it) => it.cluster === id);
   const name = nameOf(id);
   const isPair = nodes === 1;
   const { is } = verbsFor(isPair ? 1 : 2, { isPast });
   const remaining = `The remaining ${isPair ? 'node' : 'nodes'} of ${name}`;
+  const isOneOfSeveral = isPair && (cluster?.absent.length ?? 0) > 1;
   const reason =
     step === 'arbitration'
       ? `${remaining} ${is} arbitrating for the ${witnessName(cluster?.model ?? 'NDM')}.`
-      : host === null
+      : host === null || isOneOfSeveral
         ? `${remaining} ${is} checking quorum before starting anything.`
-        : `${isPair ? 'The other node' : 'The other nodes'} no longer ${isPast ? 'received' : isPair ? 'receives' : 'receive'} heartbeats from ${nameOf(host)} and ${is} checking quorum.`;
-  return { reason, next: cluster?.isAboutToStop ? ABOUT_TO_STOP : '' };
+        : heartbeatsText(nameOf(host), nodes, { isPast });
+  return { reason, next: cluster ? aboutToStopText(cluster, context) : '' };
 };
-
-export const ABOUT_TO_STOP = 'The remaining votes are not a majority, so the cluster is about to stop.';
 
 const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
   const { who, v, one } = context;
@@ -57,7 +65,7 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
     return { reason: `${who} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
   const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
   return {
-    reason: `${who} ${v.has} no possible owner that ${one.is} available: ${absentText(owners, context)}.`,
+    reason: `${who} ${v.cannot} start because none of ${v.its} possible owners ${one.is} available: ${absentText(owners, context)}.`,
     // While other owners are missing, too, the recovery plan knows what helps most.
     next:
       paused.length === 0 || owners.some(({ why }) => why === 'cutOff')
@@ -67,12 +75,12 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
 };
 
 const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Context): Explanation => {
-  const { who, v, one, short, nameOf } = context;
+  const { who, v, nameOf } = context;
   const after = startsWithHost
-    ? `${v.it === 'it' ? short : 'They'} will start automatically when ${nameOf(host.host)} is back.`
-    : `Start ${short} when ${nameOf(host.host)} is running again.`;
+    ? `${v.it === 'it' ? 'It' : 'They'} will start automatically when ${nameOf(host.host)} is back.`
+    : `Start ${v.them} when ${nameOf(host.host)} is running again.`;
   return {
-    reason: `${who} ${v.is} not highly available, so no other host ${one.can} take ${v.them} over, and ${absentText([host], context)}.`,
+    reason: `${who} ${v.is} not highly available, so ${v.it} ${v.stays} down while ${absentText([host], context)}.`,
     next: after,
   };
 };
@@ -80,24 +88,29 @@ const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Co
 const ofHang = ({ isClustered, resetAt }: Of<'guestHung'>, { who, v, one, now }: Context): Explanation => {
   if (resetAt !== null)
     return {
-      reason: `${who} ${v.is} hung, so the cluster ${one.is} receiving no heartbeat from ${v.them}.`,
-      next: `${v.it === 'it' ? 'The guest' : 'The guests'} will be restarted in ${leftText(resetAt - now)}.`,
+      reason: `${who} ${v.is} hung and no longer ${v.sends} heartbeats to the cluster.`,
+      next: `${v.it === 'it' ? 'The guest' : 'The guests'} will be restarted ${v.it === 'it' ? 'in' : 'within'} ${leftText(resetAt - now)}.`,
     };
   const reason = isClustered
     ? `${who} ${v.is} hung, but the cluster ${one.checks} only that ${v.it} ${v.is} running.`
-    : `${who} ${v.is} hung, and no cluster ${one.checks} on ${v.them}.`;
+    : `${who} ${v.is} hung. ${v.it === 'it' ? 'It' : 'They'} ${v.is} not highly available, so nothing ${one.checks} whether ${v.it} ${v.is} responding.`;
   return { reason, next: `Reset ${v.them}.` };
 };
 
-const ofSubnet = ({ host, subnet, offered, homes }: Of<'otherSubnet'>, context: Context): Explanation => {
+const ofSubnet = (
+  { host, subnet, offered, homes, isInMaintenance }: Of<'otherSubnet'>,
+  context: Context,
+): Explanation => {
   const { who, v, one, nameOf } = context;
   const to = homes.slice(0, 2).map(nameOf).join(' or ');
   return {
-    reason: `${who} ${v.has} an address in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
+    reason: `${who} ${v.has} ${v.it === 'it' ? 'an address' : 'addresses'} in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
     next:
       homes.length === 0
         ? `No node on the right subnet can take ${v.them} now.`
-        : `Migrate ${v.them} to ${to}.`,
+        : isInMaintenance
+          ? `Stop maintenance mode on ${to}, then migrate ${v.them} there.`
+          : `Migrate ${v.them} to ${to}.`,
   };
 };
 
@@ -110,10 +123,10 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
         next: `Start ${v.them}.`,
       };
     case 'noAutoStart':
-      return { reason: `${who} ${v.is} not set to start automatically.`, next: start };
+      return { reason: `${who} ${v.is} not set to start automatically after a failover.`, next: start };
     case 'notClustered':
       return {
-        reason: `${who} ${v.is} not highly available, so no cluster ${isPast ? 'restarted' : 'restarts'} ${v.them}.`,
+        reason: `${who} ${v.is} not highly available, so ${v.it} ${v.is} not restarted automatically.`,
         next: start,
       };
     case 'hostStopped':
@@ -132,7 +145,9 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
 const STOPS = { off: 'stopped', saved: 'saved', paused: 'paused' };
 
 const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Context): Explanation => {
-  const { who, v, one, nameOf, now, clusters } = context;
+  const { who, v, one, nameOf, now, clusters, alike } = context;
+  const hostsHave = (host: HostId) =>
+    `${namesOf([host, ...alike], context)} ${verbsFor(1 + alike.length, context).has}`;
   switch (blocker.kind) {
     case 'clusterStopped':
       return explainCluster(
@@ -163,13 +178,13 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return ofSubnet(blocker, context);
     case 'noVirtualNetwork':
       return {
-        reason: `${nameOf(blocker.host)} ${one.has} no virtual network, so users ${v.cannot} reach ${who}.`,
-        next: 'Create the virtual network again.',
+        reason: `Users ${v.cannot} reach ${who} because ${hostsHave(blocker.host)} no virtual network.`,
+        next: `Create the virtual network ${alike.length === 0 ? '' : 'on each of them '}again.`,
       };
     case 'noLink':
       return {
-        reason: `${nameOf(blocker.host)} ${one.has} no link to ${networkPhrase(nameOf(blocker.network))}, so users ${v.cannot} reach ${who}.`,
-        next: 'Replace the network adapter.',
+        reason: `Users ${v.cannot} reach ${who} because ${hostsHave(blocker.host)} no link to ${networkPhrase(nameOf(blocker.network))}.`,
+        next: `Replace the network ${alike.length === 0 ? 'adapter' : 'adapters'}.`,
       };
     case 'networkDown':
       return {
@@ -204,12 +219,17 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
 };
 
 /** Explains one entry of a diagnosis. A retry is mentioned once nothing is in its way, since only then will it help. */
-export const explainMachines = (blocked: Blocked, diagnosis: Diagnosis, words: Words): Explanation => {
-  const { vms, blocker, retryAt, remedy } = blocked;
+export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Words): Explanation => {
+  const { vms, blocker, behind, retryAt, remedy } = blocked;
   const { reason, next } =
     blocker.kind === 'obstacle'
       ? explainObstacle(vms, blocker, words)
       : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
+  if (behind) {
+    const second = explainObstacle(vms, { kind: 'obstacle', obstacle: behind, hosts: [], others: 0 }, words);
+    const also = second.reason.replace(/^(The|No) /, (word) => word.toLowerCase());
+    return { reason: `${reason} Also, ${also}`, next: '' };
+  }
   if (words.isPast) return { reason, next: '' };
   if (blocker.kind !== 'idle') return { reason, next };
   const action = remedy === null ? '' : next;

@@ -21,7 +21,7 @@ const subjectsOf = (vms: readonly VmId[], { hosts }: Obstructed, words: Words) =
   v: verbsFor(vms.length, words),
   where: namesOf(hosts, words),
   h: verbsFor(hosts.length, words),
-  first: words.nameOf(hosts[0]),
+  first: namesOf(hosts.slice(0, 1), words),
   isSeveral: hosts.length > 1,
   each: vms.length > 1 ? 'each ' : '',
   one: verbsFor(1, words),
@@ -74,16 +74,16 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
   if (obstacle.kind === 'notPresented')
     return {
       reason: `${lun}, which ${who} ${subjects.v.needs}, ${one.is} not presented to ${where}.`,
-      next: 'Present the LUN again.',
+      next: `Present ${lun} again.`,
     };
   return obstacle.why === 'lost'
     ? {
         reason: `No host ${one.can} reach ${lun}, which ${who} ${subjects.v.needs}.`,
-        next: 'Present the LUN again.',
+        next: `Present ${lun} again.`,
       }
     : {
         reason: `The shared volume ${lun}, which ${who} ${subjects.v.needs}, ${one.is} offline.`,
-        next: 'Bring the volume online.',
+        next: `Bring ${lun} online.`,
       };
 };
 
@@ -155,7 +155,7 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
 };
 
 /** These are in the way on every host, whatever else is. */
-const EVERYWHERE: ReadonlySet<Obstacle['kind']> = new Set(['array', 'lun', 'configuration', 'space']);
+export const EVERYWHERE: ReadonlySet<Obstacle['kind']> = new Set(['array', 'lun', 'configuration', 'space']);
 
 export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words: Words): Explanation => {
   const subjects = subjectsOf(vms, blocker, words);

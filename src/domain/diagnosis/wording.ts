@@ -23,6 +23,8 @@ const VERBS = {
   runs: ['runs', 'run', 'ran', 'ran'],
   stays: ['stays', 'stay', 'stayed', 'stayed'],
   moves: ['moves', 'move', 'moved', 'moved'],
+  sends: ['sends', 'send', 'sent', 'sent'],
+  receives: ['receives', 'receive', 'received', 'received'],
   checks: ['checks', 'check', 'checked', 'checked'],
 } as const;
 
@@ -50,7 +52,7 @@ export const sentences = (...parts: (string | false | null | undefined)[]): stri
 
 /** For a clause that begins with a word of ours. A name keeps its spelling. */
 export const capitalized = (clause: string): string =>
-  clause.replace(/^(the|no) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+  clause.replace(/^(the|no|a) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
 
 /** "a", "a, and b", "a, b, and c": clauses need the comma that names do not. */
 export const clauses = (all: readonly string[]): string =>
@@ -65,11 +67,12 @@ export const aboutText = (ms: number): string => {
   return formatDuration(Math.max(1, Math.ceil(ms / unit)) * unit);
 };
 
-const ABSENCES: Record<Absent['why'], (who: string, v: Verbs, one: Verbs) => string> = {
+const ABSENCES: Record<Absent['why'] | 'restarting', (who: string, v: Verbs, one: Verbs) => string> = {
   noPower: (who, v) => `${who} ${v.has} no power`,
   shutDown: (who, v) => `${who} ${v.is} shut down`,
   shuttingDown: (who, v) => `${who} ${v.is} shutting down`,
   booting: (who, v) => `${who} ${v.is} booting`,
+  restarting: (who, v) => `${who} ${v.is} restarting`,
   serviceStopped: (who, _, one) => `the cluster service on ${who} ${one.is} stopped`,
   serviceRestarting: (who, _, one) => `the cluster service on ${who} ${one.has} not restarted yet`,
   serviceHung: (who, _, one) => `the cluster service on ${who} ${one.is} not responding`,
@@ -85,15 +88,21 @@ const ABSENCES: Record<Absent['why'], (who: string, v: Verbs, one: Verbs) => str
 /** "NODE2 and NODE4 have no power, and NODE3 is booting". */
 export const absentText = (absent: readonly Absent[], words: Words): string =>
   clauses(
-    [...Map.groupBy(absent, ({ why }) => why)].map(([why, all]) => {
-      const hosts = all.map(({ host }) => host);
-      return ABSENCES[why](namesOf(hosts, words), verbsFor(hosts.length, words), verbsFor(1, words));
-    }),
+    [...Map.groupBy(absent, ({ why, isGoingDown }) => (isGoingDown ? 'restarting' : why))].map(
+      ([why, all]) => {
+        const hosts = all.map(({ host }) => host);
+        return ABSENCES[why](namesOf(hosts, words), verbsFor(hosts.length, words), verbsFor(1, words));
+      },
+    ),
   );
 
-/** Returns the text after "… is unavailable.", with a pronoun if it begins with the same subject. */
+/** Returns the text after "… is unavailable.", with pronouns for a subject that it would repeat. */
 export const afterSubject = (effect: string, text: string): string => {
-  const [, subject, verb] = /^(.+) (is|are) unavailable\.$/.exec(effect) ?? [];
-  if (subject === undefined || !text.startsWith(`${subject} `)) return text;
-  return `${verb === 'is' ? 'It' : 'They'}${text.slice(subject.length)}`;
+  const [, subject, verb] = /(?:^|\. )([^.]+) (is|are) unavailable\.$/.exec(effect) ?? [];
+  if (subject === undefined) return text;
+  const { it, them } = verbsFor(verb === 'is' ? 1 : 2, {});
+  const first = text.startsWith(`${subject} `)
+    ? `${it[0].toUpperCase()}${it.slice(1)}${text.slice(subject.length)}`
+    : text;
+  return first.replaceAll(`Users cannot reach ${subject} `, `Users cannot reach ${them} `);
 };

@@ -48,3 +48,8 @@ export const memberAbsence = (world: ReadWorld, id: NodeId): Why | null => {
   if (hungUntil !== null) return 'serviceHung';
   return leaving === null ? null : 'leaving';
 };
+
+export const absentHost = (world: ReadWorld, host: HostId, why: Why): Absent =>
+  why === 'booting' && world.hosts[host].power.kind === 'on'
+    ? { host, why, isGoingDown: true }
+    : { host, why };

@@ -1,6 +1,7 @@
 /** The clusters that are stopped or incomplete. */
 import type { Absent, ClusterDiagnosis } from '../../domain/diagnosis.ts';
 import type { ClusterId } from '../../domain/ids.ts';
+import { countVotes } from '../../domain/quorum.ts';
 import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
 import { witnessLun } from '../cluster/witness-reach.ts';
@@ -23,9 +24,11 @@ const isWhole = (world: ReadWorld, { component, nodes, witnessFailure, networkTr
   return members.length === nodes.length && silences.length === 0 && (lun === null || isServed(world, lun));
 };
 
-/** Whether no side of the nodes that still run can keep quorum. A witness that has failed is not asked. */
-const isAboutToStop = (world: ReadWorld, { id, nodes, forced, witness }: Cluster): boolean => {
-  const running = nodes.filter((node) => world.nodes[node].phase.kind === 'active');
+/** Whether no side of the nodes that run and stay can keep quorum. A witness that has failed is not asked. */
+const isAboutToStop = (world: ReadWorld, { id, nodes, forced, witness, quorumModel }: Cluster): boolean => {
+  const running = nodes.filter(
+    (node) => world.nodes[node].phase.kind === 'active' && world.nodes[node].leaving === null,
+  );
   if (!running.some((node) => hasConnectivity(world, node))) return true;
   if (forced !== null) return false;
   const state = witness === null ? null : world.resources[witness].state;
@@ -33,7 +36,8 @@ const isAboutToStop = (world: ReadWorld, { id, nodes, forced, witness }: Cluster
   // The node that holds the witness needs no arbitration, which is all that some faults prevent.
   const mayVote = state !== 'Failed' && (lun === null ? world.clusters[id].share?.up : isServed(world, lun));
   const [best] = sidesAmong(world, id, running);
-  const { votes, need } = votesOf(world, id, best.nodes, mayVote === true);
+  const staying = nodes.filter((node) => world.nodes[node].leaving?.evicted !== true);
+  const { votes, need } = countVotes(quorumModel, staying.length, best.nodes.length, mayVote === true);
   return votes < need;
 };
 

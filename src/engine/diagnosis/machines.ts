@@ -6,7 +6,7 @@ import { isServing, vmHost } from '../../domain/vm-status.ts';
 import { resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { accepts } from './accepts.ts';
-import { obstacleOn, pathObstacle } from './obstacles.ts';
+import { obstacleBehind, obstacleOn, pathObstacle } from './obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
 
@@ -60,8 +60,9 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[]): Blocked[] 
     const blocker = blockerOf(world, vm);
     const remedy = remedyOf(world, vm, blocker);
     const retryAt = blocker.kind === 'idle' ? retryOf(world, vm) : null;
-    const key = JSON.stringify([blocker, remedy, retryAt === null]);
-    const group = groups.get(key) ?? { vms: [], blocker, retryAt, remedy };
+    const behind = obstacleBehind(world, vm, blocker);
+    const key = JSON.stringify([blocker, remedy, retryAt === null, behind]);
+    const group = groups.get(key) ?? { vms: [], blocker, retryAt, remedy, ...(behind && { behind }) };
     groups.set(key, group);
     group.vms.push(id);
     if (retryAt !== null) group.retryAt = Math.max(retryAt, group.retryAt!);

@@ -1,8 +1,15 @@
 /** What keeps a virtual machine from starting on a host: the checks of its disks, its configuration and the start itself. */
-import type { Obstacle, Obstructed, StorageObstacle } from '../../domain/diagnosis.ts';
+import {
+  isTrouble,
+  type Blocker,
+  type Obstacle,
+  type Obstructed,
+  type StorageObstacle,
+} from '../../domain/diagnosis.ts';
 import { pathsOf } from '../../domain/fabrics.ts';
 import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
 import { keptMB } from '../../domain/memory.ts';
+import { vmHost } from '../../domain/vm-status.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import { chainOf, hasPathTo } from '../hardware/lun-access.ts';
 import { canReserve } from '../hardware/lun.ts';
@@ -116,4 +123,17 @@ export const obstructedOn = (world: ReadWorld, vm: Machine, hosts: readonly Host
   const [{ obstacle }] = found;
   const alike = found.filter((one) => one.obstacle.kind === obstacle.kind).map(({ host }) => host);
   return { kind: 'obstacle', obstacle, hosts: alike, others: found.length - alike.length };
+};
+
+/** Returns an obstacle that no host escapes, unless the blocker is that very one. A stopped cluster tells of its array itself. */
+export const obstacleBehind = (world: ReadWorld, vm: Machine, blocker: Blocker): Obstacle | undefined => {
+  if (!isTrouble({ blocker }) || blocker.kind === 'clusterStopped' || blocker.kind === 'deciding')
+    return undefined;
+  const own = blocker.kind === 'obstacle' ? blocker.obstacle.kind : null;
+  const lost = own === 'array' ? undefined : vm.luns.find((lun) => world.luns[lun].lost);
+  if (lost !== undefined && own !== 'lun') return { kind: 'lun', lun: lost, why: 'lost' };
+  const isOff = vmHost(vm.phase) === null;
+  return isOff && own !== 'configuration' && isCorrupt(world, 'vmConfigCorrupt', vm.id)
+    ? { kind: 'configuration' }
+    : undefined;
 };

@@ -25,13 +25,15 @@ const canTake = (world: ReadWorld, vm: Machine, host: HostId): boolean =>
 const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
   const host = world.hosts[id];
   if (!hasSubnetOf(world, host, vm)) {
-    const homes = candidatesOf(world, vm).filter((other) => canTake(world, vm, other));
+    const able = candidatesOf(world, vm).filter((other) => canTake(world, vm, other));
+    const inService = able.filter((other) => world.hosts[other].maintenance === null);
     return {
       kind: 'otherSubnet',
       host: id,
       subnet: vm.subnet!,
       offered: guestSubnetsOn(world, host)[0],
-      homes,
+      homes: inService.length > 0 ? inService : able,
+      isInMaintenance: inService.length === 0 && able.length > 0,
     };
   }
   if (!host.guestNetwork) return { kind: 'noVirtualNetwork', host: id };

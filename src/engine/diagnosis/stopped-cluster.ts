@@ -4,12 +4,13 @@ import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
+import { witnessLun } from '../cluster/witness-reach.ts';
 import { arbitrationMs } from '../cluster/witness.ts';
 import { answers } from '../hardware/directory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
-import { serviceAbsence } from './absence.ts';
+import { absentHost, serviceAbsence } from './absence.ts';
 import { arrayObstacleOf } from './arrays.ts';
 import { cutsAmong, sidesAmong, witnessObstacle } from './sides.ts';
 
@@ -86,12 +87,18 @@ const nodesShort = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]):
   return count > 0 && holdsForAny ? count : null;
 };
 
+/** With Disk Only, a disk that is gone is in the way whichever nodes come back. */
+const lostOnlyVote = (world: ReadWorld, id: ClusterId): 'diskFailed' | null => {
+  const lun = world.clusters[id].quorumModel === 'DO' ? witnessLun(world, id) : null;
+  return lun !== null && (lun.lost || lun.broken) ? 'diskFailed' : null;
+};
+
 /** `coming` are the nodes whose cluster service runs or will start automatically. */
 const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) => {
   const hasWitness = world.clusters[id].witness !== null && coming.length > 0;
   const { votes, need } = votesOf(world, id, coming, hasWitness && !witnessObstacle(world, id, coming));
   const [best] = sidesAmong(world, id, coming) as (Side | undefined)[];
-  const isOneShort = hasWitness && best?.hasWitness === false && best.votes + 1 >= need;
+  const lacksWitness = hasWitness && best?.hasWitness === false;
   const isApart = votes >= need;
   const short = isApart ? null : nodesShort(world, id, coming);
   // If more nodes are needed than votes, a cut to those that are absent is in the way, too.
@@ -99,7 +106,7 @@ const shortageOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]) 
   return {
     lacks: isApart ? 'network' : 'votes',
     cuts: cutsAmong(world, isCut ? world.clusters[id].nodes : coming),
-    witness: isOneShort ? witnessObstacle(world, id, best.nodes) : null,
+    witness: lacksWitness ? witnessObstacle(world, id, best.nodes) : lostOnlyVote(world, id),
     nodesShort: short,
   } satisfies Partial<Stop>;
 };
@@ -139,7 +146,7 @@ export const diagnoseStopped = (world: ReadWorld, id: ClusterId): Stopped => {
     need,
     sides: sidesAmong(world, id, present),
     absent: [...whys].flatMap(([node, why]): Absent[] =>
-      why ? [{ host: world.nodes[node].host, why }] : [],
+      why ? [absentHost(world, world.nodes[node].host, why)] : [],
     ),
     stop: stopOf(world, id, coming),
     isAboutToStop: false,

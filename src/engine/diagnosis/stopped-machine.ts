@@ -5,7 +5,7 @@ import { livingMembers } from '../cluster/component.ts';
 import { isEligible, isPossibleOwner } from '../cluster/failover-policy.ts';
 import { isPending, resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { hostAbsence, memberAbsence } from './absence.ts';
+import { absentHost, hostAbsence, memberAbsence } from './absence.ts';
 import { isStoppedOnPurpose } from './intent.ts';
 import { obstacleOn, obstructedOn } from './obstacles.ts';
 
@@ -26,7 +26,7 @@ export const candidatesOf = (world: ReadWorld, { group: id, lastHost }: Machine)
 const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
   const { lastHost: host, startsWithHost, outage } = vm;
   const why = hostAbsence(world, host);
-  if (why !== null) return { kind: 'notClustered', host: { host, why }, startsWithHost };
+  if (why !== null) return { kind: 'notClustered', host: absentHost(world, host, why), startsWithHost };
   return (
     obstructedOn(world, vm, [host]) ?? { kind: 'idle', why: outage?.planned ? 'hostStopped' : 'notClustered' }
   );
@@ -70,7 +70,8 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   if (owner !== null && owner.hungUntil !== null)
     return { kind: 'serviceHung', host: owner.host, until: owner.hungUntil };
   if (state === 'Online') return { kind: 'unnoticed' };
-  if (!wanted) return { kind: 'idle', why: vm.outage?.planned === false ? 'noAutoStart' : 'hostStopped' };
+  const isBySetting = vm.outage?.planned === false && !(group.autoStart && group.persistent);
+  if (!wanted) return { kind: 'idle', why: isBySetting ? 'noAutoStart' : 'hostStopped' };
   if (isBusy(world, group)) return null;
   if (owner !== null && obstacleOn(world, vm, owner.host) !== null)
     return { kind: 'wrongOwner', host: owner.host };

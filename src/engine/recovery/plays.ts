@@ -24,13 +24,17 @@ const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due = play.nextAt()
   play.runUntil(Math.min(look, play.endsAt, limits.until));
 };
 
+const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =>
+  action.name === 'healFault' && world.faults[action.args.fault].fault.kind === 'nodePowerLoss';
+
 export type Means = { repairs: readonly PlanAction[]; mayRiskData: boolean };
 
 export const improvise = (play: Rehearsal, { repairs, mayRiskData }: Means, limits: Limits): void => {
   const { world } = play;
   const from = world.now;
   const tries = new Map<VmId, number>();
-  let waiting = repairs;
+  // Nobody repairs a service on a host that has no power.
+  let waiting = repairs.toSorted((a, b) => Number(restoresPower(world, b)) - Number(restoresPower(world, a)));
   let told = 0;
   const help = (id: VmId): void => {
     const vm = world.vms[id];

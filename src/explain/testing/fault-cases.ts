@@ -120,7 +120,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     problem: '{lun} cannot be reached from any host',
     host: 'OK',
     machine: 'Stopped',
-    next: 'Present the LUN again',
+    next: 'Present {lun} again',
   }),
   arrayDown: nodeLost('{array} went down', 'second array', {
     problem: '{array} is off: no host can reach its LUNs',
@@ -186,7 +186,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   vmmsStop: nodeLost('Virtual Machine Management service on {host} stopped', 'Start the service', {
     problem: '{host} cannot manage its virtual machines',
   }),
-  vmWorkerCrash: nodeLost('worker process of {vm} crashed', 'worker process', { host: 'OK' }),
+  vmWorkerCrash: nodeLost('worker process', 'worker process', { host: 'OK' }),
   resourceHang: harmless('{vm} has a cluster resource that does not respond'),
   guestBugcheck: nodeLost(' crashed with a stop error', 'memory dump', { host: 'OK' }),
   appCrash: nodeLost('is running, but the application inside has stopped', 'guest cluster with two nodes', {
@@ -194,7 +194,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     next: 'Start the application again',
   }),
-  guestHang: nodeLost(' hung, ', 'Monitor the application', {
+  guestHang: nodeLost(' hung', 'Monitor the application', {
     problem: '{vm} does not respond, and the cluster does not notice',
     host: 'OK',
     next: 'Reset it',

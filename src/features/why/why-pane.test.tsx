@@ -92,7 +92,7 @@ describe('why a VM was down', () => {
     runUntil(6_200);
     expect(screen.getByText(/NODE\d is taking over VM02/)).toBeTruthy();
     runUntil(9_000);
-    expect(screen.getByText(/bringing the disk and the configuration of VM02 online/)).toBeTruthy();
+    expect(screen.getByText(/trying to restart VM02 on NODE\d/)).toBeTruthy();
     runUntil(42_500);
     expect(screen.getByText(/Booting \d+ %/)).toBeTruthy();
   });
@@ -111,7 +111,9 @@ describe('why a VM was down', () => {
     runUntil(60_000);
     ask('VM02');
     expect(
-      await screen.findByText(/VM02 has no possible owner that is available: NODE2 has no power/),
+      await screen.findByText(
+        /VM02 cannot start because none of its possible owners is available: NODE2 has no power/,
+      ),
     ).toBeTruthy();
   });
 

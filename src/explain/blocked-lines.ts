@@ -1,0 +1,125 @@
+/** The headline while something keeps virtual machines or a cluster down. */
+import type { Cause } from '../domain/causes.ts';
+import { isStopped } from '../domain/diagnosis.ts';
+import {
+  absentText,
+  afterSubject,
+  capitalized,
+  machinesText,
+  namesOf,
+  sentences,
+  verbsFor,
+} from '../domain/diagnosis/wording.ts';
+import { listed } from '../domain/listed.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
+import { formatCount, formatQuantity } from '../format/format.ts';
+import { blockedIn } from '../store/blocked.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import { nameOfIn } from '../store/name-of.ts';
+import { allVmsIn } from '../store/vm-rows.ts';
+import { causesSentence } from './causes-text.ts';
+import { downIn, isLasting, isStuck, reasonsIn, shownIn, stopWarning } from './down.ts';
+import { LINE, together, type Lines, alsoAbsent, frozenText, plannedText } from './headline-parts.ts';
+import type { Outage } from './outage.ts';
+import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
+import { wordsOf } from './words.ts';
+
+/** The letters that fit into the two lines below the first. */
+const DETAIL = 230;
+
+/** The first reason in full, and the others if they fit. `more` refers to those that do not. */
+const reasonsText = (state: DatacenterState, hasSteps: boolean): { reasons: string; more: string } => {
+  const [first, ...others] = reasonsIn(state).map((it) => (hasSteps ? it : { ...it, next: '' }));
+  // A next step that several reasons share follows the last of them, unless it has a pronoun.
+  const texts = [first, ...others].flatMap(({ reason, next }) => [...reason.split(/(?<=\.) /), next]);
+  const all = sentences(
+    ...texts.filter((text, i) => / (it|them)\b/.test(text) || !texts.includes(text, i + 1)),
+  );
+  if (all.length <= DETAIL || others.length === 0) return { reasons: all, more: '' };
+  const more = `See Current problems for ${formatQuantity(others.length, 'more reason')}.`;
+  return { reasons: sentences(first.reason, first.next), more };
+};
+
+/** These only keep users from reaching virtual machines, so they are not why one restarts. */
+const OUT_OF_REACH: ReadonlySet<Cause['fault']> = new Set([
+  null,
+  'nicFailure',
+  'networkDown',
+  'virtualNetworkMissing',
+]);
+
+/** Those that come back by themselves while others are blocked. They have their cause unless the first line names it. */
+const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: DatacenterState): string => {
+  const words = wordsOf(state);
+  const ids = vms.map(({ id }) => id);
+  const [who, v] = [machinesText(ids, words), verbsFor(vms.length, {})];
+  const subject = vms.length > 2 ? `Another ${who}` : who;
+  const waits = ids.flatMap((id) => blockedIn(state, id)?.blocker ?? []);
+  if (waits.length > 0) {
+    const lost = [...new Set(waits.flatMap((it) => (it.kind === 'deciding' && it.host) || []))];
+    return `${subject} ${v.is} waiting for the cluster to ${lost.length > 0 ? `react to the loss of ${namesOf(lost, words)}` : `restart ${v.them}`}.`;
+  }
+  const causes = causesAt(lastBlows(vms, state.facts), state);
+  if (causes.some(({ fault }) => fault === 'appCrash')) return `${subject} ${v.is} coming back.`;
+  if (hasTrigger || causes.length !== 1 || OUT_OF_REACH.has(causes[0].fault))
+    return `${subject} ${v.is} restarting.`;
+  const [{ text, ids: of }] = causes;
+  const why =
+    of.vm === undefined ? text : text.replace(`${who} `, 'it ').replace(/^the (.+) (?:of|on) it /, 'its $1 ');
+  return `${subject} ${v.is} restarting because ${why}.`;
+};
+
+/** Without a trigger, the first line begins with a repair that did not suffice, or with the cluster that is down. */
+const leadOf = (outage: Outage | null, state: DatacenterState): string => {
+  const repaired = outage && isStuck(state.diagnosis) ? repairedText(outage.causes, state.tables) : null;
+  return repaired ?? stoppedText(state);
+};
+
+const stoppedText = ({ diagnosis, tables }: DatacenterState): string => {
+  const stopped = diagnosis.clusters.filter(isStopped).map(({ cluster }) => nameOfIn(tables)(cluster));
+  return stopped.length === 0 ? '' : `${listed(stopped)} ${verbsFor(stopped.length, {}).is} down.`;
+};
+
+/** While something is in the way. A count is always that of all unavailable virtual machines, as in the figure below it. */
+export const blockedLines = (outage: Outage | null, state: DatacenterState): Lines => {
+  const down = downIn(state);
+  const { vms, serving } = allVmsIn(state);
+  const planned = vms - serving - down.length;
+  const isNamed = down.length === 1 || (down.length === 2 && planned > 0);
+  const who = isNamed
+    ? listed(down.map(({ name }) => name))
+    : `${formatCount(vms - serving)} virtual machines`;
+  const effect =
+    down.length === 0 ? stoppedText(state) : `${who} ${verbsFor(down.length, {}).is} unavailable.`;
+  const triggers = outage ? triggersOf(outage, state) : [];
+  const hasTrigger = triggers.length > 0;
+  const lead = hasTrigger ? causesSentence(triggers, nameOfIn(state.tables)) : leadOf(outage, state);
+  const shown = new Set(shownIn(state.diagnosis).flatMap((it) => it.vms));
+  const restarting = down.filter(({ id, phase }) => !shown.has(id) && phase.kind !== 'saving');
+  const warning = stopWarning(state);
+  // A cluster that is about to stop matters more than what blocks single virtual machines, and no step would help them.
+  const isDoomed = warning !== '' && state.diagnosis.machines.some(isLasting);
+  const absent = state.diagnosis.clusters.flatMap((it) => (it.isAboutToStop ? it.absent : []));
+  const needsNodes = state.diagnosis.machines.some(
+    ({ blocker }) => blocker.kind === 'obstacle' && ['memory', 'savedState'].includes(blocker.obstacle.kind),
+  );
+  const { reasons, more } = reasonsText(state, !isDoomed);
+  const both = lead === effect ? effect : together(lead, effect);
+  const fits = both.length <= LINE;
+  const detail = sentences(
+    // The reason of a stopped cluster names its nodes anyway.
+    !fits && !isDoomed && !state.diagnosis.clusters.some(isStopped) && lead,
+    isDoomed &&
+      !(fits && hasTrigger) &&
+      absent.length === 1 &&
+      capitalized(`${absentText(absent, wordsOf(state))}.`),
+    isDoomed ? sentences(warning, reasons) : afterSubject(effect, reasons),
+    !isDoomed && !reasons.includes(warning) && warning,
+    restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
+    needsNodes && !isDoomed && alsoAbsent(triggers, state),
+    more,
+    frozenText(reasons, state),
+    plannedText(down, !isNamed, state),
+  );
+  return { sentence: fits ? both : effect, detail };
+};

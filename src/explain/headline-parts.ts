@@ -1,0 +1,97 @@
+/** What all headlines of an outage share: their length, and the sentences about other virtual machines and nodes. */
+import type { Cause } from '../domain/causes.ts';
+import type { Absent } from '../domain/diagnosis.ts';
+import { explainStall } from '../domain/diagnosis/machine-text.ts';
+import {
+  absentText,
+  capitalized,
+  machinesText,
+  sentences,
+  verbsFor,
+  type Explanation,
+} from '../domain/diagnosis/wording.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
+import { formatCount, formatQuantity } from '../format/format.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import { allVmsIn } from '../store/vm-rows.ts';
+import { downIn } from './down.ts';
+import { wordsOf } from './words.ts';
+
+/** The letters that fit into the first line of a window of 1280 px. */
+export const LINE = 74;
+
+export type Lines = { sentence: string; detail: string };
+
+/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
+export const together = (cause: string, effect: string): string => {
+  const [, name, rest] = /^(.+?) ((?:is|are) .+)$/.exec(effect) ?? [];
+  const isSame =
+    name !== undefined && cause.startsWith(`${name} `) && !/ and |,/.test(cause.slice(name.length));
+  return isSame ? `${cause.slice(0, -1)} and ${rest}` : sentences(cause, effect);
+};
+
+const OUT_OF_REACH = 'Their hosts cannot reach their disks.';
+
+/** What paused I/O means for the virtual machines that still count as available; null without any. */
+export const stallOf = (state: DatacenterState): (Explanation & { effect: string }) | null => {
+  const { stalled } = state.diagnosis;
+  if (stalled.length === 0) return null;
+  const words = wordsOf(state);
+  const vms = stalled.flatMap((stall) => stall.vms);
+  const [first] = stalled.toSorted(
+    (a, b) => Number(a.mayRedirect) - Number(b.mayRedirect) || a.until - b.until,
+  );
+  return {
+    effect: `The I/O of ${machinesText(vms, words)} is frozen.`,
+    reason:
+      stalled.length > 2
+        ? OUT_OF_REACH
+        : sentences(...new Set(stalled.map((stall) => explainStall(stall, words).reason))),
+    next: explainStall({ ...first, vms }, words).next,
+  };
+};
+
+/** The virtual machines that are unavailable, but not among those that the headline is about. */
+export const plannedText = (down: readonly Vm[], isCounted: boolean, state: DatacenterState): string => {
+  const { vms, serving } = allVmsIn(state);
+  const planned = vms - serving - down.length;
+  if (planned === 0) return '';
+  const who =
+    down.length === 0
+      ? formatQuantity(planned, 'virtual machine')
+      : isCounted
+        ? `Of the ${formatCount(vms - serving)} unavailable virtual machines, ${formatCount(planned)}`
+        : formatQuantity(planned, 'other virtual machine');
+  const stopped = state.diagnosis.machines.flatMap((it) => (it.blocker.kind === 'stopped' ? it.vms : []));
+  return `${who} ${verbsFor(planned, {}).is} ${stopped.length === planned ? 'down on purpose' : 'in planned downtime'}.`;
+};
+
+const IN_ORDER: ReadonlySet<Absent['why']> = new Set(['paused', 'joining', 'leaving']);
+
+/** The nodes that are out, although no cause says so. */
+export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): string => {
+  const isTold = ({ host, why }: Absent) =>
+    causes.some(({ ids, fault }) =>
+      why === 'noPower' ? ids.host === host && fault === 'nodePowerLoss' : (ids.host ?? host) === host,
+    );
+  const absent = state.diagnosis.clusters
+    .flatMap((cluster) => cluster.absent)
+    .filter((it) => !IN_ORDER.has(it.why) && !isTold(it));
+  return absent.length === 0
+    ? ''
+    : capitalized(`${causes.length > 0 ? 'Also, ' : ''}${absentText(absent, wordsOf(state))}.`);
+};
+
+/** Virtual machines whose I/O is paused while others are down. `said`: the reasons that were given already. */
+export const frozenText = (said: string, state: DatacenterState): string => {
+  const stall = stallOf(state);
+  if (stall === null) return '';
+  const effect =
+    downIn(state).length > 0 ? stall.effect.replace(/ \d[\d,]*(?= virtual)/, '$& other') : stall.effect;
+  const [what] = stall.reason.split(/ of |, /);
+  const why = (stall.reason.includes('. ') ? OUT_OF_REACH : stall.reason)
+    .replace(/^(The|No|Their) /, (word) => word.toLowerCase())
+    .replace(/the disks of \d[\d,]* virtual machines/, 'their disks')
+    .replace(/, which .+ needs?(,|(?=\.))/, '');
+  return sentences(said.includes(what) ? effect : `${effect.slice(0, -1)} because ${why}`, stall.next);
+};

@@ -1,0 +1,81 @@
+/** The headline while every virtual machine that is down comes back by itself. */
+import { leftText, sentences, verbsFor } from '../domain/diagnosis/wording.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
+import { vmHost } from '../domain/vm-status.ts';
+import { formatCount } from '../format/format.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import { stopWarning } from './down.ts';
+import { alsoAbsent, frozenText, plannedText } from './headline-parts.ts';
+import type { Outage } from './outage.ts';
+import { recoveryOf } from './recovery.ts';
+
+/** Whether it restarts on another node than the one that failed. */
+const isElsewhere = ({ group, phase }: Vm, { host }: Outage, { tables }: DatacenterState): boolean => {
+  const { work, owner } = (group && tables.groups.get(group)) ?? {};
+  const node = work?.kind === 'changingOwner' ? work.to : owner;
+  return host !== null && Boolean(node) && (vmHost(phase) ?? tables.nodes.get(node!)?.host) !== host;
+};
+
+const keepsMemory = ({ phase }: Vm): boolean => ['saving', 'saved', 'restoring'].includes(phase.kind);
+
+/** Whether all of them are being moved, which is no recovery from what took them down. */
+const areMoving = (down: readonly Vm[], { diagnosis }: DatacenterState): boolean => {
+  const moving = new Set(
+    diagnosis.machines.flatMap(({ vms, blocker }) =>
+      blocker.kind === 'underWay' && blocker.doing === 'moving' ? vms : [],
+    ),
+  );
+  return down.every((vm) => moving.has(vm.id) || keepsMemory(vm));
+};
+
+const outlookOf = (down: readonly Vm[], { causes }: Outage, state: DatacenterState): string => {
+  const { it, is } = verbsFor(down.length, {});
+  const all = down.length === 1 ? 'It' : 'They';
+  if (areMoving(down, state)) {
+    const isKept = causes.some(({ fault }) => fault === 'guestHang' || fault === 'appCrash');
+    const doing = down.some(({ phase }) => phase.kind === 'saving')
+      ? 'being saved'
+      : 'moving to another node';
+    return `${all} ${is} ${doing}${isKept && down.every(keepsMemory) ? ', which does not cure a fault inside a guest' : ''}.`;
+  }
+  const leftMs = Math.max(...down.map((vm) => recoveryOf(vm, state, state.at)?.leftMs ?? Infinity));
+  if (leftMs < Infinity) return `${all} will be available again in about ${leftText(leftMs)}.`;
+  return areShuttingDown(down)
+    ? 'The shutdown has not finished yet.'
+    : `It is not yet known when ${it} will be available again.`;
+};
+
+const areShuttingDown = (down: readonly Vm[]): boolean =>
+  down.every(({ phase }) => phase.kind === 'running' && phase.guest.kind === 'shuttingDown');
+
+const SHARED_PROCESS =
+  'To end the hang, the cluster terminated a resource monitor that several virtual machines share.';
+
+export const restartLines = (down: readonly Vm[], outage: Outage, state: DatacenterState) => {
+  const { causes, back, wasStopped, hit } = outage;
+  const isFailover =
+    back === 0 &&
+    !wasStopped &&
+    causes.every(({ ids }) => ids.vm === undefined) &&
+    down.every((vm) => isElsewhere(vm, outage, state));
+  const isAlone = down.length === 1 || state.tables.nodes.size === 2;
+  const where = !isFailover ? '' : isAlone ? ' on another node' : ' on other nodes';
+  // The guest kept running.
+  const isApplication = causes.length > 0 && causes.every(({ fault }) => fault === 'appCrash');
+  const of = back > 0 && down.length > 1 ? ` of ${formatCount(hit.length)} affected` : '';
+  const who =
+    down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${of} virtual machines are`;
+  return {
+    effect:
+      isApplication || areShuttingDown(down) || areMoving(down, state)
+        ? `${who} unavailable.`
+        : `${who}${back > 0 ? ' still' : ''} restarting${where}.`,
+    outlook: sentences(
+      stopWarning(state) ||
+        sentences(outlookOf(down, outage, state), outage.quorum, alsoAbsent(wasStopped ? [] : causes, state)),
+      hit.length > 1 && causes.some(({ fault }) => fault === 'resourceHang') && SHARED_PROCESS,
+      frozenText('', state),
+      plannedText(down, false, state),
+    ),
+  };
+};

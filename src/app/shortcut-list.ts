@@ -17,6 +17,7 @@ export const SHORTCUTS: readonly { keys: string; does: string }[] = [
     keys: 'Arrow keys, Home, End, Page Up, Page Down',
     does: 'Move in lists, trees, menus and the time strip',
   },
+  { keys: 'Ctrl+C', does: 'Copy the selected rows of a list' },
   { keys: 'Shift+F10 or the menu key', does: 'Open the context menu of the selection' },
   { keys: 'F1', does: 'Explain the selected term (terms have a dotted underline), or show this list' },
 ];

@@ -6,6 +6,7 @@ const solid = { fill: 'currentColor', stroke: 'none' };
 
 export const iconShapes = {
   close: <path d="M4 4l8 8M12 4l-8 8" />,
+  export: <path d="M8 2v8M5 7l3 3 3-3M2.5 11v2.5h11V11" />,
   host: (
     <>
       <rect x="3.5" y="1.5" width="9" height="13" rx="1" {...soft} />

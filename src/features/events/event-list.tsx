@@ -1,10 +1,12 @@
 /** Events as a grid, newest first, each leading to what it is about. */
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useNameOf, useStore } from '../../store/hooks.tsx';
 import { DataGrid } from '../../ui/grid/data-grid.tsx';
+import { ExportButton } from '../../ui/grid/export-button.tsx';
+import type { GridList } from '../../ui/grid/grid-types.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { SearchBox } from '../../ui/search-box.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -29,6 +31,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
   const store = useStore();
   const nameOf = useNameOf();
   const clock = useClockText();
+  const list = useRef<GridList<Fact>>(null);
   const [query, setQuery] = useState('');
   const [least, setLeast] = useState<LeastLevel>('info');
   const rows = useMemo(() => facts.filter((fact) => passes(fact, least)).toReversed(), [facts, least]);
@@ -47,6 +50,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
           rows={rows}
           columns={columns}
           getRowId={rowId}
+          listRef={list}
           singleSelect
           filterText={query}
           onActivate={open}
@@ -56,6 +60,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
       <div className="events-tools">
         <LevelFilter value={least} onChange={setLeast} />
         <SearchBox value={query} onChange={setQuery} label="Filter events" />
+        <ExportButton list={list} />
         <span className="ui-quiet">
           {formatQuantity(rows.length, 'event')}
           {more && '; older ones are in the Events view'}

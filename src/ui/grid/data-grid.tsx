@@ -1,5 +1,6 @@
 import {
   useId,
+  useImperativeHandle,
   useRef,
   useState,
   type CSSProperties,
@@ -8,6 +9,7 @@ import {
   type MouseEvent,
 } from 'react';
 import { startDragging } from '../dragging.ts';
+import { useListExport } from './export-button.tsx';
 import { widthsBefore } from './grid-columns.ts';
 import { GridEmpty } from './grid-empty.tsx';
 import { GridHeader, headerElementId } from './grid-header.tsx';
@@ -72,6 +74,9 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   });
   useCount(entries, groupBy !== null, props.onCountChange);
 
+  useImperativeHandle(props.listRef, () => ({ ...props, sort }));
+  const { copy } = useListExport();
+
   const moveTo = (index: number, mode: SelectMode) => {
     const target = entries[index];
     if (!target) return;
@@ -135,6 +140,7 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
       moveTo,
       moveToHeader: setHeaderColumn,
       selectAll: setSelection,
+      copy: () => copy({ ...props, sort }, selection.size > 0 ? selection : undefined),
       toggleGroup,
       activate: (row) => props.onActivate?.(row),
       openMenu,

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ReactNode, Ref } from 'react';
 import type { ExplainedWord } from '../explained.tsx';
 import type { MenuPoint } from '../menu.tsx';
 
@@ -84,12 +84,20 @@ export type DataGridProps<Row> = {
   /** What a row is, as in "No job matches". */
   noun?: string;
 
+  /** Gets the list as it is arranged, for `ExportButton`. */
+  listRef?: Ref<GridList<Row>>;
   /** Scrolled to and made current whenever it changes. */
   revealId?: string | null;
   emptyText?: ReactNode;
   /** Called with the number of rows that pass the filter. */
   onCountChange?: (count: number) => void;
 };
+
+/** What is copied or saved of a grid. */
+export type GridList<Row> = Pick<
+  DataGridProps<Row>,
+  'label' | 'rows' | 'columns' | 'getRowId' | 'sort' | 'groupBy' | 'filterText' | 'hiddenColumns'
+>;
 
 /** A line of the grid: a row, or the heading of a group. */
 export type GridEntry<Row> =

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Action } from '../action.ts';
 import { DataGrid } from './data-grid.tsx';
+import { ExportButton } from './export-button.tsx';
 import type { DataGridProps } from './grid-types.ts';
 import { ContextMenu, MenuButton, type MenuPoint } from '../menu.tsx';
 import type { GridMemory } from './use-grid-memory.ts';
@@ -47,6 +48,7 @@ export function PersistentGrid<Row extends object>(props: PersistentGridProps<Ro
         hiddenColumns={memory.hidden}
         pinnedColumns={memory.pinned}
         onColumnsShown={memory.setShown}
+        listRef={memory.listRef}
         sort={memory.sort}
         onSortChange={memory.setSort}
         columnSizing={memory.sizing}
@@ -65,9 +67,14 @@ export function PersistentGrid<Row extends object>(props: PersistentGridProps<Ro
   );
 }
 
-/** The same choice of columns as the header's context menu, for the pane's title. */
-export function ColumnsButton<Row>({ memory }: { memory: GridMemory<Row> }) {
-  return <MenuButton label="Columns" icon="columns" actions={memory.columnActions} />;
+/** For the title of the pane: the same choice of columns as in the context menu of the header, and the export of the list. */
+export function ColumnsButton<Row extends object>({ memory }: { memory: GridMemory<Row> }) {
+  return (
+    <>
+      <MenuButton label="Columns" icon="columns" actions={memory.columnActions} />
+      <ExportButton list={memory.listRef} />
+    </>
+  );
 }
 
 export function GroupButton<Row>({ memory }: { memory: GridMemory<Row> }) {

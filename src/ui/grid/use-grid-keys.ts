@@ -16,6 +16,7 @@ export type GridKeys<Row> = {
   moveTo: (index: number, mode: SelectMode) => void;
   moveToHeader: (column: number | null) => void;
   selectAll: (ids: ReadonlySet<string>) => void;
+  copy: () => void;
   toggleGroup: (id: string) => void;
   activate: (row: Row) => void;
   openMenu: (index: number) => void;
@@ -46,6 +47,10 @@ function handleRowKey<Row>(event: KeyboardEvent, keys: GridKeys<Row>): boolean {
   }
   if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'a') {
     if (!keys.singleSelect) keys.selectAll(rowIds(entries));
+    return true;
+  }
+  if ((event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'c') {
+    keys.copy();
     return true;
   }
   if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {

@@ -1,7 +1,7 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState, type RefObject } from 'react';
 import type { Action } from '../action.ts';
 import { useIsColumn } from '../column.ts';
-import type { GridColumn, GridSizing, GridSort } from './grid-types.ts';
+import type { GridColumn, GridList, GridSizing, GridSort } from './grid-types.ts';
 import { useStored } from '../stored.ts';
 
 type Kept = {
@@ -19,6 +19,7 @@ export type GridMemory<Row> = Kept & {
   setSizing: (sizing: GridSizing) => void;
   /** The grid reports which columns it has room for. */
   setShown: (ids: readonly string[]) => void;
+  listRef: RefObject<GridList<Row> | null>;
   columnActions: readonly Action[];
   groupActions: readonly Action[];
 };
@@ -37,6 +38,7 @@ export function useGridMemory<Row>(
   const untouched: Kept = { hidden, sort: null, sizing: {}, groupBy };
   const [kept, keep] = useStored(`failover-lab.grid.${name}`, untouched, isKept);
   const [shown, setShown] = useState<readonly string[]>([]);
+  const listRef = useRef<GridList<Row>>(null);
   const toggle = (id: string) =>
     keep(
       shown.includes(id)
@@ -67,6 +69,7 @@ export function useGridMemory<Row>(
     setSort: (sort) => keep({ ...kept, sort }),
     setSizing: (sizing) => keep({ ...kept, sizing }),
     setShown,
+    listRef,
     columnActions: [
       ...shortened(columns.map(columnAction)),
       {

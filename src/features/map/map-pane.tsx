@@ -1,6 +1,7 @@
 /** The Map below its band: the votes and tools, the picture, and the layers below it. */
 import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import { formatQuantity } from '../../format/format.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { DetailsLine } from './details-line.tsx';
@@ -36,9 +37,13 @@ export function MapPane({
   const { ref, pane } = usePane();
   const [isFull, setFull] = useFullScreen();
   const storage = places.flatMap(storageIn);
+  const needsNetworks = useDatacenter(({ tables }) =>
+    [...tables.clusters.values()].some(({ networkTroubles }) => networkTroubles.length > 0),
+  );
   const { layers, actions } = useLayers({
     heat,
     hasRoomForDisks: pane !== null && !heat && hasRoomForDisks(places, pane),
+    needsNetworks,
     needsDisks: selected !== null && storage.includes(selected),
   });
   return (

@@ -22,14 +22,16 @@ type LayersInput = {
   hasRoomForDisks: boolean;
   /** A disk or an array is selected, which would otherwise not be seen. */
   needsDisks: boolean;
+  /** A cluster network is down or cut, which is what the user wants to see. */
+  needsNetworks: boolean;
 };
 
-export const useLayers = ({ heat, hasRoomForDisks, needsDisks }: LayersInput) => {
+export const useLayers = ({ heat, hasRoomForDisks, needsDisks, needsNetworks }: LayersInput) => {
   const [chosen, choose] = useStored<Partial<Layers>>('map.layers', {}, isChoice);
   const isLow = useMedia('(max-height: 559px)');
   const isHigh = useMedia('(min-height: 900px)');
   const layers: Layers = {
-    networks: false,
+    networks: needsNetworks,
     times: isHigh,
     details: !isLow,
     ...chosen,

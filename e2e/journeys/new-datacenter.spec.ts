@@ -62,7 +62,7 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
 
   await test.step('it can be changed', async () => {
     await lab.choose('File', /^Change this datacenter/);
-    await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys');
+    await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys (2)');
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   });

@@ -3,6 +3,7 @@ import { lineOfMistake } from '../domain/json/mistake.ts';
 import { plainJson } from '../domain/json/plain.ts';
 import type { Place, ReadText } from '../domain/new-datacenter/reading.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
+import { planned } from '../domain/new-datacenter/machines.ts';
 import {
   FIRST_VALUES,
   HOSTS,
@@ -23,12 +24,28 @@ import { fieldOf } from './problems.ts';
 const among = <T>(options: readonly T[], value: unknown, otherwise: T): T =>
   options.find((option) => option === value) ?? otherwise;
 
+/** Where the virtual machines of a file differ from those that the form would make, in the same order. */
+const ownValues = (vms: Scenario['vms'], machines: FormValues['machines']): FormValues['own'] =>
+  Object.fromEntries(
+    planned({ machines, own: {} }).flatMap((usual, i) => {
+      const others = (['name', 'ramMB', 'vcpus', 'diskMB'] as const).filter(
+        (field) => vms[i][field] !== usual[field],
+      );
+      return others.length === 0
+        ? []
+        : [[usual.usualName, Object.fromEntries(others.map((field) => [field, vms[i][field]]))]];
+    }),
+  );
+
 /** The values of the form that come closest to this datacenter. */
 const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormValues => {
   const [host] = hosts;
   const [least, most] = HOSTS;
   const kinds = Object.keys(STORAGE) as StorageKind[];
   const counted = ROLE_KEYS.map((role) => [role, vms.filter(({ app }) => app === role).length] as const);
+  const machines = Object.fromEntries(
+    counted.map(([role, count]) => [role, Math.min(MOST_OF_A_ROLE, count)]),
+  ) as FormValues['machines'];
   return {
     name,
     hosts: Math.min(most, Math.max(least, hosts.length)),
@@ -39,9 +56,8 @@ const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormVa
     storage: kinds.find((kind) => STORAGE[kind].fabric === host.fabric) ?? FIRST_VALUES.storage,
     volumes: arrays.some(({ luns }) => luns.some(({ kind }) => kind === 'csv')) ? 'csv' : 'luns',
     quorum: clusters[0]?.quorumModel ?? FIRST_VALUES.quorum,
-    machines: Object.fromEntries(
-      counted.map(([role, count]) => [role, Math.min(MOST_OF_A_ROLE, count)]),
-    ) as FormValues['machines'],
+    machines,
+    own: ownValues(vms, machines),
   };
 };
 

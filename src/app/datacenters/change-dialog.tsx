@@ -7,7 +7,7 @@ type Props = Omit<ComponentProps<typeof NewDatacenterDialog>, 'file'> & { files:
 
 /** The datacenter that is open, as a file that can be changed and opened as another one. */
 export function ChangeDialog({ files, ...props }: Props) {
-  const [file] = useState(() => files().then((its) => its.file()));
+  const [file] = useState(() => files().then((its) => its.changedFile()));
   // A component that suspends before it is first shown loses its state, and would ask for the file again and again.
   return (
     <Suspense fallback={<HoldInput kind="dialog" />}>

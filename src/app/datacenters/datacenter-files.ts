@@ -2,6 +2,7 @@
 import { download } from '../../ui/download.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
+import { nextVersion } from './version-name.ts';
 import type { NoLink, Period } from '../../domain/report.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { FileQuestion } from '../../runs/files/answer.ts';
@@ -22,8 +23,8 @@ export type Found = Extract<ReadFile, { ok: true }>;
 export type DatacenterFiles = {
   /** Downloads the open datacenter as a file. */
   download: () => Promise<void>;
-  /** The datacenter file that the open datacenter started with. */
-  file: () => Promise<object>;
+  /** The datacenter file that the open datacenter started with, under a name that tells a changed version from it. */
+  changedFile: () => Promise<object>;
   /** A link that opens the datacenter in any browser or replays a period of it, or the reason why none can. */
   link: (replay?: Period) => Promise<string | NoLink>;
   /** Whether the open datacenter started as one that the app can always open again. */
@@ -81,7 +82,14 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       const saved = await savedOf({ withState: true });
       download(saved.scenario.name, await write(saved));
     },
-    file: async () => (await import('../../scenario/to-file.ts')).toFile(await openScenario()),
+    changedFile: async () => {
+      const [scenario, kept] = await Promise.all([openScenario(), mine.list().catch(() => [])]);
+      const name = nextVersion(
+        scenario.name,
+        kept.map((one) => one.name),
+      );
+      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name });
+    },
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
     link: async (replay) => {
       const view = replay && { branch: store.getState().branch, asOf: replay.to };
@@ -99,7 +107,12 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     openAtEnd,
     openFile: async (bytes, keep) => {
       const read = await askFiles({ type: 'read', bytes });
-      if (read.ok) return open(read, keep);
+      if (read.ok) {
+        const opened = await open(read, keep);
+        // The user looks for it in My datacenters. If it cannot be stored, the next replacement says so.
+        if (opened.ok && keep) await mine.keepOpen().catch(() => {});
+        return opened;
+      }
       const [{ field, reason, next }] = read.problems;
       return { ok: false, message: `${field === '' ? '' : `${field}: `}${reason} ${next}` };
     },

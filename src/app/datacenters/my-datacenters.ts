@@ -73,9 +73,13 @@ export class MyDatacenters {
     );
   }
 
+  /** Gives the open datacenter its entry now, instead of when another one replaces it. */
+  async keepOpen(): Promise<void> {
+    valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
+  }
+
   async duplicate({ id }: Kept): Promise<void> {
-    if ((await this.#open())?.id === id)
-      valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
+    if ((await this.#open())?.id === id) await this.keepOpen();
     const { entry, bytes } = await this.#entry(id);
     const { name, keptAt, state, work } = entry;
     await this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);

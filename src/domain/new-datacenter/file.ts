@@ -71,7 +71,7 @@ const volumeCount = (machines: readonly Machine[]): number =>
 const lunsOf = ({ volumes }: FormValues, machines: readonly Machine[]) => {
   if (volumes === 'luns') {
     const luns = machines.map((machine) => ({
-      name: machine.name.replace('VM', 'LUN'),
+      name: machine.usualName.replace('VM', 'LUN'),
       sizeMB: lunMB(machine),
     }));
     return { luns, used: luns.map(({ name }) => name) };

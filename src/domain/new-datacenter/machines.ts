@@ -5,6 +5,8 @@ import { ROLE_KEYS, ROLES, type FormValues, type Role, type RoleKey } from './va
 
 export type Machine = Role & {
   name: string;
+  /** The name that it has unless the user gives it another. */
+  usualName: string;
   app: RoleKey;
   /** Place of its host. */
   on: number;
@@ -42,13 +44,13 @@ const emptyHosts = ({ hosts, memoryGB, processors, os }: FormValues): Host[] =>
     roles: new Map(),
   }));
 
-const planned = ({ machines }: FormValues): Planned[] =>
+/** In the order of their roles. */
+export const planned = ({ machines, own }: Pick<FormValues, 'machines' | 'own'>): Planned[] =>
   ROLE_KEYS.flatMap((app) =>
-    Array.from({ length: machines[app] }, (_, i) => ({
-      ...ROLES[app],
-      app,
-      name: `VM-${ROLES[app].short}${twoDigits(i)}`,
-    })),
+    Array.from({ length: machines[app] }, (_, i) => {
+      const usualName = `VM-${ROLES[app].short}${twoDigits(i)}`;
+      return { ...ROLES[app], app, usualName, name: usualName, ...own[usualName] };
+    }),
   );
 
 /** In the order of their roles. The largest are placed first, because they find room least easily. */
@@ -61,11 +63,11 @@ export const machinesOf = (values: FormValues): Machine[] => {
     if (first === undefined) continue;
     const best = others.reduce((a, b) => (isBetter(b, a, machine) ? b : a), first);
     take(best, machine);
-    places.set(machine.name, hosts.indexOf(best));
+    places.set(machine.usualName, hosts.indexOf(best));
   }
   return all.map((machine, i) => ({
     ...machine,
-    on: places.get(machine.name) ?? i % values.hosts,
-    runs: places.has(machine.name),
+    on: places.get(machine.usualName) ?? i % values.hosts,
+    runs: places.has(machine.usualName),
   }));
 };

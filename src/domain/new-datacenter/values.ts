@@ -116,6 +116,9 @@ export const ROLE_KEYS = Object.keys(ROLES) as RoleKey[];
 /** Of one role: their numbers have two digits. */
 export const MOST_OF_A_ROLE = 99;
 
+/** What the user can change of a single virtual machine. */
+export type OwnValues = Pick<Role, 'ramMB' | 'vcpus' | 'diskMB'> & { name: string };
+
 export type FormValues = {
   name: string;
   hosts: number;
@@ -128,6 +131,8 @@ export type FormValues = {
   quorum: QuorumModel;
   /** How many virtual machines of each role. */
   machines: Record<RoleKey, number>;
+  /** By the usual name of a virtual machine: where it differs from its role. */
+  own: Record<string, Partial<OwnValues>>;
 };
 
 /** An even number of nodes can split into halves, and only a witness breaks the tie. */
@@ -146,6 +151,7 @@ export const FIRST_VALUES: FormValues = {
   volumes: 'luns',
   quorum: 'NM',
   machines: { ...none, 'domain-controller': 2, 'file-server': 1, 'web-aspnet': 2, 'sql-server': 1 },
+  own: {},
 };
 
 /**

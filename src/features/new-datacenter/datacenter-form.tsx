@@ -23,7 +23,7 @@ import { Choice, Count, Section } from './fields.tsx';
 type FormProps = {
   values: FormValues;
   onChange: (change: Partial<FormValues>) => void;
-  /** The next step where the datacenter cannot be opened. Only its name can be wrong. */
+  /** The next step where the datacenter cannot be opened. */
   problem: string | null;
   /** The dialog has just opened: the name is chosen, so that typing replaces it. */
   first: boolean;

@@ -55,6 +55,29 @@ describe('the dialog for a new datacenter', () => {
     expect(await screen.findByRole('button', { name: 'Open Branch' })).toBeTruthy();
   });
 
+  it('given a machine with its own name and size, then the file has them, and the form can show that file', async () => {
+    opened();
+    openTab('Virtual machines');
+    fireEvent.change(screen.getByRole('textbox', { name: 'Name of VM-SQL01' }), { target: { value: 'ERP' } });
+    fireEvent.change(await choice('Memory of VM-SQL01'), { target: { value: '8192' } });
+    openTab('File');
+    const text = editor().value;
+    expect((JSON.parse(text) as { vms: object[] }).vms.at(-1)).toMatchObject({ name: 'ERP', ramMB: 8_192 });
+    expect(readFormText(text)).toMatchObject({
+      values: { own: { 'VM-SQL01': { name: 'ERP', ramMB: 8_192 } } },
+    });
+  });
+
+  it('given a name that another machine has, then its field says so, and nothing can be opened', async () => {
+    opened();
+    openTab('Virtual machines');
+    const name = screen.getByRole('textbox', { name: 'Name of VM-SQL01' });
+    fireEvent.change(name, { target: { value: 'VM-DC01' } });
+    await within(name.closest('tr')!).findByText(/VM-DC01/);
+    expect(name.getAttribute('aria-invalid')).toBe('true');
+    expect(screen.getByRole<HTMLButtonElement>('button', { name: /^Open/ }).disabled).toBe(true);
+  });
+
   it('given a datacenter that the form cannot show, when it is changed, then its file is shown', async () => {
     opened(JSON.parse(readFileSync('public/datacenters/two-node.json', 'utf8')) as object);
     expect(await screen.findByRole('textbox', { name: 'Datacenter file' })).toBeTruthy();

@@ -7,6 +7,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import { DatacenterForm } from './datacenter-form.tsx';
 import { FileEditor } from './file-editor.tsx';
+import { MachineTable } from './machine-table.tsx';
 import { Preview } from './preview.tsx';
 import { useDraft, type Draft, type TextReader } from './use-draft.ts';
 import './new-datacenter.css';
@@ -19,6 +20,9 @@ type NewDatacenterProps = {
   /** Content of the datacenter file to begin with; left out: a small datacenter. */
   file?: object;
 };
+
+const IN_THE_CONSOLE =
+  'To add a single virtual machine or host, you need no file: choose New virtual machine or Add host in the Actions pane.';
 
 export function NewDatacenterDialog({ onClose, readText, openFile, file }: NewDatacenterProps) {
   const draft = useDraft(readText, file);
@@ -39,6 +43,9 @@ export function NewDatacenterDialog({ onClose, readText, openFile, file }: NewDa
       buttons={<Buttons draft={draft} openFile={openFile} onClose={onClose} />}
     >
       <div className="draft">
+        {onlyFile && chosen !== 'form' && chosen !== 'machines' && (
+          <p className="draft-hint ui-muted">{IN_THE_CONSOLE}</p>
+        )}
         <Tabs
           label="New datacenter"
           value={chosen ?? (onlyFile ? 'file' : 'form')}
@@ -48,6 +55,16 @@ export function NewDatacenterDialog({ onClose, readText, openFile, file }: NewDa
               id: 'form',
               title: 'Form',
               content: () => <FormTab draft={draft} first={chosen === null} toFile={() => setTab('file')} />,
+            },
+            {
+              id: 'machines',
+              title: 'Virtual machines',
+              content: () =>
+                draft.values === null ? (
+                  <NotInForm draft={draft} toFile={() => setTab('file')} />
+                ) : (
+                  <MachineTable values={draft.values} problems={problemsOf(draft)} onChange={draft.change} />
+                ),
             },
             {
               id: 'file',
@@ -61,15 +78,19 @@ export function NewDatacenterDialog({ onClose, readText, openFile, file }: NewDa
   );
 }
 
+const problemsOf = ({ read }: Draft) => (read?.ok === false ? read.problems : []);
+
 type FormTabProps = { draft: Draft; first: boolean; toFile: () => void };
 
 function FormTab({ draft, first, toFile }: FormTabProps) {
-  const { values, read } = draft;
+  const { values } = draft;
   if (values === null) return <NotInForm draft={draft} toFile={toFile} />;
-  const [problem] = read?.ok === false ? read.problems : [];
+  const [problem] = problemsOf(draft);
+  const next =
+    problem && (problem.field === 'name' ? problem.next : 'Correct the error on the Virtual machines tab.');
   return (
     <div className="draft-columns">
-      <DatacenterForm values={values} onChange={draft.change} problem={problem?.next ?? null} first={first} />
+      <DatacenterForm values={values} onChange={draft.change} problem={next ?? null} first={first} />
       <Preview values={values} />
     </div>
   );

@@ -1,0 +1,96 @@
+/** The name and the size of each virtual machine of a new datacenter. */
+import { APPS } from '../../domain/guests.ts';
+import { planned } from '../../domain/new-datacenter/machines.ts';
+import type { PlacedProblem } from '../../domain/new-datacenter/reading.ts';
+import type { FormValues, OwnValues } from '../../domain/new-datacenter/values.ts';
+import { formatMB } from '../../format/format.ts';
+import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+
+type Props = {
+  values: FormValues;
+  problems: readonly PlacedProblem[];
+  onChange: (change: Partial<FormValues>) => void;
+};
+type Row = ReturnType<typeof planned>[number] & { problem: PlacedProblem | undefined };
+
+const GB = 1_024;
+const SIZES = {
+  ramMB: {
+    title: 'Memory',
+    text: formatMB,
+    options: [0.5, 1, 2, 3, 4, 6, 8, 12, 16, 24, 32].map((n) => n * GB),
+  },
+  vcpus: { title: 'Processors', text: String, options: [1, 2, 4] },
+  diskMB: { title: 'Disk', text: formatMB, options: [20, 40, 60, 100, 200, 300, 500].map((n) => n * GB) },
+};
+
+export function MachineTable({ values, problems, onChange }: Props) {
+  const change = ({ usualName }: Row, own: Partial<OwnValues>) =>
+    onChange({ own: { ...values.own, [usualName]: { ...values.own[usualName], ...own } } });
+  const sizeColumn = (field: keyof typeof SIZES): TableColumn<Row> => {
+    const { title, text, options } = SIZES[field];
+    return {
+      title,
+      cell: (row) => (
+        <select
+          aria-label={`${title} of ${row.usualName}`}
+          value={row[field]}
+          onChange={(event) => change(row, { [field]: Number(event.target.value) })}
+        >
+          {[...new Set([...options, row[field]])]
+            .sort((a, b) => a - b)
+            .map((size) => (
+              <option key={size} value={size}>
+                {text(size)}
+              </option>
+            ))}
+        </select>
+      ),
+    };
+  };
+  const columns: TableColumn<Row>[] = [
+    { title: 'Role', cell: ({ app }) => APPS[app].label },
+    { title: 'Name', cell: (row) => <Name row={row} onName={(name) => change(row, { name })} /> },
+    ...(['ramMB', 'vcpus', 'diskMB'] as const).map(sizeColumn),
+  ];
+  const rows = planned(values).map((machine, i) => ({
+    ...machine,
+    problem: problems.find(({ field }) => field.startsWith(`vms[${i}]`)),
+  }));
+  const other = problems.find(({ field }) => field !== 'name' && !field.startsWith('vms['));
+  return (
+    <div className="draft-table">
+      <p role="status" className="draft-problem">
+        {other && `${other.reason} ${other.next}`}
+      </p>
+      <PlainTable
+        title="Names and sizes"
+        rows={rows}
+        columns={columns}
+        rowId={({ usualName }) => usualName}
+        emptyText="Choose how many virtual machines of each role you need on the Form tab."
+      />
+    </div>
+  );
+}
+
+function Name({ row: { name, usualName, problem }, onName }: { row: Row; onName: (name: string) => void }) {
+  const id = `draft-problem-${usualName}`;
+  return (
+    <>
+      <input
+        type="text"
+        aria-label={`Name of ${usualName}`}
+        autoComplete="off"
+        spellCheck={false}
+        aria-invalid={problem?.field.endsWith('.name') ?? false}
+        aria-describedby={id}
+        value={name}
+        onChange={(event) => onName(event.target.value)}
+      />
+      <span id={id} className="draft-problem">
+        {problem && `${problem.reason} ${problem.next}`}
+      </span>
+    </>
+  );
+}

@@ -65,6 +65,15 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   memory: { path: '/virtual-machines/vm:1/memory' },
   resetVm: { path: '/virtual-machines/vm:1/reset', ...empty },
   deleteVm: { path: '/virtual-machines/vm:6/delete', ...empty },
+  removeHighAvailability: { path: '/virtual-machines/vm:6/remove-high-availability', ...empty },
+  makeHighlyAvailable: {
+    path: '/virtual-machines/vm:6/make-highly-available',
+    ...empty,
+    before: [
+      ['POST /hosts/host:2/resume-node', {}, 0],
+      ['POST /virtual-machines/vm:6/remove-high-availability', {}, 0],
+    ],
+  },
   pauseNode: { path: '/hosts/host:3/pause-node', ...empty },
   resumeNode: { path: '/hosts/host:2/resume-node', ...empty },
   stopClusterService: { path: '/hosts/host:3/stop-cluster-service', ...empty },

@@ -22,6 +22,8 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   discardSavedState: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/discard-saved-state {}'],
   resetVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/reset {}'],
   deleteVm: [{ vm: 'vm:1', keepLuns: true }, 'POST /virtual-machines/vm:1/delete {"keepLuns":true}'],
+  makeHighlyAvailable: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/make-highly-available {}'],
+  removeHighAvailability: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/remove-high-availability {}'],
   createCheckpoint: [
     { vm: 'vm:1', checkpoint: 'Before SP1', description: '' },
     'POST /virtual-machines/vm:1/create-checkpoint {"checkpoint":"Before SP1","description":""}',

@@ -3,6 +3,14 @@ import { vmId } from './ids.ts';
 import { z } from './schema.ts';
 
 export const LIFECYCLE_DETAILS = {
+  makeHighlyAvailable: {
+    summary:
+      'Make highly available: the virtual machine must be stopped or saved. It and its LUNs join the cluster of its host, with all virtual machines on those LUNs',
+  },
+  removeHighAvailability: {
+    summary:
+      'Remove high availability: the virtual machine must be stopped or saved. It and its LUNs stay on their present node, with all virtual machines on those LUNs',
+  },
   deleteVm: {
     summary:
       'Delete virtual machine: it must be stopped or saved. Its disks and checkpoints are deleted, and so is each LUN that nothing else uses',

@@ -20,6 +20,15 @@ export const usersOf = (world: ReadWorld, lun: LunId): VmId[] => [
   ...mountedUnder(world, lun).flatMap((child) => usersOf(world, child)),
 ];
 
+/** A virtual machine and all that must have the same owner, because they share a plain LUN with it or with each other. */
+export const companionsOf = (world: ReadWorld, vm: VmId): VmId[] => {
+  const found = new Set([vm]);
+  for (const one of found)
+    for (const lun of lunsNeededBy(world, one))
+      if (world.luns[lun].kind === 'plain') for (const other of usersOf(world, lun)) found.add(other);
+  return [...found];
+};
+
 /** The plain LUNs that no virtual machine needs besides these. A shared volume belongs to its cluster. */
 export const lunsOwnedBy = (world: ReadWorld, vms: readonly VmId[]): LunId[] => {
   const own = new Set(vms);

@@ -11,17 +11,19 @@ import { shift } from '../kernel/series.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
 import { stateFileMB } from './memory.ts';
-import { lunsOwnedBy, storedOnMB } from './own-luns.ts';
+import { lunsNeededBy, lunsOwnedBy, storedOnMB, usersOf } from './own-luns.ts';
 import { stateClass } from './virtual-machine.ts';
 import { dropWork } from './vm-files.ts';
 
-/** Removes the resources of a virtual machine and of the disks that only it needs. Its group goes with its last one. */
+/** Removes the resources of a virtual machine and of the disks that no other clustered one needs. Its group goes with its last one. */
 export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { world } = ctx;
   const vm = ctx.edit('vms', id);
   if (vm.group === null) return;
   const group = ctx.edit('groups', vm.group);
-  const owned = lunsOwnedBy(world, [id]);
+  const owned = lunsNeededBy(world, id).filter((lun) =>
+    usersOf(world, lun).every((user) => user === id || world.vms[user].group === null),
+  );
   const goes = (it: ResourceId) =>
     world.resources[it].vm === id || owned.some((lun) => lun === world.resources[it].lun);
   const gone = group.resources.filter(goes);

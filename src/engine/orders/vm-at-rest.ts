@@ -1,6 +1,7 @@
 /** What must hold before the cluster resources of a virtual machine can be added or removed. */
 import { jobLabel } from '../../domain/actions.ts';
 import type { JobId, VmId } from '../../domain/ids.ts';
+import { isCorrupt } from '../cluster/configuration.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { isDecided } from './evict.ts';
@@ -31,3 +32,8 @@ export const isAtRest = (world: ReadWorld, id: VmId): Check => {
     isDecided(world, world.groups[group].cluster, 'vm')
   );
 };
+
+export const isReadable = (world: ReadWorld, id: VmId): Check =>
+  isCorrupt(world, 'vmConfigCorrupt', id)
+    ? refuse('vm-configuration-corrupt', 'vm', { vm: world.vms[id].name })
+    : null;

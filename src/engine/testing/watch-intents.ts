@@ -61,6 +61,12 @@ export const watchIntents = (world: World): Intents => {
             if (vm.resource !== null && clusterOf(vm) === ids.cluster)
               stopped[world.resources[vm.resource]!.wanted ? 'delete' : 'add'](vm.id);
         if (kind === 'vmSavedForMaintenance') stopped.add(ids.vm!);
+        // It joins its cluster Offline, unless the same job starts it.
+        if (kind === 'vmMadeHighlyAvailable') {
+          waiting.delete(ids.vm!);
+          const resource = world.vms[ids.vm!]?.resource;
+          stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
+        }
         if (kind === 'clusterDown') down.add(ids.cluster);
         // Beside a membership that has quorum a forced one starts nothing.
         if (kind === 'clusterFormed' || (kind === 'clusterForced' && down.has(ids.cluster))) {

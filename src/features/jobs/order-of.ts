@@ -19,6 +19,8 @@ export const orderOf = ({ kind, vm, group, host, target }: Job): ScriptOrder | n
     case 'resumeVm':
     case 'resetVm':
     case 'discardSavedState':
+    case 'makeHighlyAvailable':
+    case 'removeHighAvailability':
       return vm && { name: kind, args: { vm } };
     case 'pauseNode':
     case 'resumeNode':

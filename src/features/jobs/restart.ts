@@ -10,6 +10,7 @@ import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import { shownState } from '../../store/node-state.ts';
 import { obstacles } from '../../store/vm-obstacles.ts';
+import { VM_ORDER_NAMES } from '../../store/vm-orders.ts';
 
 export type Restart =
   | { kind: 'ready'; start: (order: Order) => Promise<boolean> }
@@ -20,7 +21,7 @@ export type Restart =
   | { kind: 'impossible'; why: string };
 
 const MIGRATIONS = ['quickMigrate', 'liveMigrate'] as const;
-const ON_VM = plainActions('vm');
+const ON_VM = VM_ORDER_NAMES.filter((name) => name !== 'quickMigrate' && name !== 'liveMigrate');
 const ON_HOST = [
   'pauseNode',
   'resumeNode',

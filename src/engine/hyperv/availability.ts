@@ -1,0 +1,93 @@
+/**
+ * Makes virtual machines highly available, and takes that back (R-532, R-533). They must be off or saved. Those that share a
+ * plain LUN change together, because a LUN has one owner.
+ */
+import type { CauseId, GroupId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
+import type { Given } from '../../domain/records/given.ts';
+import type { Resource } from '../../domain/records/groups.ts';
+import { writeDatabase } from '../cluster/database.ts';
+import { presentLun } from '../cluster/presentation.ts';
+import type { Ctx } from '../kernel/context.ts';
+import { newGroup, newResource } from '../records/groups.ts';
+import { companionsOf, lunsOwnedBy } from './own-luns.ts';
+import { leaveCluster } from './removal.ts';
+import { keeperOf } from './vm-files.ts';
+
+const openGroup = (ctx: Ctx, vm: VmId, because: CauseId): GroupId => {
+  const { name, lastHost } = ctx.world.vms[vm];
+  const { cluster, node } = ctx.world.hosts[lastHost];
+  const id: GroupId = `group:${ctx.newNumber('group')}`;
+  ctx.add('groups', newGroup({ id, cluster: cluster!, kind: 'vm', name, owner: node, because }));
+  ctx.edit('clusters', cluster!).groups.push(id);
+  return id;
+};
+
+const addResource = (ctx: Ctx, given: Given<Omit<Resource, 'id'>, 'group' | 'type' | 'name'>): ResourceId => {
+  const id: ResourceId = `resource:${ctx.newNumber('resource')}`;
+  ctx.add('resources', newResource({ ...given, id, since: ctx.world.now }));
+  const group = ctx.edit('groups', given.group);
+  group.resources = [...group.resources, id];
+  return id;
+};
+
+/** The disk resource of a LUN in a group, which is added if it is missing. A disk in a folder needs the disk with the folder. */
+const diskFor = (ctx: Ctx, group: GroupId, lun: LunId, cause: CauseId): ResourceId => {
+  const { world } = ctx;
+  const find = () => world.groups[group].resources.find((id) => world.resources[id].lun === lun);
+  if (find() !== undefined) return find()!;
+  const { mountedUnder } = world.luns[lun];
+  const dependsOn = mountedUnder === null ? [] : [diskFor(ctx, group, mountedUnder, cause)];
+  presentLun(ctx, lun, { cluster: world.groups[group].cluster }, cause, group);
+  ctx.edit('resources', find()!).dependsOn = dependsOn;
+  return find()!;
+};
+
+/** The same resources as a virtual machine from a file has (R-632). It stays Offline until somebody starts it. */
+const addResources = (ctx: Ctx, id: VmId, group: GroupId, because: CauseId): void => {
+  const { world } = ctx;
+  const vm = ctx.edit('vms', id);
+  const plain = vm.luns.filter((lun) => world.luns[lun].kind === 'plain');
+  const disks = plain.map((lun) => diskFor(ctx, group, lun, because));
+  const home = plain[0] === vm.luns[0] ? [disks[0]] : [];
+  const configuration = addResource(ctx, {
+    group,
+    type: 'Virtual Machine Configuration',
+    name: `Configuration ${vm.name}`,
+    state: home.every((disk) => world.resources[disk].state === 'Online') ? 'Online' : 'Offline',
+    vm: id,
+    dependsOn: home,
+    because,
+  });
+  const dependsOn = [configuration, ...disks];
+  const type = 'Virtual Machine';
+  vm.resource = addResource(ctx, { group, type, name: vm.name, vm: id, dependsOn, wanted: false, because });
+  vm.group = group;
+  vm.lastFact = because;
+};
+
+/** Gives a virtual machine a group in the cluster of its host, which must be running. Returns the event. */
+export const joinCluster = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const { world } = ctx;
+  const cluster = world.hosts[world.vms[id].lastHost].cluster!;
+  const all = companionsOf(world, id);
+  const joining = all.filter((vm) => world.vms[vm].group === null);
+  const told = joining.map((vm) => ctx.tell('vmMadeHighlyAvailable', { vm, cluster }, { cause }));
+  const group = all.map((vm) => world.vms[vm].group).find((it) => it !== null) ?? openGroup(ctx, id, told[0]);
+  joining.forEach((vm, i) => addResources(ctx, vm, group, told[i]));
+  writeDatabase(ctx, cluster, told[0]);
+  return told[0];
+};
+
+/** Leaves a virtual machine and its plain LUNs to the node that owns its group. Returns the event. */
+export const becomeStandalone = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
+  const host = keeperOf(ctx.world, id)!;
+  const all = companionsOf(ctx.world, id);
+  const [told] = all.map((vm) => {
+    const fact = ctx.tell('vmMadeStandalone', { vm, host }, { cause });
+    leaveCluster(ctx, vm, fact);
+    Object.assign(ctx.edit('vms', vm), { lastHost: host, lastFact: fact });
+    return fact;
+  });
+  for (const lun of lunsOwnedBy(ctx.world, all)) presentLun(ctx, lun, { host }, told);
+  return told;
+};

@@ -71,10 +71,11 @@ export class Lab {
   }
 
   async show(view: ViewTitle): Promise<void> {
-    await this.page
-      .getByRole('navigation', { name: 'Navigation' })
-      .getByRole('link', { name: view, exact: true })
-      .click();
+    const link = (bar: string, name: string) =>
+      this.page.getByRole('navigation', { name: bar }).getByRole('link', { name, exact: true });
+    const isTab = ['Jobs', 'Events', 'Outages'].includes(view);
+    await link('Navigation', isTab ? 'Jobs and Events' : view).click();
+    if (isTab && view !== 'Jobs') await link('Related views', view).click();
     await this.page.getByRole('heading', { level: 2, name: view, exact: true }).waitFor();
   }
 

@@ -14,7 +14,7 @@ import { ToolButton } from '../ui/tool-button.tsx';
 import { Tree, type TreeItem } from '../ui/tree.tsx';
 import type { ViewName } from '../ui/view-props.ts';
 import { clusterStatus } from './cluster-notes.ts';
-import { VIEWS, type Place } from './routing.ts';
+import { BAR, type Place } from './routing.ts';
 
 export const EVERYTHING = 'all';
 const SHAPES: Record<HostRow['status'], Status> = {
@@ -139,14 +139,14 @@ export function Navigation({ isFolded, onToggle, ...tree }: NavigationProps) {
       )}
       {!isFolded && <HostTree {...tree} />}
       <ul className="app-views" aria-label="Views">
-        {VIEWS.map(({ name, title, key, icon }) => (
+        {BAR.map(({ name, title, key, icon, views }) => (
           <li key={name}>
             <a
               href={`#/${name}`}
               title={isFolded ? title : undefined}
-              aria-current={name === view ? 'page' : undefined}
+              aria-current={views.includes(view) ? 'page' : undefined}
               aria-keyshortcuts={`Alt+${key}`}
-              className={name === view ? 'app-view-link ui-selected' : 'app-view-link'}
+              className={views.includes(view) ? 'app-view-link ui-selected' : 'app-view-link'}
             >
               <Icon name={icon} className="ui-muted" />
               <span className={isFolded ? 'ui-visually-hidden' : undefined}>{title}</span>

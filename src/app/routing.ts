@@ -15,6 +15,22 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'outages', title: 'Outages', key: '9', icon: 'clock' },
 ];
 
+/** These share one entry of the view bar, which has room for nine. */
+const HISTORY: readonly ViewName[] = ['jobs', 'events', 'outages'];
+
+export const BAR = VIEWS.filter(({ name }) => !HISTORY.includes(name, 1)).map((view) =>
+  view.name === HISTORY[0]
+    ? { ...view, title: 'Jobs and Events', views: HISTORY }
+    : { ...view, views: [view.name] },
+);
+
+const HISTORY_TABS = VIEWS.filter(({ name }) => HISTORY.includes(name)).map(({ name, title }) => ({
+  title,
+  href: `#/${name}`,
+}));
+
+export const tabsOf = (view: ViewName) => (HISTORY.includes(view) ? HISTORY_TABS : null);
+
 export type Place = {
   view: ViewName;
   selected: string | null;

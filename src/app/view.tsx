@@ -5,7 +5,8 @@ import type { HostId, VmId } from '../domain/ids.ts';
 import type { ViewName, ViewProps } from '../ui/view-props.ts';
 import { later } from '../ui/later.tsx';
 import { DialogPart, Part } from '../ui/part.tsx';
-import { VIEWS } from './routing.ts';
+import { ViewTabsContext } from '../ui/view-tabs.tsx';
+import { tabsOf, VIEWS } from './routing.ts';
 
 const OverviewView = later(async () => (await import('../features/overview/overview-view.tsx')).OverviewView);
 const HostsView = later(async () => (await import('../features/hosts/hosts-view.tsx')).HostsView);
@@ -81,7 +82,9 @@ const migrate = (vms: readonly VmId[], to: HostId, onClose: () => void) => (
 export function View(props: ViewSwitchProps) {
   return (
     <Part name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
-      <Chosen {...props} />
+      <ViewTabsContext value={tabsOf(props.name)}>
+        <Chosen {...props} />
+      </ViewTabsContext>
     </Part>
   );
 }

@@ -9,6 +9,7 @@ import { Panes } from './panes.tsx';
 import { DialogPart, Part } from './part.tsx';
 import { ToolButton } from './tool-button.tsx';
 import { useFolded, useMedia } from './use-media.ts';
+import { ViewTabs, ViewTabsContext } from './view-tabs.tsx';
 import './view-layout.css';
 
 const ActionsSheet = later(async () => (await import('./actions-sheet.tsx')).ActionsSheet);
@@ -48,6 +49,7 @@ export function ViewLayout(props: ViewLayoutProps) {
     foldActions ? 1600 : 1100,
   );
   const isColumn = useIsColumn();
+  const tabs = use(ViewTabsContext);
   const sheet = use(ActionsSheetContext);
   const [isEnlarged, setEnlarged] = useEnlarged(longDetails);
   const closeSheet = () => sheet.setOpen(false);
@@ -62,7 +64,8 @@ export function ViewLayout(props: ViewLayoutProps) {
       <WithDetails details={details} rows={rows} isEnlarged={isEnlarged} setEnlarged={setEnlarged}>
         <section className="ui-view-main" aria-label={title}>
           <header className={band ? 'ui-visually-hidden' : 'ui-view-title'}>
-            <h2 className={isColumn ? 'ui-visually-hidden' : undefined}>{title}</h2>
+            <h2 className={isColumn || tabs ? 'ui-visually-hidden' : undefined}>{title}</h2>
+            {tabs && !isColumn && <ViewTabs tabs={tabs} current={title} />}
             <span className="ui-view-count">{typeof count === 'number' ? formatCount(count) : count}</span>
             {tools}
           </header>

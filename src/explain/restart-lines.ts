@@ -72,7 +72,11 @@ export const restartLines = (down: readonly Vm[], outage: Outage, state: Datacen
         : `${who}${back > 0 ? ' still' : ''} restarting${where}.`,
     outlook: sentences(
       stopWarning(state) ||
-        sentences(outlookOf(down, outage, state), outage.quorum, alsoAbsent(wasStopped ? [] : causes, state)),
+        sentences(
+          outlookOf(down, outage, state),
+          (wasStopped || causes.some(({ ids }) => ids.vm === undefined)) && outage.quorum,
+          alsoAbsent(wasStopped ? [] : causes, state),
+        ),
       hit.length > 1 && causes.some(({ fault }) => fault === 'resourceHang') && SHARED_PROCESS,
       frozenText('', state),
       plannedText(down, false, state),

@@ -83,6 +83,18 @@ const ofStopped = ({ stop, absent }: Stopped, outage: Began, state: DatacenterSt
 
 const isBackSoon = (why: Absent['why']): boolean => why === 'booting' || why === 'serviceRestarting';
 
+/** A crash needs no repair. It is over once its node is a member again. */
+const hasRejoined = ({ fault, ids }: Cause, { diagnosis }: DatacenterState): boolean =>
+  (fault === 'blueScreen' || fault === 'clusterServiceKill' || fault === 'clusterServiceHang') &&
+  diagnosis.clusters.every(
+    ({ stop, absent }) => stop === null && absent.every(({ host }) => host !== ids.host),
+  );
+
+/** Whether a later fault is what stops the cluster. */
+const isOvertaken = (causes: readonly Cause[], { diagnosis, tables }: DatacenterState): boolean =>
+  diagnosis.clusters.some(({ isAboutToStop }) => isAboutToStop) &&
+  [...tables.faults.values()].some(({ because }) => causes.every(({ id }) => id < because));
+
 /**
  * Returns the causes that a headline may put in front of the present reasons: all of them if each leads to each reason, and
  * otherwise none, since a reader would blame them for virtual machines that they have nothing to do with.
@@ -97,7 +109,8 @@ export const triggersOf = (outage: Began, state: DatacenterState): readonly Caus
           shownIn(state.diagnosis).every((blocked) => causes.every((cause) => leadsTo(cause, blocked)))
         ? causes
         : [];
-  return isStuck(state.diagnosis) && found.some((cause) => isRepaired(cause, state.tables)) ? [] : found;
+  const isOver = (cause: Cause) => isRepaired(cause, state.tables) || hasRejoined(cause, state);
+  return (isStuck(state.diagnosis) && found.some(isOver)) || isOvertaken(found, state) ? [] : found;
 };
 
 /** How a host is lost at once, whether or not something ran there. */

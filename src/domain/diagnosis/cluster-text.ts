@@ -14,7 +14,6 @@ import { witnessName } from '../quorum.ts';
 import { explainArray } from './obstacle-text.ts';
 import {
   absentText,
-  capitalized,
   clauses,
   leftText,
   namesOf,
@@ -171,8 +170,16 @@ const controllersText = (controllers: readonly SilentController[], words: Words)
   return clauses(all) || `this datacenter ${verbsFor(1, words).has} none`;
 };
 
-const ofDirectory = ({ cluster, stop, absent }: Stopped, words: Words): Explanation => {
+const alsoNeeded = (controllers: readonly SilentController[], words: Words): string =>
+  `The cluster also ${verbsFor(1, words).needs} a domain controller, but ${controllersText(controllers, words)}.`;
+
+const ofDirectory = ({ cluster, stop, absent, sides, need }: Stopped, words: Words): Explanation => {
   const controllers = stop.controllers ?? [];
+  if (votesIn({ sides }) < need)
+    return {
+      reason: `${words.nameOf(cluster)} ${verbsFor(1, words).cannot} start yet: ${absentText(absent, words)}. ${alsoNeeded(controllers, words)}`,
+      next: controllers.some(({ why }) => why === 'serviceStopped') ? 'Start the directory service.' : '',
+    };
   const has = (why: SilentController['why']) => controllers.some((one) => one.why === why);
   const next = has('starting')
     ? 'The nodes try again every minute.'
@@ -215,12 +222,7 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
     words,
   );
   const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
-  const also =
-    controllers !== null &&
-    lacks !== 'directory' &&
-    capitalized(
-      `the cluster also ${verbsFor(1, words).needs} a domain controller, but ${controllersText(controllers, words)}.`,
-    );
+  const also = controllers !== null && lacks !== 'directory' && alsoNeeded(controllers, words);
   return {
     reason: sentences(reason, also, storage?.reason, witness),
     // A count of nodes would read as all that is missing.

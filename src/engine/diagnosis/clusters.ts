@@ -48,6 +48,10 @@ const diagnoseRunning = (world: ReadWorld, cluster: Cluster): ClusterDiagnosis =
   const { sets, rest } = setsAmong(world, outside);
   const others = [...sets, ...rest.map((node) => [node])].map((set) => sideOf(world, id, set, false));
   const { total, need } = votesOf(world, id, [], false);
+  const willStop = isAboutToStop(world, cluster);
+  // Nodes that the cluster has not missed yet are why it will stop.
+  const living = members.filter((node) => memberAbsence(world, node) === null);
+  const staying = willStop ? (sidesAmong(world, id, living).at(0)?.nodes ?? []) : living;
   return {
     cluster: id,
     model: cluster.quorumModel,
@@ -55,11 +59,11 @@ const diagnoseRunning = (world: ReadWorld, cluster: Cluster): ClusterDiagnosis =
     need,
     sides: [sideOf(world, id, members, witnessVotes(world, id)), ...others],
     absent: nodes.flatMap((node): Absent[] => {
-      const why = memberAbsence(world, node);
+      const why = memberAbsence(world, node) ?? (staying.includes(node) ? null : 'cutOff');
       return why === null ? [] : [{ host: world.nodes[node].host, why }];
     }),
     stop: null,
-    isAboutToStop: isAboutToStop(world, cluster),
+    isAboutToStop: willStop,
     canRetryWitness: accepts(world, 'bringWitnessOnline', { cluster: id }),
   };
 };

@@ -91,6 +91,16 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   ...INFRASTRUCTURE_REQUESTS,
   startMaintenanceMode: { path: '/hosts/host:2/start-maintenance-mode', body: { machines: 'save' } },
   evacuateNode: { path: '/hosts/host:2/evacuate', ...empty },
+  updateCluster: {
+    path: '/clusters/cluster:1/update',
+    ...empty,
+    before: [['PUT /datacenter', { scenario: withoutFailback, seed: 'update' }, 0]],
+  },
+  clusterUpdates: { path: '/clusters/cluster:1/updates' },
+  updateForecast: {
+    path: '/clusters/cluster:1/update-forecast?updates=all',
+    before: [['PUT /datacenter', { scenario: withoutFailback, seed: 'update' }, 0]],
+  },
   stopMaintenanceMode: {
     path: '/hosts/host:2/stop-maintenance-mode',
     ...empty,

@@ -17,6 +17,7 @@ import { placement } from './placement.ts';
 import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
+import { updates } from './updates.ts';
 
 const unknownOne = (what: string, field: string, id: string, path: string): Problem =>
   problem('not-found', {
@@ -230,5 +231,6 @@ export const HANDLERS = {
   ...timeline,
   ...recovery,
   ...placement,
+  ...updates,
   ...collections,
 } as unknown as Handlers;

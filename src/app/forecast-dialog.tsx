@@ -1,5 +1,5 @@
 /** Opens the dialog with the forecast for an action that was chosen in the search. */
-import type { HostId, VmId } from '../domain/ids.ts';
+import type { ClusterId, HostId, VmId } from '../domain/ids.ts';
 import type { ForecastRequest } from '../features/commands/steps.ts';
 import { useHostRows } from '../store/rows.ts';
 import { later } from '../ui/later.tsx';
@@ -17,6 +17,7 @@ const HOST_DIALOGS = {
   ),
   pauseNode: later(async () => (await import('../features/hosts/pause-dialog.tsx')).PauseDialog),
 };
+const UpdateDialog = later(async () => (await import('../features/hosts/update-dialog.tsx')).UpdateDialog);
 const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live' } as const;
 
 export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest & { onClose: () => void }) {
@@ -35,6 +36,8 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
       );
     case 'injectFault:nodePowerLoss':
       return <FaultDialog host={subject as HostId} open onClose={onClose} />;
+    case 'updateCluster':
+      return <UpdateDialog cluster={subject as ClusterId} onClose={onClose} />;
     default: {
       const HostDialog = HOST_DIALOGS[action];
       return host && <HostDialog host={host} onClose={onClose} />;

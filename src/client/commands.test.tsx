@@ -65,6 +65,10 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   ],
   stopMaintenanceMode: [{ host: 'host:1' }, 'POST /hosts/host:1/stop-maintenance-mode {}'],
   evacuateNode: [{ host: 'host:1' }, 'POST /hosts/host:1/evacuate {}'],
+  updateCluster: [
+    { cluster: 'cluster:1', updates: 'all', afterward: 'stay' },
+    'POST /clusters/cluster:1/update {"updates":"all","afterward":"stay"}',
+  ],
   shutDownHost: [{ host: 'host:1' }, 'POST /hosts/host:1/shutdown {}'],
   restartHost: [{ host: 'host:1' }, 'POST /hosts/host:1/restart {}'],
   startHost: [{ host: 'host:1' }, 'POST /hosts/host:1/start {}'],

@@ -23,7 +23,7 @@ type Asked<N extends OperationName> = CallOptions<N> & {
   enabled?: boolean;
 };
 
-const useAsked = <N extends OperationName>(name: N, { fresh, enabled, ...options }: Asked<N>) => {
+export const useAsked = <N extends OperationName>(name: N, { fresh, enabled, ...options }: Asked<N>) => {
   const { transporter, view, scope } = useClient();
   return useQuery<AnswerOf<N>, ApiProblem>({
     queryKey: [scope, name, options.params, options.query, fresh],

@@ -108,6 +108,7 @@ export const ACTIONS = {
   },
   stopMaintenanceMode: { on: 'host', path: 'stop-maintenance-mode', job: 'Stop maintenance mode' },
   evacuateNode: { on: 'host', path: 'evacuate', job: 'Evacuate node' },
+  updateCluster: { on: 'cluster', path: 'update', job: 'Update cluster', values: true },
   shutDownHost: { on: 'host', path: 'shutdown', job: 'Shut down host' },
   restartHost: { on: 'host', path: 'restart', job: 'Restart host' },
   startHost: { on: 'host', path: 'start', job: 'Start host' },

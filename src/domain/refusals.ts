@@ -8,6 +8,7 @@ import { memoryRefusals } from './refusals/memory.ts';
 import { lifecycleRefusals } from './refusals/lifecycle.ts';
 import { placementRefusals } from './refusals/placement.ts';
 import { storageRefusals } from './refusals/storage.ts';
+import { updateRefusals } from './refusals/updates.ts';
 import { lunRefusals } from './refusals/luns.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
 import { vmFileRefusals } from './refusals/vm-files.ts';
@@ -19,6 +20,7 @@ const refusals = {
   ...guestRefusals,
   ...hostRefusals,
   ...infrastructureRefusals,
+  ...updateRefusals,
   ...memoryRefusals,
   ...lifecycleRefusals,
   ...placementRefusals,

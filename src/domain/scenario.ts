@@ -35,6 +35,7 @@ import type { PlacementOrder } from './placement.ts';
 import type { PowerPlan } from './power.ts';
 import type { ResourcePolicies } from './policies.ts';
 import type { SimMs } from './units.ts';
+import type { AfterUpdate, UpdateChoice } from './updates.ts';
 import type { DiskPlan, OwnDiskType } from './virtual-disks.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
@@ -251,6 +252,7 @@ export type ScenarioOrder =
   | { at: SimMs; do: 'changePowerPlan'; host: string; plan: PowerPlan }
   | PlacementOrder
   | { at: SimMs; do: 'startMaintenanceMode'; host: string; machines: MaintenanceChoice }
+  | { at: SimMs; do: 'updateCluster'; cluster: string; updates: UpdateChoice; afterward: AfterUpdate }
   /** Without `to`: to the best possible node. */
   | { at: SimMs; do: 'moveGroup'; group: string; to?: string }
   | { at: SimMs; do: 'offlineGroup' | 'onlineGroup'; group: string }

@@ -111,6 +111,13 @@ const words = {
       'You want to install more memory in HVNODE02. Two minutes after you choose Evacuate node, the host is empty.',
     also: ['drain', 'empty a host', 'reboot', 'patch'],
   },
+  rollingUpdate: {
+    title: 'Rolling update',
+    text: 'Installs updates from WSUS on one node after another, so that the cluster keeps running. The level of a node is the number of its last update.',
+    example:
+      'You update HVCLUSTER01. After about 80 minutes, all four nodes have restarted and have level 1.',
+    also: ['patch day', 'WSUS', 'cluster-aware updating'],
+  },
   maintenanceMode: {
     title: 'Maintenance mode',
     text: 'Empties a host and keeps new virtual machines away from it. On Windows Server 2008 the machines are saved and unavailable; on 2008 R2 they can move to other nodes instead.',

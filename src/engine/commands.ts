@@ -26,6 +26,7 @@ import {
 import { refuse, type CommandRule, type CommandRules } from './orders/order.ts';
 import { changePowerPlan } from './orders/power-plan.ts';
 import { bringWitnessOnline, changeQuorum, forceQuorum } from './orders/quorum.ts';
+import { updateCluster } from './orders/update-cluster.ts';
 import { changeDriveLetter } from './orders/volumes.ts';
 import { vmOrders } from './orders/virtual-machines.ts';
 import { placementOrders } from './placement/settings.ts';
@@ -66,6 +67,7 @@ export const commandRules: CommandRules = {
   startClusterService,
   startMaintenanceMode,
   stopMaintenanceMode,
+  updateCluster,
   evacuateNode,
   addNode,
   evictNode,

@@ -2,8 +2,11 @@
 import { commandRules } from './commands.ts';
 import type { Later } from './core.ts';
 import type { Rule } from './kernel/context.ts';
+import { updateGoesOn } from './updates/stages.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
-export const laterRules: Readonly<Record<string, Rule>> = {};
+export const laterRules: Readonly<Record<string, Rule>> = {
+  'vmm.updateGoesOn': updateGoesOn,
+};
 
 export const later: Later = { commands: commandRules, rules: laterRules };

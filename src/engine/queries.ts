@@ -22,6 +22,7 @@ import { numberOf, type World } from './kernel/world.ts';
 import { outages, why } from './outage-list.ts';
 import { placementAnswers } from './placement/settings.ts';
 import { toldDiagnosis, toldPlan } from './recovery/told.ts';
+import { clusterUpdates, forecastUpdate } from './updates/answers.ts';
 import { validate } from './validation/report.ts';
 
 /** Answers that need nothing but the world; `state` belongs to whoever keeps the journal. */
@@ -82,6 +83,8 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
   validation: (world, { cluster }) => validate(world, cluster),
   ...infrastructureQueries,
+  clusterUpdates: (world, { cluster }) => clusterUpdates(world, cluster),
+  updateForecast: forecastUpdate,
   ...settings,
 };
 

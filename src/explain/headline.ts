@@ -14,6 +14,7 @@ import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';
 import type { Trouble } from './trouble.ts';
+import { updateLines } from './update-headline.ts';
 import { wordsOf } from './words.ts';
 
 export type Headline = {
@@ -158,6 +159,11 @@ export const headlineOf = (
   if (stall) return { tone: 'error', sentence: stall.effect, detail: sentences(stall.reason, stall.next) };
   const migrations = [...state.tables.migrations.values()];
   const running = migrations.filter(({ endedAt }) => endedAt === null);
+  const update = updateLines(state);
+  if (update) {
+    const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);
+    return { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
+  }
   if (running.length > 0) return ofMigrations(running, state);
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
   if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...endedHeadline(outage, state) };

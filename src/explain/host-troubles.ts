@@ -3,6 +3,7 @@ import type { AnyId } from '../domain/ids.ts';
 import type { Node } from '../domain/records/failover-cluster.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import { shownState } from '../store/node-state.ts';
+import { updateStageOf } from '../store/updating.ts';
 import { formatDuration } from '../format/format.ts';
 import type { Around, Trouble } from './trouble.ts';
 
@@ -74,6 +75,11 @@ export const hostTroubles = (around: Around, explained: ReadonlySet<AnyId>): Tro
   [...around.tables.hosts.values()].flatMap((host): Trouble[] => {
     const { id, name, power } = host;
     const node = host.node === null ? undefined : around.tables.nodes.get(host.node);
+    const updating = updateStageOf(host, around.tables);
+    if (updating)
+      return [
+        { id: `${id} 0`, on: id, name, text: updating.text, severity: 'note', since: null, remedy: null },
+      ];
     const down = explained.has(id)
       ? null
       : power.kind !== 'on'

@@ -24,6 +24,7 @@ import type { PowerPlan } from '../domain/power.ts';
 import type { ResourcePolicies } from '../domain/policies.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { SimMs } from '../domain/units.ts';
+import type { UpdateArgs } from '../domain/updates.ts';
 import type { OwnDiskType } from '../domain/virtual-disks.ts';
 import type { InfrastructureCommands } from './infrastructure.ts';
 import type { LifecycleCommands } from './lifecycle-commands.ts';
@@ -255,6 +256,18 @@ type BasicCommands = {
       | 'node-evacuating'
       | 'service-hung'
       | 'host-going-down';
+  };
+  /** One node at a time is emptied, installs the approved updates, restarts and is resumed. */
+  updateCluster: {
+    args: UpdateArgs;
+    ok: { job: JobId };
+    no:
+      | 'unknown-cluster'
+      | ClusterIsDown
+      | 'update-in-progress'
+      | 'no-updates'
+      | 'cluster-not-whole'
+      | 'node-cannot-be-emptied';
   };
   /** Machines may be placed there again; nothing comes back by itself, and nothing is started. */
   stopMaintenanceMode: {

@@ -16,6 +16,7 @@ import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { BranchInfo, Outline } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
+import type { ClusterUpdates, UpdateForecast, UpdateSettings } from '../domain/updates.ts';
 import type { ValidationReport } from '../domain/validation.ts';
 import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
@@ -165,6 +166,9 @@ type BasicQueries = {
   memory: { args: { vm: VmId }; answer: MemoryState | null };
   /** The report of "Validate This Cluster"; null: there is no such cluster. */
   validation: { args: { cluster: ClusterId }; answer: ValidationReport | null };
+  /** null: there is no such cluster. */
+  clusterUpdates: { args: { cluster: ClusterId }; answer: ClusterUpdates | null };
+  updateForecast: { args: UpdateSettings & { cluster: ClusterId }; answer: UpdateForecast };
   /** What is set now, in the words of the order that changes it; null: there is no such thing. */
   groupSettings: {
     args: { group: GroupId };

@@ -13,6 +13,7 @@ import {
 } from '../domain/faults.ts';
 import { MAINTENANCE_CHOICES } from '../domain/maintenance.ts';
 import { POWER_PLANS } from '../domain/power.ts';
+import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES, USUAL_UPDATE } from '../domain/updates.ts';
 import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../domain/virtual-disks.ts';
 import {
   checkpointName,
@@ -149,6 +150,17 @@ export const order = z.discriminatedUnion(
       share: witnessShare.optional().meta({ description: 'The file share witness, with NFSM' }),
     }),
     plain('cluster'),
+    z.strictObject({
+      at,
+      do: z.literal('updateCluster'),
+      cluster: name,
+      updates: oneOf(UPDATE_CHOICES)
+        .default(USUAL_UPDATE.updates)
+        .meta({ description: 'The next update that needs a restart, or all that WSUS offers' }),
+      afterward: oneOf(AFTER_UPDATE_CHOICES)
+        .default(USUAL_UPDATE.afterward)
+        .meta({ description: 'Which virtual machines move back: those of the last node, all, or none' }),
+    }),
     z.strictObject({ at, do: z.literal('addNode'), cluster: name, host: name }),
     ...infrastructureOrders,
     z.strictObject({

@@ -16,12 +16,14 @@ import { REFUSED_OF_LIFECYCLE } from './refused/lifecycle.ts';
 import { REFUSED_OF_MACHINES } from './refused/machines.ts';
 import { REFUSED_OF_PLACEMENT } from './refused/placement.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
+import { REFUSED_UPDATES } from './refused/updates.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
   ...REFUSED_OF_LIFECYCLE,
   ...REFUSED_OF_CLUSTERS,
   ...REFUSED_OF_INFRASTRUCTURE,
+  ...REFUSED_UPDATES,
   ...REFUSED_FAULTS,
   ...REFUSED_OF_PLACEMENT,
 ];

@@ -11,6 +11,7 @@ import { NAME_SWITCHES } from './switches/names.ts';
 import type { SwitchedOff } from './switches/off.ts';
 import { QUORUM_SWITCHES } from './switches/quorum.ts';
 import { STORAGE_SWITCHES } from './switches/storage.ts';
+import { UPDATE_SWITCHES } from './switches/updates.ts';
 import { VALIDATION_SWITCHES } from './switches/validation.ts';
 import { VOLUME_SWITCHES } from './switches/volumes.ts';
 
@@ -27,5 +28,6 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...LOAD_SWITCHES,
   ...STORAGE_SWITCHES,
   ...VOLUME_SWITCHES,
+  ...UPDATE_SWITCHES,
   ...VALIDATION_SWITCHES,
 ];

@@ -17,6 +17,7 @@ import { operation } from './operation.ts';
 import { PLACEMENT_DETAILS } from './placement.ts';
 import { groupSettings, letterBody, memoryBody, planBody, quorumBody, resourceBody } from './settings.ts';
 import { whole, z } from './schema.ts';
+import { updateSettings } from './updates.ts';
 import { ownDiskType } from './virtual-machine.ts';
 
 const nothing = z.strictObject({});
@@ -172,6 +173,11 @@ const DETAILS = {
     body: z.strictObject({ forecast: shownForecast }),
   },
   stopMaintenanceMode: { summary: 'Stop maintenance mode: virtual machines can be placed on the host again' },
+  updateCluster: {
+    summary:
+      'Update cluster: one node at a time is emptied, installs updates from WSUS, restarts and is resumed',
+    body: z.strictObject({ ...updateSettings, forecast: shownForecast }),
+  },
   shutDownHost: {
     summary:
       'Shut down host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host powers off',

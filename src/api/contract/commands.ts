@@ -31,6 +31,8 @@ import { placementArgs } from './placement.ts';
 import type { ResourcePolicies } from '../../domain/policies.ts';
 import { faultSchema } from './management.ts';
 import { lifecycleArgs, type LifecycleArgs } from './lifecycle.ts';
+import type { UpdateArgs } from '../../domain/updates.ts';
+import { updateSettings } from './updates.ts';
 import { shownForecast } from './forecast.ts';
 import { infrastructureArgs } from './infrastructure.ts';
 import {
@@ -76,6 +78,7 @@ type BasicArgs = {
   addNode: { cluster: ClusterId; host: HostId };
   startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
   evacuateNode: { host: HostId; forecast?: Forecast | undefined };
+  updateCluster: UpdateArgs;
   changePowerPlan: { host: HostId; plan: PowerPlan };
   moveGroup: { group: GroupId; to: HostId | null };
   changeQuorum: { cluster: ClusterId; model: QuorumModel; lun: LunId | null; share: string | null };
@@ -128,6 +131,7 @@ const ownSchemas = {
     forecast: shownForecast,
   }),
   evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
+  updateCluster: z.object({ cluster: clusterId, ...updateSettings, forecast: shownForecast }),
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),
   ...placementArgs,
   moveGroup: z.object({ group: groupId, to: hostId.nullable() }),

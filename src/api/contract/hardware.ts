@@ -55,6 +55,7 @@ export const hostSchema = shows<Host>()({
     .boolean()
     .meta({ description: 'Runs another version of Windows Server than the nodes of its cluster' }),
   otherUpdates: z.boolean().meta({ description: 'Has updates that the other hosts do not have' }),
+  updateLevel: z.int().meta({ description: 'The number of the last update from WSUS that it has' }),
   vmms: z
     .enum(['running', 'stopped'])
     .meta({ description: 'State of the Virtual Machine Management service' }),

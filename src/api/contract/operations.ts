@@ -30,6 +30,7 @@ import { recoveryOperations } from './recovery-operations.ts';
 import { z } from './schema.ts';
 import { transportOrderSchema, transportReplySchema, transportSchema } from './time.ts';
 import { timelineOperations } from './timeline-operations.ts';
+import { updateOperations } from './update-operations.ts';
 
 const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
@@ -300,6 +301,7 @@ export const OPERATIONS = {
   ...timelineOperations,
   ...recoveryOperations,
   ...placementOperations,
+  ...updateOperations,
   ...lists,
   ...gets,
 };

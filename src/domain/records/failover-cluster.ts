@@ -13,6 +13,7 @@ import type {
   ResourceId,
 } from '../ids.ts';
 import type { SimMs } from '../units.ts';
+import type { UpdateRun } from '../updates.ts';
 import type { Timer } from './timer.ts';
 
 /** NM Node Majority, NDM Node and Disk Majority, NFSM Node and File Share Majority, DO No Majority: Disk Only. */
@@ -61,6 +62,9 @@ export type Cluster = {
   /** How long the witness takes to answer who arbitrates for it; 0: as always. */
   witnessAnswerMs: SimMs;
   witnessFailure: WitnessFailure | null;
+  /** The number of the last update that is approved in WSUS for its nodes. */
+  approvedLevel: number;
+  updateRun: UpdateRun | null;
   /** Volumes that all of its nodes have mounted. */
   volumes: LunId[];
   networks: NetworkId[];

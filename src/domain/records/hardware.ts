@@ -103,6 +103,8 @@ export type Host = {
   otherOs: boolean;
   /** It has updates that the other hosts lack. */
   otherUpdates: boolean;
+  /** How many of the updates of WSUS it has. */
+  updateLevel: number;
   /** Its Virtual Machine Management service; the virtual machines run on without it. */
   vmms: 'running' | 'stopped';
   /** Taken by something in the parent partition beyond its reserve, MiB. */

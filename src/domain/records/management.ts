@@ -49,6 +49,7 @@ export type JobKind =
   | 'startMaintenanceMode'
   | 'stopMaintenanceMode'
   | 'evacuateNode'
+  | 'updateCluster'
   | 'shutDownHost'
   | 'restartHost'
   | 'startHost'

@@ -49,7 +49,9 @@ export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
   if (asked !== undefined && asked.startedAt >= (outage?.from ?? 0)) return STOPS[asked.kind]!;
   if (outage === null) return true;
   if (!outage.planned) return false;
-  const order = chainOf(world.history, outage.because).at(0)?.ids;
+  const chain = chainOf(world.history, outage.because);
+  // The action of a rolling update names only the cluster; the host is the one that it shut down.
+  const order = (chain.find(({ kind }) => kind === 'hostShuttingDown') ?? chain.at(0))?.ids;
   if (order?.host === undefined || order.vm !== undefined || order.group !== undefined) return true;
   const why = hostAbsence(world, order.host);
   return world.hosts[order.host].maintenance !== null || why === 'shutDown' || why === 'shuttingDown';

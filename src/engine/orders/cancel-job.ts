@@ -8,6 +8,7 @@ import { diskWorkFails } from '../hyperv/disk-work.ts';
 import { canTurnBack, turnBack } from '../hyperv/live-migration.ts';
 import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
+import { cancelUpdate } from '../updates/run.ts';
 import { endJob } from '../vmm/job.ts';
 import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
 
@@ -17,6 +18,7 @@ import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
  */
 const canStop = (world: ReadWorld, { kind, vm, migration }: DeepReadonly<Job>): boolean => {
   if (kind === 'liveMigrate') return migration === null || canTurnBack(world.migrations[migration]);
+  if (kind === 'updateCluster') return true;
   if (kind === 'convertDisk' || kind === 'expandDisk' || kind === 'addDisk')
     return world.vms[vm!].fileWork !== null;
   return kind === 'evacuateNode' || kind === 'startMaintenanceMode';
@@ -46,6 +48,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   const cause = ctx.tell('ordered', { job: id, vm: vm ?? undefined, host: host ?? undefined }, { data });
   endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
   if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);
+  if (kind === 'updateCluster') cancelUpdate(ctx, world.jobs[id].cluster!, cause);
   if (kind === 'convertDisk' || kind === 'expandDisk') diskWorkFails(ctx, vm!, cause);
   if (kind === 'addDisk') diskNotAdded(ctx, vm!, 'the job was canceled', cause);
   return { ok: true, value: { at: world.now } };

@@ -65,9 +65,14 @@ const rankOf = (world: ReadWorld, id: VmId, host: HostId, leftMB: number): numbe
 /**
  * The node with the best score (R-881), of those that may have it and have the room: the manager looks at memory, other
  * than the cluster. One that has what it shall be kept apart from comes last (rule R-87), and a reserve is used only if
- * no other node has room.
+ * no other node has room. `takenMB`: memory that a plan has promised to other virtual machines.
  */
-export const placeVm = (world: ReadWorld, id: VmId, live: boolean): Place => {
+export const placeVm = (
+  world: ReadWorld,
+  id: VmId,
+  live: boolean,
+  takenMB: (host: HostId) => number = () => 0,
+): Place => {
   const { group, lastHost } = world.vms[id];
   const nodes = world.clusters[world.groups[group!].cluster].nodes.map((node) => world.nodes[node].host);
   const needMB = vmMemoryMB(assignedMB(world, id));
@@ -77,7 +82,7 @@ export const placeVm = (world: ReadWorld, id: VmId, live: boolean): Place => {
   for (const host of nodes) {
     if (host === lastHost) continue;
     const refusal = (live ? checkLive : checkQuick)(world, id, host);
-    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - needMB;
+    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - takenMB(host) - needMB;
     const busy = live && refusal === null && busyWith(world, id, host) !== null;
     // One that died is a member until it is missed; the manager gets no answer from it.
     const silent = refusal === null && !isActiveNode(world, world.hosts[host].node);

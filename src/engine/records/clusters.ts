@@ -18,6 +18,8 @@ export const newCluster = (
   share: given.share ?? null,
   witnessAnswerMs: given.witnessAnswerMs ?? 0,
   witnessFailure: given.witnessFailure ?? null,
+  approvedLevel: given.approvedLevel ?? 0,
+  updateRun: given.updateRun ?? null,
   volumes: given.volumes ?? [],
   networks: given.networks,
   networkTroubles: given.networkTroubles ?? [],

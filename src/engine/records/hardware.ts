@@ -52,6 +52,7 @@ export const newHost = (
   reserves: given.reserves ?? null,
   otherOs: given.otherOs ?? false,
   otherUpdates: given.otherUpdates ?? false,
+  updateLevel: given.updateLevel ?? 0,
   shutdownGraceMs: given.shutdownGraceMs,
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
 });

@@ -4,7 +4,7 @@
  */
 import type { FaultId } from '../../domain/ids.ts';
 import type { World } from '../kernel/world.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { DAY, MINUTE } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { notRecovered } from './recovered.ts';
 import type { Watched } from './watched.ts';
@@ -19,6 +19,15 @@ const healAll = ({ engine }: Watched, give: Give): boolean =>
   (Object.keys(engine.world.faults) as FaultId[]).every((fault) =>
     give({ name: 'healFault', args: { fault } }),
   );
+
+/** A rolling update takes hosts down for hours, so it has to end by itself before anything can be expected. */
+const awaitUpdates = (run: Watched): boolean => {
+  const { world } = run.engine;
+  const until = world.now + DAY;
+  while (Object.values(world.clusters).some(({ updateRun }) => updateRun !== null) && world.now < until)
+    if (!run.reach(world.now + MINUTE)) return false;
+  return true;
+};
 
 /** Hosts that are off, services that do not start by themselves. */
 const startAll = ({ engine: { world } }: Watched, give: Give): boolean =>
@@ -58,8 +67,8 @@ const askForAll = (run: Watched, give: Give): boolean => {
 /** Goes on from the present of a run that is well so far: 75 minutes from the last thing that had to be started. */
 export const afterHealing = (run: Watched, give: Give): boolean => {
   const { world } = run.engine;
+  if (!healAll(run, give) || !awaitUpdates(run)) return false;
   let healedAt = world.now;
-  if (!healAll(run, give)) return false;
   for (let minute = 0; minute < STOPPING_MINUTES; minute += 1) {
     const started = run.orders;
     if (!startAll(run, give)) return false;

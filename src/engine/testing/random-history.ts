@@ -16,6 +16,7 @@ const DISRUPTIVE: readonly CommandName[] = [
   'pauseNode',
   'evictNode',
   'startMaintenanceMode',
+  'updateCluster',
   'changeQuorum',
   'saveVm',
   'turnOffVm',

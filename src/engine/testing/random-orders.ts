@@ -7,6 +7,7 @@ import { witnessKind } from '../../domain/quorum.ts';
 import { MAINTENANCE_CHOICES } from '../../domain/maintenance.ts';
 import { POWER_PLANS } from '../../domain/power.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES } from '../../domain/updates.ts';
 import { OWN_DISK_TYPES } from '../../domain/virtual-disks.ts';
 import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
@@ -221,6 +222,14 @@ export const ORDERS: Record<CommandName, Order> = {
     args: { host: anyHost(engine, dice), machines: dice.pick(MAINTENANCE_CHOICES) },
   }),
   evacuateNode: onHost('evacuateNode', ({ node, vms }) => node !== null && vms.length > 0),
+  updateCluster: ({ world }, dice) => ({
+    name: 'updateCluster',
+    args: {
+      cluster: anyCluster(world, dice),
+      updates: dice.pick(UPDATE_CHOICES),
+      afterward: dice.pick(AFTER_UPDATE_CHOICES),
+    },
+  }),
   stopMaintenanceMode: onHost('stopMaintenanceMode', ({ maintenance }) => maintenance !== null),
   shutDownHost: onHost('shutDownHost'),
   restartHost: onHost('restartHost'),
@@ -333,6 +342,7 @@ const SELDOM: ReadonlySet<CommandName> = new Set<CommandName>([
   'offlineGroup',
   'changeQuorum',
   'healEverything',
+  'updateCluster',
 ]);
 
 /** Some runs never pause a node, some kill all day: what is in the mix is drawn first. */

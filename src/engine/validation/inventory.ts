@@ -30,9 +30,10 @@ export const inventory: Looks<'Inventory'> = {
     (host, site) =>
       `${osOf(host, site)} ${host.edition}, ${host.install === 'Core' ? 'Server Core' : 'full'} installation`,
   ),
-  'List Software Updates': listOf(({ otherUpdates, processorUpdate }) =>
+  'List Software Updates': listOf(({ otherUpdates, processorUpdate, updateLevel }) =>
     [
       otherUpdates ? 'updates that are missing on other nodes' : 'standard updates',
+      ...(updateLevel > 0 ? [`${counted(updateLevel, 'update')} from WSUS`] : []),
       ...(processorUpdate ? ['the update for six-core processors'] : []),
     ].join(', '),
   ),

@@ -79,6 +79,8 @@ const services: Look = (site) => {
 const updates: Look = ({ hosts }) => {
   const newer = hosts.filter(({ otherUpdates }) => otherUpdates);
   const processor = hosts.filter(({ processorUpdate }) => processorUpdate);
+  const highest = Math.max(...hosts.map(({ updateLevel }) => updateLevel));
+  const ahead = hosts.filter(({ updateLevel }) => updateLevel === highest);
   const differ = (some: readonly Host[], what: string) =>
     some.length === 0 || some.length === hosts.length
       ? []
@@ -91,6 +93,7 @@ const updates: Look = ({ hosts }) => {
         ];
   return seen('All nodes have the same updates.', [
     ...differ(newer, 'updates'),
+    ...differ(ahead, 'updates from WSUS'),
     ...differ(processor, 'an update for six-core processors'),
   ]);
 };

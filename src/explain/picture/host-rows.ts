@@ -5,6 +5,7 @@ import { type Host } from '../../domain/records/hardware.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
+import { updateStageOf } from '../../store/updating.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { part } from './part.ts';
@@ -53,6 +54,8 @@ export const hostLook = (host: Host, tables: Tables, now: number | null): HostLo
   const node = host.node === null ? undefined : tables.nodes.get(host.node);
   const isDown = node !== undefined && shownState(node, tables) === 'Down';
   const progress = percent(now === null ? null : hostProgress(host, node, now));
+  const updating = updateStageOf(host, tables);
+  if (updating) return { tone: 'busy', text: `${updating.word}${progress}` };
   if (host.power.kind === 'off')
     return { tone: 'error', text: isDown ? 'Down, no power' : 'No power', word: 'No power' };
   if (host.power.kind === 'booting') return { tone: 'busy', text: `Booting${progress}` };

@@ -9,10 +9,11 @@ const WITH_FORECAST = [
   'evacuateNode',
   'startMaintenanceMode',
   'pauseNode',
+  'updateCluster',
   'injectFault:nodePowerLoss',
 ] as const;
 
-/** `subject`: the id of the virtual machine or host; `to`: the target of a migration, if one was named. */
+/** `subject`: the id of the virtual machine, host or cluster; `to`: the target of a migration, if one was named. */
 export type ForecastRequest = { action: (typeof WITH_FORECAST)[number]; subject: string; to?: string };
 
 export type Step =

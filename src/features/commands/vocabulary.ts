@@ -62,6 +62,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
     'maintenance, maintenance mode, enter maintenance, patch window',
   ],
   evacuateNode: ['migrate', 'Evacuate {host}', 'drain, drain roles, empty node, move all vms off, patch'],
+  updateCluster: ['refresh', 'Update {cluster}', 'rolling update, install updates, wsus, patch cluster, cau'],
   stopMaintenanceMode: [
     'settings',
     'Stop maintenance mode on {host}',

@@ -5,6 +5,7 @@ import type { ViewProps } from '../../ui/view-props.ts';
 import { ClusterNetworks } from './cluster-networks.tsx';
 import { ClusterOverview } from './cluster-overview.tsx';
 import { ClusterServices } from './cluster-services.tsx';
+import { ClusterUpdates } from './cluster-updates.tsx';
 import type { HostSlots } from './slots.ts';
 
 type ClusterDetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
@@ -36,6 +37,11 @@ export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHe
           id: 'networks',
           title: 'Networks',
           content: () => <ClusterNetworks id={cluster.id} onCommand={onCommand} />,
+        },
+        {
+          id: 'updates',
+          title: 'Updates',
+          content: () => <ClusterUpdates id={cluster.id} onCommand={onCommand} goTo={goTo} />,
         },
         { id: 'performance', title: 'Performance', content: () => slots.performance(cluster.id) },
         { id: 'events', title: 'Events', content: () => slots.events(cluster.id) },

@@ -56,6 +56,14 @@ export const useClusterSection = (
             disabled: readOnly ?? down ?? nobody,
             run: () => onCommand('addNode', cluster.id),
           },
+          {
+            id: 'update',
+            label: 'Update cluster…',
+            icon: 'refresh',
+            word: 'rollingUpdate',
+            disabled: readOnly,
+            run: () => onCommand('updateCluster', cluster.id),
+          },
         ],
       },
     ];

@@ -12,6 +12,7 @@ export { restartOf };
 const STOPPABLE: readonly JobRow['kind'][] = [
   'liveMigrate',
   'evacuateNode',
+  'updateCluster',
   'startMaintenanceMode',
   'convertDisk',
   'expandDisk',

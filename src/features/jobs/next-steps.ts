@@ -9,6 +9,8 @@ const NEXT: Partial<Record<FactName, string>> = {
   migrationFailed: 'The cluster brings the virtual machine online on a node that can run it.',
   liveMigrationFailed: 'Check whether the virtual machine is still running on its source node.',
   vmStateKept: 'Nothing in memory was lost.',
+  updateStopped:
+    'Nodes that were updated keep their updates. Remove the cause, and resume any node that is paused.',
   hostPowerLost: 'Restore power to the host first.',
   hostStopError: 'Wait until the host has restarted.',
 };

@@ -1,7 +1,7 @@
 /** Whether and how a job can be started again. The datacenter has the last word; this only avoids offering what it refuses. */
 import type { CommandName, Order } from '../../client/order.tsx';
 import { plainActions } from '../../domain/actions.ts';
-import type { GroupId, HostId, VmId } from '../../domain/ids.ts';
+import type { ClusterId, GroupId, HostId, VmId } from '../../domain/ids.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { refusalText, type Refusal, type RefusalCode } from '../../domain/refusals.ts';
@@ -17,7 +17,7 @@ export type Restart =
   /** The target cannot take it now, so the user chooses another one in the form of the command. */
   | { kind: 'elsewhere'; command: CommandName; on: VmId | GroupId; why: string }
   /** It takes something down, so the user sees its forecast first. */
-  | { kind: 'forecast'; command: CommandName; on: HostId }
+  | { kind: 'forecast'; command: CommandName; on: HostId | ClusterId }
   | { kind: 'impossible'; why: string };
 
 const MIGRATIONS = ['quickMigrate', 'liveMigrate'] as const;
@@ -169,9 +169,16 @@ const ofHost = ({ kind, host: id }: JobRow, tables: Tables): Restart => {
     : { kind: 'ready', start: (order) => order(name, { host: host.id }) };
 };
 
+/** The new job continues with the nodes that lack the approved updates. */
+const ofUpdate = ({ id }: JobRow, { jobs, clusters }: Tables): Restart => {
+  const cluster = clusters.get(jobs.get(id)?.cluster ?? 'cluster:0');
+  return cluster ? { kind: 'forecast', command: 'updateCluster', on: cluster.id } : impossible(REMOVED);
+};
+
 export const restartOf = (job: JobRow, tables: Tables): Restart => {
   if (job.state === 'running') return impossible('This job is still running.');
   if (job.state === 'completed') return impossible('This job completed successfully.');
+  if (job.kind === 'updateCluster') return ofUpdate(job, tables);
   if (job.vm !== null) return ofVm(job, tables);
   if (job.group !== null) return ofGroup(job, tables);
   return job.host === null ? impossible(NOT_KEPT) : ofHost(job, tables);

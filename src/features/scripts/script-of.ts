@@ -9,6 +9,7 @@ import { NODE_SCRIPTS } from './nodes.ts';
 import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
 import { PLACEMENT_SCRIPTS } from './placement.ts';
 import type { Around, NoScript, Part, Writer } from './script.ts';
+import { UPDATE_SCRIPTS } from './updates.ts';
 
 const WITHOUT = Object.fromEntries(
   Object.entries(NO_SCRIPTS).map(([name, none]) => [name, (): NoScript => ({ none })]),
@@ -20,6 +21,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...LIFECYCLE_SCRIPTS,
   ...NODE_SCRIPTS,
   ...INFRASTRUCTURE_SCRIPTS,
+  ...UPDATE_SCRIPTS,
   ...GROUP_SCRIPTS,
   ...OTHER_SCRIPTS,
   ...PLACEMENT_SCRIPTS,

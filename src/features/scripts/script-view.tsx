@@ -2,15 +2,17 @@
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useDepartures } from '../../client/queries.ts';
+import { useUpdateForecast } from '../../client/updates.ts';
 import type { ScriptOrder, ScriptProps } from '../../client/view-script.tsx';
 import type { HostId } from '../../domain/ids.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import type { UpdateArgs } from '../../domain/updates.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { leavingFrom } from '../../store/leaving.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
-import type { Destination, Part, Shell } from './script.ts';
+import type { Around, Part, Shell } from './script.ts';
 import { scriptOf } from './script-of.ts';
 import './scripts.css';
 
@@ -71,7 +73,15 @@ function Written({ orders }: { orders: readonly ScriptOrder[] | null }) {
     return <p>To see the script, complete the form or change a setting.</p>;
   const [first] = orders;
   if (first.name === 'evacuateNode') return <Evacuation orders={orders} host={first.args.host} />;
+  if (first.name === 'updateCluster') return <Update orders={orders} args={first.args} />;
   return <Lines orders={orders} destinations={null} />;
+}
+
+function Update({ orders, args }: { orders: readonly ScriptOrder[]; args: UpdateArgs }) {
+  const store = useStore();
+  const update = useUpdateForecast(args, () => Object.values(store.getState().versions));
+  if (update === undefined) return <p>Loading the target node of each virtual machine…</p>;
+  return <Lines orders={orders} destinations={null} update={update} />;
 }
 
 /** The datacenter decides where each virtual machine moves. */
@@ -82,14 +92,14 @@ function Evacuation({ orders, host }: { orders: readonly ScriptOrder[]; host: Ho
   return <Lines orders={orders} destinations={destinations} />;
 }
 
-type LinesProps = { orders: readonly ScriptOrder[]; destinations: readonly Destination[] | null };
+type LinesProps = Omit<Around, 'tables'> & { orders: readonly ScriptOrder[] };
 
-function Lines({ orders, destinations }: LinesProps) {
+function Lines({ orders, destinations, update }: LinesProps) {
   // The tables are changed in place: the script is created again after each change, and rendered only if it differs.
   const script = useDerived(
     useMemo(
-      () => stableValue(({ tables }) => scriptOf({ tables, destinations }, orders)),
-      [destinations, orders],
+      () => stableValue(({ tables }) => scriptOf({ tables, destinations, update }, orders)),
+      [destinations, update, orders],
     ),
   );
   if ('none' in script) return <p>{script.none}</p>;

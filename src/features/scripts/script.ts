@@ -2,6 +2,7 @@
 import type { ScriptArgs } from '../../client/view-script.tsx';
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import type { UpdateForecast } from '../../domain/updates.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
 /** The shells, which differ in commands and quoting. */
@@ -16,7 +17,12 @@ export type NoScript = { none: string };
 /** Where a virtual machine moves in an evacuation, as chosen by the datacenter. */
 export type Destination = { vm: VmId; to: HostId | null; stays: boolean };
 
-export type Around = { tables: Tables; destinations: readonly Destination[] | null };
+export type Around = {
+  tables: Tables;
+  destinations: readonly Destination[] | null;
+  /** The turns and moves of a rolling update, as the datacenter has chosen them. */
+  update?: Pick<UpdateForecast, 'nodes' | 'moves'> | null;
+};
 
 /** Writes the script for commands with these arguments. */
 export type Write<A> = (around: Around, args: A) => readonly Part[] | NoScript;

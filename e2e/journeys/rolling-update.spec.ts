@@ -1,0 +1,49 @@
+/** A cluster is updated one node at a time, and every view tells that as planned work. */
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+
+test('given a cluster, when it is updated, then the forecast comes true and all nodes have the update', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.pause();
+  const showUpdates = async () => {
+    await lab.show('Hosts');
+    await lab.act('Show cluster details');
+    await lab.openTab('Updates');
+  };
+  const oldest = page.getByRole('table', { name: 'Updates in WSUS' }).getByRole('row').last();
+
+  await test.step('the dialog says how long it takes and what users notice', async () => {
+    await showUpdates();
+    await expect(oldest).toContainText('Not approved');
+    await page.getByRole('button', { name: 'Update HVCLUSTER01…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Update HVCLUSTER01' });
+    await expect(dialog.getByText(/will be updated after about 1 h .* 24 moves/)).toBeVisible();
+    await expect(dialog.getByRole('row', { name: /^VM-EX01 2 / })).toBeVisible();
+    await dialog.getByRole('button', { name: 'View Script' }).click();
+    await expect(dialog.getByText('group VM-EX01 /moveto:HVNODE04')).toBeVisible();
+    await dialog.getByRole('button', { name: 'Update HVCLUSTER01' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+  });
+
+  await test.step('a restart is planned work in the tab, the headline and the Map', async () => {
+    await lab.advance(15 * 60_000);
+    await expect(page.getByText('Restart HVNODE01', { exact: true })).toBeVisible();
+    await expect(page.getByText(/^about .* left$/)).toBeVisible();
+    await lab.show('Map');
+    await expect(
+      page.getByText('HVCLUSTER01 is being updated as planned: node 1 of 4.').first(),
+    ).toBeVisible();
+    await expect(page.getByRole('button', { name: /^HVNODE01, Restarting/ })).toBeVisible();
+  });
+
+  await test.step('in the end the update is installed, and all is well', async () => {
+    await lab.advance(90 * 60_000);
+    await expect(page.getByText('All is well.').first()).toBeVisible();
+    await showUpdates();
+    await expect(oldest).toContainText('Installed');
+    await lab.show('Jobs');
+    await expect(lab.row('Jobs', 'Update cluster')).toContainText('Completed');
+  });
+});

@@ -1,0 +1,31 @@
+import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { tour } from './tour.ts';
+
+const update = { at: '1s', do: 'updateCluster', cluster: 'HVCLUSTER01' };
+
+tour('updates: a rolling update', async ({ page, lab, look }) => {
+  const showUpdates = async () => {
+    await lab.show('Hosts');
+    await lab.act('Show cluster details');
+    await lab.openTab('Updates');
+    await page.getByRole('table', { name: 'Updates in WSUS' }).waitFor();
+  };
+  await lab.runFile(sample('reference'), 20_000);
+  await showUpdates();
+  await look('updates');
+  await page.getByRole('button', { name: 'Update HVCLUSTER01…' }).click();
+  await page.getByRole('dialog').locator('.ui-outlook').waitFor();
+  await look('update-cluster');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await lab.runFile(withOrders(sample('reference'), update), 1_950_000);
+  await showUpdates();
+  await page.getByText(/^about .* left$/).waitFor();
+  await look('updates-running');
+  await lab.show('Overview');
+  await look('updates-overview');
+  const failure = { ...powerLoss('HVNODE01'), at: '15m' };
+  await lab.runFile(withOrders(sample('reference'), update, failure), 960_000);
+  await lab.show('Jobs');
+  await lab.select('Jobs', 'Update cluster');
+  await look('updates-failed');
+});

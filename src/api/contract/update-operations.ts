@@ -1,0 +1,84 @@
+/** What WSUS offers a cluster, and the forecast of a rolling update. */
+import type { ClusterUpdates, UpdateForecast } from '../../domain/updates.ts';
+import { refusalSchema } from './answers.ts';
+import { clusterId, hostId, simMs, vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { z } from './schema.ts';
+import { updateSettings } from './updates.ts';
+
+const count = (description: string) => z.int().meta({ description });
+
+const updates = z
+  .object({
+    updates: z.array(
+      z.object({
+        number: count('Updates are installed in the order of their numbers'),
+        title: z.string(),
+        publishedAt: count('Simulated milliseconds; negative before the start'),
+        needsRestart: z.boolean(),
+        appliesToCore: z.boolean().meta({ description: 'Whether Server Core needs it' }),
+        status: z.enum(['Not approved', 'Approved', 'Installed']),
+        nodes: count('The number of nodes that have it'),
+      }),
+    ),
+    nodes: z.array(
+      z.object({
+        host: hostId,
+        level: count('The number of the last update that the node has'),
+        needed: count('The number of updates that it lacks'),
+        hasOthers: z.boolean().meta({ description: 'Has updates that did not come from WSUS' }),
+      }),
+    ),
+    nextPatchDayAt: simMs,
+  })
+  .meta({ id: 'ClusterUpdates' }) satisfies z.ZodType<ClusterUpdates>;
+
+const forecast = z
+  .object({
+    refusal: refusalSchema.nullable().meta({ description: 'Why the action would be refused now' }),
+    ms: count('The usual time until the job ends; null if it cannot be predicted').nullable(),
+    endsAt: simMs.nullable(),
+    downtimeMs: count('The sum of the planned downtimes of all virtual machines'),
+    stops: z.string().nullable().meta({ description: 'Why the job would stop before its end' }),
+    updates: z.array(z.string()).meta({ description: 'The titles of the updates' }),
+    nodes: z.array(
+      z.object({
+        host: hostId,
+        count: count('The number of updates that it installs'),
+        restarts: z.boolean(),
+        ms: count('How long its turn takes; null if it is over or not reached').nullable(),
+      }),
+    ),
+    moves: z.array(
+      z.object({
+        vm: vmId,
+        to: hostId,
+        during: hostId.nullable().meta({ description: 'The node that is emptied; null for a move back' }),
+      }),
+    ),
+    machines: z.array(z.object({ vm: vmId, moves: z.int(), downtimeMs: z.int() })),
+  })
+  .meta({ id: 'UpdateForecast' }) satisfies z.ZodType<UpdateForecast>;
+
+const params = z.strictObject({ cluster: clusterId });
+
+export const updateOperations = {
+  clusterUpdates: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/updates',
+    tag: 'Clusters',
+    summary: 'The updates that WSUS offers, whether they are approved, and which nodes have them',
+    params,
+    answer: { status: 200, schema: updates },
+  }),
+  updateForecast: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/update-forecast',
+    tag: 'Clusters',
+    summary:
+      'What would happen if the cluster were updated now; during an update, what is still to come. Nothing is changed',
+    params,
+    query: z.strictObject(updateSettings),
+    answer: { status: 200, schema: forecast },
+  }),
+};

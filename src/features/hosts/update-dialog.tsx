@@ -1,0 +1,127 @@
+import { useId, useState } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { useUpdateForecast } from '../../client/updates.ts';
+import { ViewScript } from '../../client/view-script.tsx';
+import type { ClusterId } from '../../domain/ids.ts';
+import { listed } from '../../domain/listed.ts';
+import { refusalText } from '../../domain/refusals.ts';
+import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
+import { AFTER_UPDATE_WORDS, UPDATE_WORDS, USUAL_UPDATE, type UpdateForecast } from '../../domain/updates.ts';
+import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { Button } from '../../ui/button.tsx';
+import { ConfirmButton } from '../../ui/confirm-button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { Outlook } from '../../ui/outlook.tsx';
+import { PhaseBar } from '../../ui/phase-bar.tsx';
+import { PlainTable } from '../../ui/plain-table.tsx';
+import { StatusBadge } from '../../ui/status-badge.tsx';
+import './hosts.css';
+
+/** Updates the nodes of a cluster one at a time, and says before how long that takes and what users will notice. */
+export function UpdateDialog({ cluster, onClose }: { cluster: ClusterId; onClose: () => void }) {
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const store = useStore();
+  const name = useNameOf()(cluster);
+  const busy = useEntity('clusters', cluster)?.updateRun ? `An update of ${name} is in progress.` : undefined;
+  const [updates, setUpdates] = useState(USUAL_UPDATE.updates);
+  const [afterward, setAfterward] = useState(USUAL_UPDATE.afterward);
+  const args = { cluster, updates, afterward };
+  const told = useUpdateForecast(args, () => Object.values(store.getState().versions));
+  const refused = told?.refusal ? reasonAndNext(refusalText(told.refusal)) : undefined;
+  const start = async () => {
+    const ms = told?.stops === null ? told.ms : null;
+    const forecast = ms === null ? undefined : { ms, leastMs: ms, mostMs: ms };
+    if (await order('updateCluster', { ...args, forecast })) onClose();
+  };
+  return (
+    <Dialog
+      title={`Update ${name}`}
+      word="rollingUpdate"
+      open
+      wide
+      onClose={onClose}
+      description="The updates are approved in WSUS. Then one node at a time is paused and emptied, installs them, restarts and is resumed."
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <ConfirmButton disabled={readOnly ?? busy ?? refused} onClick={() => void start()}>
+            Update {name}
+          </ConfirmButton>
+        </>
+      }
+    >
+      <div className="hosts-halves">
+        <Choice legend="Install" words={UPDATE_WORDS} chosen={updates} onChoose={setUpdates} />
+        <Choice legend="Afterward" words={AFTER_UPDATE_WORDS} chosen={afterward} onChoose={setAfterward} />
+      </div>
+      {told === undefined && <EmptyState title="Calculating the forecast…" />}
+      {told === null && <EmptyState title="The forecast could not be loaded" />}
+      {told?.refusal === null && busy === undefined && <Forecast name={name} told={told} />}
+      <ViewScript orders={() => [{ name: 'updateCluster', args }]} />
+    </Dialog>
+  );
+}
+
+type ChoiceProps<T extends string> = {
+  legend: string;
+  words: Record<T, string>;
+  chosen: T;
+  onChoose: (choice: T) => void;
+};
+
+function Choice<T extends string>({ legend, words, chosen, onChoose }: ChoiceProps<T>) {
+  const name = useId();
+  return (
+    <fieldset className="hosts-ways">
+      <legend>{legend}</legend>
+      {(Object.keys(words) as T[]).map((choice) => (
+        <label key={choice}>
+          <input type="radio" name={name} checked={choice === chosen} onChange={() => onChoose(choice)} />
+          {words[choice]}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Forecast({ name, told }: { name: string; told: UpdateForecast }) {
+  const nameOf = useNameOf();
+  const { ms, stops, nodes, moves, machines, updates, downtimeMs } = told;
+  if (ms === null) return <Outlook>{name} has too many virtual machines for a forecast.</Outlook>;
+  const turns = nodes.map((node) => ({ label: nameOf(node.host), ms: node.ms ?? 0 }));
+  const back = {
+    label: 'Move back',
+    ms: moves.at(-1)?.during === null ? turns.reduce((left, turn) => left - turn.ms, ms) : 0,
+  };
+  return (
+    <div className="hosts-stack" role="status">
+      {stops === null ? (
+        <div className="hosts-forecast">
+          <Outlook>
+            {name} will be updated after about <strong>{formatDuration(ms)}</strong>, with{' '}
+            {formatQuantity(moves.length, 'move')} and {formatDuration(downtimeMs)} of downtime in all.
+          </Outlook>
+          <PhaseBar label="Course of the job" phases={[...turns, back]} />
+          {updates.length > 0 && <p className="ui-muted">Installs {listed(updates)}.</p>}
+        </div>
+      ) : (
+        <StatusBadge status="warning" text={`This job will stop before its end. ${stops}.`} />
+      )}
+      <PlainTable
+        title="What users will notice"
+        rows={machines}
+        rowId={({ vm }) => vm}
+        emptyText="No virtual machine has to move or stop."
+        columns={[
+          { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },
+          { title: 'Moves', numeric: true, cell: (machine) => machine.moves },
+          { title: 'Downtime', numeric: true, cell: (machine) => formatDuration(machine.downtimeMs) },
+        ]}
+      />
+    </div>
+  );
+}

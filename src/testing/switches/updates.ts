@@ -1,0 +1,35 @@
+/** Rolling updates. */
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+export const UPDATE_SWITCHES: readonly SwitchedOff[] = [
+  off(
+    'R-380',
+    'no host needs an update',
+    'a-cluster-is-updated',
+    ['updates/wsus.ts', 'neededBy'],
+    always([]),
+  ),
+  off('R-381', 'no node has its turn', 'a-cluster-is-updated', ['updates/run.ts', 'beginTurn'], idle),
+  off(
+    'R-382',
+    'nothing leaves a node',
+    'a-cluster-is-updated',
+    ['updates/moves.ts', 'leaversOf'],
+    always([]),
+  ),
+  off(
+    'R-383',
+    'the other nodes are not checked',
+    'a-node-dies-during-an-update',
+    ['updates/readiness.ts', 'whyNotWhole'],
+    always(null),
+  ),
+  off(
+    'R-384',
+    'the job never gives up',
+    'a-restart-fails-during-an-update',
+    ['updates/run.ts', 'stop'],
+    idle,
+  ),
+  off('R-385', 'canceling frees no node', 'an-update-is-canceled', ['updates/run.ts', 'cancelUpdate'], idle),
+];

@@ -13,6 +13,7 @@ const under = (folder: string, is: RegExp): string[] =>
 
 const sources = [
   ...under('src', /\.test\.ts$/),
+  ...under('src/testing/refused', /\.ts$/),
   ...under('mocks', /(\.test|\/testing\/[\w-]+)\.ts$/),
   ...under('scenarios', /case\.json$/),
 ].filter((file) => !file.endsWith('refusals.test.ts'));
@@ -21,7 +22,7 @@ const told = sources.map((file) => readFileSync(file, 'utf8')).join('\n');
 
 describe('refusals', () => {
   it.each(Object.keys(REFUSALS))('%s is what some test expects', (code) => {
-    // As a value of its own, or after the status in the tables of bad requests.
-    expect(new RegExp(`['"\`]${code}['"\`]|\\b4\\d\\d ${code}\\b`).test(told)).toBe(true);
+    // As a value of its own, before its field in the tables of refused actions, or after the status in the tables of bad requests.
+    expect(new RegExp(`['"\`]${code}( [\\w.[\\]]+)?['"\`]|\\b4\\d\\d ${code}\\b`).test(told)).toBe(true);
   });
 });

@@ -79,6 +79,31 @@ describe('the recovery plan', () => {
     expect(stages[1].steps[0].at - at).toBeGreaterThanOrEqual(340 * SECOND);
   });
 
+  it('given that the only other node is paused, then it is resumed, which is quicker than any repair', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'pauseNode', { host: hostNamed(lab.engine, 'NODE2') });
+    killInTurn(lab, 'NODE1');
+    expect(planOf(lab).texts).toEqual(['Resume NODE2']);
+  });
+
+  it('given a virtual machine that failed on a node that cannot start it, then it is moved to one that can', () => {
+    const lab = openDatacenter('two-node');
+    const [one, two] = [hostNamed(lab.engine, 'NODE1'), hostNamed(lab.engine, 'NODE2')];
+    const vm = vmNamed(lab.engine, 'FILE01');
+    inject(lab.engine, { kind: 'lunPathLoss', host: one, lun: lab.engine.world.vms[vm].luns[0] });
+    lab.after(8 * MINUTE);
+    accepted(lab.engine, 'restartHost', { host: two });
+    lab.after(12 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['Move FILE01 to NODE2']);
+  });
+
+  it('given a stopped service on a host without power, then the power comes first', () => {
+    const lab = openDatacenter('two-node', { clusters: [] });
+    inject(lab.engine, { kind: 'vmmsStop', host: hostNamed(lab.engine, 'NODE1') });
+    killInTurn(lab, 'NODE1');
+    expect(planOf(lab).texts[0]).toBe('Restore power to NODE1');
+  });
+
   it('given a saved state that no node left can restore, then it is discarded, and the plan says what that costs', () => {
     const lab = openDatacenter('two-node');
     const vm = vmNamed(lab.engine, 'SQL01');
@@ -141,6 +166,6 @@ describe('the recovery plan', () => {
       return checked.wrong.map((what) => `${seed}: ${what}`);
     });
     expect(wrong).toEqual([]);
-    expect([...kinds]).toEqual(expect.arrayContaining(['healFault', 'startVm', 'moveGroup', 'resumeNode']));
+    expect([...kinds]).toEqual(expect.arrayContaining(['healFault', 'startVm']));
   });
 });

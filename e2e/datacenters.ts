@@ -3,8 +3,14 @@ import { readFileSync } from 'node:fs';
 import { fileOf } from '../src/domain/new-datacenter/file.ts';
 import { FIRST_VALUES } from '../src/domain/new-datacenter/values.ts';
 
-export const sample = (name: 'reference' | 'two-node' | 'r2-shared-volumes'): object =>
-  JSON.parse(readFileSync(new URL(`../public/datacenters/${name}.json`, import.meta.url), 'utf8'));
+export const sample = (
+  name:
+    | 'reference'
+    | 'two-node'
+    | 'r2-shared-volumes'
+    | 'four-nodes-and-a-spare'
+    | 'one-server-and-a-cluster',
+): object => JSON.parse(readFileSync(new URL(`../public/datacenters/${name}.json`, import.meta.url), 'utf8'));
 
 export const withOrders = (file: object, ...orders: object[]): object => ({ ...file, orders });
 

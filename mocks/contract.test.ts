@@ -21,6 +21,12 @@ const withoutFailback = (() => {
   const file = JSON.parse(readFileSync(smallFile, 'utf8')) as { arrays: object[] };
   return { ...file, arrays: file.arrays.map((array) => ({ ...array, autoFailback: false })) };
 })();
+/** The same with an unused first LUN. */
+const withSpareLun = (() => {
+  const file = JSON.parse(readFileSync(smallFile, 'utf8')) as { arrays: { luns: object[] }[] };
+  file.arrays[0].luns.unshift({ name: 'Spare', sizeMB: 1_024 });
+  return file;
+})();
 const empty = { body: {} };
 
 /** A good request for each: leave one out and it does not compile. Collections ask for themselves. */
@@ -130,6 +136,24 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   },
   failOverApplication: { path: '/guest-clusters/guestCluster:1/fail-over', body: { to: null } },
   changeDriveLetter: { path: '/storage/luns/lun:1/drive-letter', body: { letter: 'R' } },
+  createLun: { path: '/storage/luns', body: { name: 'Data', cluster: 'cluster:1' } },
+  extendLun: { path: '/storage/luns/lun:1/extend', body: { sizeMB: 4_096 } },
+  presentLun: {
+    path: '/storage/luns/lun:1/presentation',
+    body: { cluster: 'cluster:1' },
+    before: [['PUT /datacenter', { scenario: withSpareLun, seed: 'spare' }, 0]],
+  },
+  deleteLun: {
+    path: '/storage/luns/lun:1/delete',
+    ...empty,
+    before: [['PUT /datacenter', { scenario: withSpareLun, seed: 'spare' }, 0]],
+  },
+  moveVm: {
+    path: '/virtual-machines/vm:1/move',
+    body: { newLunMB: 204_800 },
+    before: [['PUT /datacenter', { scenario: withSpareLun, seed: 'spare' }, 0]],
+  },
+  moveForecast: { path: '/virtual-machines/vm:2/move-forecast?newLunMB=204800' },
   rebalanceLuns: {
     path: '/arrays/array:1/rebalance',
     ...empty,

@@ -12,6 +12,7 @@ import { commands } from './commands.ts';
 import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Call, Handlers } from './handling.ts';
+import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
 import { placement } from './placement.ts';
 import { recovery } from './recovery.ts';
@@ -168,6 +169,7 @@ const reads = {
     if (found.value === null) return unknownVm(vm);
     return { body: { items: found.value, total: found.value.length, next: null } };
   },
+  ...moves,
   migrationForecast: async ({ link, query: { way, move }, view }) => {
     const found = await link.ask('migrationForecast', { way, moves: move.map(moveOf) }, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);

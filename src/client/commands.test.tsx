@@ -110,6 +110,20 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   ],
   changeDriveLetter: [{ lun: 'lun:2', letter: 'R' }, 'POST /storage/luns/lun:2/drive-letter {"letter":"R"}'],
   rebalanceLuns: [{ array: 'array:1' }, 'POST /arrays/array:1/rebalance {}'],
+  createLun: [
+    { name: null, sizeMB: 64, array: null, cluster: null, host: null, kind: 'plain' },
+    'POST /storage/luns {"name":null,"sizeMB":64,"array":null,"cluster":null,"host":null,"kind":"plain"}',
+  ],
+  extendLun: [{ lun: 'lun:2', sizeMB: 128 }, 'POST /storage/luns/lun:2/extend {"sizeMB":128}'],
+  presentLun: [
+    { lun: 'lun:2', cluster: null, host: 'host:1', kind: 'plain' },
+    'POST /storage/luns/lun:2/presentation {"cluster":null,"host":"host:1","kind":"plain"}',
+  ],
+  deleteLun: [{ lun: 'lun:2' }, 'POST /storage/luns/lun:2/delete {}'],
+  moveVm: [
+    { vm: 'vm:1', to: 'host:2', transfer: null, lun: null, newLunMB: null },
+    'POST /virtual-machines/vm:1/move {"to":"host:2","transfer":null,"lun":null,"newLunMB":null}',
+  ],
   injectFault: [
     { fault: { kind: 'nodePowerLoss', host: 'host:1' } },
     'POST /faults {"kind":"nodePowerLoss","host":"host:1"}',

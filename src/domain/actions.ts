@@ -7,6 +7,7 @@ import { INFRASTRUCTURE_ACTIONS } from './infrastructure.ts';
 import { LIFECYCLE_ACTIONS } from './lifecycle.ts';
 import type { JobKind } from './records/management.ts';
 import type { ScenarioOrder } from './scenario.ts';
+import { STORAGE_ACTIONS } from './storage-actions.ts';
 
 export type ActionName = ScenarioOrder['do'];
 
@@ -164,6 +165,7 @@ export const ACTIONS = {
   },
   changeDriveLetter: { on: 'lun', path: 'drive-letter', values: true },
   rebalanceLuns: { on: 'array', path: 'rebalance' },
+  ...STORAGE_ACTIONS,
   injectFault: { on: null, path: null, values: true },
   healFault: { on: 'fault', path: null },
   healEverything: { on: null, path: null },

@@ -1,4 +1,4 @@
-/** How much room a storage array has for LUNs. */
+/** How much room a storage array has for LUNs. */
 import type { StorageArray } from './records/hardware.ts';
 
 /** Sizes of disks that were sold for arrays around 2008, in GB (10^9 bytes). */

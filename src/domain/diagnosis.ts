@@ -166,7 +166,7 @@ export type Blocker =
   | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */
   | { kind: 'sharedLun'; lun: LunId; leader: VmId }
-  | { kind: 'underWay'; doing: 'starting' | 'stopping' | 'moving' };
+  | { kind: 'underWay'; doing: 'starting' | 'stopping' | 'moving' | 'transferring' };
 
 export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
 

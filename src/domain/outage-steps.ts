@@ -23,6 +23,8 @@ const BEGINS: Partial<Record<FactName, string>> = {
   guestBooted: 'App',
   vmSaving: 'Save memory',
   vmSaved: 'Saved',
+  moveCopying: 'Copy files',
+  moveOverSan: 'Move LUN',
   vmRestoring: 'Restore memory',
   livePaused: 'Pause',
   vmPaused: 'Paused',

@@ -1,7 +1,7 @@
 /** The repairs and actions that bring back what is down, as they were tried on a copy of the datacenter. */
 import type { Diagnosis } from './diagnosis.ts';
 import type { Fault } from './faults.ts';
-import type { FaultId, GroupId, HostId, VmId } from './ids.ts';
+import type { FaultId, GroupId, HostId, LunId, VmId } from './ids.ts';
 import type { SimMs } from './units.ts';
 
 export type PlanAction =
@@ -9,6 +9,7 @@ export type PlanAction =
   | { name: 'startHost' | 'startClusterService' | 'resumeNode' | 'forceQuorum'; args: { host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'onlineGroup'; args: { group: GroupId } }
+  | { name: 'extendLun'; args: { lun: LunId; sizeMB: number } }
   | { name: 'moveGroup'; args: { group: GroupId; to: HostId } };
 
 /** `at` counts from the beginning of the datacenter. `fault` is the fault that a repair heals. */

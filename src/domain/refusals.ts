@@ -10,6 +10,7 @@ import { placementRefusals } from './refusals/placement.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { updateRefusals } from './refusals/updates.ts';
 import { lunRefusals } from './refusals/luns.ts';
+import { moveRefusals } from './refusals/moves.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
 import { vmFileRefusals } from './refusals/vm-files.ts';
 import { filled, type RefusalInfo } from './refusals/refusal-info.ts';
@@ -26,6 +27,7 @@ const refusals = {
   ...placementRefusals,
   ...storageRefusals,
   ...lunRefusals,
+  ...moveRefusals,
   ...virtualMachineRefusals,
   ...vmFileRefusals,
 };

@@ -13,6 +13,7 @@ import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
 import type { InfrastructureOrder } from './infrastructure.ts';
 import type { GivenIntegration } from './integration.ts';
 import type { LifecycleOrder } from './lifecycle.ts';
+import type { StorageOrder } from './storage-actions.ts';
 import type { Edition } from './limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
 import type { AppKey, GuestKey } from './guests.ts';
@@ -275,6 +276,7 @@ export type ScenarioOrder =
   /** Without `to`: to its next node. */
   | { at: SimMs; do: 'failOverApplication'; guestCluster: string; to?: string }
   | { at: SimMs; do: 'rebalanceLuns'; array: string }
+  | StorageOrder
   /** By the number that the console shows: jobs are counted from 1. */
   | { at: SimMs; do: 'cancelJob'; job: number }
   | {

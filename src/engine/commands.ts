@@ -6,6 +6,8 @@ import { configureGroup, configureResource } from './orders/configure.ts';
 import { addNode } from './orders/add-node.ts';
 import { cancelJob } from './orders/cancel-job.ts';
 import { rebalanceLuns } from './orders/arrays.ts';
+import { lunRules } from './orders/luns.ts';
+import { moveVm } from './moving/order.ts';
 import { addDisk, removeDisk } from './orders/added-disks.ts';
 import { convertDisk, expandDisk } from './orders/disks.ts';
 import { configureMemory } from './orders/memory.ts';
@@ -88,6 +90,8 @@ export const commandRules: CommandRules = {
   failOverApplication,
   changeDriveLetter,
   rebalanceLuns,
+  ...lunRules,
+  moveVm,
   injectFault,
   healFault,
   healEverything,

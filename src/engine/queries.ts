@@ -18,6 +18,7 @@ import { forecastAction } from './forecast/actions.ts';
 import { departures } from './forecast/departures.ts';
 import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
+import { forecastMove } from './moving/forecast.ts';
 import { numberOf, type World } from './kernel/world.ts';
 import { outages, why } from './outage-list.ts';
 import { placementAnswers } from './placement/settings.ts';
@@ -74,6 +75,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   migrationTargets: (world, { vm }) => migrationTargets(world, vm),
   migrationForecast: (world, { way, moves }) => forecastMigrations(world, way, moves),
   actionForecast: forecastAction,
+  moveForecast: forecastMove,
   restartForecast: (world, { host }) =>
     Object.hasOwn(world.hosts, host) ? forecastRestarts(world, host) : null,
   power: (world) =>

@@ -57,7 +57,20 @@ export const goesDown = [
 ] as const;
 /** A host that is told to shut down waits for its cluster service, and for what runs on it. */
 export const empties = { rule: 'hyperv.shutDownGoesOn', class: 9 } as const;
+/** A move with the files waits for its virtual machine to be saved, and to run again. */
+export const moving = {
+  rule: 'vmm.moveGoesOn',
+  class: 8,
+  when: ({ vms }: World, { vm }: Ids) => vms[vm!]!.move !== null,
+} as const;
+/** Files that are copied between two hosts need a network. */
+export const copies = {
+  rule: 'vmm.movesFollow',
+  class: 8,
+  when: ({ flows }: World) => Object.values(flows).some(({ kind }) => kind === 'move'),
+} as const;
 export const vmEnds = [
+  moving,
   {
     rule: 'hyperv.hostEmpties',
     class: 9,

@@ -11,6 +11,7 @@ import { formatCount, formatDuration, formatQuantity } from '../format/format.ts
 import { downIn, reasonsIn } from './down.ts';
 import { stallOf } from './headline-parts.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
+import { movedHeadline, movingHeadline } from './moving.ts';
 import type { Outage } from './outage.ts';
 import { leftText, recoveryOf } from './recovery.ts';
 import type { Trouble } from './trouble.ts';
@@ -165,8 +166,12 @@ export const headlineOf = (
     return { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
   }
   if (running.length > 0) return ofMigrations(running, state);
+  const moving = movingHeadline(state);
+  if (moving) return moving;
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
   if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...endedHeadline(outage, state) };
   const ended = migrations.findLast(({ endedAt }) => isNews(endedAt));
-  return ended ? ofEnded(ended, state) : atRest(state, outage, problems);
+  if (ended) return ofEnded(ended, state);
+  const isCalm = problems.every(({ severity }) => severity !== 'serious');
+  return (isCalm && movedHeadline(state)) || atRest(state, outage, problems);
 };

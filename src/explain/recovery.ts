@@ -7,6 +7,7 @@ import type { SimMs } from '../domain/units.ts';
 import { isServing } from '../domain/vm-status.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
 import { formatDuration } from '../format/format.ts';
+import { transferLeftMs } from './moving.ts';
 import { isArriving, migrationLeftMs, startupLeftMs, type Mirror } from './time-left.ts';
 
 export type Recovery = {
@@ -14,6 +15,7 @@ export type Recovery = {
   word:
     | 'Down'
     | 'Moving disk'
+    | 'Moving'
     | 'Starting'
     | 'Booting'
     | 'Starting app'
@@ -72,10 +74,20 @@ const ofMove = (vm: Vm, activity: Activity, state: Mirror, now: SimMs): Recovery
   return { ...step, leftMs: parts?.reduce((sum, ms) => sum + ms) ?? null };
 };
 
+/** The transfer of a move with the files takes nearly all of the time, and so most of the bar. */
+const ofTransfer = (vm: Vm, activity: Activity, { tables }: Mirror, now: SimMs): Recovery => {
+  const part = 'fraction' in activity ? activity.fraction : 0;
+  const { stage } = vm.move!;
+  if (stage === 'saving') return { word: 'Saving', fraction: between(0, 0.1, part), leftMs: null };
+  if (stage === 'restoring') return { word: 'Restoring', fraction: between(0.9, END, part), leftMs: null };
+  return { word: 'Moving', fraction: between(0.1, 0.9, part), leftMs: transferLeftMs(vm, tables, now) };
+};
+
 /** Returns null for a virtual machine that is available and stays where it is, or that an administrator stops. */
 export const recoveryOf = (vm: Vm, state: Mirror, now: SimMs): Recovery | null => {
   if (vm.migration === null && isServing(vm)) return null;
   const activity = activityOf(vm, state.tables, now);
+  if (vm.move?.resumes === true) return ofTransfer(vm, activity, state, now);
   const move = ofMove(vm, activity, state, now);
   if (move) return move;
   const failure = vm.outage?.planned === false ? vm.outage : null;

@@ -15,9 +15,7 @@ type Naming<N extends CommandName> = {
 type Others<N extends CommandName> = Omit<Naming<N>, NonNullable<(typeof ACTIONS)[N]['on']>>;
 type Values<N extends CommandName> = Exclude<keyof Args<N>, keyof Naming<N> | 'forecast'>;
 
-type Row<N extends CommandName> = { on: [keyof Naming<N>] extends [never] ? null : keyof Naming<N> } & ([
-  keyof Others<N>,
-] extends [never]
+type Row<N extends CommandName> = { on: keyof Naming<N> | null } & ([keyof Others<N>] extends [never]
   ? { names?: never }
   : { names: Others<N> }) &
   ([Values<N>] extends [never] ? { values?: never } : { values: true }) &

@@ -42,6 +42,7 @@ import type {
   MigrationRefusal,
 } from './order-refusals.ts';
 import type { PlacementCommands } from './placement.ts';
+import type { StorageCommands } from './storage-commands.ts';
 
 type OnVm = { vm: VmId };
 /** `forecast`: what was shown before it was ordered. */
@@ -427,7 +428,11 @@ type BasicCommands = {
   };
 };
 
-export type Commands = BasicCommands & InfrastructureCommands & LifecycleCommands & PlacementCommands;
+export type Commands = BasicCommands &
+  InfrastructureCommands &
+  LifecycleCommands &
+  PlacementCommands &
+  StorageCommands;
 
 export type CommandName = keyof Commands;
 export type Args<N extends CommandName> = Commands[N]['args'];

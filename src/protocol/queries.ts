@@ -23,6 +23,7 @@ import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
 import type { PlacementQueries } from './placement.ts';
 import type { Saved } from './saved.ts';
+import type { StorageQueries } from './storage-commands.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
 export type Series = { key: MeasuredKey; unit: 'MB' | 'MB/s' | 'VMs'; at: SimMs[]; values: number[] };
@@ -159,6 +160,7 @@ type BasicQueries = {
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   /** If the action were started now. */
   actionForecast: { args: PlannedAction; answer: ActionForecast };
+  moveForecast: StorageQueries['moveForecast'];
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */
   migrationForecast: { args: { way: MigrationWay; moves: readonly Move[] }; answer: MigrationForecast };

@@ -31,6 +31,7 @@ import {
 import { infrastructureOrders } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
 import { lifecycleOrders } from './lifecycle-schema.ts';
+import { storageOrders } from './storage-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { placementOrders } from './placement-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
@@ -201,6 +202,8 @@ export const order = z.discriminatedUnion(
       letter: oneOf(LETTERS).nullable().default(null),
     }),
     plain('array'),
+    ...storageOrders,
+    plain('lun'),
     z.strictObject({
       at,
       do: z.literal('cancelJob'),

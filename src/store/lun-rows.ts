@@ -113,9 +113,13 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
   return lun.space === 'low' ? says('Low disk space', 'lunFill') : { access: '', accessSince: null };
 };
 
+export const UNUSED = 'Unused';
+
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
   if (guests !== undefined) return `Guest cluster ${guests}, over iSCSI`;
-  return lun.witness ? 'Witness disk' : lun.vms.length > 0 ? 'Virtual machines' : 'Unused';
+  if (lun.witness) return 'Witness disk';
+  if (lun.vms.length > 0) return 'Virtual machines';
+  return lun.incoming.length > 0 ? 'Target of a move' : UNUSED;
 };
 
 /** The path of a volume. A mount point is named after its LUN. */

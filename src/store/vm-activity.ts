@@ -10,6 +10,8 @@ export type Activity =
   | { kind: 'none' }
   | { kind: 'saving' | 'restoring'; fraction: number; doneMB: number; totalMB: number; rateMBs: number }
   | { kind: 'changingOwner' }
+  /** Of a move with its files. `rateMBs` is null in a SAN transfer, where nothing is copied. */
+  | { kind: 'transferring'; fraction: number; rateMBs: number | null }
   /** What its host does with its files while it is off, or serves. */
   | {
       kind: 'checkpointing' | 'merging' | 'converting' | 'expanding' | 'creating';
@@ -60,7 +62,8 @@ const workOnFiles = ({ phase, fileWork }: Pick<Vm, 'phase' | 'fileWork'>) => {
 };
 
 /** The flow that paces a phase, if one does. */
-export const flowIdOf = (vm: Pick<Vm, 'phase' | 'fileWork'>): FlowId | null => {
+export const flowIdOf = (vm: Pick<Vm, 'phase' | 'fileWork' | 'move'>): FlowId | null => {
+  if (vm.move?.flow) return vm.move.flow;
   const { phase } = vm;
   const own = 'flow' in phase ? phase.flow : null;
   const guest = 'guest' in phase && phase.guest.kind === 'booting' ? phase.guest.flow : null;
@@ -104,6 +107,10 @@ export const activityOf = (vm: Vm, tables: Pick<Tables, 'flows' | 'migrations'>,
   const { phase } = vm;
   const paced = flowIdOf(vm);
   const flow = paced === null ? undefined : tables.flows.get(paced);
+  if (vm.move?.stage === 'transferring') {
+    const rateMBs = vm.move.lun === null ? null : (flow?.rate ?? 0) * 1_000;
+    return { kind: 'transferring', fraction: flow ? flowFraction(flow, now) : 1, rateMBs };
+  }
   const moving = underWay(vm, tables);
   if (moving?.live) return liveActivity(moving, tables, now);
   const work = workOnFiles(vm);
@@ -154,6 +161,10 @@ export const activityText = (activity: Activity): string => {
     case 'expanding':
     case 'creating':
       return `${FILE_TEXT[activity.kind]} ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
+    case 'transferring':
+      return activity.rateMBs === null
+        ? `Moving its LUNs ${percent(activity.fraction)}`
+        : `Copying files ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
     case 'changingOwner':
       return 'Changing owner';
     case 'preparing':

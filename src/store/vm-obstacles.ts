@@ -36,6 +36,7 @@ const TRANSIENT: ReadonlySet<Vm['phase']['kind']> = new Set(['starting', 'saving
 
 const busy = (vm: Vm, group: Group | undefined, tables: Read): Refusal | null => {
   const transient = TRANSIENT.has(vm.phase.kind);
+  if (vm.move) return refuse('operation-pending', { group: vm.name, state: 'moving with its files' });
   if (vm.fileWork && isBlocked(vm.fileWork))
     return refuse('operation-pending', { group: vm.name, state: FILE_WORK[vm.fileWork.kind] });
   if (!group)

@@ -77,7 +77,7 @@ const isLeftBehind = (vm: Vm, owner: HostId | undefined): boolean =>
 
 /** A VM that migrates is shown as such, whatever part of it is under way. */
 const statusOf = (vm: Vm, isLeft: boolean, { hosts }: Tables): VmRow['status'] => {
-  if (vm.migration !== null) return 'Under Migration';
+  if (vm.migration !== null || vm.move !== null) return 'Under Migration';
   return isLeft && hosts.get(vm.lastHost)?.power.kind !== 'on' ? LOST_HOST : vmStatus(vm.phase);
 };
 

@@ -30,6 +30,10 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'no-such-adapter',
   'lun-has-less-free',
   'no-letter-left',
+  // There is one array with few LUNs, and no host is connected over SAS.
+  'no-array',
+  'too-many-luns',
+  'no-sas-port',
   // All guests of a random datacenter that are clustered are nodes of the one guest cluster.
   'not-a-guest-node',
   // Every host has the Enterprise edition.
@@ -45,6 +49,9 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'other-os',
   'files-busy',
   'network-not-there',
+  'move-lacks-memory',
+  'move-needs-network',
+  'move-pass-through',
 ]);
 
 /** Facts that no random run can meet; each is in the trace of a scenario, or in a test. */

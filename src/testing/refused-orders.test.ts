@@ -13,6 +13,7 @@ import { REFUSED_FAULTS } from './refused/faults.ts';
 import { refusedFile } from './refused/file.ts';
 import { REFUSED_OF_INFRASTRUCTURE } from './refused/infrastructure.ts';
 import { REFUSED_OF_LIFECYCLE } from './refused/lifecycle.ts';
+import { REFUSED_OF_STORAGE } from './refused/luns.ts';
 import { REFUSED_OF_MACHINES } from './refused/machines.ts';
 import { REFUSED_OF_PLACEMENT } from './refused/placement.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
@@ -22,6 +23,7 @@ const REFUSED = [
   ...REFUSED_OF_MACHINES,
   ...REFUSED_OF_LIFECYCLE,
   ...REFUSED_OF_CLUSTERS,
+  ...REFUSED_OF_STORAGE,
   ...REFUSED_OF_INFRASTRUCTURE,
   ...REFUSED_UPDATES,
   ...REFUSED_FAULTS,

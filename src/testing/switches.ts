@@ -5,6 +5,7 @@ import { GUEST_SWITCHES } from './switches/guests.ts';
 import { LOAD_SWITCHES } from './switches/load.ts';
 import { INFRASTRUCTURE_SWITCHES } from './switches/infrastructure.ts';
 import { LIFECYCLE_SWITCHES } from './switches/lifecycle.ts';
+import { LUN_SWITCHES } from './switches/luns.ts';
 import { MACHINE_SWITCHES } from './switches/machines.ts';
 import { MEMBER_SWITCHES } from './switches/members.ts';
 import { NAME_SWITCHES } from './switches/names.ts';
@@ -27,6 +28,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...GUEST_SWITCHES,
   ...LOAD_SWITCHES,
   ...STORAGE_SWITCHES,
+  ...LUN_SWITCHES,
   ...VOLUME_SWITCHES,
   ...UPDATE_SWITCHES,
   ...VALIDATION_SWITCHES,

@@ -18,6 +18,7 @@ import { PLACEMENT_DETAILS } from './placement.ts';
 import { groupSettings, letterBody, memoryBody, planBody, quorumBody, resourceBody } from './settings.ts';
 import { whole, z } from './schema.ts';
 import { updateSettings } from './updates.ts';
+import { STORAGE_DETAILS } from './storage-actions.ts';
 import { ownDiskType } from './virtual-machine.ts';
 
 const nothing = z.strictObject({});
@@ -242,6 +243,7 @@ const DETAILS = {
     present: 'driveLetter',
   },
   rebalanceLuns: { summary: 'Rebalance LUNs: each LUN returns to its preferred controller' },
+  ...STORAGE_DETAILS,
   forceQuorum: {
     summary:
       'Force quorum: this node starts the cluster without a majority, using its own copy of the cluster database',

@@ -51,6 +51,7 @@ import {
 import { ownDiskType } from './virtual-machine.ts';
 import { groupSettings, letter, memoryBody, resourceSettings } from './settings.ts';
 import { z } from './schema.ts';
+import { storageArgs, type StorageArgs } from './storage-actions.ts';
 
 /** The arguments of the commands that take more than their object. */
 type BasicArgs = {
@@ -94,7 +95,7 @@ type BasicArgs = {
   healEverything: Record<never, never>;
 };
 
-type OwnArgs = BasicArgs & InfrastructureArgs & LifecycleArgs & PlacementArgs;
+type OwnArgs = BasicArgs & InfrastructureArgs & LifecycleArgs & PlacementArgs & StorageArgs;
 export type CommandName = ActionName;
 export type CommandArgs = {
   [N in CommandName]: N extends keyof OwnArgs
@@ -145,6 +146,7 @@ const ownSchemas = {
   configureResource: z.object({ resource: resourceId, ...resourceSettings.shape }),
   failOverApplication: z.object({ guestCluster: guestClusterId, to: vmId.nullable() }),
   changeDriveLetter: z.object({ lun: lunId, letter: letter.nullable() }),
+  ...storageArgs,
   injectFault: z.object({ fault: faultSchema }),
   healEverything: z.object({}),
 } satisfies { [N in keyof OwnArgs | Exclude<CommandName, PlainAction>]: z.core.$ZodType<OwnArgs[N]> };

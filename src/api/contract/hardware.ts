@@ -210,6 +210,10 @@ export const lunSchema = shows<Lun>()({
     .number()
     .meta({ description: 'The volume is dirty: duration of Chkdsk the next time it is mounted' }),
   fillMB: z.number().meta({ description: 'Size of the files that a fault put on it, in MiB' }),
+  incoming: z
+    .array(vmId)
+    .readonly()
+    .meta({ description: 'Virtual machines whose files are being copied to it' }),
   memoryWaits: z.array(vmId).readonly().meta({
     description: 'Virtual machines whose Dynamic Memory cannot grow until the LUN has more free space',
   }),

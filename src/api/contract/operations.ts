@@ -22,6 +22,7 @@ import { COLLECTIONS, pageOf } from './collections.ts';
 import { migrationForecastQuery, migrationForecastSchema, restartSchema } from './forecast.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { datacenterSchema, factSchema, runSchema } from './management.ts';
+import { moveForecast } from './move-forecast.ts';
 import { operation } from './operation.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
@@ -99,6 +100,7 @@ const reads = {
       schema: z.object({ items: z.array(migrationTargetSchema), total: z.int(), next: z.null() }),
     },
   }),
+  moveForecast,
   migrationForecast: operation({
     method: 'GET',
     path: '/migration-forecast',

@@ -12,6 +12,7 @@ import type {
   Vm,
   VmPhase,
 } from '../../domain/records/virtual-machines.ts';
+import { vmMoveSchema } from './storage-actions.ts';
 import { cpu } from './hardware.ts';
 import {
   factId,
@@ -174,6 +175,7 @@ export const vmSchema = shows<Vm>()({
     .nullable()
     .meta({ description: 'Number of the checkpoint that the current disks are based on' }),
   changesMBh: z.number().meta({ description: 'Data that the guest changes on each disk, in MiB per hour' }),
+  move: vmMoveSchema.nullable().meta({ description: 'Move with its files that is in progress' }),
   fileWork: fileWork.nullable().meta({
     description:
       'File operation in progress: a checkpoint is being taken or merged, or a disk is being converted, expanded or created',

@@ -196,7 +196,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
     case 'lunFull':
       return {
         reason: `${who} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
-        next: `Free up space on the LUN, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
+        next: `Free up space on the LUN or extend it, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
       };
     case 'wrongOwner':
       return {
@@ -214,6 +214,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
         `${who} ${v.is} on the same LUN as ${nameOf(blocker.leader)}, ${nameOf(blocker.lun)}. Only one node ${one.can} own a LUN, so ${v.it} ${v.moves}, too.`,
       );
     case 'underWay':
+      if (blocker.doing === 'transferring') return only(`${who} ${v.is} being moved to other storage.`);
       return only(`${who} ${v.is} ${blocker.doing === 'moving' ? 'moving to another node' : blocker.doing}.`);
   }
 };

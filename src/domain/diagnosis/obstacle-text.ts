@@ -145,7 +145,7 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
     case 'space':
       return {
         reason: `${who} ${each}${v.needs} ${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
-        next: 'Free up space on the LUN.',
+        next: 'Free up space on the LUN, or extend it.',
       };
     case 'savedState':
       return ofSavedState(obstacle, subjects);

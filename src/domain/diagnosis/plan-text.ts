@@ -1,4 +1,5 @@
 /** A recovery plan in words. */
+import { formatMB } from '../../format/format.ts';
 import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
@@ -104,6 +105,8 @@ const textOf = (steps: readonly PlanStep[], words: Names): string => {
       return `Force quorum on ${nameOf(step.args.host)}`;
     case 'onlineGroup':
       return `Bring ${nameOf(step.args.group).replace(volumeName(''), 'the shared volume ')} online`;
+    case 'extendLun':
+      return `Extend ${nameOf(step.args.lun)} to ${formatMB(step.args.sizeMB)}`;
     case 'moveGroup':
       return `Move ${namesOf(idsIn(steps, 'group'), words)} to ${nameOf(step.args.to)}`;
     default:

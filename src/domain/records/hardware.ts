@@ -263,6 +263,8 @@ export type Lun = {
   fillMB: number;
   /** Virtual machines with Dynamic Memory whose memory file found no room to grow, the longest waiting first. */
   memoryWaits: readonly VmId[];
+  /** Virtual machines whose files are being copied to it. */
+  incoming: readonly VmId[];
   /** What the last poll found: under 2048 MB free it warns, under 200 MB virtual machines are paused. */
   space: 'enough' | 'low' | 'critical';
   /** A disk of a virtual machine by itself, without a file system of the hosts. */

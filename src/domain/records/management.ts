@@ -15,6 +15,7 @@ import type {
 } from '../ids.ts';
 import type { InfrastructureJob } from '../infrastructure.ts';
 import type { LifecycleJob } from '../lifecycle.ts';
+import type { StorageJob } from '../storage-actions.ts';
 import type { SimMs } from '../units.ts';
 
 export type JobKind =
@@ -35,6 +36,7 @@ export type JobKind =
   | 'removeDisk'
   | 'convertDisk'
   | 'expandDisk'
+  | StorageJob
   | 'configureMemory'
   | LifecycleJob
   | 'configurePlacement'

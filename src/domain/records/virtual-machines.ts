@@ -20,6 +20,7 @@ import type { IntegrationServices } from '../integration.ts';
 import type { LoadSettings, Surge } from '../load/profiles.ts';
 import type { SimMs } from '../units.ts';
 import type { DiskType, OwnDiskType } from '../virtual-disks.ts';
+import type { VmMove } from '../vm-move.ts';
 import type { Dvd, VmAdapter } from '../vm-devices.ts';
 import type { Host } from './hardware.ts';
 import type { Timer } from './timer.ts';
@@ -220,6 +221,8 @@ export type Vm = {
   coldBootAt: SimMs | null;
   /** The quick migration under way, if any. */
   migration: MigrationId | null;
+  /** The move with its files that is under way, if any. */
+  move: VmMove | null;
   /** The job under way on it, if any. */
   job: JobId | null;
   outage: Outage | null;
@@ -230,7 +233,7 @@ export type Vm = {
   timer: Timer;
 };
 
-export type FlowKind = 'save' | 'restore' | FileWork['kind'] | 'live' | 'bootCpu' | 'bootDisk';
+export type FlowKind = 'save' | 'restore' | FileWork['kind'] | 'live' | 'move' | 'bootCpu' | 'bootDisk';
 
 /**
  * Work that crosses shared links at a rate. Position at any instant: `done + rate * (now - since)`, at most `total`.

@@ -53,4 +53,30 @@ export const lunRefusals = {
     reason: 'No node of {cluster} is Up and staying in the cluster.',
     next: 'Resume or start a node of {cluster} first.',
   },
+  'two-owners': {
+    title: 'A cluster and a host',
+    reason:
+      'A LUN is presented either to a cluster or to a single host, because two owners would corrupt its volume.',
+    next: 'Choose one of the two.',
+  },
+  'already-presented': {
+    title: 'No changes',
+    reason: '{lun} is already presented to {to}.',
+    next: 'Choose another cluster or host.',
+  },
+  'lun-not-empty': {
+    title: 'The LUN is in use',
+    reason: '{lun} is used by {user}.',
+    next: 'Choose an unused LUN, or move the virtual machines on {lun} to another LUN first.',
+  },
+  'lun-has-fault': {
+    title: 'The LUN has a fault',
+    reason: 'The fault "{fault}" is active on {lun}.',
+    next: 'Heal the fault first.',
+  },
+  'lun-not-larger': {
+    title: 'A LUN can only grow',
+    reason: '{lun} already has {sizeMB} MB.',
+    next: 'Enter a larger size.',
+  },
 } as const satisfies Record<string, RefusalInfo>;

@@ -1,5 +1,5 @@
 /**
- * Who a LUN is presented to: a cluster, a single host, or no host. Presenting includes what an administrator does
+ * Who a LUN is presented to (R-642): a cluster, a single host, or no host. Presenting includes what an administrator does
  * next on the hosts: rescan, format, and add the disk to the cluster. All of it takes no simulated time.
  */
 import type { CauseId, ClusterId, GroupId, HostId, LunId, NodeId, ResourceId } from '../../domain/ids.ts';
@@ -8,10 +8,11 @@ import type { VolumeKind } from '../../domain/records/hardware.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import { letGoOf, mount, mountOwn, reserve } from '../hardware/lun.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { erase } from '../kernel/erase.ts';
 import { newGroup, newResource } from '../records/groups.ts';
 import { openStorage, storageGroup } from './available-storage.ts';
 import { writeDatabase } from './database.ts';
-import { beginOnline, keeperOf } from './group.ts';
+import { beginOnline, keeperOf, noteLeaving } from './group.ts';
 import { diskOf, isActiveNode, setState } from './resource.ts';
 
 /** A cluster, with the kind of volume that the LUN becomes there, or a single host. */
@@ -33,16 +34,17 @@ export const lunsOfOwner = (world: ReadWorld, owner: LunOwner) =>
   );
 
 /** Takes the disk resource of a LUN out of its group. The group of a Cluster Shared Volume goes with it. */
-const removeDisk = (ctx: Ctx, lun: LunId): void => {
+const removeDisk = (ctx: Ctx, lun: LunId, cause: CauseId): void => {
   const id = diskOf(ctx.world, lun);
   if (id === null) return;
   const group = ctx.edit('groups', ctx.world.resources[id].group);
   group.resources = group.resources.filter((other) => other !== id);
-  ctx.remove('resources', id);
+  erase(ctx, 'resources', id, { cause });
   if (group.kind === 'csv') {
     const cluster = ctx.edit('clusters', group.cluster);
     cluster.groups = cluster.groups.filter((other) => other !== group.id);
-    return ctx.remove('groups', group.id);
+    noteLeaving(ctx, group.owner);
+    return erase(ctx, 'groups', group.id, { cause });
   }
   if (group.heldFailure === id) group.heldFailure = null;
   if (group.work.kind !== 'none') return ctx.after(0, 'cluster.advance', { group: group.id }, { class: 6 });
@@ -52,8 +54,8 @@ const removeDisk = (ctx: Ctx, lun: LunId): void => {
 };
 
 /** Takes a LUN from its cluster or host without an event. No resource may depend on its disk any more. */
-export const detachLun = (ctx: Ctx, id: LunId): void => {
-  removeDisk(ctx, id);
+export const detachLun = (ctx: Ctx, id: LunId, cause = ctx.cause): void => {
+  removeDisk(ctx, id, cause);
   const lun = ctx.edit('luns', id);
   if (lun.cluster !== null && lun.kind !== 'plain') {
     const cluster = ctx.edit('clusters', lun.cluster);
@@ -75,7 +77,7 @@ const takesAtOnce = (world: ReadWorld, node: NodeId, lun: LunId): boolean =>
  */
 export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): ResourceId => {
   const { world } = ctx;
-  if (world.groups[to].kind !== 'csv') detachLun(ctx, lun);
+  if (world.groups[to].kind !== 'csv') detachLun(ctx, lun, cause);
   const id: ResourceId = `resource:${ctx.newNumber('resource')}`;
   const name = `Disk ${world.luns[lun].name}`;
   ctx.add('resources', newResource({ id, group: to, type: 'Physical Disk', name, lun, since: world.now }));
@@ -96,6 +98,10 @@ export const addDiskTo = (ctx: Ctx, to: GroupId, lun: LunId, cause: CauseId): Re
   setState(ctx, id, 'Online', told);
   return id;
 };
+
+/** The group Available Storage of a running cluster, which is created with its first disk. */
+export const availableStorage = (ctx: Ctx, cluster: ClusterId): GroupId =>
+  storageGroup(ctx.world, cluster) ?? openStorage(ctx, cluster, keeperOf(ctx.world, cluster));
 
 const share = (ctx: Ctx, lun: LunId, cluster: ClusterId, kind: VolumeKind, cause: CauseId): void => {
   Object.assign(ctx.edit('luns', lun), { kind, cluster });
@@ -121,7 +127,7 @@ const yieldLetter = (ctx: Ctx, id: LunId, to: LunOwner): void => {
 export const unpresentLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   const from = ownerOfLun(ctx.world, id);
   if (from === null) return;
-  detachLun(ctx, id);
+  detachLun(ctx, id, cause);
   const told = ctx.tell('lunUnpresented', { lun: id }, { data: { from: ownerName(ctx.world, from) }, cause });
   if ('cluster' in from) writeDatabase(ctx, from.cluster, told);
 };
@@ -143,10 +149,7 @@ export const presentLun = (ctx: Ctx, id: LunId, to: LunOwner, cause: CauseId, gr
   }
   const { cluster, kind = 'plain' } = to;
   if (kind !== 'plain') share(ctx, id, cluster, kind, told);
-  else {
-    const keeper = keeperOf(world, cluster);
-    addDiskTo(ctx, group ?? storageGroup(world, cluster) ?? openStorage(ctx, cluster, keeper), id, told);
-  }
+  else addDiskTo(ctx, group ?? availableStorage(ctx, cluster), id, told);
   writeDatabase(ctx, cluster, told);
   return told;
 };

@@ -22,7 +22,8 @@ const ofMove = (world: ReadWorld, vm: Machine): Blocker | null => {
   return lun === undefined ? null : { kind: 'sharedLun', lun, leader };
 };
 
-const doingOf = (world: ReadWorld, { phase, migration, group }: Machine) => {
+const doingOf = (world: ReadWorld, { phase, migration, move, group }: Machine) => {
+  if (move !== null) return 'transferring';
   const work = group === null ? null : world.groups[group].work;
   if (migration !== null || (work?.kind === 'goingOffline' && work.to !== null)) return 'moving';
   const step = phase.kind === 'running' ? phase.guest.kind : phase.kind;

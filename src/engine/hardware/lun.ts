@@ -65,10 +65,12 @@ export const unmount = (ctx: Ctx, id: LunId): void => {
 };
 
 /** Whose files are worked on, or wait for it, sees what became of the disk. */
-const filesChange = (ctx: Ctx, { id, vms }: Lun): void => {
-  if (ctx.cause !== 0 && vms.some((vm) => hasFileWork(ctx.world.vms[vm])))
+const filesChange = (ctx: Ctx, { id, vms, incoming }: Lun): void => {
+  if (ctx.cause !== 0 && (incoming.length > 0 || vms.some((vm) => waitsForFiles(ctx.world.vms[vm]))))
     ctx.ask('filesFollow', { lun: id });
 };
+
+const waitsForFiles = (vm: ReadWorld['vms'][string]): boolean => vm.move !== null || hasFileWork(vm);
 
 /** Whoever has a Cluster Shared Volume mounted as its disk coordinates the others; a host that dies tells it itself. */
 const coordinatorChanges = (ctx: Ctx, { id, kind }: Lun): void => {

@@ -1,4 +1,4 @@
-/** LUNs that are created while the datacenter runs, and the room that an array has for them. */
+/** LUNs that are created while the datacenter runs, and the room that an array has for them. */
 import { allocatedMB } from '../../domain/array-capacity.ts';
 import { CONTROLLERS, otherController } from '../../domain/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../domain/ids.ts';

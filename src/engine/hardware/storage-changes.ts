@@ -8,15 +8,22 @@ import { triggeringFact } from '../kernel/triggering-fact.ts';
 import { rerate } from './links.ts';
 import { isStalled, serves, watchAccess } from './lun-access.ts';
 import { mountOwn } from './lun.ts';
+import { followMoves } from './moves.ts';
 import { isShared } from './shared-volume.ts';
 
 /** Transfers and boots wait with the I/O they are made of; processors go on working. */
 const stallFlows = (ctx: Ctx, cause: CauseId, concerns: (host: HostId, lun: LunId) => boolean): void => {
   for (const id in ctx.world.flows) {
     const flow = ctx.world.flows[id];
-    if (flow.kind !== 'bootCpu' && flow.kind !== 'live' && concerns(flow.host, flow.lun))
+    if (
+      flow.kind !== 'bootCpu' &&
+      flow.kind !== 'live' &&
+      flow.kind !== 'move' &&
+      concerns(flow.host, flow.lun)
+    )
       stallFlow(ctx, flow.id, isStalled(ctx.world, flow.host, ctx.world.luns[flow.lun]), cause);
   }
+  followMoves(ctx, cause);
 };
 
 /** Each node that has it mounted sees for itself. */

@@ -1,6 +1,7 @@
 /** What is done with the files of a virtual machine ends when the machine, its disks or its host don't allow it. */
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { hasFileWork } from '../../domain/vm-status.ts';
+import { followMoves } from '../hardware/moves.ts';
 import type { ReadWorld, Rule } from '../kernel/context.ts';
 import { diskNotAdded } from './added-disks.ts';
 import { checkpointFails } from './checkpoints.ts';
@@ -36,6 +37,7 @@ const onHost = (world: ReadWorld, host: HostId): VmId[] => [
 
 /** Rule: a LUN is mounted or not any more, or a host works no more: whose files lie there, or are in its hands? */
 export const filesFollow: Rule = (ctx, { lun, host }) => {
+  followMoves(ctx, ctx.cause);
   const all = lun === undefined ? onHost(ctx.world, host!) : ctx.world.luns[lun].vms;
   for (const id of new Set(all)) {
     const { fileWork, phase } = ctx.world.vms[id];

@@ -19,9 +19,9 @@ const merged = (vm: DeepReadonly<Vm>, number: number): number[] => {
 };
 
 /** Whether the host may begin, or go on. */
-export const isDue = (world: ReadWorld, { id, phase, fileWork }: DeepReadonly<Vm>): boolean => {
+export const isDue = (world: ReadWorld, { id, phase, fileWork, move }: DeepReadonly<Vm>): boolean => {
   const on = fileWork === null ? keeperOf(world, id) : fileWork.on;
-  return phase.kind === 'off' && on !== null && canWork(world, id, on);
+  return phase.kind === 'off' && move === null && on !== null && canWork(world, id, on);
 };
 
 /** Rule: is there something to merge, and may it be merged now? */

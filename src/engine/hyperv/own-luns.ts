@@ -17,6 +17,7 @@ const mountedUnder = (world: ReadWorld, root: LunId): LunId[] =>
 /** The virtual machines that need a LUN. */
 export const usersOf = (world: ReadWorld, lun: LunId): VmId[] => [
   ...world.luns[lun].vms,
+  ...world.luns[lun].incoming,
   ...mountedUnder(world, lun).flatMap((child) => usersOf(world, child)),
 ];
 

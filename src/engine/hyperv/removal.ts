@@ -1,6 +1,7 @@
 /** Takes a virtual machine out of its cluster, and out of the datacenter. */
 import type { CauseId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
 import { writeDatabase } from '../cluster/database.ts';
+import { awaitWindow } from '../cluster/failback-window.ts';
 import { noteLeaving } from '../cluster/group.ts';
 import { detachLun } from '../cluster/presentation.ts';
 import { resourcesOf, vmsOf } from '../cluster/resource.ts';
@@ -39,6 +40,8 @@ export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
     return erase(ctx, 'groups', group.id, { cause });
   }
   if (group.name === vm.name) group.name = world.vms[next].name;
+  // Its possible owners no longer hold back the others.
+  awaitWindow(ctx, group, cause);
   if (resourcesOf(world, group).every(({ state }) => state !== 'Failed')) group.retryAt = group.timer = null;
 };
 
@@ -58,7 +61,7 @@ export const removeLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   erase(ctx, 'luns', id, { cause: ctx.tell('vmLunDeleted', { lun: id, array: array.id }, { cause }) });
 };
 
-const deleteFiles = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+export const deleteFiles = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   dropWork(ctx, id);
   const vm = ctx.world.vms[id];
   for (const it of vm.luns) {

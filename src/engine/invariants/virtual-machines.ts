@@ -154,6 +154,8 @@ export const records: Check = (world) => {
     wrong.push(...[...tree(vm), ...places(vm)].map((it) => `I-27 ${vm.name} ${it}`));
     if (vm.fileWork !== null && !(vm.fileWork.flow in world.flows))
       wrong.push(`L-03 the files of ${vm.name} are worked on and nothing will end it`);
+    if (vm.move !== null && vm.move.flow !== null && !(vm.move.flow in world.flows))
+      wrong.push(`L-03 ${vm.name} is moving and nothing will end it`);
     if (isStuck(world, vm)) wrong.push(`L-03 ${vm.name} is ${vm.phase.kind} and nothing will end it`);
   }
   for (const flow of Object.values(world.flows)) {
@@ -161,6 +163,7 @@ export const records: Check = (world) => {
     const used =
       ('flow' in phase && phase.flow === flow.id) ||
       world.vms[flow.vm].fileWork?.flow === flow.id ||
+      world.vms[flow.vm].move?.flow === flow.id ||
       Object.values(world.migrations).some((it) => it.flow === flow.id) ||
       (phase.kind === 'running' && phase.guest.kind === 'booting' && phase.guest.flow === flow.id);
     if (!used) wrong.push(`${flow.id} belongs to nobody`);

@@ -19,6 +19,7 @@ import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
 const canStop = (world: ReadWorld, { kind, vm, migration }: DeepReadonly<Job>): boolean => {
   if (kind === 'liveMigrate') return migration === null || canTurnBack(world.migrations[migration]);
   if (kind === 'updateCluster') return true;
+  if (kind === 'moveVm') return world.vms[vm!].move!.stage !== 'restoring';
   if (kind === 'convertDisk' || kind === 'expandDisk' || kind === 'addDisk')
     return world.vms[vm!].fileWork !== null;
   return kind === 'evacuateNode' || kind === 'startMaintenanceMode';
@@ -49,6 +50,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
   if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);
   if (kind === 'updateCluster') cancelUpdate(ctx, world.jobs[id].cluster!, cause);
+  if (kind === 'moveVm') ctx.after(0, 'vmm.moveGoesOn', { vm: vm! }, { class: 8, cause });
   if (kind === 'convertDisk' || kind === 'expandDisk') diskWorkFails(ctx, vm!, cause);
   if (kind === 'addDisk') diskNotAdded(ctx, vm!, 'the job was canceled', cause);
   return { ok: true, value: { at: world.now } };

@@ -1,6 +1,6 @@
 /** Orders to whole groups: move, offline, online (R-88, R-401). */
 import { refusalOfStopped } from '../../domain/diagnosis/refusal.ts';
-import type { CauseId, ClusterId, GroupId, HostId, NodeId, ResourceId } from '../../domain/ids.ts';
+import type { CauseId, ClusterId, GroupId, HostId, JobId, NodeId, ResourceId } from '../../domain/ids.ts';
 import { groupState, unsettledAs } from '../../domain/records/groups.ts';
 import { FILE_WORK, isActive, vmStatus } from '../../domain/vm-status.ts';
 import type { Reply } from '../../protocol/commands.ts';
@@ -30,18 +30,20 @@ export const clusterIsUp = (world: ReadWorld, id: ClusterId, field: string): Che
 };
 
 /** A VM on its way between two phases makes its group busy, too, and so does a checkpoint. */
-const vmBusy = (world: ReadWorld, id: GroupId): string | null => {
-  for (const { phase, fileWork } of vmsOf(world, id).map((vm) => world.vms[vm])) {
+const vmBusy = (world: ReadWorld, id: GroupId, besides?: JobId): string | null => {
+  for (const { phase, fileWork, move } of vmsOf(world, id).map((vm) => world.vms[vm])) {
+    if (move !== null && move.job !== besides) return 'moving with its files';
     if (isActive(phase) && phase.kind !== 'running' && phase.kind !== 'paused') return vmStatus(phase);
     if (fileWork?.kind === 'checkpoint') return FILE_WORK.checkpoint;
   }
   return null;
 };
 
-export const isSettled = (world: ReadWorld, id: GroupId, field = 'group'): Check => {
+/** `besides`: the job that asks, and does not wait for itself. */
+export const isSettled = (world: ReadWorld, id: GroupId, field = 'group', besides?: JobId): Check => {
   const group = world.groups[id];
   const { work, owner, heldFailure, name } = group;
-  const busy = vmBusy(world, id);
+  const busy = vmBusy(world, id, besides);
   if (busy !== null) return refuse('operation-pending', field, { group: name, state: busy });
   const pending = resourcesOf(world, group).some(({ state }) => isPending(state));
   return work.kind !== 'none' || owner === null || heldFailure !== null || pending

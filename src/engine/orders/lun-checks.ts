@@ -1,18 +1,18 @@
-/** What has to hold before a LUN is created or presented. */
+/** What has to hold before a LUN is created or presented. */
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import { pathsOf } from '../../domain/fabrics.ts';
 import { nameKey } from '../../domain/names.ts';
+import { LUN_SIZES } from '../../domain/storage-actions.ts';
 import { keeperOf } from '../cluster/group.ts';
 import { lunsOfOwner, type LunOwner } from '../cluster/presentation.ts';
-import { isActiveNode } from '../cluster/resource.ts';
+import { diskOf, isActiveNode } from '../cluster/resource.ts';
 import { reaches, serves } from '../hardware/lun-access.ts';
 import { arraysByRoom, freeLunName, unallocatedMB, type NewLun } from '../hardware/new-lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { clusterIsUp } from './groups.ts';
+import { clusterIsUp, isSettled, ownerAnswers } from './groups.ts';
 import { firstOf, knownHost, refuse, type Check } from './order.ts';
 
-/** The limits of a datacenter file. */
-const LEAST_LUN_MB = 64;
+/** The limit of a datacenter file. */
 const MOST_LUNS = 4_096;
 /** Two ports on each controller, to which hosts connect without a switch. */
 const SAS_PORTS = 4;
@@ -30,8 +30,8 @@ export const arrayHasRoom = (world: ReadWorld, id: ArrayId, needMB: number, fiel
     : refuse('array-full', field, { array: world.arrays[id].name, freeMB, needMB });
 };
 
-export const isLunSize = (sizeMB: number, least = LEAST_LUN_MB): Check => {
-  const most = 64 * 1_048_576;
+export const isLunSize = (sizeMB: number): Check => {
+  const { least, most } = LUN_SIZES;
   return Number.isInteger(sizeMB) && sizeMB >= least && sizeMB <= most
     ? null
     : refuse('amount-out-of-range', 'sizeMB', { what: 'The size in MB', value: sizeMB, least, most });
@@ -146,12 +146,26 @@ export const planLun = (world: ReadWorld, sizeMB: number, to: LunOwner | null, l
 
 /** The name of what uses a LUN: a virtual machine, a guest cluster, a cluster as its witness, or a disk with a mount point. */
 export const userOfLun = (world: ReadWorld, id: LunId): string | null => {
-  const { vms, witness, cluster, mountedUnder } = world.luns[id];
-  if (vms.length > 0) return world.vms[vms[0]].name;
+  const { vms, incoming, witness, cluster, mountedUnder } = world.luns[id];
+  const vm = vms.at(0) ?? incoming.at(0);
+  if (vm !== undefined) return world.vms[vm].name;
   if (witness) return world.clusters[cluster!].name;
   if (mountedUnder !== null) return world.luns[mountedUnder].name;
   const user =
     Object.values(world.guestClusters).find(({ lun }) => lun === id) ??
     Object.values(world.luns).find((lun) => lun.mountedUnder === id);
   return user?.name ?? null;
+};
+
+/** Whether a cluster can give up an unused disk now. */
+export const mayLeave = (world: ReadWorld, id: LunId): Check => {
+  const { cluster } = world.luns[id];
+  if (cluster === null) return null;
+  const disk = diskOf(world, id);
+  return (
+    clusterIsUp(world, cluster, 'lun') ??
+    (disk &&
+      (isSettled(world, world.resources[disk].group, 'lun') ??
+        ownerAnswers(world, world.resources[disk].group, 'lun')))
+  );
 };

@@ -31,6 +31,8 @@ const isBeingStarted = (world: ReadWorld, { phase, job }: Machine): boolean =>
 const isSettled = (world: ReadWorld, machine: Machine, group: Group | null): Check => {
   const { phase, name, fileWork } = machine;
   const transient = isTransient(phase);
+  if (machine.move !== null)
+    return refuse('operation-pending', 'vm', { group: name, state: 'moving with its files' });
   if (isBlocked(fileWork))
     return refuse('operation-pending', 'vm', { group: name, state: FILE_WORK[fileWork!.kind] });
   if (transient || group === null)

@@ -133,6 +133,7 @@ export const newLun = (
   witness: given.witness ?? false,
   fillMB: given.fillMB ?? 0,
   memoryWaits: given.memoryWaits ?? NONE,
+  incoming: given.incoming ?? NONE,
   passThrough: given.passThrough ?? false,
 });
 

@@ -30,6 +30,7 @@ export const newVm = (
   adapters: given.adapters ?? null,
   dvd: given.dvd ?? null,
   fileWork: given.fileWork ?? null,
+  move: given.move ?? null,
   checkpoint: given.checkpoint ?? null,
   disks: given.disks,
   checkHeartbeat: given.checkHeartbeat ?? false,

@@ -14,6 +14,7 @@ import { isController } from '../hardware/directory.ts';
 import { reachesGuest } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
+import { extensionOf } from './more-space.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -109,6 +110,9 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
 /** Returns the action that a blocker calls for when nothing else works. */
 export const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
   if (blocker.kind === 'clusterStopped') return forceOf(world, blocker.cluster);
+  if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'space')
+    return extensionOf(world, blocker.obstacle.lun);
   return blocker.kind === 'obstacle' && blocker.obstacle.kind === 'savedState'
     ? { name: 'discardSavedState', args: { vm: vm.id } }
     : null;

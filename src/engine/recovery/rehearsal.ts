@@ -10,6 +10,7 @@ import { copy } from '../kernel/copy.ts';
 import { lazyCopy } from '../kernel/lazy-copy.ts';
 import type { World } from '../kernel/world.ts';
 import { wiring } from '../wiring.ts';
+import { movesEndAt } from './more-space.ts';
 
 /**
  * A virtual machine counts as back if it stays available this long. That is longer than it takes the cluster to find any
@@ -61,7 +62,7 @@ export class Rehearsal {
     this.#leftAlone = leftAlone;
     this.down = new Set(unavailableIn(world).filter((vm) => !leftAlone.has(vm)));
     this.#start = { at: world.now, seq: world.nextSeq, down: [...this.down] };
-    this.#progressAt = world.now;
+    this.#progressAt = Math.max(world.now, movesEndAt(world));
   }
 
   /** The number of queue entries so far, as a measure of time that is the same on every computer. */
@@ -117,5 +118,6 @@ export class Rehearsal {
       this.#wasBack.add(vm.id);
       this.#progressAt = at;
     }
+    this.#progressAt = Math.max(this.#progressAt, movesEndAt(this.world));
   }
 }

@@ -67,6 +67,7 @@ const orderOf = (world: World, { at, name, args, fault }: PlanStep): ScenarioOrd
     at,
     do: name,
     ...(fault && { fault: fault.kind }),
+    ...('sizeMB' in args && { sizeMB: args.sizeMB }),
     ...Object.fromEntries(fields),
   } as ScenarioOrder;
 };

@@ -21,6 +21,7 @@ const DISRUPTIVE: readonly CommandName[] = [
   'saveVm',
   'turnOffVm',
   'quickMigrate',
+  'moveVm',
 ];
 const ACTIONS = Object.keys(ORDERS) as CommandName[];
 

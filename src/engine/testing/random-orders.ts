@@ -16,6 +16,7 @@ import type { Dice } from './dice.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
 import { PLACEMENT_ORDERS } from './random-placement.ts';
+import { STORAGE_ORDERS } from './random-storage.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -323,6 +324,7 @@ export const ORDERS: Record<CommandName, Order> = {
     return faults.length === 0 ? null : { name: 'healFault', args: { fault: dice.pick(faults) } };
   },
   healEverything: () => ({ name: 'healEverything', args: {} }),
+  ...STORAGE_ORDERS,
   cancelJob: ({ world }, dice) => {
     const jobs = Object.values(world.jobs);
     return jobs.length === 0

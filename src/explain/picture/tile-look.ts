@@ -57,6 +57,7 @@ const WORK_WORDS: Partial<Record<Activity['kind'], string>> = {
   converting: 'Converting',
   expanding: 'Expanding',
   creating: 'Adding disk',
+  transferring: 'Moving',
   shuttingDown: 'Stopping',
 };
 

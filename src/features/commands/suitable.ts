@@ -72,6 +72,9 @@ const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
     return vms.length === 0 && (cluster === null || cluster === beside);
   },
   addDisk: besideIts,
+  // These lead out of a cluster.
+  moveVm: () => () => true,
+  presentLun: () => () => true,
   failOverApplication: (tables, beside) => (id) => tables.vms.get(id as VmId)?.guestCluster === beside,
 };
 

@@ -9,6 +9,7 @@ import type { FaultKind } from '../../domain/faults.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
 import { LIFECYCLE_WORDS } from './lifecycle-vocabulary.ts';
+import { STORAGE_WORDS } from './storage-vocabulary.ts';
 
 type Words = readonly [phrase: string, synonyms: string];
 type Row = readonly [icon: IconName, ...Words];
@@ -114,6 +115,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   ],
   changeDriveLetter: ['lun', 'Change the drive letter of {lun}', 'mount point, guid path'],
   rebalanceLuns: ['array', 'Rebalance the LUNs of {array}', 'redistribute, preferred controller'],
+  ...STORAGE_WORDS,
   forceQuorum: [
     'warning',
     'Force quorum on {host}',

@@ -11,6 +11,7 @@ export { restartOf };
 /** Kinds of job that can be undone halfway. Whether a running one still can be canceled is decided by the datacenter. */
 const STOPPABLE: readonly JobRow['kind'][] = [
   'liveMigrate',
+  'moveVm',
   'evacuateNode',
   'updateCluster',
   'startMaintenanceMode',

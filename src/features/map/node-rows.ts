@@ -98,7 +98,7 @@ export const diskOf = (slot: Slot<LunId>, places: Places, state: DatacenterState
 
 const transferText = (vm: Vm, { tables, at }: DatacenterState): string | null => {
   const activity = activityOf(vm, tables, at);
-  if (!('rateMBs' in activity) || activity.rateMBs === 0) return null;
+  if (!('rateMBs' in activity) || !activity.rateMBs) return null;
   const rate = `${Math.round(activity.rateMBs)} MB/s`;
   if (activity.kind === 'copying') return `Round ${activity.round}, ${rate}`;
   return `${activity.kind === 'restoring' ? 'From' : 'To'} disk, ${rate}`;

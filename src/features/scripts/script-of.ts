@@ -10,6 +10,7 @@ import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
 import { PLACEMENT_SCRIPTS } from './placement.ts';
 import type { Around, NoScript, Part, Writer } from './script.ts';
 import { UPDATE_SCRIPTS } from './updates.ts';
+import { STORAGE_SCRIPTS } from './storage.ts';
 
 const WITHOUT = Object.fromEntries(
   Object.entries(NO_SCRIPTS).map(([name, none]) => [name, (): NoScript => ({ none })]),
@@ -25,6 +26,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...GROUP_SCRIPTS,
   ...OTHER_SCRIPTS,
   ...PLACEMENT_SCRIPTS,
+  ...STORAGE_SCRIPTS,
   ...WITHOUT,
 };
 

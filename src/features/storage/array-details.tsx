@@ -1,6 +1,7 @@
 import type { ArrayId } from '../../domain/ids.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
 import { arrayHealth } from '../../store/array-health.ts';
+import { unallocatedIn } from '../../store/array-room.ts';
 import { useAll, useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { formatCount, formatMB, formatRate } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
@@ -40,11 +41,10 @@ const controllersOf = ({ controllers, controllersOut: out }: StorageArray): stri
 
 export function ArrayOverview({ id, title = 'Storage array' }: { id: ArrayId; title?: string }) {
   const array = useEntity('arrays', id);
-  const sizeMB = useDatacenter(({ tables }) =>
-    (tables.arrays.get(id)?.luns ?? []).reduce((sum, lun) => sum + (tables.luns.get(lun)?.sizeMB ?? 0), 0),
-  );
+  const freeMB = useDatacenter(({ tables }) => unallocatedIn(tables, id));
   if (!array) return null;
   const health = arrayHealth(array);
+  const sizeMB = array.capacityMB - freeMB;
   return (
     <PropertyColumns>
       <PropertyList
@@ -55,6 +55,16 @@ export function ArrayOverview({ id, title = 'Storage array' }: { id: ArrayId; ti
           { name: 'Disks', value: `${array.disks}, ${array.raid}` },
           { name: 'Controllers', word: 'controller', value: controllersOf(array) },
           { name: 'LUNs', word: 'lun', value: `${array.luns.length}, ${formatMB(sizeMB)} in total` },
+          {
+            name: 'Capacity',
+            value: (
+              <Usage
+                label={`Allocated space of ${array.name}`}
+                fraction={sizeMB / array.capacityMB}
+                text={`${formatMB(freeMB)} free of ${formatMB(array.capacityMB)}`}
+              />
+            ),
+          },
         ]}
       />
       <Load array={array} />

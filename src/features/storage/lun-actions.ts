@@ -1,10 +1,17 @@
 import type { CommandName } from '../../client/order.tsx';
+import type { ArrayId } from '../../domain/ids.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
-import type { LunRow } from '../../store/lun-rows.ts';
+import { UNUSED, type LunRow } from '../../store/lun-rows.ts';
 import type { Action } from '../../ui/action.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 
-type Doors = Pick<ViewProps, 'goTo'> & {
+/** What a dialog is about. `within` is what is selected in the tree. */
+export type LunDialogOf =
+  | { kind: 'create'; array: ArrayId; within: string | null }
+  | { kind: 'extend' | 'present' | 'delete'; lun: LunRow };
+
+type Doors = Pick<ViewProps, 'goTo' | 'within'> & {
+  onDialog: (dialog: LunDialogOf) => void;
   onInject: (on: string) => void;
   onCommand: (name: CommandName, on: string) => void;
   /** Opens the tab with the virtual machines of a LUN. */
@@ -25,12 +32,23 @@ const showVms = ({ id, vms, vmNames }: LunRow, { goTo, onVms }: Doors): Action[]
     : [{ id: 'vms', label: `Show ${vms.length} virtual machines`, icon: 'vm', run: () => onVms(id) }];
 };
 
+const changes = (lun: LunRow, { onDialog, readOnly }: Doors): Action[] => {
+  const inUse = lun.use === UNUSED ? undefined : `${lun.name} is in use: ${lun.vmNames || lun.use}.`;
+  const opens = (kind: 'extend' | 'present' | 'delete') => ({ id: kind, run: () => onDialog({ kind, lun }) });
+  return [
+    { ...opens('extend'), label: 'Extend…', icon: 'lun', disabled: readOnly },
+    { ...opens('present'), label: 'Present…', icon: 'host', disabled: readOnly ?? inUse },
+    { ...opens('delete'), label: 'Delete…', icon: 'remove', danger: true, disabled: readOnly ?? inUse },
+  ];
+};
+
 /** The actions of a LUN, for its context menu and the Actions pane. */
 export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
   if (!lun) return [];
   const { goTo, onInject, onCommand, readOnly } = doors;
   const { owner } = lun;
   return [
+    ...changes(lun, doors),
     {
       id: 'letter',
       label: 'Change drive letter…',
@@ -52,7 +70,17 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
   ];
 };
 
-export const arrayActions = ({ id }: StorageArray, { onInject, onCommand, readOnly }: Doors): Action[] => [
+export const arrayActions = (
+  { id }: StorageArray,
+  { onInject, onCommand, onDialog, within, readOnly }: Doors,
+): Action[] => [
+  {
+    id: 'new-lun',
+    label: 'New LUN…',
+    icon: 'add',
+    disabled: readOnly,
+    run: () => onDialog({ kind: 'create', array: id, within }),
+  },
   {
     id: 'rebalance',
     label: 'Rebalance LUNs…',

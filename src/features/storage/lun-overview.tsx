@@ -61,10 +61,12 @@ function Ownership({ row, goTo }: LunOverviewProps) {
   const lun = useEntity('luns', row.id);
   const nameOf = useNameOf();
   const { owner } = row;
+  const presentedTo = row.cluster ?? owner;
   return (
     <PropertyList
       title="Ownership"
       properties={[
+        { name: 'Presented to', value: presentedTo === null ? unpresentedText(row) : nameOf(presentedTo) },
         {
           name: 'Reservation',
           word: 'reservation',
@@ -102,6 +104,10 @@ function Ownership({ row, goTo }: LunOverviewProps) {
     />
   );
 }
+
+/** The nodes of a guest cluster connect to their disk themselves. */
+const unpresentedText = ({ use }: LunRow): string =>
+  use.startsWith('Guest cluster') ? 'The guests' : 'No host';
 
 const pathsText = ({ kind, owner, paths, ofPaths }: LunRow): string => {
   if (owner !== null) return `${paths} of ${ofPaths} working`;

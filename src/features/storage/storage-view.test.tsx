@@ -197,6 +197,9 @@ describe('actions', () => {
       .slice(1)
       .map((button) => button.textContent);
     expect(listed).toEqual([
+      'Extend…',
+      'Present…LUN02 is in use: VM02.',
+      'Delete…LUN02 is in use: VM02.',
       'Change drive letter…',
       'Inject a fault…',
       'Show NODE2',

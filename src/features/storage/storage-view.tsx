@@ -14,7 +14,7 @@ import { useMedia } from '../../ui/use-media.ts';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { arrayActions, lunActions } from './lun-actions.ts';
+import { arrayActions, lunActions, type LunDialogOf } from './lun-actions.ts';
 import { LUN_COLUMNS } from './lun-columns.tsx';
 import type { StorageSlots } from './slots.ts';
 import './storage.css';
@@ -22,6 +22,7 @@ import './storage.css';
 // The grid is there before anybody asks for details.
 const LunDetails = later(async () => (await import('./lun-details.tsx')).LunDetails);
 const ArrayDetails = later(async () => (await import('./array-details.tsx')).ArrayDetails);
+const LunDialog = later(async () => (await import('./lun-dialog.tsx')).LunDialog);
 
 type StorageViewProps = ViewProps & {
   slots: StorageSlots;
@@ -42,11 +43,15 @@ export function StorageView(props: StorageViewProps) {
   const memory = useGridMemory('storage', LUN_COLUMNS);
   const selection = useOneSelected(selected, onSelect);
   const lun = all.find(({ id }) => id === selected);
-  const array = useAll('arrays').find(({ id }) => id === (lun?.array ?? selected ?? within));
+  const arrays = useAll('arrays');
+  const array = arrays.find(({ id }) => id === (lun?.array ?? selected ?? within));
   const isTall = useMedia('(min-height: 900px)');
   const [count, setCount] = useState<number>();
   const onVms = (id: string) => (id === selected ? props.onTab('vms') : goTo('storage', id, 'vms', within));
-  const doors = { goTo, onInject, onCommand, onVms, readOnly };
+  const [dialog, onDialog] = useState<LunDialogOf | null>(null);
+  const doors = { goTo, within, onInject, onCommand, onVms, onDialog, readOnly };
+  // Without a selection there must still be a way to the first LUN.
+  const acted = array ?? arrays.at(0);
   const actionsOf = (id: string) =>
     lunActions(
       all.find((row) => row.id === id),
@@ -56,45 +61,49 @@ export function StorageView(props: StorageViewProps) {
   const notFound =
     selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
   return (
-    <ViewLayout
-      title="Storage"
-      count={count}
-      rows={Math.min(isTall ? 20 : 13, Math.max(8, all.length))}
-      tools={
-        <>
-          <SearchBox value={query} onChange={onQuery} />
-          <GroupButton memory={memory} />
-          <ColumnsButton memory={memory} />
-        </>
-      }
-      main={
-        <PersistentGrid
-          label="Storage"
-          memory={memory}
-          rows={all.filter((row) => isWithin(row, within))}
-          getRowId={rowId}
-          {...selection}
-          filterText={query}
-          actionsOf={([id]) => actionsOf(id)}
-          // An array that is chosen in the tree shows its own details.
-          selectFirst={!within?.startsWith('array:')}
-          noun="LUN"
-          onClearFilter={() => onQuery('')}
-          onCountChange={setCount}
-          onActivate={({ id }) => onVms(id)}
-          emptyText={<NoLuns isNarrowed={all.length > 0} goTo={goTo} />}
-        />
-      }
-      details={lun ? <LunDetails {...props} lun={lun} /> : (arrayDetails ?? notFound)}
-      sections={[
-        {
-          title: lun?.name ?? 'LUN',
-          actions: lunActions(lun, doors),
-          emptyText: 'Select a LUN to see the available actions.',
-        },
-        ...(array ? [{ title: array.name, actions: arrayActions(array, doors) }] : []),
-      ]}
-    />
+    <>
+      {' '}
+      <ViewLayout
+        title="Storage"
+        count={count}
+        rows={Math.min(isTall ? 20 : 13, Math.max(8, all.length))}
+        tools={
+          <>
+            <SearchBox value={query} onChange={onQuery} />
+            <GroupButton memory={memory} />
+            <ColumnsButton memory={memory} />
+          </>
+        }
+        main={
+          <PersistentGrid
+            label="Storage"
+            memory={memory}
+            rows={all.filter((row) => isWithin(row, within))}
+            getRowId={rowId}
+            {...selection}
+            filterText={query}
+            actionsOf={([id]) => actionsOf(id)}
+            // An array that is chosen in the tree shows its own details.
+            selectFirst={!within?.startsWith('array:')}
+            noun="LUN"
+            onClearFilter={() => onQuery('')}
+            onCountChange={setCount}
+            onActivate={({ id }) => onVms(id)}
+            emptyText={<NoLuns isNarrowed={all.length > 0} goTo={goTo} />}
+          />
+        }
+        details={lun ? <LunDetails {...props} lun={lun} /> : (arrayDetails ?? notFound)}
+        sections={[
+          {
+            title: lun?.name ?? 'LUN',
+            actions: lunActions(lun, doors),
+            emptyText: 'Select a LUN to see the available actions.',
+          },
+          ...(acted ? [{ title: acted.name, actions: arrayActions(acted, doors) }] : []),
+        ]}
+      />
+      {dialog && <LunDialog of={dialog} onClose={() => onDialog(null)} />}
+    </>
   );
 }
 
@@ -113,7 +122,8 @@ function NoLuns({ isNarrowed, goTo }: Pick<ViewProps, 'goTo'> & { isNarrowed: bo
       title="No shared storage"
       action={{ label: 'Show the hosts', run: () => goTo('hosts') }}
     >
-      This datacenter has no LUNs. To add some, choose Change this datacenter on the File menu.
+      This datacenter has no LUNs. Create one with New LUN, or add an array with Change this datacenter on the
+      File menu.
     </EmptyState>
   );
 }

@@ -9,6 +9,7 @@ const NOTHING: Throughput = { writeMBs: 0, readMBs: 0, iops: 0 };
 const PART: Partial<Record<FlowKind, keyof Throughput>> = {
   save: 'writeMBs',
   restore: 'readMBs',
+  move: 'readMBs',
   bootDisk: 'iops',
 };
 

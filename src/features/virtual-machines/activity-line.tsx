@@ -14,6 +14,7 @@ const LABELS: Record<Activity['kind'], string> = {
   converting: 'Converting a virtual hard disk',
   expanding: 'Expanding a virtual hard disk',
   creating: 'Creating a virtual hard disk',
+  transferring: 'Moving its storage to the target',
   changingOwner: 'Changing the owner of the group and its storage',
   preparing: 'Reserving memory on the target node',
   copying: 'Copying memory to the target node',

@@ -16,6 +16,8 @@ import { obstacleTo, type Choice } from './choices.ts';
 import { GapNote } from './gap-note.tsx';
 import { PerMachine } from './per-machine.tsx';
 import type { Kind } from './phases.ts';
+import type { Scope } from './move-scope.tsx';
+import { ScopedMigration } from './scoped-migration.tsx';
 import { isSpread, movesOf, type PlanId, type Plans } from './plans.ts';
 import { TargetTable } from './target-table.tsx';
 import { useChoices, type Ways } from './use-choices.ts';
@@ -31,7 +33,15 @@ type MigrateDialogProps = {
   onClose: () => void;
 };
 
-export function MigrateDialog({ vms, way = null, to, onClose }: MigrateDialogProps) {
+export function MigrateDialog({ scope, ...props }: MigrateDialogProps & { scope?: Scope }) {
+  return (
+    <ScopedMigration vms={props.vms} scope={scope} onClose={props.onClose}>
+      {(scopes) => <NodeDialog {...props} scopes={scopes} />}
+    </ScopedMigration>
+  );
+}
+
+function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps & { scopes: ReactNode }) {
   const { ways, fresh, error } = useChoices(vms);
   const noLive = ways && whyNotLive(ways);
   const [chosenKind, setKind] = useChoice<Kind>(way ?? (ways && (noLive === null ? 'live' : 'quick')));
@@ -86,6 +96,7 @@ export function MigrateDialog({ vms, way = null, to, onClose }: MigrateDialogPro
       }
     >
       {readOnly !== null && <p role="status">This window is read-only: {readOnly}</p>}
+      {scopes}
       <Body
         plans={plans}
         way={

@@ -21,7 +21,7 @@ export type MemoryLoss = { order: (typeof LOSES_MEMORY)[number]; vms: readonly V
 
 /** What a dialog is about: where to migrate, whether to lose memory, or the properties of one virtual machine. */
 export type VmDialogOf =
-  | { vms: VmId[]; way: 'live' | null; to?: HostId }
+  | { vms: VmId[]; way: 'live' | null; to?: HostId; scope?: 'lun' | 'host' }
   | MemoryLoss
   | { vms: [VmId]; properties: true };
 
@@ -108,9 +108,19 @@ export const selectionActions = (
     entry,
   );
   const [usual, opposite] = pause.disabled && !resume.disabled ? [resume, pause] : [pause, resume];
-  const migrate = isMenu
+  const withFiles = (scope: 'lun' | 'host'): Action => ({
+    id: `move-to-${scope}`,
+    label: scope === 'lun' ? 'Move to another LUN…' : 'Move to a single host or another cluster…',
+    icon: 'migrate',
+    disabled: readOnly ?? several,
+    run: () => onDialog({ vms: [vm.id], way: null, scope }),
+  });
+  const inCluster = isMenu
     ? migrateMenu(quick, live, targetsOf(vm, [...ids] as VmId[], tables, elsewhere))
     : quick;
+  // Outside a cluster, a virtual machine can migrate only with its files.
+  const migrate =
+    vm.group === null && !several ? { ...withFiles('host'), id: quick.id, label: quick.label } : inCluster;
   const properties: Action = {
     id: 'properties',
     label: 'Properties',
@@ -118,7 +128,15 @@ export const selectionActions = (
     separatorBefore: true,
     run: () => onDialog({ vms: [vm.id], properties: true }),
   };
-  const more = [opposite, entry('resetVm'), entry('discardSavedState'), ...(isMenu ? [] : [live]), failOver];
+  const more = [
+    opposite,
+    entry('resetVm'),
+    entry('discardSavedState'),
+    ...(isMenu ? [] : [live]),
+    withFiles('lun'),
+    withFiles('host'),
+    failOver,
+  ];
   return [
     ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map(entry),
     // One id for both, so that the button keeps the focus.

@@ -1,0 +1,11 @@
+/** A virtual machine that moves with its files depends on two hosts, their LUNs and the network between them. */
+import type { CauseId } from '../../domain/ids.ts';
+import type { Ctx } from '../kernel/context.ts';
+
+/** Has every transfer check both of its ends. They are few, so none is asked whether the change concerns it. */
+export const followMoves = (ctx: Ctx, cause: CauseId): void => {
+  for (const id in ctx.world.flows) {
+    const { kind, vm } = ctx.world.flows[id];
+    if (kind === 'move') ctx.after(0, 'vmm.moveGoesOn', { vm }, { class: 8, cause });
+  }
+};

@@ -1,0 +1,54 @@
+/** The one instant at which a virtual machine stops being at the source of its move and is at the target (R-650). */
+import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
+import { listed } from '../../domain/listed.ts';
+import type { VmMove } from '../../domain/vm-move.ts';
+import { addDiskTo, availableStorage, presentLun } from '../cluster/presentation.ts';
+import { joinCluster } from '../hyperv/availability.ts';
+import { lunsOwnedBy } from '../hyperv/own-luns.ts';
+import { leaveCluster } from '../hyperv/removal.ts';
+import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { releaseSpace, switchFiles } from './files.ts';
+import { applySettings, settingsOf } from './settings.ts';
+
+/** An empty LUN stays with its single host, or goes into Available Storage of its cluster. */
+const leaveEmpty = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const lun = ctx.edit('luns', id);
+  lun.mountedUnder = lun.growth = null;
+  if (lun.cluster === null) return;
+  const group = availableStorage(ctx, lun.cluster);
+  addDiskTo(ctx, group, id, ctx.tell('moveLeftLun', { lun: id, group }, { cause }));
+};
+
+const availabilityText = (world: ReadWorld, id: VmId, { to, clustered }: VmMove): string => {
+  const { group } = world.vms[id];
+  const before = group && world.groups[group].cluster;
+  const after = clustered ? world.hosts[to].cluster : null;
+  if (before === after) return '';
+  return after === null
+    ? ', and is no longer highly available'
+    : `, and is highly available in ${world.clusters[after].name}`;
+};
+
+/** Returns the event that tells of it. */
+export const arrive = (ctx: Ctx, id: VmId, move: VmMove): CauseId => {
+  const { world } = ctx;
+  const { to, lun, clustered, reservedMB } = move;
+  const luns = lun === null ? world.vms[id].luns : [lun];
+  const data = {
+    lun: listed(luns.map((it) => world.luns[it].name)),
+    availability: availabilityText(world, id, move),
+  };
+  const told = ctx.tell('vmMoved', { vm: id, host: to }, { data });
+  const settings = settingsOf(world, id);
+  const emptied = lun === null ? [] : lunsOwnedBy(world, [id]);
+  leaveCluster(ctx, id, told);
+  if (lun !== null) {
+    releaseSpace(ctx, id, lun, reservedMB, told);
+    switchFiles(ctx, id, lun, told);
+  } else if (!clustered) for (const it of luns) presentLun(ctx, it, { host: to }, told);
+  for (const it of emptied) leaveEmpty(ctx, it, told);
+  Object.assign(ctx.edit('vms', id), { lastHost: to, lastFact: told });
+  if (clustered) joinCluster(ctx, id, told);
+  if (clustered && settings) applySettings(ctx, id, settings, told);
+  return told;
+};

@@ -1,0 +1,67 @@
+/** Virtual machines that move with their files, in the headline and on the bar from "down" to "available". */
+import { leftText } from '../domain/diagnosis/wording.ts';
+import { factSentence } from '../domain/fact-text.ts';
+import type { FactName } from '../domain/facts.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
+import type { SimMs } from '../domain/units.ts';
+import { flowDone } from '../domain/vm-status.ts';
+import { formatCount } from '../format/format.ts';
+import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
+import { nameOfIn } from '../store/name-of.ts';
+import { recordsWhere } from '../store/records-where.ts';
+
+const movingIn = recordsWhere('vms', ({ move }) => move !== null);
+
+/** Until the transfer ends, at its present rate; null before and after it, and while it waits. */
+export const transferLeftMs = ({ move }: Vm, { flows }: Tables, now: SimMs): number | null => {
+  const flow = move?.flow ? flows.get(move.flow) : undefined;
+  return flow && flow.rate > 0 ? (flow.total - flowDone(flow, now)) / flow.rate : null;
+};
+
+const stageText = (vm: Vm, { tables, at }: DatacenterState): string => {
+  const { stage, lun } = vm.move!;
+  if (stage !== 'transferring') return stage === 'saving' ? 'Saving its memory.' : 'Restoring its memory.';
+  const leftMs = transferLeftMs(vm, tables, at);
+  const work =
+    lun === null ? 'Moving its storage over the SAN' : `Copying its files to ${nameOfIn(tables)(lun)}`;
+  return leftMs === null ? `${work}: waiting for storage.` : `${work}: about ${leftText(leftMs)} left.`;
+};
+
+/** Null unless a virtual machine is moving. */
+export const movingHeadline = (state: DatacenterState) => {
+  const all = movingIn(state);
+  if (all.length === 0) return null;
+  const [vm] = all;
+  const { from, to, resumes } = vm.move!;
+  const nameOf = nameOfIn(state.tables);
+  const where = from === to ? 'to another LUN' : `from ${nameOf(from)} to ${nameOf(to)}`;
+  const lines =
+    all.length > 1
+      ? {
+          sentence: `${formatCount(all.length)} virtual machines are moving with their files.`,
+          detail: 'Each is unavailable until its files have arrived. This downtime is planned.',
+        }
+      : {
+          sentence: `${vm.name} is moving ${where}.`,
+          detail: `${stageText(vm, state)}${resumes ? ' It is unavailable until the move ends; this downtime is planned.' : ''}`,
+        };
+  return { tone: 'busy' as const, ...lines };
+};
+
+const ENDINGS: ReadonlySet<FactName> = new Set<FactName>(['vmMoved', 'moveFailed', 'moveCanceled']);
+/** Long enough for a restore, after which the ending is still read. */
+const NEWS_MS = 60_000;
+
+/** How the last move ended, while that is news. */
+export const movedHeadline = ({ facts, tables, at }: DatacenterState) => {
+  for (let i = facts.length - 1; i >= 0 && at - facts[i].at < NEWS_MS; i -= 1) {
+    const fact = facts[i];
+    if (!ENDINGS.has(fact.kind)) continue;
+    const name = nameOfIn(tables)(fact.ids.vm!);
+    const detail = `${factSentence(fact, nameOfIn(tables))}.`;
+    return fact.kind === 'vmMoved'
+      ? { tone: 'good' as const, sentence: `${name} has moved.`, detail }
+      : { tone: 'warning' as const, sentence: `${name} did not move.`, detail };
+  }
+  return null;
+};

@@ -1,0 +1,16 @@
+/** Phrases and synonyms of the actions on LUNs, and of the move of a virtual machine with its files. */
+export const STORAGE_WORDS = {
+  createLun: ['add', 'Create a LUN[ on {array}]', 'new lun, new volume, new datastore, add storage, new csv'],
+  extendLun: ['lun', 'Extend {lun}', 'enlarge lun, grow lun, resize lun, grow datastore, more space'],
+  presentLun: [
+    'lun',
+    'Present {lun}',
+    'map lun, mask, unmask, add to available storage, add to cluster shared volumes',
+  ],
+  deleteLun: ['remove', 'Delete {lun}', 'remove lun, destroy volume, delete datastore'],
+  moveVm: [
+    'migrate',
+    'Move {vm} with its files[ to {to}]',
+    'migrate storage, storage migration, storage vmotion, san transfer, another cluster',
+  ],
+} as const;

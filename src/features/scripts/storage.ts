@@ -1,0 +1,124 @@
+/**
+ * Scripts for LUNs, and for moving a virtual machine with its files. VMM 2008 does not manage arrays, so a LUN is created,
+ * presented and extended with the software of the array; the scripts have what follows on the hosts.
+ */
+import type { CommandName } from '../../client/order.tsx';
+import type { ScriptArgs } from '../../client/view-script.tsx';
+import { keeperIn } from '../../store/keeper.ts';
+import { mountOf } from '../../store/lun-rows.ts';
+import { MODULE } from './in-cluster.ts';
+import { hostLine, inVmm, vmLine } from './machines.ts';
+import { atPrompt, inPowerShell as quoted } from './quoting.ts';
+import { nameIn, type Around, type NoScript, type Part, type Writer } from './script.ts';
+
+const ON_THE_ARRAY = 'Windows has no command for this. Use the management software of the array vendor.';
+
+/** The number of a disk differs from host to host, so the administrator fills it in. */
+const format = (on: string, label: string): Part => ({
+  shell: 'prompt',
+  on,
+  lines: [
+    'rem First present the LUN with the management software of the array.',
+    'diskpart',
+    'rescan',
+    'list disk',
+    'rem Replace N by the number of the new disk.',
+    'select disk N',
+    'online disk',
+    'attributes disk clear readonly',
+    'create partition primary',
+    `format fs=ntfs quick label="${label.slice(0, 32)}"`,
+    'exit',
+  ],
+});
+
+const present = (
+  { tables }: Around,
+  label: string,
+  { cluster, host, kind }: Omit<ScriptArgs<'presentLun'>, 'lun'>,
+): Part[] | NoScript => {
+  const of = cluster === null ? undefined : tables.clusters.get(cluster);
+  if (of === undefined)
+    return host === null ? { none: ON_THE_ARRAY } : [format(nameIn(tables.hosts, host), label)];
+  if (kind === 'cluster-file-system')
+    return { none: 'Use the software of the vendor of the cluster file system.' };
+  const formatted = format(nameIn(tables.nodes, of.nodes[0]), label);
+  if (of.os !== '2008R2')
+    return [
+      {
+        ...formatted,
+        lines: [...formatted.lines, 'rem Then choose Storage, Add a disk in Failover Cluster Management.'],
+      },
+    ];
+  const name = quoted(of.name);
+  const lines = [
+    MODULE,
+    `$Disk = Get-ClusterAvailableDisk -Cluster ${name} | Add-ClusterDisk`,
+    ...(kind === 'csv' ? [`Add-ClusterSharedVolume -Cluster ${name} -Name $Disk.Name`] : []),
+  ];
+  return [formatted, { shell: 'failoverClusters', on: null, lines }];
+};
+
+const extendLun: Writer<'extendLun'> = ({ tables }, { lun: id }) => {
+  const lun = tables.luns.get(id);
+  if (!lun) return { none: 'This LUN no longer exists.' };
+  const host = lun.mountedOn ?? lun.access.at(0)?.host;
+  if (host === undefined) return { none: ON_THE_ARRAY };
+  const select =
+    lun.letter === null
+      ? ['list volume', 'rem Replace N by the number of the volume.', 'select volume N']
+      : [`select volume ${lun.letter}`];
+  const first = 'rem First extend the LUN with the management software of the array.';
+  return [
+    {
+      shell: 'prompt',
+      on: nameIn(tables.hosts, host),
+      lines: [first, 'diskpart', 'rescan', ...select, 'extend', 'exit'],
+    },
+  ];
+};
+
+/** A cluster must give up its disk before the LUN disappears under it. */
+const deleteLun: Writer<'deleteLun'> = ({ tables }, { lun: id }) => {
+  const lun = tables.luns.get(id);
+  const cluster = lun?.cluster && tables.clusters.get(lun.cluster);
+  if (!lun || !cluster || lun.kind === 'cluster-file-system') return { none: ON_THE_ARRAY };
+  const disk = `Disk ${lun.name}`;
+  const last = 'Then delete the LUN with the management software of the array.';
+  if (cluster.os !== '2008R2') {
+    const line = `cluster /cluster:${atPrompt(cluster.name)} resource ${atPrompt(disk)}`;
+    return [{ shell: 'prompt', on: null, lines: [`${line} /offline`, `${line} /delete`, `rem ${last}`] }];
+  }
+  const which = `-Cluster ${quoted(cluster.name)} -Name ${quoted(disk)}`;
+  const unshare = lun.kind === 'csv' ? [`Remove-ClusterSharedVolume ${which}`] : [];
+  const lines = [MODULE, ...unshare, `Remove-ClusterResource ${which}`, `# ${last}`];
+  return [{ shell: 'failoverClusters', on: null, lines }];
+};
+
+/** Move-VM always needs a path at the target. One that the datacenter chooses, or that is a GUID path, is asked for. */
+const moveVm: Writer<'moveVm'> = (around, { vm: id, to, transfer, lun, newLunMB }) => {
+  const { tables } = around;
+  const vm = tables.vms.get(id);
+  if (!vm) return { none: 'This virtual machine no longer exists.' };
+  const target = lun === null ? undefined : tables.luns.get(lun);
+  const mount = target ? mountOf(target, tables) : '';
+  const path = /^[A-Z]:/.test(mount)
+    ? quoted(`${mount}\\`)
+    : "Read-Host 'Path of the volume on the target host'";
+  const copies = transfer === 'network' || lun !== null || newLunMB !== null;
+  return inVmm(
+    around,
+    vmLine(around, id),
+    hostLine(around, to ?? keeperIn(tables, vm)),
+    `$Path = ${path}`,
+    `Move-VM -VM $VM -VMHost $VMHost -Path $Path${copies ? ' -UseLAN' : ''} -RunAsynchronously`,
+  );
+};
+
+export const STORAGE_SCRIPTS = {
+  createLun: (around, args) => present(around, args.name ?? 'New LUN', args),
+  presentLun: (around, args) => present(around, nameIn(around.tables.luns, args.lun), args),
+  extendLun,
+  deleteLun,
+  moveVm,
+} satisfies { [N in CommandName]?: Writer<N> };

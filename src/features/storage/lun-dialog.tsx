@@ -1,0 +1,157 @@
+/** The dialogs that create, extend, present and delete a LUN. */
+import { useState } from 'react';
+import type { ArrayId } from '../../domain/ids.ts';
+import { LUN_SIZES } from '../../domain/storage-actions.ts';
+import { formatMB } from '../../format/format.ts';
+import { unallocatedIn } from '../../store/array-room.ts';
+import { useAll, useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import type { LunRow } from '../../store/lun-rows.ts';
+import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/form-row.tsx';
+import { Outlook } from '../../ui/outlook.tsx';
+import type { LunDialogOf } from './lun-actions.ts';
+import { LunForm } from './lun-form.tsx';
+import { OWNER_FIELDS, ownerOf, OwnerRows } from './owner-rows.tsx';
+
+type Closing = { onClose: () => void };
+type OnLun = Closing & { lun: LunRow };
+
+const GB = 1_024;
+const NO_SIZE = { field: 'sizeMB', text: NOT_GIGABYTES };
+
+export function LunDialog({ of, onClose }: Closing & { of: LunDialogOf }) {
+  if (of.kind === 'create') return <NewLun array={of.array} within={of.within} onClose={onClose} />;
+  const Form = { extend: ExtendLun, present: PresentLun, delete: DeleteLun }[of.kind];
+  return <Form lun={of.lun} onClose={onClose} />;
+}
+
+const useRoom = (array: ArrayId): string =>
+  formatMB(useDatacenter(({ tables }) => unallocatedIn(tables, array)));
+
+/** It is presented to what is selected in the tree, or else to the first cluster. */
+function NewLun({ within, onClose, ...first }: Closing & { array: ArrayId; within: string | null }) {
+  const arrays = useAll('arrays');
+  const cluster = useAll('clusters').at(0)?.id ?? null;
+  const [name, setName] = useState('');
+  const [size, setSize] = useState(String(LUN_SIZES.usual / GB));
+  const [array, setArray] = useState(first.array);
+  const [owner, setOwner] = useState(() => ownerOf(/^(cluster|host):/.test(within ?? '') ? within : cluster));
+  const room = useRoom(array);
+  const sizeMB = gigabytesAsMB(size);
+  return (
+    <LunForm
+      title="New LUN"
+      description="A LUN takes its whole size from the free space of its array."
+      button={name.trim() === '' ? 'Create LUN' : `Create ${name.trim()}`}
+      order={
+        sizeMB === null
+          ? NO_SIZE
+          : { name: 'createLun', args: { name: name.trim() || null, sizeMB, array, ...owner } }
+      }
+      fields={['name', 'sizeMB', 'array', ...OWNER_FIELDS]}
+      onClose={onClose}
+    >
+      {(problemAt) => (
+        <>
+          <FormRow
+            label="Name"
+            hint="If empty: the next free one of LUN01, LUN02 and so on"
+            problem={problemAt('name')}
+          >
+            {(control) => (
+              <input
+                {...control}
+                maxLength={63}
+                value={name}
+                onChange={({ target }) => setName(target.value)}
+              />
+            )}
+          </FormRow>
+          <FormRow label="Array" problem={problemAt('array')}>
+            {(control) => (
+              <select {...control} value={array} onChange={({ target }) => setArray(target.value as ArrayId)}>
+                {arrays.map((one) => (
+                  <option key={one.id} value={one.id}>
+                    {one.name}
+                  </option>
+                ))}
+              </select>
+            )}
+          </FormRow>
+          <FormRow label="Size" hint={`The array has ${room} free.`} problem={problemAt('sizeMB')}>
+            {(control) => <GigabytesInput {...control} value={size} onChange={setSize} />}
+          </FormRow>
+          <OwnerRows owner={owner} onChange={setOwner} problemAt={problemAt} />
+        </>
+      )}
+    </LunForm>
+  );
+}
+
+/** It proposes a quarter more. */
+function ExtendLun({ lun, onClose }: OnLun) {
+  const [size, setSize] = useState(String(Math.ceil((lun.sizeMB * 1.25) / GB)));
+  const room = useRoom(lun.array);
+  const sizeMB = gigabytesAsMB(size);
+  return (
+    <LunForm
+      title={`Extend ${lun.name}`}
+      description="The LUN and its volume grow at once, and its virtual machines keep running. A LUN cannot shrink again."
+      button={`Extend ${lun.name}${sizeMB === null ? '' : ` to ${formatMB(sizeMB)}`}`}
+      order={sizeMB === null ? NO_SIZE : { name: 'extendLun', args: { lun: lun.id, sizeMB } }}
+      fields={['sizeMB']}
+      onClose={onClose}
+    >
+      {(problemAt) => (
+        <>
+          <FormRow
+            label="New size"
+            hint={`${lun.name} has ${formatMB(lun.sizeMB)}, of which ${formatMB(lun.freeMB)} is free. ${lun.arrayName} has ${room} free.`}
+            problem={problemAt('sizeMB')}
+          >
+            {(control) => <GigabytesInput {...control} value={size} onChange={setSize} />}
+          </FormRow>
+          {lun.space === 'critical' && (
+            <Outlook>
+              Virtual machines that were paused for lack of space stay paused until you resume them.
+            </Outlook>
+          )}
+        </>
+      )}
+    </LunForm>
+  );
+}
+
+function PresentLun({ lun, onClose }: OnLun) {
+  const nameOf = useNameOf();
+  const [owner, setOwner] = useState(() => ({
+    ...ownerOf(lun.cluster ?? lun.owner),
+    ...(lun.cluster && { kind: lun.kind }),
+  }));
+  const to = owner.cluster ?? owner.host;
+  return (
+    <LunForm
+      title={`Present ${lun.name}`}
+      description="The hosts that get the LUN mount it, and those that had it lose it."
+      button={`Present ${lun.name} to ${to === null ? 'no host' : nameOf(to)}`}
+      order={{ name: 'presentLun', args: { lun: lun.id, ...owner } }}
+      fields={OWNER_FIELDS}
+      onClose={onClose}
+    >
+      {(problemAt) => <OwnerRows owner={owner} onChange={setOwner} problemAt={problemAt} />}
+    </LunForm>
+  );
+}
+
+function DeleteLun({ lun, onClose }: OnLun) {
+  return (
+    <LunForm
+      title={`Delete ${lun.name}`}
+      description={`${lun.name} has no virtual machines. Its ${formatMB(lun.sizeMB)} return to the free space of ${lun.arrayName}.`}
+      button={`Delete ${lun.name}`}
+      look="danger"
+      order={{ name: 'deleteLun', args: { lun: lun.id } }}
+      fields={[]}
+      onClose={onClose}
+    />
+  );
+}

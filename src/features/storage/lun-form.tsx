@@ -1,0 +1,87 @@
+/** The frame of the dialogs of a LUN: it sends their action, and hands a refusal to the field that it names. */
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useCommand } from '../../client/commands.ts';
+import { ViewScript, type ScriptOrder } from '../../client/view-script.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { Button } from '../../ui/button.tsx';
+import { ConfirmButton } from '../../ui/confirm-button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { FormProblem } from '../../ui/form-row.tsx';
+
+type Problem = { field: string | null; text: string };
+
+/** Returns the problem with any of these fields. */
+export type ProblemAt = (...fields: string[]) => string | undefined;
+
+type LunFormProps = {
+  title: string;
+  description: string;
+  button: string;
+  look?: 'danger';
+  /** The action, or what is wrong with the input. */
+  order: ScriptOrder | Problem;
+  /** The fields that show their own problems. */
+  fields: readonly string[];
+  onClose: () => void;
+  children?: (problemAt: ProblemAt) => ReactNode;
+};
+
+export function LunForm({
+  title,
+  description,
+  button,
+  look,
+  order,
+  fields,
+  onClose,
+  children,
+}: LunFormProps) {
+  const { mutateAsync, isPending } = useCommand();
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const readOnly = useReadOnly();
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(), [problem]);
+  const submit = () => {
+    if (readOnly !== undefined || isPending) return;
+    if (!('name' in order)) return setProblem({ ...order });
+    mutateAsync(order).then(onClose, ({ field, message }: Problem & Error) =>
+      setProblem({ field, text: message }),
+    );
+  };
+  const problemAt: ProblemAt = (...names) =>
+    names.some((name) => name === problem?.field) ? problem?.text : undefined;
+  return (
+    <Dialog
+      title={title}
+      description={description}
+      word="lun"
+      open
+      onClose={onClose}
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <ConfirmButton look={look} disabled={readOnly} onClick={submit}>
+            {button}
+          </ConfirmButton>
+        </>
+      }
+    >
+      <form
+        ref={form}
+        className="storage-form"
+        noValidate
+        onChange={() => setProblem(null)}
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit();
+        }}
+      >
+        {problem !== null && problemAt(...fields) === undefined && <FormProblem>{problem.text}</FormProblem>}
+        {children?.(problemAt)}
+        {/* Enter submits a form with several fields only if it has such a button. */}
+        <button type="submit" hidden />
+      </form>
+      <ViewScript orders={() => ('name' in order ? [order] : null)} />
+    </Dialog>
+  );
+}

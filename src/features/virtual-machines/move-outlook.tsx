@@ -1,0 +1,37 @@
+/** What a move with the files means for the users of a virtual machine, before it is started. */
+import { spanText } from '../../domain/forecast.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import type { MoveForecast } from '../../domain/vm-move.ts';
+import { formatDuration } from '../../format/format.ts';
+import { useEntity, useNameOf } from '../../store/hooks.tsx';
+import { FormProblem } from '../../ui/form-row.tsx';
+import { Outlook } from '../../ui/outlook.tsx';
+
+export function MoveOutlook({ vm, to, forecast }: { vm: VmId; to: HostId | null; forecast: MoveForecast }) {
+  const { refusal, failure, duration, resumes, clustered, transfer } = forecast;
+  const nameOf = useNameOf();
+  const wasClustered = Boolean(useEntity('vms', vm)?.group);
+  const cluster = useEntity('hosts', to)?.cluster;
+  if (refusal) return null;
+  if (failure !== null) return <FormProblem>This job would fail. {failure}</FormProblem>;
+  const time = (
+    <strong>{duration ? spanText(duration, formatDuration) : 'a time that cannot be predicted'}</strong>
+  );
+  const work = transfer === 'san' ? 'its LUNs move to the target' : 'its files are copied';
+  return (
+    <Outlook>
+      {resumes ? (
+        <>
+          {nameOf(vm)} will be unavailable for {time}: it is saved while {work}, and then continues without a
+          restart.
+        </>
+      ) : (
+        <>
+          {nameOf(vm)} is not running, and cannot be started for {time}, while {work}.
+        </>
+      )}
+      {wasClustered && !clustered && ' It will no longer be highly available.'}
+      {clustered && cluster && ` It will be highly available in ${nameOf(cluster)}.`}
+    </Outlook>
+  );
+}

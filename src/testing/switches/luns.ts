@@ -1,0 +1,62 @@
+/** LUNs that are created, presented, extended and deleted, and virtual machines that move with their files. */
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+export const LUN_SWITCHES: readonly SwitchedOff[] = [
+  off(
+    'R-640',
+    'an array is never full',
+    'luns-come-and-go',
+    ['hardware/new-lun.ts', 'unallocatedMB'],
+    always(Infinity),
+  ),
+  off(
+    'R-641',
+    'no free name is found',
+    'luns-come-and-go',
+    ['hardware/new-lun.ts', 'freeLunName'],
+    always('Data'),
+  ),
+  off(
+    'R-642',
+    'no host gets the LUN',
+    'a-new-shared-volume',
+    ['cluster/presentation.ts', 'presentLun'],
+    idle,
+  ),
+  off(
+    'R-643',
+    'what waited for space is not told',
+    'a-full-lun-is-extended',
+    ['hyperv/file-work.ts', 'filesFollow'],
+    idle,
+  ),
+  off('R-644', 'a deleted LUN keeps its space', 'luns-come-and-go', ['hyperv/removal.ts', 'removeLun'], idle),
+  off(
+    'R-650',
+    'it joins no cluster at the target',
+    'a-move-to-another-cluster',
+    ['hyperv/availability.ts', 'joinCluster'],
+    idle,
+  ),
+  off(
+    'R-651',
+    'a copy crosses no shared link',
+    'a-move-to-another-cluster',
+    ['moving/route.ts', 'linksOf'],
+    always(['host:1|cpu']),
+  ),
+  off(
+    'R-652',
+    'no LUN moves over the SAN',
+    'a-move-over-the-san',
+    ['moving/storage.ts', 'checkSan'],
+    always({ ok: false }),
+  ),
+  off(
+    'R-653',
+    'nothing interrupts a move',
+    'a-move-is-interrupted',
+    ['moving/route.ts', 'whyBroken'],
+    always(null),
+  ),
+];

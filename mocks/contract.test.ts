@@ -71,6 +71,20 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   memory: { path: '/virtual-machines/vm:1/memory' },
   resetVm: { path: '/virtual-machines/vm:1/reset', ...empty },
   deleteVm: { path: '/virtual-machines/vm:6/delete', ...empty },
+  deletion: { path: '/deletion-forecast?vms=vm:6,vm:2' },
+  vmProperties: { path: '/virtual-machines/vm:6/properties' },
+  vmOptions: { path: '/virtual-machines/vm:2/property-options' },
+  configureVm: { path: '/virtual-machines/vm:6/properties', body: { name: 'RENAMED' } },
+  ejectDvd: {
+    path: '/virtual-machines/vm:2/eject-dvd',
+    ...empty,
+    before: [['POST /virtual-machines/vm:2/properties', { dvd: { iso: 'vmguest.iso' } }, 0]],
+  },
+  reconnectVm: {
+    path: '/virtual-machines/vm:2/reconnect',
+    ...empty,
+    before: [['POST /virtual-machines/vm:2/properties', { adapters: [{ connected: false }] }, 0]],
+  },
   removeHighAvailability: { path: '/virtual-machines/vm:6/remove-high-availability', ...empty },
   makeHighlyAvailable: {
     path: '/virtual-machines/vm:6/make-highly-available',

@@ -14,6 +14,7 @@ import { etagOf, matches } from './etag.ts';
 import type { Call, Handlers } from './handling.ts';
 import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
+import { lifecycle } from './lifecycle.ts';
 import { placement } from './placement.ts';
 import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
@@ -228,6 +229,7 @@ const collections = Object.fromEntries(
 export const HANDLERS = {
   ...commands,
   ...settings,
+  ...lifecycle,
   ...reads,
   ...lab,
   ...timeline,

@@ -16,6 +16,7 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
     { restartAction: 1, possibleOwners: ['host:1', 'host:2'] },
   ],
   memorySettings: ['/virtual-machines/vm:5/memory-settings', { ramMB: 1_536 }],
+  vmProperties: ['/virtual-machines/vm:5/properties', { name: 'RENAMED' }],
   quorum: ['/clusters/cluster:1/quorum', { model: 'NM', lun: null, share: null }],
   heartbeat: ['/clusters/cluster:1/heartbeat', { threshold: 10 }],
   networkRole: ['/networks/network:2/role', { role: 3 }],

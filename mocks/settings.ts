@@ -9,10 +9,10 @@ import { linkProblem, problem, refused, type Problem } from './problem.ts';
 
 type Asked<T> = { ok: true; value: T | null } | LinkError;
 
-const unknownOne = (because: RefusalCode, field: string, id: string): Problem =>
+export const unknownOne = (because: RefusalCode, field: string, id: string): Problem =>
   refused({ ok: false, because, field, facts: { id } });
 
-const answered = <T, B>(
+export const answered = <T, B>(
   asked: Asked<T>,
   { view }: Pick<Call<'quorum'>, 'view'>,
   unknown: Problem,
@@ -40,6 +40,11 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
   memorySettings: async (call) => {
     const { vm } = call.params;
     const asked = await call.link.ask('memorySettings', { vm }, call.view);
+    return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), (value) => value);
+  },
+  vmProperties: async (call) => {
+    const { vm } = call.params;
+    const asked = await call.link.ask('vmProperties', { vm }, call.view);
     return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), (value) => value);
   },
   ...placementSettings,

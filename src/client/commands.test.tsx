@@ -22,6 +22,9 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   discardSavedState: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/discard-saved-state {}'],
   resetVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/reset {}'],
   deleteVm: [{ vm: 'vm:1', keepLuns: true }, 'POST /virtual-machines/vm:1/delete {"keepLuns":true}'],
+  configureVm: [{ vm: 'vm:1', vcpus: 2 }, 'POST /virtual-machines/vm:1/properties {"vcpus":2}'],
+  ejectDvd: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/eject-dvd {}'],
+  reconnectVm: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/reconnect {}'],
   makeHighlyAvailable: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/make-highly-available {}'],
   removeHighAvailability: [{ vm: 'vm:1' }, 'POST /virtual-machines/vm:1/remove-high-availability {}'],
   createCheckpoint: [

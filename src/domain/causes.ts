@@ -137,7 +137,7 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.
   const first =
-    chain.find(({ kind }) => kind === 'vmStaysUnreachable') ??
+    chain.find(({ kind }) => kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected') ??
     chain.find(({ kind }) => FACTS[kind].area !== 'order') ??
     root;
   const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');

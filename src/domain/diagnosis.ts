@@ -112,6 +112,8 @@ export type Obstacle =
   | { kind: 'configuration' }
   | { kind: 'tooMany'; most: number }
   | { kind: 'processors'; vcpus: number; logicalCpus: number }
+  /** The image in its DVD drive is on the local disk of `host`. */
+  | { kind: 'iso'; iso: string; host: HostId }
   | { kind: 'memory'; ramMB: number; needMB: number; freeMB: number }
   | { kind: 'space'; lun: LunId; needMB: number; freeMB: number }
   | { kind: 'savedState'; why: 'corrupt' | 'otherProcessors' };
@@ -154,6 +156,8 @@ export type Blocker =
       homes: HostId[];
       isInMaintenance: boolean;
     }
+  /** None of its own network adapters is connected, or those that are have a MAC address that its settings do not know. */
+  | { kind: 'adapter'; why: 'disconnected' | 'macChanged' }
   | { kind: 'noVirtualNetwork'; host: HostId }
   | { kind: 'noLink'; host: HostId; network: NetworkId }
   | { kind: 'networkDown'; network: NetworkId }

@@ -1,5 +1,5 @@
 /** The services that Hyper-V offers to a guest with integration components, each with a switch of its own. */
-const INTEGRATION_SERVICES = {
+export const INTEGRATION_SERVICES = {
   shutdown: 'Operating system shutdown',
   timeSync: 'Time synchronization',
   dataExchange: 'Data exchange',

@@ -8,6 +8,7 @@ export type PlanAction =
   | { name: 'healFault'; args: { fault: FaultId } }
   | { name: 'startHost' | 'startClusterService' | 'resumeNode' | 'forceQuorum'; args: { host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
+  | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'onlineGroup'; args: { group: GroupId } }
   | { name: 'extendLun'; args: { lun: LunId; sizeMB: number } }
   | { name: 'moveGroup'; args: { group: GroupId; to: HostId } };

@@ -38,6 +38,7 @@ import type { ResourcePolicies } from './policies.ts';
 import type { SimMs } from './units.ts';
 import type { AfterUpdate, UpdateChoice } from './updates.ts';
 import type { DiskPlan, OwnDiskType } from './virtual-disks.ts';
+import type { AdapterSettings, DvdSettings } from './vm-devices.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -154,6 +155,11 @@ export type ScenarioVm = {
   highlyAvailable?: boolean;
   /** Left out: not started by its host. */
   startsWithHost?: boolean;
+  startsIfRunning?: boolean;
+  startDelaySeconds?: number;
+  /** Left out: one, with a static MAC address. */
+  adapters?: AdapterSettings[];
+  dvd?: DvdSettings | null;
 };
 
 /** A failover cluster of guests; its members are virtual machines of the file. */

@@ -6,6 +6,7 @@ import { vmMemoryMB } from '../domain/memory.ts';
 import { KINDS } from '../domain/records.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { addCluster } from './build/clusters.ts';
+import { addDevices } from './build/devices.ts';
 import { awaitWindows } from './build/failback.ts';
 import { addGuestCluster } from './build/guest-clusters.ts';
 import { awaitGrowth } from './build/growth.ts';
@@ -71,6 +72,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
     world.luns[found(names.lun, lun)].kind === 'plain' ? rootOf(lun, (it) => folders.get(it)) : null,
   );
   for (const vm of scenario.vms) addVm(world, vm, names, leaders.get(vm.name)!);
+  for (const vm of scenario.vms) addDevices(world, world.vms[found(names.vm, vm.name)], vm);
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
   addLibrary(world, scenario.library);

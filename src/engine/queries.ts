@@ -4,6 +4,7 @@ import type { Answer, MigrationTarget, Queries, QueryArgs, WorldQueryName } from
 import { rivals } from './cluster/failover-policy.ts';
 import { infrastructureQueries } from './orders/infrastructure.ts';
 import { busyWith, checkLive, processorsFit } from './orders/live-checks.ts';
+import { lifecycleQueries } from './orders/lifecycle.ts';
 import { drawOf } from './orders/power-plan.ts';
 import { whyUnfit } from './orders/placement.ts';
 import { settings } from './orders/settings.ts';
@@ -83,6 +84,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
       .sort((a, b) => numberOf(a.id) - numberOf(b.id))
       .map(({ id }) => ({ host: id, ...drawOf(world, id) })),
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
+  ...lifecycleQueries,
   validation: (world, { cluster }) => validate(world, cluster),
   ...infrastructureQueries,
   clusterUpdates: (world, { cluster }) => clusterUpdates(world, cluster),

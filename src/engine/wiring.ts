@@ -63,7 +63,7 @@ import { fileWorkBreaks, filesFollow } from './hyperv/file-work.ts';
 import { memoryOutgrowsFile } from './hyperv/memory-file.ts';
 import { mergeEnds, mergeLook } from './hyperv/merge.ts';
 import { shutDownStalls, transferStalls, transferWaits } from './hyperv/pending-timeout.ts';
-import { startWithHost } from './hyperv/start-with-host.ts';
+import { startAfterDelay, startWithHost } from './hyperv/start-with-host.ts';
 import {
   dieFenced,
   dieUnlocked,
@@ -188,6 +188,7 @@ export const wiring: Wiring = {
     vmDisconnected: [guest],
     vmWithoutLink: [guest],
     vmOnOtherSubnet: [guest],
+    vmAdapterUnusable: [guest],
     vmConnected: [guest],
     guestBooted: [guest],
     guestHung: [guest],
@@ -241,6 +242,7 @@ export const wiring: Wiring = {
     resourceFailed: [job],
     vmStartFailed: [job],
     vmTooMany: [job],
+    vmIsoMissing: [job],
     vmVolumeMissing: [job],
     vmStateNotReserved: [job],
     vmRestoreFailed: [job],
@@ -351,6 +353,7 @@ export const wiring: Wiring = {
     'cluster.configurationFails': configurationFails,
     'cluster.configurationAlive': configurationAlive,
     'hyperv.startWithHost': startWithHost,
+    'hyperv.startAfterDelay': startAfterDelay,
     'hyperv.bringOnline': bringOnline,
     'hyperv.startAgain': startAgain,
     'hyperv.shellReady': shellReady,

@@ -39,7 +39,13 @@ export const repairedText = (causes: readonly Cause[], tables: Tables): string |
 type Began = { since: SimMs; causes: readonly Cause[] };
 
 /** These obstacles keep a virtual machine down only once something else has stopped it. */
-const ON_START: ReadonlySet<Obstacle['kind']> = new Set(['memory', 'tooMany', 'processors', 'savedState']);
+const ON_START: ReadonlySet<Obstacle['kind']> = new Set([
+  'memory',
+  'tooMany',
+  'processors',
+  'iso',
+  'savedState',
+]);
 
 /** Whether a blocker follows from a cause. Other blockers are faults themselves, and their reason names them. */
 const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {

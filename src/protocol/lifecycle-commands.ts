@@ -1,6 +1,7 @@
-/** The commands that change or delete a virtual machine. */
+/** The commands that change or delete a virtual machine, and the queries that prepare them. */
 import type { JobId, VmId } from '../domain/ids.ts';
-import type { CheckpointRefusal } from './order-refusals.ts';
+import type { Deletion, VmOptions, VmProperties } from '../domain/vm-settings.ts';
+import type { CheckpointRefusal, VmRefusal } from './order-refusals.ts';
 
 type AvailabilityRefusal =
   | CheckpointRefusal
@@ -11,6 +12,32 @@ type AvailabilityRefusal =
   | 'vm-configuration-corrupt';
 
 export type LifecycleCommands = {
+  /** What is left out stays. */
+  configureVm: {
+    args: { vm: VmId } & Partial<VmProperties>;
+    ok: { job: JobId };
+    no:
+      | VmRefusal
+      | 'failure-not-noticed'
+      | 'vm-has-no-host'
+      | 'vm-configuration-corrupt'
+      | 'nothing-to-change'
+      | 'amount-out-of-range'
+      | 'name-in-use'
+      | 'hardware-in-use'
+      | 'hardware-has-checkpoints'
+      | 'compatibility-needs-r2'
+      | 'dynamic-memory-needs-r2'
+      | 'memory-in-use'
+      | 'memory-has-checkpoints'
+      | 'mac-taken'
+      | 'no-such-iso'
+      | 'no-integration-services'
+      | 'cluster-starts-vm';
+  };
+  ejectDvd: { args: { vm: VmId }; ok: { job: JobId }; no: VmRefusal | 'dvd-empty' };
+  /** Connects an adapter, and has the guest and its DHCP reservations use the present MAC addresses. */
+  reconnectVm: { args: { vm: VmId }; ok: { job: JobId }; no: VmRefusal | 'vm-not-running' | 'adapters-work' };
   /** It gets a group in the cluster of its host, together with those that share a LUN with it. */
   makeHighlyAvailable: {
     args: { vm: VmId };
@@ -44,4 +71,11 @@ export type LifecycleCommands = {
       | 'vm-is-guest-node'
       | 'vm-is-last-server';
   };
+};
+
+/** null: there is no such virtual machine. */
+export type LifecycleQueries = {
+  vmProperties: { args: { vm: VmId }; answer: VmProperties | null };
+  vmOptions: { args: { vm: VmId }; answer: VmOptions | null };
+  deletion: { args: { vms: readonly VmId[] }; answer: Deletion };
 };

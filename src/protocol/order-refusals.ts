@@ -62,4 +62,5 @@ export type MigrationRefusal =
   | 'vm-not-running'
   | 'quorum-undecided'
   | 'group-not-online'
+  | 'shared-iso'
   | 'target-in-maintenance';

@@ -22,6 +22,7 @@ import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
 import type { PlacementQueries } from './placement.ts';
+import type { LifecycleQueries } from './lifecycle-commands.ts';
 import type { Saved } from './saved.ts';
 import type { StorageQueries } from './storage-commands.ts';
 
@@ -226,7 +227,7 @@ type BasicQueries = {
   };
 };
 
-export type Queries = BasicQueries & InfrastructureQueries & PlacementQueries;
+export type Queries = BasicQueries & LifecycleQueries & InfrastructureQueries & PlacementQueries;
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;

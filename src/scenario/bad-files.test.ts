@@ -9,6 +9,7 @@ import { readJsonFile } from './json-file.ts';
 import { parseNewScenario, parseScenario, parseScenarioText } from './parse.ts';
 import { BAD_BYTES } from './testing/bad-bytes.ts';
 import { BAD_CLUSTERS } from './testing/bad-clusters.ts';
+import { BAD_DEVICES } from './testing/bad-devices.ts';
 import { BAD_GUEST_CLUSTERS } from './testing/bad-guest-clusters.ts';
 import { BAD_HARDWARE } from './testing/bad-hardware.ts';
 import { BAD_HEADS } from './testing/bad-heads.ts';
@@ -35,6 +36,7 @@ const BAD_FILES = [
   ...BAD_HARDWARE,
   ...BAD_CLUSTERS,
   ...BAD_VMS,
+  ...BAD_DEVICES,
   ...BAD_ORDERS,
   ...BAD_GUEST_CLUSTERS,
   ...BAD_SERVERS,

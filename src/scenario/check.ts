@@ -4,6 +4,7 @@ import { USUAL_LIBRARY } from '../domain/library.ts';
 import { volumeName } from '../domain/lun-sharing.ts';
 import type { DatacenterFile } from './file-schema.ts';
 import { checkClusters } from './check-clusters.ts';
+import { checkDevices } from './check-devices.ts';
 import { checkExpectations } from './check-conditions.ts';
 import { checkOrders, checkRandomFaults } from './check-orders.ts';
 import { checkArrays, checkHosts, checkNetworks } from './check-hardware.ts';
@@ -95,6 +96,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkVolumes(file, index, tell);
   checkLimits(file, index, tell);
   checkVms(file, index, tell);
+  checkDevices(file, index, tell);
   checkGuestClusters(file, index, tell);
   checkServers(file, index, tell);
   checkLibrary(file, tell);

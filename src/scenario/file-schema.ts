@@ -9,6 +9,7 @@ import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/guest-clusters.
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
 import { libraryItem } from './library-schema.ts';
 import { LIMITS } from './limits.ts';
+import { vmDevices } from './lifecycle-schema.ts';
 import { load } from './load-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
@@ -308,6 +309,7 @@ const vm = z.strictObject({
     description:
       'true: clustered if its host is a cluster node; false: the virtual machine and its LUNs belong to this host only',
   }),
+  ...vmDevices,
   startsWithHost: z.boolean().default(false).meta({
     description: 'Start the virtual machine automatically with its host; only if it is not clustered',
   }),

@@ -24,6 +24,7 @@ export type PresentName =
   | 'groupSettings'
   | 'resourceSettings'
   | 'memorySettings'
+  | 'vmProperties'
   | 'placementSettings'
   | 'hostReserves'
   | 'clusterReserve'

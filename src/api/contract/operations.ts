@@ -24,6 +24,7 @@ import { clusterId, hostId, vmId } from './ids.ts';
 import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { moveForecast } from './move-forecast.ts';
 import { operation } from './operation.ts';
+import { lifecycleOperations } from './lifecycle.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
@@ -298,6 +299,7 @@ const gets = Object.fromEntries(kinds.map((kind) => [`get:${kind}`, get(kind)]))
 export const OPERATIONS = {
   ...commandOperations,
   ...presentOperations,
+  ...lifecycleOperations,
   ...reads,
   ...lab,
   ...timelineOperations,

@@ -1,6 +1,7 @@
 /** The current settings, at the address where they are changed. A request that changes them sends back their `ETag`. */
 import { clusterId, groupId, hostId, lunId, resourceId, vmId } from './ids.ts';
 import { infrastructureSettings } from './infrastructure.ts';
+import { vmProperties } from './lifecycle.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
 import { placementSettingOperations } from './placement.ts';
 import {
@@ -39,6 +40,7 @@ export const presentOperations = {
     answer: { status: 200, schema: presentMemory },
   }),
   ...placementSettingOperations,
+  vmProperties,
   quorum: operation({
     method: 'GET',
     path: '/clusters/{cluster}/quorum',

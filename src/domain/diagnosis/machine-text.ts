@@ -176,6 +176,14 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'otherSubnet':
       return ofSubnet(blocker, context);
+    case 'adapter':
+      return {
+        reason:
+          blocker.why === 'disconnected'
+            ? `${who} ${v.has} no connected network adapter.`
+            : `${who} ${v.has} a new MAC address, which ${v.its} network settings or DHCP reservation ${verbsFor(2, context).does} not match.`,
+        next: `Repair the network connection of ${context.short}.`,
+      };
     case 'noVirtualNetwork':
       return {
         reason: `Users ${v.cannot} reach ${who} because ${hostsHave(blocker.host)} no virtual network.`,

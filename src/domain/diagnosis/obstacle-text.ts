@@ -140,6 +140,11 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
         reason: `${who} ${each}${v.needs} ${obstacle.vcpus} logical processors, but ${isSeveral ? `${where} ${h.has} too few` : `${first} ${one.has} only ${obstacle.logicalCpus}`}.`,
         next: '',
       };
+    case 'iso':
+      return {
+        reason: `${who} ${v.cannot} start on ${where}, because the ISO image ${obstacle.iso} ${one.is} on the local disk of ${words.nameOf(obstacle.host)}.`,
+        next: 'Eject the ISO image.',
+      };
     case 'memory':
       return ofMemory(obstacle, subjects);
     case 'space':

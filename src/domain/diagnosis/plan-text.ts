@@ -75,6 +75,8 @@ const ON_MACHINES = {
   startVm: 'Start',
   resumeVm: 'Resume',
   resetVm: 'Reset',
+  ejectDvd: 'Eject the ISO image of',
+  reconnectVm: 'Repair the network connection of',
   discardSavedState: 'Discard the saved state of',
 };
 

@@ -2,6 +2,26 @@
 import type { FactInfo } from '../facts.ts';
 
 export const lifecycleFacts = {
+  vmConfigured: {
+    area: 'vm',
+    level: 'info',
+    text: 'the properties of {vm} were changed: {what}',
+    rule: 'R-534',
+  },
+  vmMacRenewed: {
+    area: 'vm',
+    level: 'info',
+    text: '{host} gave {vm} the dynamic MAC address {mac} instead of {was}',
+    rule: 'R-535',
+  },
+  vmAdapterUnusable: { area: 'vm', level: 'warning', text: '{vm} cannot be reached: {why}', rule: 'R-536' },
+  vmStaysDisconnected: { area: 'vm', level: 'error', text: '{vm} stayed unreachable: {why}', rule: 'R-536' },
+  vmIsoMissing: {
+    area: 'vm',
+    level: 'error',
+    text: '{vm} could not be started on {host}: the ISO image {iso} in its DVD drive is on another host',
+    rule: 'R-538',
+  },
   vmMadeHighlyAvailable: {
     area: 'vm',
     level: 'info',

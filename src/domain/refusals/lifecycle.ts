@@ -2,6 +2,56 @@
 import type { RefusalInfo } from './refusal-info.ts';
 
 export const lifecycleRefusals = {
+  'name-in-use': {
+    title: 'The name is already in use',
+    reason: '{what} already has the name {name}.',
+    next: 'Choose a different name.',
+  },
+  'hardware-in-use': {
+    title: 'The virtual machine is in use',
+    reason: '{vm} is {state}. Its {what} can be changed only while it is stopped.',
+    next: 'Shut down {vm} first. If it has a saved state, discard it, or start {vm} before you shut it down.',
+  },
+  'hardware-has-checkpoints': {
+    title: 'The virtual machine has checkpoints',
+    reason: 'A checkpoint of {vm} contains memory that needs the present processors.',
+    next: 'Remove that checkpoint first.',
+  },
+  'compatibility-needs-r2': {
+    title: 'Processor compatibility is not supported',
+    reason: '{vm} is not on a node of a Windows Server 2008 R2 cluster.',
+    next: '',
+  },
+  'mac-taken': {
+    title: 'The MAC address is already in use',
+    reason: 'An adapter of {vm} already has the MAC address {mac}.',
+    next: 'Enter a different address, or leave it empty to get one from the pool.',
+  },
+  'no-such-iso': {
+    title: 'No such ISO image',
+    reason: 'The library has no ISO image with the name {iso}.',
+    next: 'Choose an ISO image from the Library view.',
+  },
+  'cluster-starts-vm': {
+    title: 'The cluster starts this virtual machine',
+    reason: '{vm} is highly available, so its cluster starts it, and not its host.',
+    next: 'Change auto start in its failover and failback settings.',
+  },
+  'dvd-empty': {
+    title: 'The DVD drive is empty',
+    reason: 'The DVD drive of {vm} is empty.',
+    next: '',
+  },
+  'adapters-work': {
+    title: 'There is nothing to repair',
+    reason: '{vm} has a connected network adapter whose MAC address matches its settings.',
+    next: '',
+  },
+  'shared-iso': {
+    title: 'The virtual machine uses a shared ISO image',
+    reason: 'VMM cannot migrate {vm} while the shared ISO image {iso} is in its DVD drive (error 11028).',
+    next: 'Remove the image with Eject ISO image.',
+  },
   'already-highly-available': {
     title: 'The virtual machine is already highly available',
     reason: '{vm} is already highly available.',

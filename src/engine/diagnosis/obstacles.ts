@@ -71,6 +71,8 @@ const ofFailure = (vm: Machine, { how, data }: StartFailure): Obstacle => {
       return { kind: 'tooMany', ...data };
     case 'vmLacksProcessors':
       return { kind: 'processors', ...data };
+    case 'vmIsoMissing':
+      return { kind: 'iso', ...data, host: vm.dvd!.host! };
     case 'vmStartFailed':
       return { kind: 'memory', ramMB: keptMB(vm), ...data };
     case 'vmStateNotReserved':
@@ -99,6 +101,7 @@ const ORDER: readonly Obstacle['kind'][] = [
   'configuration',
   'tooMany',
   'processors',
+  'iso',
   'memory',
   'space',
   'savedState',

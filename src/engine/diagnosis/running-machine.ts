@@ -1,6 +1,7 @@
 /** Why users cannot reach a virtual machine that has a host. */
 import type { Blocker } from '../../domain/diagnosis.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { adapterObstacle } from '../../domain/vm-devices.ts';
 import { vmsOf } from '../cluster/resource.ts';
 import { isStalled } from '../hardware/lun-access.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
@@ -23,6 +24,8 @@ const canTake = (world: ReadWorld, vm: Machine, host: HostId): boolean =>
 
 /** The wrong subnet comes first, because repairing a link would not help. */
 const ofConnection = (world: ReadWorld, vm: Machine, id: HostId): Blocker => {
+  const why = adapterObstacle(vm);
+  if (why !== null) return { kind: 'adapter', why };
   const host = world.hosts[id];
   if (!hasSubnetOf(world, host, vm)) {
     const able = candidatesOf(world, vm).filter((other) => canTake(world, vm, other));

@@ -4,6 +4,7 @@ import type { CauseId, HostId, NetworkId } from '../../domain/ids.ts';
 import { listed } from '../../domain/listed.ts';
 import type { Cut } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { adapterObstacle } from '../../domain/vm-devices.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 
 export const isPlugged = (world: ReadWorld, host: HostId, network: NetworkId): boolean =>
@@ -30,7 +31,7 @@ export const hasSubnetOf = (
 
 /** Is this virtual machine reached on this host? */
 export const reachesGuest = (world: ReadWorld, host: HostAsRead, vm: ReadWorld['vms'][string]): boolean =>
-  reachesGuests(host) && hasSubnetOf(world, host, vm);
+  reachesGuests(host) && hasSubnetOf(world, host, vm) && adapterObstacle(vm) === null;
 
 const isOn = (cut: Cut, to: HostId, network: NetworkId | null): boolean =>
   (cut.other === null || cut.other === to) && (cut.network === null || cut.network === network);

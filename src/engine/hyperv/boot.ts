@@ -11,6 +11,7 @@ import { isStalled } from '../hardware/lun-access.ts';
 import { volumeObstacle } from '../hardware/shared-volume.ts';
 import { triggeringFact } from '../kernel/triggering-fact.ts';
 import { timingOf } from '../kernel/timing.ts';
+import { renewAddresses } from './adapters.ts';
 import { startBoot, unbooted } from './guest.ts';
 import { startRestore } from './saved-state.ts';
 import { startFailure } from './start-checks.ts';
@@ -51,8 +52,10 @@ export const powerUp = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void 
   if (vm.phase.kind === 'saved') return startRestore(ctx, vm, host, vm.phase, cause);
   const told = ctx.tell('vmStarting', { vm: id, host }, { cause });
   const starting = ctx.edit('vms', id);
+  starting.wasRunning = false;
   starting.cpuUses = !on.cpuLacks && !vm.cpuCompatibility;
   starting.startedOn = { ...on.cpu };
+  if (starting.adapters !== null) renewAddresses(ctx, starting, host, told);
   const until = startsAt(ctx, host) + timingOf(ctx.world).coldStart;
   setPhase(ctx, id, { kind: 'starting', on: host, since: ctx.world.now, until }, told);
   ctx.after(
@@ -139,6 +142,7 @@ const FAILED_BECAUSE = {
   vmStartFailed: 'not enough memory on the host',
   vmTooMany: 'the host already runs its maximum number of virtual machines',
   vmLacksProcessors: 'the host has too few logical processors',
+  vmIsoMissing: 'the host cannot open the ISO image in its DVD drive',
   vmStateNotReserved: 'not enough space on its LUN for its saved state',
   vmRestoreFailed: 'its saved state is not compatible with the processor of the host',
   vmWorkerCrashed: 'its worker process crashed',

@@ -3,7 +3,7 @@ import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
 import { beginLeave } from '../cluster/leave.ts';
 import { turnOffHost } from '../hardware/host.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
-import { shutDownAsSet, turnOff, turnOffInstead } from './power.ts';
+import { noteRunning, shutDownAsSet, turnOff, turnOffInstead } from './power.ts';
 import { abandonRestore, startSave } from './saved-state.ts';
 import { activeOn } from './virtual-machine.ts';
 
@@ -20,6 +20,7 @@ export const beginShutdown = (ctx: Ctx, id: HostId, restart: boolean, cause: Cau
 
 /** Rule: virtual machines that no cluster moves stop where they are. */
 export const hostShutsDown: Rule = (ctx, ids) => {
+  noteRunning(ctx, ids.host!);
   for (const id of activeOn(ctx, ids.host!)) if (ctx.world.vms[id].group === null) stopHere(ctx, id);
   endIfEmpty(ctx, ids.host!);
 };

@@ -1,5 +1,5 @@
 /** Stopping, pausing and dying. */
-import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
+import type { CauseId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
 import { SECOND } from '../../domain/units.ts';
 import { vmHost } from '../../domain/vm-status.ts';
@@ -164,9 +164,17 @@ export const resume = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   thawGuest(ctx, id, told);
 };
 
+/** A host that stops remembers which virtual machines it must start again (R-539). */
+export const noteRunning = (ctx: Ctx, host: HostId): void => {
+  for (const id of activeOn(ctx, host))
+    if (ctx.world.vms[id].startsIfRunning && ctx.world.vms[id].group === null)
+      ctx.edit('vms', id).wasRunning = true;
+};
+
 /** Rule: a host went down under its VMs. */
 export const dieWithHost: Rule = (ctx, ids) => {
   const what = triggeringFact(ctx).kind === 'hostStopError' ? 'the host crashed' : 'power was lost';
+  noteRunning(ctx, ids.host!);
   for (const id of activeOn(ctx, ids.host!)) die(ctx, id, `${what} and its memory was not saved`);
 };
 

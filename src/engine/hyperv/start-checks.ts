@@ -1,5 +1,6 @@
 /** What a host needs in order to start or restore a virtual machine whose files it can open. */
 import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
+import { lacksIso } from '../../domain/vm-devices.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -14,6 +15,7 @@ type Host = ReadWorld['hosts'][string];
 export type StartFailure =
   | { how: 'vmTooMany'; data: { most: number } }
   | { how: 'vmLacksProcessors'; data: { vcpus: number; logicalCpus: number } }
+  | { how: 'vmIsoMissing'; data: { iso: string } }
   | { how: 'vmStartFailed'; data: { needMB: number; freeMB: number } }
   | { how: 'vmStateNotReserved'; data: { needMB: number; freeMB: number; lun: string } }
   | { how: 'vmRestoreFailed'; data: { saved: string; present: string } }
@@ -35,6 +37,7 @@ export const startFailure = (world: ReadWorld, vm: Machine, on: Host): StartFail
   if (isFull(world, on)) return { how: 'vmTooMany', data: { most: runningLimit(world, on) } };
   if (!hasProcessorsFor(on, vm))
     return { how: 'vmLacksProcessors', data: { vcpus: vm.vcpus, logicalCpus: on.logicalCpus } };
+  if (lacksIso(vm, on.id)) return { how: 'vmIsoMissing', data: { iso: vm.dvd!.iso } };
   const needMB = vmMemoryMB(keptMB(vm));
   const freeMB = freeMemoryMB({ world }, on.id, HOST_RESERVE_MB);
   if (needMB > freeMB) return { how: 'vmStartFailed', data: { needMB, freeMB: Math.max(0, freeMB) } };

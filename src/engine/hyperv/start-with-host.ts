@@ -1,14 +1,38 @@
-/** What no cluster starts, and its host does: virtual machines that are set to start with it. */
-import type { Rule } from '../kernel/context.ts';
+/** What no cluster starts, and its host does: virtual machines that are set to start with it. */
+import type { HostId, VmId } from '../../domain/ids.ts';
+import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { powerUp } from './boot.ts';
+
+const startsOn = (world: ReadWorld, id: VmId, host: HostId): boolean => {
+  const { startsWithHost, startsIfRunning, wasRunning, group, lastHost, luns } = world.vms[id];
+  const isOwn = group === null && lastHost === host && luns.every((it) => world.luns[it].mountedOn === host);
+  return isOwn && (startsWithHost || (startsIfRunning && wasRunning));
+};
+
+const start = (ctx: Ctx, id: VmId, host: HostId): void => {
+  if (ctx.world.vms[id].wasRunning) ctx.edit('vms', id).wasRunning = false;
+  powerUp(ctx, id, host, ctx.cause);
+};
 
 /** Rule: a host has booted, and has mounted what belongs to it alone. */
 export const startWithHost: Rule = (ctx, ids) => {
   const host = ids.host!;
   for (const lun of ctx.world.hosts[host].mounted)
     for (const id of ctx.world.luns[lun].vms) {
-      const { startsWithHost, group, lastHost, luns } = ctx.world.vms[id];
-      const whole = luns.every((other) => ctx.world.luns[other].mountedOn === host);
-      if (startsWithHost && group === null && lastHost === host && whole) powerUp(ctx, id, host, ctx.cause);
+      if (!startsOn(ctx.world, id, host)) continue;
+      const { startDelayMs } = ctx.world.vms[id];
+      if (startDelayMs === 0) start(ctx, id, host);
+      else
+        ctx.after(
+          startDelayMs,
+          'hyperv.startAfterDelay',
+          { vm: id, host },
+          { class: 7, owner: { kind: 'vms', id } },
+        );
     }
+};
+
+/** Rule: the delay is over, and nobody has started the virtual machine meanwhile. */
+export const startAfterDelay: Rule = (ctx, { vm, host }) => {
+  if (ctx.world.hosts[host!].goingDown === null && startsOn(ctx.world, vm!, host!)) start(ctx, vm!, host!);
 };

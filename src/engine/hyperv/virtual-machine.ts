@@ -22,6 +22,7 @@ import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import { shift } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import { newOutage } from '../records/virtual-machines.ts';
+import { adapterTrouble } from './adapters.ts';
 import { extendMemoryFile, keepMemoryFile } from './memory-file.ts';
 import { assignedMB, holdFor, holdMemory, memoryOf, stateFileMB } from './memory.ts';
 
@@ -222,6 +223,8 @@ const plugIn = (ctx: Ctx, vm: Vm, from: HostId | null, to: HostId | null, cause:
 const tellPlug = (ctx: Ctx, vm: Vm, host: HostId, cause: FactId): FactId => {
   const on = ctx.world.hosts[host];
   const ids = { vm: vm.id, host };
+  const trouble = adapterTrouble(vm);
+  if (trouble !== null) return ctx.tell('vmAdapterUnusable', ids, { data: trouble, cause });
   if (!hasSubnetOf(ctx.world, on, vm)) {
     const data = { subnet: vm.subnet!, offered: guestSubnetsOn(ctx.world, on)[0] };
     return ctx.tell('vmOnOtherSubnet', ids, { data, cause });
@@ -257,6 +260,8 @@ const isUnplugged = ({ phase, connected }: Vm): boolean =>
  * failed that could explain it, so it gets an event of its own.
  */
 const tellStranded = (ctx: Ctx, vm: Vm, cause: FactId): FactId => {
+  const data = adapterTrouble(vm);
+  if (data !== null) return (vm.lastFact = ctx.tell('vmStaysDisconnected', { vm: vm.id }, { data, cause }));
   if (hasSubnetOf(ctx.world, ctx.world.hosts[vm.lastHost], vm)) return cause;
   vm.lastFact = ctx.tell('vmStaysUnreachable', { vm: vm.id, host: vm.lastHost }, { cause });
   return vm.lastFact;

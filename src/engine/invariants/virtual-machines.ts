@@ -2,6 +2,7 @@
 import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
 import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
 import { placeOf } from '../../domain/disk-places.ts';
+import { adapterObstacle } from '../../domain/vm-devices.ts';
 import { FILE_WORK, isServing, vmHost } from '../../domain/vm-status.ts';
 import { VM_STATE_CLASSES } from '../../protocol/queries.ts';
 import { outgrowsFile, roomForMemoryMB } from '../hyperv/memory-file.ts';
@@ -78,14 +79,16 @@ export const memoryFiles: Check = (world) =>
       : [];
   });
 
-/** I-38: a virtual machine is connected exactly where its host has a network, a link and the subnet of its address. */
+/** I-38: a virtual machine is connected exactly where it has a working adapter, and its host a network, a link and the subnet of its address. */
 export const connections: Check = (world) =>
-  Object.values(world.vms).flatMap(({ name, phase, connected, subnet }) => {
+  Object.values(world.vms).flatMap((vm) => {
+    const { name, phase, connected, subnet } = vm;
     const on = vmHost(phase);
     if (on === null) return [];
     const { guestNetwork, guestLink, nics } = world.hosts[on];
     const offered = guestSubnets(nics, (id) => world.networks[id].subnet);
-    return connected === (guestNetwork && guestLink && addressWorks(subnet, offered))
+    return connected ===
+      (guestNetwork && guestLink && addressWorks(subnet, offered) && adapterObstacle(vm) === null)
       ? []
       : [`I-38 ${name} is ${connected ? '' : 'not '}connected on ${world.hosts[on].name}`];
   });

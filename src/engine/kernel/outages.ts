@@ -31,10 +31,10 @@ export const addDowntime = (
 
 /**
  * Of a chain of causes, what its cause can be told from when the rest is forgotten: the root, which may be an action of an
- * administrator, what happened first because of it, the loss of quorum, and a move to another subnet.
+ * administrator, what happened first because of it, the loss of quorum, and a start without a working address.
  */
 const namesCause = ({ kind }: Fact, place: number): boolean =>
-  place < 2 || kind === 'quorumLost' || kind === 'vmStaysUnreachable';
+  place < 2 || kind === 'quorumLost' || kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected';
 
 /** Adds an outage that is over. One that began and ended at the same instant was none. */
 export const listOutage = (

@@ -59,7 +59,7 @@ const lunsCanJoin = (world: ReadWorld, id: VmId): Check => {
   return refusal && { ...refusal, field: 'vm' };
 };
 
-export const checkMakeHighlyAvailable = (world: ReadWorld, vm: VmId): Check =>
+const checkMakeHighlyAvailable = (world: ReadWorld, vm: VmId): Check =>
   vmChecks(
     world,
     vm,
@@ -77,7 +77,7 @@ const hasOwnLuns = (world: ReadWorld, id: VmId): Check => {
   return shared ? refuse('vm-on-shared-volume', 'vm', { vm, lun: world.luns[shared].name }) : null;
 };
 
-export const checkRemoveHighAvailability = (world: ReadWorld, vm: VmId): Check =>
+const checkRemoveHighAvailability = (world: ReadWorld, vm: VmId): Check =>
   vmChecks(
     world,
     vm,

@@ -1,12 +1,12 @@
 /** The memory of a virtual machine: static, or Dynamic Memory of R2 with Service Pack 1. */
 import { MEMORY_LIMITS, memorySettingsOf, type MemorySettings } from '../../domain/memory-settings.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { CauseId, VmId } from '../../domain/ids.ts';
 import { STANDARD_MOST_MB } from '../../domain/limits.ts';
 import { vmStatus } from '../../domain/vm-status.ts';
 import type { Args, Reply } from '../../protocol/commands.ts';
 import { extendMemoryFile } from '../hyperv/memory-file.ts';
 import { withDemand } from '../hyperv/memory.ts';
-import type { ReadWorld } from '../kernel/context.ts';
+import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { follow } from '../vmm/job.ts';
 import { accept, refuse, type Check, type CommandRule } from './order.ts';
 import { isNoticed, vmChecks } from './vm-checks.ts';
@@ -61,12 +61,16 @@ const inRange = (world: ReadWorld, id: VmId, { ramMB, dynamic }: Memory): Check 
   return null;
 };
 
-/** Buffer and weight may be changed at any time, the rest only of a machine that is off and keeps no other memory. */
+/** Buffer and weight may be changed at any time. */
 const canChange = (world: ReadWorld, id: VmId, next: Memory): Check => {
-  const { name: vm, phase, checkpoints } = world.vms[id];
   const { ramMB, dynamic } = presentOf(world.vms[id]);
-  const field = ramMB === next.ramMB ? 'dynamicMemory' : 'ramMB';
-  if (ramMB === next.ramMB && dynamic?.maximumMB === next.dynamic?.maximumMB) return null;
+  if (ramMB !== next.ramMB) return memoryIsFixed(world, id, 'ramMB');
+  return dynamic?.maximumMB === next.dynamic?.maximumMB ? null : memoryIsFixed(world, id, 'dynamicMemory');
+};
+
+/** The amount of memory can be changed only for a machine that is off and keeps no other memory. */
+export const memoryIsFixed = (world: ReadWorld, id: VmId, field: string): Check => {
+  const { name: vm, phase, checkpoints } = world.vms[id];
   if (phase.kind !== 'off') return refuse('memory-in-use', field, { vm, state: vmStatus(phase) });
   const count = checkpoints.length;
   return count === 0 ? isNoticed(world, id) : refuse('memory-has-checkpoints', field, { vm, count });
@@ -83,36 +87,42 @@ const sentence = ({ ramMB, dynamic }: Memory): string =>
     ? `${ramMB} MB, static`
     : `${ramMB} MB at startup, at most ${dynamic.maximumMB} MB, buffer ${dynamic.bufferPercent} %, weight ${dynamic.weight}`;
 
-export const configureMemory: CommandRule<'configureMemory'> = (ctx, { vm: id, ...given }) => {
-  const { world } = ctx;
-  const next = () => wanted(world, id, given);
-  const refusal = vmChecks(
-    world,
-    id,
-    () => isSupported(world, id, next()),
-    () => inRange(world, id, next()),
-    () =>
-      isSame(next(), presentOf(world.vms[id]))
-        ? refuse('nothing-to-change', 'vm', { what: world.vms[id].name })
-        : null,
-    () => canChange(world, id, next()),
-  );
-  if (refusal) return refusal as Reply<'configureMemory'>;
-  const { ramMB, dynamic } = next();
-  const { cause, job } = accept(ctx, 'configureMemory', { vm: id });
+export const changesMemory = (world: ReadWorld, id: VmId, given: Given): boolean =>
+  !isSame(wanted(world, id, given), presentOf(world.vms[id]));
+
+export const checkMemory = (world: ReadWorld, id: VmId, given: Given): Check => {
+  const next = wanted(world, id, given);
+  return isSupported(world, id, next) ?? inRange(world, id, next) ?? canChange(world, id, next);
+};
+
+/** Returns the event. */
+export const changeMemory = (ctx: Ctx, id: VmId, given: Given, cause: CauseId): CauseId => {
+  const { ramMB, dynamic } = wanted(ctx.world, id, given);
   const vm = ctx.edit('vms', id);
   vm.usedMB = Math.max(1, Math.round((vm.usedMB * ramMB) / vm.ramMB));
   vm.ramMB = ramMB;
   // What its guest needs is not a matter of settings.
   vm.dynamicMemory =
-    dynamic && (vm.dynamicMemory ? { ...vm.dynamicMemory, ...dynamic } : withDemand(world, vm, dynamic));
-  const told = ctx.tell(
-    'memoryConfigured',
-    { vm: id },
-    { data: { what: sentence({ ramMB, dynamic }) }, cause },
+    dynamic && (vm.dynamicMemory ? { ...vm.dynamicMemory, ...dynamic } : withDemand(ctx.world, vm, dynamic));
+  const data = { what: sentence({ ramMB, dynamic }) };
+  vm.lastFact = ctx.tell('memoryConfigured', { vm: id }, { data, cause });
+  extendMemoryFile(ctx, id, vm.lastFact);
+  return vm.lastFact;
+};
+
+export const configureMemory: CommandRule<'configureMemory'> = (ctx, { vm: id, ...given }) => {
+  const { world } = ctx;
+  const refusal = vmChecks(
+    world,
+    id,
+    () => checkMemory(world, id, given),
+    () =>
+      changesMemory(world, id, given)
+        ? null
+        : refuse('nothing-to-change', 'vm', { what: world.vms[id].name }),
   );
-  vm.lastFact = told;
-  extendMemoryFile(ctx, id, told);
-  follow(ctx, job, 'memoryConfigured', told);
+  if (refusal) return refusal as Reply<'configureMemory'>;
+  const { cause, job } = accept(ctx, 'configureMemory', { vm: id });
+  follow(ctx, job, 'memoryConfigured', changeMemory(ctx, id, given, cause));
   return { ok: true, value: { job } };
 };

@@ -10,6 +10,7 @@ import { assignedMB, freeMemoryMB } from '../hyperv/memory.ts';
 import { travellers } from '../hyperv/migration-forecast.ts';
 import { hasProcessorsFor } from '../hyperv/processors.ts';
 import { isFull } from '../hyperv/virtual-machine.ts';
+import { lacksIso } from '../../domain/vm-devices.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { momentNow } from '../load/present.ts';
 import { byRank, carriedBy, demandOf, placementOf, reservesOf, scoreOf, useOf } from '../placement/score.ts';
@@ -40,6 +41,8 @@ export const whyUnfit = (world: ReadWorld, id: VmId, host: HostId): string | nul
   if (target.power.kind !== 'on') return null;
   if (!travellers(world, id).every((one) => hasProcessorsFor(target, world.vms[one])))
     return `${target.name} has too few logical processors`;
+  if (travellers(world, id).some((one) => lacksIso(world.vms[one], host)))
+    return `${target.name} cannot open the ISO image in the DVD drive`;
   // Where its users can't reach it now, they lose nothing.
   if (reachesGuest(world, target, vm) || !reachesGuest(world, world.hosts[lastHost], vm)) return null;
   if (!hasSubnetOf(world, target, vm))

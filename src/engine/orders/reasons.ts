@@ -10,6 +10,7 @@ const OF_MACHINE: Partial<Record<RefusalCode, string>> = {
   'service-hung': 'the cluster service on its host is not responding',
   'vm-not-running': 'the virtual machine is not running',
   'group-not-online': 'some resources of its group are not Online',
+  'shared-iso': 'a shared ISO image is in its DVD drive',
   'several-in-group': 'its group contains other virtual machines',
 };
 export const whyStays = ({ because }: NonNullable<Check>): string =>

@@ -101,6 +101,7 @@ export const checkMigration = (world: ReadWorld, id: VmId, to: HostId): Check =>
     othersAnswer(world, vm, group) ??
     ownerAnswers(world, group.id, 'vm') ??
     isWholeOnline(world, group) ??
+    groupHasNoSharedIso(world, group) ??
     takesMachines(world.hosts[to]) ??
     checkTarget(world, group.id, to, vm.name)
   );
@@ -109,6 +110,20 @@ export const checkMigration = (world: ReadWorld, id: VmId, to: HostId): Check =>
 /** The manager places nothing on a host in maintenance mode; whoever moves a group by the cluster's own tools can. */
 const takesMachines = ({ maintenance, name }: ReadWorld['hosts'][string]): Check =>
   maintenance === null ? null : refuse('target-in-maintenance', 'to', { host: name });
+
+/** VMM refuses to migrate it, although the cluster would move it (R-537; Microsoft KB 2792049). */
+export const hasNoSharedIso = (world: ReadWorld, id: VmId): Check => {
+  const { dvd, name } = world.vms[id];
+  return dvd?.host === null ? refuse('shared-iso', 'vm', { vm: name, iso: dvd.iso }) : null;
+};
+
+const groupHasNoSharedIso = (world: ReadWorld, group: Group): Check => {
+  for (const { vm } of resourcesOf(world, group)) {
+    const refusal = vm && hasNoSharedIso(world, vm);
+    if (refusal) return refusal;
+  }
+  return null;
+};
 
 const isWholeOnline = (world: ReadWorld, group: Group): Check => {
   for (const { state } of resourcesOf(world, group))

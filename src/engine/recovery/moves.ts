@@ -89,7 +89,11 @@ export const actionFor = (world: ReadWorld, vm: Machine, blocker: Blocker): Plan
         ? null
         : { name: 'moveGroup', args: { group: vm.group!, to: blocker.homes[0] } };
     case 'obstacle':
-      return volumeOf(world, blocker);
+      return blocker.obstacle.kind === 'iso'
+        ? { name: 'ejectDvd', args: { vm: vm.id } }
+        : volumeOf(world, blocker);
+    case 'adapter':
+      return { name: 'reconnectVm', args: { vm: vm.id } };
     default:
       return null;
   }

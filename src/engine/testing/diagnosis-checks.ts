@@ -12,6 +12,7 @@ const LASTING: ReadonlySet<Blocker['kind']> = new Set([
   'noOwner',
   'notClustered',
   'otherSubnet',
+  'adapter',
   'noVirtualNetwork',
   'noLink',
   'networkDown',

@@ -187,6 +187,13 @@ const EXCEPTIONS: readonly Exception[] = [
       places(world, vm).some((host) => maybeTooMany(world, host)),
   },
   {
+    because: 'the ISO image in its DVD drive is on one host, and it was to start on another',
+    holds: (vm, world, { past }) =>
+      companions(world, vm).some(
+        ({ id, dvd }) => past(id).has('vmIsoMissing') && (dvd?.host ?? null) !== null,
+      ),
+  },
+  {
     because: 'its LUN had no space left for its memory, and may have none',
     holds: (vm, world, { past }) =>
       companions(world, vm).some(

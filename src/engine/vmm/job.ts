@@ -137,6 +137,7 @@ const FORCE_FAILED_BY: readonly FactName[] = ['serviceLeft', 'serviceStartFailed
 const FAILED_ALONE: readonly FactName[] = [
   'vmStartFailed',
   'vmTooMany',
+  'vmIsoMissing',
   'vmStateNotReserved',
   'vmRestoreFailed',
   'vmStateUnreadable',

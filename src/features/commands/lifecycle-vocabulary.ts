@@ -1,5 +1,16 @@
 /** Icon, phrase and synonyms of the actions that change or delete a virtual machine. */
 export const LIFECYCLE_WORDS = {
+  configureVm: [
+    'settings',
+    'Change the properties of {vm}',
+    'rename, edit settings, vcpu, add processor, mount iso, autostart',
+  ],
+  ejectDvd: ['remove', 'Eject the ISO image of {vm}', 'eject, unmount iso, cd, dvd'],
+  reconnectVm: [
+    'refresh',
+    'Repair the network connection of {vm}',
+    'mac address, dhcp reservation, connect adapter',
+  ],
   makeHighlyAvailable: [
     'cluster',
     'Make {vm} highly available',

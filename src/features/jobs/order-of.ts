@@ -20,6 +20,8 @@ export const orderOf = ({ kind, vm, group, host, target }: Job): ScriptOrder | n
     case 'resetVm':
     case 'discardSavedState':
     case 'makeHighlyAvailable':
+    case 'ejectDvd':
+    case 'reconnectVm':
     case 'removeHighAvailability':
       return vm && { name: kind, args: { vm } };
     case 'pauseNode':

@@ -97,7 +97,7 @@ const cancelJob: Writer<'cancelJob'> = (around, { job: id }) => {
 };
 
 /** Settings that do not change are left out. */
-const memoryWords = ({ ramMB, dynamicMemory }: ScriptArgs<'configureMemory'>): string => {
+export const memoryWords = ({ ramMB, dynamicMemory }: ScriptArgs<'configureMemory'>): string => {
   const ram = ramMB === undefined ? '' : ` -MemoryMB ${ramMB}`;
   if (dynamicMemory === undefined) return ram;
   if (dynamicMemory === null) return `${ram} -DynamicMemoryEnabled $false`;

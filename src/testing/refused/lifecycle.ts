@@ -9,7 +9,42 @@ const JOIN = { do: 'makeHighlyAvailable', vm: 'SQL01' };
 const LEAVE = { do: 'removeHighAvailability', vm: 'SQL01' };
 const NOT_CLUSTERED: Change = ['vms[0].highlyAvailable', false];
 
+const set = (properties: object, vm = 'SQL01') => ({ do: 'configureVm', vm, ...properties });
+const MAC = { mac: '02-00-00-00-00-01' };
+
 export const REFUSED_OF_LIFECYCLE: RefusedOrder[] = [
+  refused('the present properties', set({ name: 'SQL01', adapters: [{}] }), 'nothing-to-change vm'),
+  refused('the name of another machine', set({ name: 'web01' }), 'name-in-use name'),
+  refused('more processors while it runs', set({ vcpus: 2 }), 'hardware-in-use vcpus'),
+  refused('more memory while it runs', set({ name: 'SQL02', ramMB: 2_048 }), 'memory-in-use ramMB'),
+  refused('another adapter while it runs', set({ adapters: [{}, {}] }), 'hardware-in-use adapters'),
+  refused('more processors than its guest supports', set({ vcpus: 2 }), 'amount-out-of-range vcpus', {
+    changes: [['vms[0].guest', 'windows-2000']],
+  }),
+  refused('a checkpoint with memory', set({ vcpus: 2 }), 'hardware-has-checkpoints vcpus', {
+    before: [
+      { do: 'createCheckpoint', vm: 'SQL01', checkpoint: 'Before' },
+      { ...OFF, at: '50s' },
+    ],
+  }),
+  refused('a cluster of 2008', set({ cpuCompatibility: true }), 'compatibility-needs-r2 cpuCompatibility'),
+  refused('the MAC address of another machine', set({ adapters: [{}, MAC] }), 'mac-taken adapters[1].mac', {
+    changes: [['vms[1].adapters', [MAC]]],
+    before: [OFF],
+  }),
+  refused(
+    'an image that is not in the library',
+    set({ dvd: { iso: 'x.iso', source: 'library' } }),
+    'no-such-iso dvd',
+    { pastReader: true },
+  ),
+  refused(
+    'a start action for a clustered machine',
+    set({ startAction: 'always' }),
+    'cluster-starts-vm startAction',
+  ),
+  refused('an empty drive', { do: 'ejectDvd', vm: 'SQL01' }, 'dvd-empty vm'),
+  refused('a connection that works', { do: 'reconnectVm', vm: 'SQL01' }, 'adapters-work vm'),
   refused('a machine that is clustered', JOIN, 'already-highly-available vm'),
   refused('a machine on a host of its own', { ...JOIN, vm: 'DEV01' }, 'host-not-clustered vm'),
   refused('a machine that runs', JOIN, 'availability-needs-stop vm', { changes: [NOT_CLUSTERED] }),
@@ -28,8 +63,8 @@ export const REFUSED_OF_LIFECYCLE: RefusedOrder[] = [
   refused('a machine on a shared volume', LEAVE, 'vm-on-shared-volume vm', {
     changes: [R2, ['arrays[0].luns[1]', { name: 'LUN1', sizeMB: 122_880, kind: 'csv' }]],
   }),
-  refused('a configuration that is corrupt', LEAVE, 'vm-configuration-corrupt vm', {
-    before: [OFF, fault('vmConfigCorrupt', { vm: 'SQL01' }, '1m')],
+  refused('a configuration that is corrupt', { ...LEAVE, at: '11s' }, 'vm-configuration-corrupt vm', {
+    before: [OFF, fault('vmConfigCorrupt', { vm: 'SQL01' }, '10s')],
   }),
   refused('a machine that runs', DELETE, 'vm-must-stop vm'),
   refused('a machine that was deleted', DELETE, 'unknown-vm vm', { before: [OFF, { ...DELETE, at: '30s' }] }),

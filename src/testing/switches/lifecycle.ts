@@ -3,6 +3,42 @@ import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const LIFECYCLE_SWITCHES: readonly SwitchedOff[] = [
   off(
+    'R-534',
+    'nothing differs from the present properties',
+    'properties-are-changed',
+    ['orders/vm-properties.ts', 'changesIn'],
+    always({}),
+  ),
+  off(
+    'R-535',
+    'a dynamic MAC address stays',
+    'a-dynamic-mac-address',
+    ['hyperv/adapters.ts', 'renewAddresses'],
+    idle,
+  ),
+  off(
+    'R-536',
+    'every adapter works',
+    'a-dynamic-mac-address',
+    ['../domain/vm-devices.ts', 'adapterObstacle'],
+    always(null),
+  ),
+  off(
+    'R-537',
+    'VMM migrates whatever it is asked to',
+    'a-mounted-iso',
+    ['orders/vm-checks.ts', 'checkMigration'],
+    always(null),
+  ),
+  off(
+    'R-538',
+    'every host opens an image',
+    'a-mounted-iso',
+    ['../domain/vm-devices.ts', 'lacksIso'],
+    always(false),
+  ),
+  off('R-539', 'a host forgets what was running', 'start-actions', ['hyperv/power.ts', 'noteRunning'], idle),
+  off(
     'R-532',
     'a machine gets no group',
     'made-highly-available-and-back',

@@ -55,6 +55,7 @@ export const MACHINE_EDITS: Edits<'vms'> = {
     if (vm.highlyAvailable !== false) return `${vm.name} is already highly available.`;
     vm.highlyAvailable = true;
     vm.startsWithHost = false;
+    delete vm.startsIfRunning;
   },
   allOwners: clustered((vm) => {
     if (vm.possibleOwners.length === 0)

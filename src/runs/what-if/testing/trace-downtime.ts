@@ -45,7 +45,7 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
     ],
   ],
   [{ isReady: true }, ['applicationReady', 'applicationUnreachable']],
-  [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink', 'vmOnOtherSubnet']],
+  [{ isConnected: false }, ['vmDisconnected', 'vmWithoutLink', 'vmOnOtherSubnet', 'vmAdapterUnusable']],
   [{ isConnected: true }, ['vmConnected', 'vmStarting', 'vmRestoring', 'liveMigrationCompleted']],
 ];
 

@@ -1,0 +1,68 @@
+/** The MAC addresses of a virtual machine: where they come from, and what its guest makes of a new one (R-535, R-536). */
+import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
+import { dynamicMac, hostPrefix, MOST_ADAPTERS, poolMac } from '../../domain/mac-addresses.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import {
+  adapterObstacle,
+  isBoundToMac,
+  type AdapterSettings,
+  type VmAdapter,
+} from '../../domain/vm-devices.ts';
+import type { Ctx } from '../kernel/context.ts';
+
+type Counter = Pick<Ctx, 'newNumber'>;
+
+export const nextDynamicMac = (counter: Counter, host: HostId): string =>
+  dynamicMac(host, counter.newNumber(`mac|${host}`));
+
+/** At a cold start, a host replaces each dynamic address that is not from its own pool, and the guest sees the result. */
+export const renewAddresses = (ctx: Ctx, vm: Vm, host: HostId, cause: CauseId): void => {
+  for (const adapter of vm.adapters ?? []) {
+    const was = adapter.mac;
+    if (adapter.macType === 'dynamic' && !was.startsWith(hostPrefix(host))) {
+      adapter.mac = nextDynamicMac(ctx, host);
+      ctx.tell('vmMacRenewed', { vm: vm.id, host }, { data: { mac: adapter.mac, was }, cause });
+    }
+    if (adapter.guestMac === null || !isBoundToMac(vm.guest, adapter)) adapter.guestMac = adapter.mac;
+  }
+};
+
+/** Completes "SQL01 cannot be reached: …"; null if its adapters are not the reason. */
+export const adapterTrouble = (vm: Vm): { why: string } | null => {
+  const obstacle = adapterObstacle(vm);
+  if (obstacle === null) return null;
+  if (obstacle === 'disconnected') return { why: 'no network adapter is connected' };
+  const { mac, guestMac, dhcpReservation } = vm.adapters!.find(({ connected }) => connected)!;
+  const bound = dhcpReservation ? 'its DHCP reservation is' : 'the network settings of its guest are';
+  return { why: `${bound} for the MAC address ${guestMac}, but its adapter now has ${mac}` };
+};
+
+/** Each setting means the adapter with its address, or else the one at its place that no other setting means. */
+const meantBy = (
+  settings: readonly AdapterSettings[],
+  present: readonly VmAdapter[],
+): (VmAdapter | undefined)[] => {
+  const byMac = settings.map(({ mac }) => present.find((it) => it.mac === mac));
+  return byMac.map(
+    (found, place) => found ?? (byMac.includes(present[place]) ? undefined : present.at(place)),
+  );
+};
+
+/** Returns the adapters that settings describe. `newDynamic` gives the address of an adapter that is added as dynamic. */
+export const adaptersFrom = (
+  settings: readonly AdapterSettings[],
+  { id, present, newDynamic }: { id: VmId; present: readonly VmAdapter[]; newDynamic: () => string },
+): VmAdapter[] => {
+  const meant = meantBy(settings, present);
+  const used = new Set([...settings, ...meant].map((it) => it?.mac));
+  const free = Array.from({ length: MOST_ADAPTERS }, (_, place) => poolMac(id, place)).filter(
+    (mac) => !used.has(mac),
+  );
+  return settings.map(({ macType, mac, dhcpReservation, connected }, place) => {
+    const old = meant[place];
+    const kept = macType === 'dynamic' || old?.macType === 'static' ? old?.mac : undefined;
+    const address =
+      macType === 'dynamic' ? (kept ?? newDynamic()) : (mac ?? kept ?? free.shift() ?? newDynamic());
+    return { macType, mac: address, guestMac: old?.guestMac ?? null, dhcpReservation, connected };
+  });
+};

@@ -1,5 +1,6 @@
-/** Clusters with their nodes, their first membership and their core group. */
-import type { ClusterId, NodeId } from '../../domain/ids.ts';
+/** Clusters with their nodes, their first membership and their core group: those of a file, and those that are created later. */
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { ClusterId, ComponentId, HostId, LunId, NodeId } from '../../domain/ids.ts';
 import type { ScenarioCluster } from '../../domain/scenario.ts';
 import { sharePath } from '../../domain/witness-share.ts';
 import { adoptShutdownTimeout } from '../cluster/shutdown-timeout.ts';
@@ -10,83 +11,94 @@ import { addGroup, addResource } from './groups.ts';
 import { attach } from './hardware.ts';
 import { found, newNumber, type Names } from './names.ts';
 
+/** A cluster as a file describes it, with ids for names. */
+type ClusterDesign = Omit<ScenarioCluster, 'nodes' | 'witness'> & {
+  nodes: readonly HostId[];
+  witness: LunId | null;
+};
+
 export const addCluster = (world: World, scenario: ScenarioCluster, names: Names): void => {
-  const id: ClusterId = `cluster:${newNumber(world, 'cluster')}`;
+  const id = buildCluster(world, {
+    ...scenario,
+    nodes: scenario.nodes.map((name) => found(names.host, name)),
+    witness: scenario.witness === null ? null : found(names.lun, scenario.witness),
+  });
   names.cluster.set(scenario.name, id);
-  const component = `component:${newNumber(world, 'component')}` as const;
-  const nodes = scenario.nodes.map((name, i) => addNode(world, id, name, i + 1, component, names));
-  for (const node of nodes) adoptShutdownTimeout(world.hosts[world.nodes[node].host], scenario.os ?? '2008');
-  if (scenario.os === '2008R2') for (const node of nodes) addNetworkLinks(world, world.nodes[node].host);
+  for (const node of world.clusters[id].nodes) names.node.set(world.nodes[node].name, node);
+};
+
+/** The cluster runs from this instant, on those of its nodes that are on. */
+export const buildCluster = (world: World, design: ClusterDesign): ClusterId => {
+  const id: ClusterId = `cluster:${newNumber(world, 'cluster')}`;
+  const component: ComponentId = `component:${newNumber(world, 'component')}`;
+  const os = design.os ?? '2008';
+  const nodes = design.nodes.map((host, i) => addNode(world, host, i + 1, { cluster: id, component, os }));
   const members = nodes.filter((node) => world.nodes[node].phase.kind === 'active');
   const networks = Object.values(world.networks).filter((network) =>
-    scenario.nodes.some((name) =>
-      world.hosts[found(names.host, name)].nics.some((nic) => nic.network === network.id),
-    ),
+    design.nodes.some((host) => world.hosts[host].nics.some((nic) => nic.network === network.id)),
   );
   world.clusters[id] = newCluster({
     id,
-    name: scenario.name,
-    os: scenario.os ?? '2008',
-    quorumModel: scenario.quorumModel,
+    name: design.name,
+    os,
+    quorumModel: design.quorumModel,
     nodes,
     coreGroup: 'group:0',
-    share: scenario.share === null ? null : { name: sharePath(scenario.share), up: true, lockedBy: null },
+    share: design.share === null ? null : { name: sharePath(design.share), up: true, lockedBy: null },
     networks: networks.map((network) => network.id),
-    heartbeat: { ...scenario.heartbeat },
-    crossSubnet: scenario.crossSubnet && { ...scenario.crossSubnet },
-    randomizeOwners: scenario.randomizeOwners,
+    heartbeat: { ...design.heartbeat },
+    crossSubnet: design.crossSubnet && { ...design.crossSubnet },
+    randomizeOwners: design.randomizeOwners,
     component,
   });
   world.components[component] = newComponent({ id: component, cluster: id, members });
-  addCoreGroup(world, scenario, id, members[0], names);
+  addCoreGroup(world, design, id, members[0]);
+  return id;
 };
+
+type Joined = { cluster: ClusterId; component: ComponentId; os: ClusterOs };
 
 const addNode = (
   world: World,
-  cluster: ClusterId,
-  name: string,
+  hostId: HostId,
   number: number,
-  component: `component:${number}`,
-  names: Names,
+  { cluster, component, os }: Joined,
 ): NodeId => {
   const id: NodeId = `node:${newNumber(world, 'node')}`;
-  const host = world.hosts[found(names.host, name)];
-  names.node.set(name, id);
+  const host = world.hosts[hostId];
   host.node = id;
   host.cluster = cluster;
+  adoptShutdownTimeout(host, os);
+  if (os === '2008R2') addNetworkLinks(world, hostId);
   const phase =
     host.power.kind === 'on'
-      ? { kind: 'active' as const, since: 0, component }
-      : { kind: 'stopped' as const, since: 0, because: 0, restartAt: null };
-  world.nodes[id] = newNode({ id, number, name, host: host.id, cluster, phase });
+      ? { kind: 'active' as const, since: world.now, component }
+      : { kind: 'stopped' as const, since: world.now, because: 0, restartAt: null };
+  world.nodes[id] = newNode({ id, number, name: host.name, host: hostId, cluster, phase });
   return id;
 };
 
 /** Address, name and witness; on the first node unless it is off. */
-const addCoreGroup = (
-  world: World,
-  scenario: ScenarioCluster,
-  id: ClusterId,
-  owner: NodeId,
-  names: Names,
-): void => {
+const addCoreGroup = (world: World, design: ClusterDesign, id: ClusterId, owner: NodeId): void => {
+  const cluster = world.clusters[id];
+  const since = world.now;
   const core = addGroup(world, id, 'core', 'Cluster Group', owner);
-  world.clusters[id].coreGroup = core.id;
-  const address = addResource(world, core, 'IP Address', 'Cluster IP Address', true);
-  addResource(world, core, 'Network Name', `Name: ${scenario.name}`, true, { dependsOn: [address] });
+  cluster.coreGroup = core.id;
+  const address = addResource(world, core, 'IP Address', 'Cluster IP Address', true, { since });
+  addResource(world, core, 'Network Name', `Name: ${design.name}`, true, { since, dependsOn: [address] });
   const { host } = world.nodes[owner];
-  const { share } = world.clusters[id];
-  if (scenario.quorumModel === 'NFSM' && share !== null) {
-    share.lockedBy = host;
-    world.clusters[id].witness = addResource(world, core, 'File Share Witness', share.name, true);
+  if (design.quorumModel === 'NFSM' && cluster.share !== null) {
+    cluster.share.lockedBy = host;
+    cluster.witness = addResource(world, core, 'File Share Witness', cluster.share.name, true, { since });
   }
-  if (scenario.witness === null) return;
-  const lun = found(names.lun, scenario.witness);
-  world.luns[lun].witness = true;
-  world.luns[lun].cluster = id;
-  world.luns[lun].usedMB = 8;
-  world.clusters[id].witness = addResource(world, core, 'Physical Disk', `Disk ${scenario.witness}`, true, {
-    lun,
+  if (design.witness === null) return;
+  const lun = world.luns[design.witness];
+  lun.witness = true;
+  lun.cluster = id;
+  lun.usedMB = Math.max(lun.usedMB, 8);
+  cluster.witness = addResource(world, core, 'Physical Disk', `Disk ${lun.name}`, true, {
+    since,
+    lun: lun.id,
   });
-  attach(world, lun, host);
+  attach(world, lun.id, host);
 };

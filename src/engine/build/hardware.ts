@@ -1,8 +1,8 @@
 /** Hosts, arrays and their LUNs. */
 import { allocatedMB, usualCapacityMB } from '../../domain/array-capacity.ts';
 import { CONTROLLERS } from '../../domain/controllers.ts';
-import type { HostId, LunId } from '../../domain/ids.ts';
-import type { Scenario } from '../../domain/scenario.ts';
+import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
+import type { Scenario, ScenarioHost, ScenarioNic } from '../../domain/scenario.ts';
 import { defaultShutdownMs } from '../../domain/shutdown-timeout.ts';
 import { addArrayLinks, addHostLinks } from '../hardware/links.ts';
 import { timingOf } from '../kernel/timing.ts';
@@ -10,29 +10,41 @@ import type { World } from '../kernel/world.ts';
 import { newArray, newHost, newLun, newNic } from '../records/hardware.ts';
 import { found, newNumber, type Names } from './names.ts';
 
+/** A host as a file describes it, with ids for the names of its networks. */
+export type HostDesign = Omit<ScenarioHost, 'nics'> & {
+  nics: readonly (Omit<ScenarioNic, 'network'> & { network: NetworkId | null })[];
+};
+
+/** Builds a host of a file, or one that is added later. Its ports have a link unless the switch of their network is dead. */
+export const buildHost = (world: World, { power, nics, ...host }: HostDesign): HostId => {
+  const id: HostId = `host:${newNumber(world, 'host')}`;
+  const since = world.now;
+  const ports = nics.map((nic) =>
+    newNic({ ...nic, since, link: nic.network !== null && world.networks[nic.network].down ? 'down' : 'up' }),
+  );
+  const forGuests = ports.filter(({ purpose }) => purpose === 'guest');
+  world.hosts[id] = newHost({
+    ...host,
+    id,
+    shutdownGraceMs: host.shutdownGraceMs ?? defaultShutdownMs(host.ramMB, null),
+    shutdownGraceIsSet: host.shutdownGraceMs !== undefined,
+    power: power === 'on' ? { kind: 'on', since } : { kind: 'off', since, because: 0 },
+    nics: ports,
+    guestLink: forGuests.length === 0 || forGuests.some(({ link }) => link === 'up'),
+    cpu: { ...host.cpu },
+    mountSlots: new Array(timingOf(world).takeoverMount?.slots ?? 0).fill(0) as number[],
+  });
+  addHostLinks(world, id);
+  return id;
+};
+
 export const addHosts = (world: World, scenario: Scenario, names: Names): void => {
-  for (const { power, nics, ...host } of scenario.hosts) {
-    const id: HostId = `host:${newNumber(world, 'host')}`;
-    names.host.set(host.name, id);
-    world.hosts[id] = newHost({
-      ...host,
-      id,
-      shutdownGraceMs: host.shutdownGraceMs ?? defaultShutdownMs(host.ramMB, null),
-      shutdownGraceIsSet: host.shutdownGraceMs !== undefined,
-      power: power === 'on' ? { kind: 'on', since: 0 } : { kind: 'off', since: 0, because: 0 },
-      nics: nics.map(({ name, purpose, network, subnet = null, team = null }) =>
-        newNic({
-          name,
-          purpose,
-          network: network === null ? null : found(names.network, network),
-          team,
-          subnet,
-        }),
-      ),
-      cpu: { ...host.cpu },
-      mountSlots: new Array(timingOf(world).takeoverMount?.slots ?? 0).fill(0) as number[],
-    });
-    addHostLinks(world, id);
+  for (const host of scenario.hosts) {
+    const nics = host.nics.map((nic) => ({
+      ...nic,
+      network: nic.network === null ? null : found(names.network, nic.network),
+    }));
+    names.host.set(host.name, buildHost(world, { ...host, nics }));
   }
 };
 

@@ -175,6 +175,11 @@ const reads = {
     const found = await link.ask('migrationForecast', { way, moves: move.map(moveOf) }, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);
   },
+  clusterProposal: async ({ link, query, view }) => {
+    const found = await link.ask('clusterProposal', { nodes: query.node }, view);
+    if (!found.ok) return linkProblem(found, view);
+    return 'because' in found.value ? refused({ ...found.value, field: 'node' }) : { body: found.value };
+  },
   validation: async ({ link, params: { cluster }, view }) => {
     const found = await link.ask('validation', { cluster }, view);
     if (!found.ok) return linkProblem(found, view);

@@ -42,3 +42,30 @@ tour('hosts: dialogs', async ({ page, lab, look }) => {
   await lab.select('Hosts', 'R2NODE01');
   await lookAtDialog('Start maintenance mode…', 'maintenance-live');
 });
+
+tour('hosts: setting up', async ({ page, lab, look }) => {
+  const orders = [
+    { at: '1s', do: 'createHostGroup', name: 'Branch' },
+    ...['BRANCH01', 'BRANCH02'].map((name) => ({
+      at: '1s',
+      do: 'addHost',
+      name,
+      like: 'HVNODE04',
+      hostGroup: 'Branch',
+    })),
+    { at: '2s', do: 'injectFault', fault: 'nicFailure', host: 'BRANCH02', network: 'Heartbeat' },
+  ];
+  await lab.runFile(withOrders(sample('reference'), ...orders), 20_000);
+  await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
+  await lab.openTab('Services and Applications');
+  await look('cluster-services');
+  await page.getByRole('treeitem', { name: 'Branch', exact: true }).click();
+  await look('host-group');
+  await lab.act('Add host…');
+  await page.getByRole('textbox', { name: 'Name' }).waitFor();
+  await look('add-host');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await lab.act('Create cluster…');
+  await page.getByRole('checkbox', { name: /despite failed tests/ }).waitFor();
+  await look('create-cluster');
+});

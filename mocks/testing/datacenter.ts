@@ -21,6 +21,7 @@ const lun = (name: string) => ({ name, sizeMB: 102_400, letter: null });
 export const fiveHosts: Scenario = {
   ...cluster,
   name: 'Five hosts',
+  hostGroups: [{ name: 'Berlin', parent: null, hosts: [], clusters: [] }],
   hosts: [...cluster.hosts, { ...first, name: 'ALONE' }, { ...first, name: 'DARK', power: 'off' }],
   arrays: cluster.arrays.map((array) => ({
     ...array,

@@ -4,4 +4,13 @@ export const INFRASTRUCTURE_REQUESTS = {
   heartbeat: { path: '/clusters/cluster:1/heartbeat' },
   changeNetworkRole: { path: '/networks/network:2/role', body: { role: 3 } },
   networkRole: { path: '/networks/network:2/role' },
+  clusterProposal: { path: '/cluster-proposal?node=host:4' },
+  createCluster: { path: '/clusters', body: { name: 'NEW', nodes: ['host:4'], ignoreFailedTests: true } },
+  addHost: { path: '/hosts', body: { name: 'ADDED' } },
+  removeHost: { path: '/hosts/host:5/remove', body: {} },
+  createHostGroup: { path: '/host-groups', body: { name: 'Rack 1', parent: 'hostGroup:1' } },
+  renameHostGroup: { path: '/host-groups/hostGroup:1/rename', body: { name: 'Hamburg' } },
+  deleteHostGroup: { path: '/host-groups/hostGroup:1/delete', body: {} },
+  moveHost: { path: '/hosts/host:4/move', body: { to: 'hostGroup:1' } },
+  moveCluster: { path: '/clusters/cluster:1/move', body: { to: 'hostGroup:1' } },
 };

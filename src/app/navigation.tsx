@@ -1,8 +1,10 @@
 /** The tree of what there is, and the bar of views below it. */
 import { useMemo } from 'react';
-import type { ClusterId, HostId, VmId } from '../domain/ids.ts';
+import { useOrder } from '../client/order.tsx';
+import { ROOT_GROUP } from '../domain/host-groups.ts';
+import type { HostGroupId, HostId, VmId } from '../domain/ids.ts';
 import { arrayHealth } from '../store/array-health.ts';
-import { useAll, useKept } from '../store/hooks.tsx';
+import { useAll, useKept, useStore } from '../store/hooks.tsx';
 import { hostRowsIn, type HostRow } from '../store/host-rows.ts';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableRows } from '../store/stable-rows.ts';
@@ -24,7 +26,7 @@ const SHAPES: Record<HostRow['status'], Status> = {
   'In Maintenance Mode': 'idle',
 };
 
-type HostItem = TreeItem & Pick<HostRow, 'id' | 'cluster'>;
+type HostItem = TreeItem & Pick<HostRow, 'id' | 'cluster' | 'hostGroup'>;
 const known = new WeakMap<HostRow, HostItem>();
 
 const itemOf = (host: HostRow): HostItem => {
@@ -32,8 +34,8 @@ const itemOf = (host: HostRow): HostItem => {
   if (!item) {
     const note = [host.status, host.node].filter(Boolean).join(', ');
     const status = host.node === 'Paused' ? 'paused' : SHAPES[host.status];
-    const { id, name: label, cluster } = host;
-    known.set(host, (item = { id, label, icon: 'host', note, status, cluster }));
+    const { id, name: label, cluster, hostGroup } = host;
+    known.set(host, (item = { id, label, icon: 'host', note, status, cluster, hostGroup }));
   }
   return item;
 };
@@ -59,13 +61,24 @@ export const useTree = (): readonly TreeItem[] => {
       return { id, label, icon: 'array' as const, note: `${model}, ${says}`, status };
     }),
   );
+  const groups = useAll('hostGroups');
   return useMemo(() => {
-    const hostsOf = Map.groupBy(hosts, ({ cluster }) => cluster);
-    const itemsOf = (cluster: ClusterId | null) => hostsOf.get(cluster) ?? [];
-    const inClusters = clusters.map((cluster) => ({ ...cluster, children: itemsOf(cluster.id) }));
-    const all = { id: EVERYTHING, label: 'All Hosts', icon: 'folder' as const };
-    return [{ ...all, children: [...inClusters, ...itemsOf(null)] }, ...arrays];
-  }, [hosts, clusters, arrays]);
+    const hostsOf = Map.groupBy(hosts, ({ cluster, hostGroup }) => cluster ?? hostGroup);
+    // A cluster is in the host group of its nodes.
+    const clustersOf = Map.groupBy(clusters, ({ id }) => hostsOf.get(id)?.[0].hostGroup);
+    const groupsOf = Map.groupBy(groups, ({ parent }) => parent);
+    const folder = (id: HostGroupId | null, label: string): TreeItem => ({
+      id: id ?? EVERYTHING,
+      label,
+      icon: 'folder',
+      children: [
+        ...(groupsOf.get(id) ?? []).map((group) => folder(group.id, group.name)),
+        ...(clustersOf.get(id) ?? []).map((cluster) => ({ ...cluster, children: hostsOf.get(cluster.id) })),
+        ...(hostsOf.get(id) ?? []),
+      ],
+    });
+    return [folder(null, ROOT_GROUP), ...arrays];
+  }, [hosts, clusters, groups, arrays]);
 };
 
 /** A choice in the tree narrows the view; from a view that it says nothing about it leads to one that it does. */
@@ -83,11 +96,14 @@ type TreeProps = {
 };
 
 const isHost = (id: string): id is HostId => id.startsWith('host:');
+const isHostGroup = (id: string): id is HostGroupId => id.startsWith('hostGroup:');
 const isVm = (id: string): id is VmId => id.startsWith('vm:');
 
 function HostTree({ place, go, onMigrate }: TreeProps) {
   const items = useTree();
   const notify = useNotify();
+  const order = useOrder();
+  const store = useStore();
   // The Map shows everything, so the tree selects there instead of narrowing.
   const isMap = place.view === 'map';
   const select = (id: string) => {
@@ -95,8 +111,16 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
     else if (id === EVERYTHING) go({ within: null });
     else go({ within: id, view: viewFor(id, place.view), selected: null, tab: null });
   };
-  const open = (id: string) => go({ view: placeOf(id)[0], within: id, selected: id, tab: null, query: '' });
+  const open = (id: string) =>
+    go({ view: placeOf(id)[0], within: id, selected: isHostGroup(id) ? null : id, tab: null, query: '' });
+  /** A node takes its whole cluster along. */
+  const regroup = (host: HostId, to: HostGroupId | null) => {
+    const cluster = store.getState().tables.hosts.get(host)?.cluster;
+    void (cluster ? order('moveCluster', { cluster, to }) : order('moveHost', { host, to }));
+  };
   const drop = (rows: readonly string[], on: string) => {
+    if (isHost(rows[0]) && (isHostGroup(on) || on === EVERYTHING))
+      return regroup(rows[0], isHostGroup(on) ? on : null);
     if (!rows.every(isVm)) return;
     if (!on.startsWith('array:')) return onMigrate(rows, isHost(on) ? on : undefined);
     notify({

@@ -100,6 +100,23 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { cluster: 'cluster:1', threshold: 10 },
     'POST /clusters/cluster:1/heartbeat {"threshold":10}',
   ],
+  createCluster: [
+    { name: 'NEW', nodes: ['host:1'], model: 'NM', lun: null, share: null, ignoreFailedTests: false },
+    'POST /clusters {"name":"NEW","nodes":["host:1"],"model":"NM","lun":null,"share":null,"ignoreFailedTests":false}',
+  ],
+  addHost: [
+    { name: 'NEW', ramMB: 4_096 } as CommandArgs['addHost'],
+    'POST /hosts {"name":"NEW","ramMB":4096}',
+  ],
+  removeHost: [{ host: 'host:1' }, 'POST /hosts/host:1/remove {}'],
+  createHostGroup: [{ name: 'Lab', parent: null }, 'POST /host-groups {"name":"Lab","parent":null}'],
+  renameHostGroup: [
+    { hostGroup: 'hostGroup:1', name: 'Lab' },
+    'POST /host-groups/hostGroup:1/rename {"name":"Lab"}',
+  ],
+  deleteHostGroup: [{ hostGroup: 'hostGroup:1' }, 'POST /host-groups/hostGroup:1/delete {}'],
+  moveHost: [{ host: 'host:1', to: null }, 'POST /hosts/host:1/move {"to":null}'],
+  moveCluster: [{ cluster: 'cluster:1', to: null }, 'POST /clusters/cluster:1/move {"to":null}'],
   changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
   configurePlacement: [{ cpuWeight: 9 }, 'POST /placement/settings {"cpuWeight":9}'],
   configureHostReserves: [{ host: 'host:1', memoryMB: 512 }, 'POST /hosts/host:1/reserves {"memoryMB":512}'],

@@ -15,6 +15,7 @@ export type ActionName = ScenarioOrder['do'];
 export type ObjectKind =
   | 'vm'
   | 'host'
+  | 'hostGroup'
   | 'cluster'
   | 'network'
   | 'group'

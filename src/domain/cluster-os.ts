@@ -9,12 +9,12 @@ export const OS_NAMES: Record<ClusterOs, string> = {
   '2008R2': 'Windows Server 2008 R2',
 };
 
-/** What a host runs: as its cluster does, unless it was installed with the other one. Outside of clusters it is 2008. */
+/** What a host runs: as its cluster does, unless it was installed with the other one. Outside of clusters it is its own, or else 2008. */
 export const hostOs = (
-  { otherOs }: { otherOs: boolean },
+  { otherOs, os: own }: { otherOs: boolean; os?: ClusterOs | null },
   cluster: { os: ClusterOs } | null | undefined,
 ): ClusterOs => {
-  const os = cluster?.os ?? '2008';
+  const os = cluster?.os ?? own ?? '2008';
   if (!otherOs) return os;
   return os === '2008' ? '2008R2' : '2008';
 };

@@ -3,6 +3,7 @@
  * it, each with its own tables.
  */
 import type { Fact } from './facts.ts';
+import { withSubgroups } from './host-groups.ts';
 import type { AnyId, GroupId } from './ids.ts';
 import type { EntityOf, IdOf, Kind } from './records.ts';
 
@@ -48,6 +49,14 @@ const PARTS: Record<string, ((lookup: Lookup, id: never) => AnyId[]) | undefined
   host: ({ one }, id) => {
     const node = one('hosts', id)?.node;
     return node ? [node] : [];
+  },
+  hostGroup: (lookup, id) => {
+    const groups = withSubgroups(lookup.all('hostGroups'), id);
+    const hosts = [...lookup.all('hosts')].filter(({ hostGroup }) => groups.has(hostGroup));
+    const members = new Set(
+      hosts.flatMap((host) => (host.cluster === null ? host.id : [host.id, host.cluster])),
+    );
+    return [...members].flatMap((member) => idsWithin(lookup, member) as AnyId[]);
   },
   lun: ({ all }, id) => [...all('resources')].flatMap((it) => (it.lun === id ? it.id : [])),
   array: ({ one }, id) => one('arrays', id)?.luns ?? [],

@@ -5,6 +5,7 @@
 export type ClusterId = `cluster:${number}`;
 export type NetworkId = `network:${number}`;
 export type HostId = `host:${number}`;
+export type HostGroupId = `hostGroup:${number}`;
 export type NodeId = `node:${number}`;
 export type ComponentId = `component:${number}`;
 export type ArrayId = `array:${number}`;
@@ -29,6 +30,7 @@ export type AnyId =
   | ClusterId
   | NetworkId
   | HostId
+  | HostGroupId
   | NodeId
   | ComponentId
   | ArrayId
@@ -49,6 +51,7 @@ export type Ids = {
   cluster?: ClusterId;
   network?: NetworkId;
   host?: HostId;
+  hostGroup?: HostGroupId;
   node?: NodeId;
   component?: ComponentId;
   array?: ArrayId;

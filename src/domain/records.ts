@@ -5,7 +5,7 @@
 import type { GuestCluster } from './guest-clusters.ts';
 import type { Cluster, Component, Node } from './records/failover-cluster.ts';
 import type { Group, Resource } from './records/groups.ts';
-import type { Host, Lun, Network, Server, StorageArray } from './records/hardware.ts';
+import type { Host, HostGroup, Lun, Network, Server, StorageArray } from './records/hardware.ts';
 import type { LibraryItem } from './records/library.ts';
 import type { ActiveFault, Job } from './records/management.ts';
 import type { Flow, Migration, Vm } from './records/virtual-machines.ts';
@@ -15,6 +15,7 @@ export type Entities = {
   clusters: Cluster;
   networks: Network;
   hosts: Host;
+  hostGroups: HostGroup;
   nodes: Node;
   components: Component;
   arrays: StorageArray;
@@ -38,6 +39,7 @@ export const KINDS: readonly Kind[] = [
   'clusters',
   'networks',
   'hosts',
+  'hostGroups',
   'nodes',
   'components',
   'arrays',

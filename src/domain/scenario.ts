@@ -10,6 +10,7 @@ import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './failback.ts';
 import type { GroupSettings } from './group-settings.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
+import type { ScenarioHostGroup } from './host-groups.ts';
 import type { InfrastructureOrder } from './infrastructure.ts';
 import type { GivenIntegration } from './integration.ts';
 import type { LifecycleOrder } from './lifecycle.ts';
@@ -55,6 +56,8 @@ export type ScenarioHost = {
   name: string;
   model: string;
   install: Install;
+  /** Left out: that of its cluster, or else 2008. */
+  os?: ClusterOs;
   /** Left out: Enterprise, as it was released. */
   edition?: Edition;
   processorUpdate?: boolean;
@@ -326,6 +329,8 @@ export type Scenario = {
   hosts: ScenarioHost[];
   arrays: ScenarioArray[];
   clusters: ScenarioCluster[];
+  /** Left out: none. */
+  hostGroups?: ScenarioHostGroup[];
   vms: ScenarioVm[];
   /** Left out: none. */
   guestClusters?: ScenarioGuestCluster[];

@@ -11,6 +11,7 @@ import { awaitWindows } from './build/failback.ts';
 import { addGuestCluster } from './build/guest-clusters.ts';
 import { awaitGrowth } from './build/growth.ts';
 import { addArrays, addHosts } from './build/hardware.ts';
+import { addHostGroups } from './build/host-groups.ts';
 import { addLibrary } from './build/library.ts';
 import { fitMemoryFiles } from './build/memory-files.ts';
 import { found, newNumber, type Names } from './build/names.ts';
@@ -67,6 +68,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   addHosts(world, scenario, names);
   addArrays(world, scenario, names);
   for (const cluster of scenario.clusters) addCluster(world, cluster, names);
+  addHostGroups(world, scenario.hostGroups ?? [], names);
   const folders = new Map(scenario.arrays.flatMap((it) => it.luns).map((it) => [it.name, it.mountedUnder]));
   const leaders = groupLeaders(scenario.vms, (lun) =>
     world.luns[found(names.lun, lun)].kind === 'plain' ? rootOf(lun, (it) => folders.get(it)) : null,

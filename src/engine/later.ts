@@ -3,11 +3,14 @@ import { commandRules } from './commands.ts';
 import type { Later } from './core.ts';
 import type { Rule } from './kernel/context.ts';
 import { moveRules } from './moving/progress.ts';
+import { creationBreaks, creationGoesOn } from './orders/create-cluster.ts';
 import { updateGoesOn } from './updates/stages.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
 export const laterRules: Readonly<Record<string, Rule>> = {
   ...moveRules,
+  'vmm.creationGoesOn': creationGoesOn,
+  'vmm.creationBreaks': creationBreaks,
   'vmm.updateGoesOn': updateGoesOn,
 };
 

@@ -13,6 +13,7 @@ export const named = <
   K extends
     | 'vms'
     | 'hosts'
+    | 'hostGroups'
     | 'clusters'
     | 'groups'
     | 'nodes'

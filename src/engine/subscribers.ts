@@ -49,7 +49,14 @@ export const volumes = { rule: 'cluster.volumesFollow', class: 4 } as const;
 /** Work on the files of virtual machines, as for checkpoints, needs the disk and the management service. */
 export const files = { rule: 'hyperv.filesFollow', class: 7 } as const;
 export const own = { rule: 'hyperv.startWithHost', class: 7 } as const;
+/** A cluster that is being created needs all of its hosts. */
+export const creation = {
+  rule: 'vmm.creationBreaks',
+  class: 9,
+  when: ({ hosts }: World, { host }: Ids) => hosts[host!]!.newCluster !== null,
+} as const;
 export const goesDown = [
+  creation,
   { rule: 'cluster.nodeDies', class: 1 },
   volumes,
   { rule: 'hyperv.dieWithHost', class: 7 },

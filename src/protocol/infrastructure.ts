@@ -1,7 +1,9 @@
 /** The commands that set up hosts, host groups and clusters, and the queries that go with them. */
-import type { ClusterId, JobId, NetworkId } from '../domain/ids.ts';
+import type { ClusterProposal } from '../domain/cluster-proposal.ts';
+import type { ClusterId, HostId, JobId, NetworkId } from '../domain/ids.ts';
 import type { HeartbeatSettings, InfrastructureArgs } from '../domain/infrastructure.ts';
 import type { NetworkRole } from '../domain/records/hardware.ts';
+import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { ClusterIsDown } from './order-refusals.ts';
 
 type Unsettled = ClusterIsDown | 'quorum-undecided';
@@ -25,10 +27,55 @@ export type InfrastructureCommands = {
       | 'network-has-address'
       | 'last-cluster-network';
   };
+  /** It can be refused for whatever keeps a node from joining, or a LUN from becoming a witness. */
+  createCluster: { args: InfrastructureArgs['createCluster']; ok: { job: JobId }; no: RefusalCode };
+  addHost: {
+    args: InfrastructureArgs['addHost'];
+    ok: { job: JobId };
+    no:
+      | 'unknown-host'
+      | 'unknown-network'
+      | 'unknown-host-group'
+      | 'computer-name-taken'
+      | 'datacenter-full'
+      | 'amount-out-of-range';
+  };
+  removeHost: {
+    args: InfrastructureArgs['removeHost'];
+    ok: { job: JobId };
+    no: 'unknown-host' | 'host-is-node' | 'host-has-machines' | 'host-is-busy' | 'only-host';
+  };
+  createHostGroup: {
+    args: InfrastructureArgs['createHostGroup'];
+    ok: { job: JobId };
+    no: 'unknown-host-group' | 'host-group-name-taken' | 'datacenter-full';
+  };
+  renameHostGroup: {
+    args: InfrastructureArgs['renameHostGroup'];
+    ok: { job: JobId };
+    no: 'unknown-host-group' | 'host-group-name-taken';
+  };
+  deleteHostGroup: {
+    args: InfrastructureArgs['deleteHostGroup'];
+    ok: { job: JobId };
+    no: 'unknown-host-group' | 'host-group-not-empty';
+  };
+  moveHost: {
+    args: InfrastructureArgs['moveHost'];
+    ok: { job: JobId };
+    no: 'unknown-host' | 'unknown-host-group' | 'node-moves-with-cluster' | 'same-host-group';
+  };
+  moveCluster: {
+    args: InfrastructureArgs['moveCluster'];
+    ok: { job: JobId };
+    no: 'unknown-cluster' | 'unknown-host-group' | 'same-host-group';
+  };
 };
 
 /** An answer of null means that there is no such object. */
 export type InfrastructureQueries = {
+  /** Refused if these hosts cannot be nodes at all. */
+  clusterProposal: { args: { nodes: HostId[] }; answer: ClusterProposal | Refusal };
   heartbeat: { args: { cluster: ClusterId }; answer: HeartbeatSettings | null };
   networkRole: { args: { network: NetworkId }; answer: { role: NetworkRole } | null };
 };

@@ -1,4 +1,5 @@
 import { formatDuration } from './duration.ts';
+import { OS_NAMES } from '../domain/cluster-os.ts';
 import { countVotes, MODEL_NAMES, witnessKind } from '../domain/quorum.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
@@ -98,6 +99,13 @@ export const checkClusters = (file: DatacenterFile, index: Index, tell: Tell): v
           'Remove this entry. List each host only once and in one cluster.',
         );
       taken.set(node, cluster.name);
+      const os = index.hosts.get(node)?.os;
+      if (os !== undefined && os !== cluster.os)
+        tell(
+          path,
+          `${node} runs ${OS_NAMES[os]}, but ${cluster.name} runs ${OS_NAMES[cluster.os]}.`,
+          `Remove "os" from ${node}, or give the cluster the same version.`,
+        );
     });
     const { delay } = cluster.heartbeat;
     if (delay < 250 || delay > 2_000)

@@ -89,6 +89,7 @@ const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: T
 
 const NOUNS: Record<TargetKind | Exclude<ObjectKind, 'group' | 'resource' | 'job' | 'fault'>, string> = {
   host: 'host',
+  hostGroup: 'host group',
   network: 'network',
   lun: 'LUN',
   array: 'array',

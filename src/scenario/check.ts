@@ -9,6 +9,7 @@ import { checkExpectations } from './check-conditions.ts';
 import { checkOrders, checkRandomFaults } from './check-orders.ts';
 import { checkArrays, checkHosts, checkNetworks } from './check-hardware.ts';
 import { checkGuestClusters } from './check-guest-clusters.ts';
+import { checkHostGroups } from './check-host-groups.ts';
 import { checkServers } from './check-servers.ts';
 import { checkLibrary } from './check-library.ts';
 import { checkLimits } from './check-limits.ts';
@@ -23,6 +24,7 @@ export type Tell = (path: Path, reason: string, next: string) => void;
 export type Index = {
   networks: Map<string, DatacenterFile['networks'][number]>;
   hosts: Map<string, DatacenterFile['hosts'][number]>;
+  hostGroups: Map<string, { name: string }>;
   arrays: Map<string, DatacenterFile['arrays'][number]>;
   luns: Map<string, DatacenterFile['arrays'][number]['luns'][number]>;
   clusters: Map<string, DatacenterFile['clusters'][number]>;
@@ -64,6 +66,7 @@ export const indexOf = (file: DatacenterFile): Index => {
   return {
     networks: byName(file.networks),
     hosts: byName(file.hosts),
+    hostGroups: byName(file.hostGroups ?? []),
     arrays: byName(file.arrays),
     luns,
     clusters: byName(file.clusters),
@@ -93,6 +96,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkHosts(file, index, tell);
   checkArrays(file, tell);
   checkClusters(file, index, tell);
+  checkHostGroups(file, index, tell);
   checkVolumes(file, index, tell);
   checkLimits(file, index, tell);
   checkVms(file, index, tell);

@@ -26,6 +26,7 @@ export type Names = {
 /** The objects that a file defines, by the prefix of their ids. */
 const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> => ({
   host: index.hosts,
+  hostGroup: index.hostGroups,
   network: index.networks,
   lun: index.luns,
   array: index.arrays,

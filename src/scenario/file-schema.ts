@@ -8,6 +8,7 @@ import { POWER_PLANS } from '../domain/power.ts';
 import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/guest-clusters.ts';
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
 import { libraryItem } from './library-schema.ts';
+import { hostGroup } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
 import { vmDevices } from './lifecycle-schema.ts';
 import { load } from './load-schema.ts';
@@ -58,6 +59,10 @@ const host = z.strictObject({
   name,
   model: text(80).default('PowerEdge R900'),
   install: oneOf(['Full', 'Core']).default('Core').meta({ description: 'Full installation or Server Core' }),
+  os: oneOf(['2008', '2008R2']).optional().meta({
+    description:
+      'The version of Windows Server; default: that of any cluster that the host joins, otherwise 2008',
+  }),
   edition: oneOf(['Standard', 'Enterprise', 'Datacenter'])
     .default('Enterprise')
     .meta({ description: 'Standard does not include failover clustering' }),
@@ -387,6 +392,9 @@ export const datacenterFile = z.strictObject({
   hosts: list(host, LIMITS.hosts, 1),
   arrays: list(array, LIMITS.arrays).default([]),
   clusters: list(cluster, LIMITS.clusters).default([]),
+  hostGroups: list(hostGroup, LIMITS.hostGroups)
+    .optional()
+    .meta({ description: 'Folders for hosts and clusters in the tree' }),
   vms: list(vm, LIMITS.vms).default([]),
   guestClusters: list(guestCluster, LIMITS.guestClusters)
     .default([])

@@ -1,8 +1,12 @@
-/** Schema of the timed actions that set up hosts, host groups and clusters. */
+/** Schema of host groups, and of the timed actions that set up hosts, host groups and clusters. */
 import { z } from 'zod';
 import { HEARTBEAT_SETTINGS } from '../domain/cluster-networks.ts';
+import { FABRIC_NAMES } from '../domain/fabric-names.ts';
+import { HOST_LIMITS } from '../domain/new-host.ts';
+import type { FabricKey } from '../domain/records/hardware.ts';
 import { formatDuration } from './duration.ts';
-import { duration, name, whole } from './fields.ts';
+import { duration, list, name, oneOf, text, whole, witnessShare } from './fields.ts';
+import { LIMITS } from './limits.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });
 
@@ -21,6 +25,18 @@ const threshold = (field: 'threshold' | 'crossSubnetThreshold') => {
     .optional()
     .meta({ description: `${property}: heartbeats missed in a row before the connection counts as down` });
 };
+
+const inGroup = name.optional().meta({ description: 'The name of a host group; default: All Hosts' });
+
+export const hostGroup = z.strictObject({
+  name,
+  parent: name
+    .nullable()
+    .default(null)
+    .meta({ description: 'A host group that is listed before this one; null: All Hosts' }),
+  hosts: list(name, LIMITS.hosts).default([]).meta({ description: 'Hosts that are in no cluster' }),
+  clusters: list(name, LIMITS.clusters).default([]),
+});
 
 export const infrastructureOrders = [
   z.strictObject({
@@ -41,4 +57,46 @@ export const infrastructureOrders = [
         'Use by clusters: 0 none, 1 cluster communication only, 3 cluster communication and clients',
     }),
   }),
+  z.strictObject({
+    at,
+    do: z.literal('createCluster'),
+    name,
+    nodes: list(name, LIMITS.nodes, 1),
+    model: oneOf(['NM', 'NDM', 'NFSM', 'DO']).optional().meta({
+      description:
+        'Default: the model of the witness; without one, NDM for an even number of nodes and NM for an odd one',
+    }),
+    lun: name
+      .optional()
+      .meta({ description: 'The witness disk; default: a small unused LUN, or else a new one' }),
+    share: witnessShare.optional().meta({ description: 'The file share witness, with NFSM' }),
+    ignoreFailedTests: z
+      .boolean()
+      .default(false)
+      .meta({ description: 'Create the cluster even if a validation test fails' }),
+  }),
+  z.strictObject({
+    at,
+    do: z.literal('addHost'),
+    name,
+    like: name
+      .optional()
+      .meta({ description: 'The host whose values fill in what is left out; default: the newest host' }),
+    model: text(80).optional(),
+    ramMB: whole(...HOST_LIMITS.ramMB, 'MB').optional(),
+    logicalCpus: whole(...HOST_LIMITS.logicalCpus).optional(),
+    adapters: list(name, HOST_LIMITS.adapters)
+      .optional()
+      .meta({ description: 'The network of each adapter' }),
+    fabric: oneOf(Object.keys(FABRIC_NAMES) as [FabricKey, ...FabricKey[]]).optional(),
+    os: oneOf(['2008', '2008R2']).optional(),
+    edition: oneOf(['Standard', 'Enterprise', 'Datacenter']).optional(),
+    install: oneOf(['Full', 'Core']).optional(),
+    hostGroup: inGroup,
+  }),
+  z.strictObject({ at, do: z.literal('createHostGroup'), name, parent: inGroup }),
+  z.strictObject({ at, do: z.literal('renameHostGroup'), hostGroup: name, name }),
+  z.strictObject({ at, do: z.literal('deleteHostGroup'), hostGroup: name }),
+  z.strictObject({ at, do: z.literal('moveHost'), host: name, to: inGroup }),
+  z.strictObject({ at, do: z.literal('moveCluster'), cluster: name, to: inGroup }),
 ] as const;

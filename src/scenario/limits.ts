@@ -6,6 +6,7 @@ export const LIMITS = {
   /** Levels of nested objects and lists; a datacenter file has fewer than ten. */
   levels: 32,
   hosts: 1_000,
+  hostGroups: 256,
   vms: 25_000,
   clusters: 64,
   /** Of a cluster. */

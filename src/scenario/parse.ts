@@ -80,6 +80,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
     ...(shutdownGrace !== undefined && { shutdownGraceMs: shutdownGrace }),
   })),
   arrays: file.arrays,
+  ...(file.hostGroups && { hostGroups: file.hostGroups }),
   clusters: file.clusters.map(({ heartbeat, crossSubnet, ...cluster }) => ({
     ...cluster,
     crossSubnet: { delayMs: crossSubnet.delay, threshold: crossSubnet.threshold },

@@ -48,6 +48,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   timing: scenario.timing,
   networks: scenario.networks,
   hosts: scenario.hosts.map(withTimes),
+  ...(scenario.hostGroups && { hostGroups: scenario.hostGroups }),
   arrays: scenario.arrays,
   clusters: scenario.clusters.map(({ heartbeat, crossSubnet, ...cluster }) => ({
     ...cluster,

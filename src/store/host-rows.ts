@@ -1,5 +1,5 @@
 /** Hosts as every view lists them; `measured-hosts.ts` adds what changes with every migration. */
-import type { ClusterId, HostId } from '../domain/ids.ts';
+import type { ClusterId, HostGroupId, HostId } from '../domain/ids.ts';
 import type { Node, NodeState } from '../domain/records/failover-cluster.ts';
 import { type Host } from '../domain/records/hardware.ts';
 import type { DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
@@ -23,6 +23,8 @@ export type HostRow = {
   jobStatus: string;
   cluster: ClusterId | null;
   clusterName: string;
+  hostGroup: HostGroupId | null;
+  os: Host['os'];
   ramMB: number;
   logicalCpus: number;
   /** Working ways to shared storage, and how many there are. */
@@ -72,6 +74,8 @@ const made = (host: Host, around: Around): HostRow => {
     maintenance: maintenanceOf(host),
     evacuating: host.evacuation !== null,
     cluster: host.cluster,
+    hostGroup: host.hostGroup,
+    os: host.os,
     ramMB: host.ramMB,
     logicalCpus: host.logicalCpus,
     paths: paths.up,
@@ -125,7 +129,7 @@ export const hostRowsIn = followedRows('hosts', {
     const node = host.node === null ? undefined : tables.nodes.get(host.node);
     return rowOf(host, {
       node: node ? shownState(node, tables) : null,
-      jobStatus: jobs[host.id] ?? '',
+      jobStatus: host.newCluster === null ? (jobs[host.id] ?? '') : 'Running',
       clusterName: host.cluster === null ? '' : (tables.clusters.get(host.cluster)?.name ?? ''),
       isHit: hit.has(host.id) || (node !== undefined && isSilent(node)),
     });

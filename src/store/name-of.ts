@@ -10,6 +10,7 @@ const TABLE_OF: Record<string, Kind | undefined> = {
   cluster: 'clusters',
   network: 'networks',
   host: 'hosts',
+  hostGroup: 'hostGroups',
   node: 'nodes',
   component: 'components',
   array: 'arrays',

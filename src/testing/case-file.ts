@@ -70,7 +70,7 @@ export const named = (engine: Engine, { at, name, args }: JournalEntry): Scenari
     if (fault && field === 'fault') return Object.entries(namedFault(engine, fault));
     if (name.startsWith('configure'))
       return [[field, Array.isArray(value) ? value.map((it) => plain(engine, it)) : plain(engine, value)]];
-    if (isObject(value)) return Object.entries(namedFault(engine, value as Fault));
+    if (isObject(value) && !Array.isArray(value)) return Object.entries(namedFault(engine, value as Fault));
     return value === null ? [] : [[field, plain(engine, value)]];
   });
   return { at, do: name, ...Object.fromEntries(fields) } as ScenarioOrder;

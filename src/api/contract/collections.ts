@@ -1,13 +1,21 @@
 /** The collections of the API. Paths, parameters, handlers and documentation are made from this table. */
 import type { EntityOf, Kind } from '../../domain/records.ts';
 import { clusterSchema, groupSchema, nodeSchema, resourceSchema } from './failover-cluster.ts';
-import { arraySchema, hostSchema, lunSchema, networkSchema, serverSchema } from './hardware.ts';
+import {
+  arraySchema,
+  hostGroupSchema,
+  hostSchema,
+  lunSchema,
+  networkSchema,
+  serverSchema,
+} from './hardware.ts';
 import {
   arrayId,
   clusterId,
   faultId,
   groupId,
   guestClusterId,
+  hostGroupId,
   hostId,
   jobId,
   libraryItemId,
@@ -64,12 +72,22 @@ export const COLLECTIONS: { readonly [K in CollectionKind]: Collection<K> } = {
       'cluster',
       'node',
       'install',
+      'hostGroup',
       'ramMB',
       'logicalCpus',
       'fabric',
       'power.kind',
       'vms',
     ],
+  },
+  hostGroups: {
+    path: '/host-groups',
+    tag: 'Hosts',
+    one: 'hostGroup',
+    what: 'host group',
+    id: hostGroupId,
+    item: hostGroupSchema,
+    fields: ['id', 'name', 'parent'],
   },
   nodes: {
     path: '/nodes',

@@ -273,6 +273,7 @@ const PLACES: Record<ObjectKind, readonly [path: string, tag: string]> = {
   vm: ['/virtual-machines', 'Virtual machines'],
   guestCluster: ['/guest-clusters', 'Virtual machines'],
   host: ['/hosts', 'Hosts'],
+  hostGroup: ['/host-groups', 'Hosts'],
   cluster: ['/clusters', 'Clusters'],
   network: ['/networks', 'Clusters'],
   group: ['/groups', 'Clusters'],

@@ -2,11 +2,12 @@
 import { MPIO_POLICIES } from '../../domain/mpio.ts';
 import { POWER_PLANS } from '../../domain/power.ts';
 import { CONTROLLERS } from '../../domain/controllers.ts';
-import type { Host, Lun, Network, Server, StorageArray } from '../../domain/records/hardware.ts';
+import type { Host, HostGroup, Lun, Network, Server, StorageArray } from '../../domain/records/hardware.ts';
 import {
   arrayId,
   clusterId,
   factId,
+  hostGroupId,
   hostId,
   jobId,
   lunId,
@@ -33,12 +34,24 @@ const power = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('off'), since: simMs, because: factId }),
 ]);
 
+export const hostGroupSchema = shows<HostGroup>()({
+  id: hostGroupId,
+  name: z.string(),
+  parent: hostGroupId.nullable().meta({ description: 'Host group that contains it; null: All Hosts' }),
+}).meta({ id: 'HostGroup' });
+
 export const hostSchema = shows<Host>()({
   id: hostId,
   name: z.string(),
   model: z.string(),
   cluster: clusterId.nullable(),
   node: nodeId.nullable(),
+  hostGroup: hostGroupId
+    .nullable()
+    .meta({ description: 'The same for all nodes of a cluster; null: All Hosts' }),
+  os: z.enum(['2008', '2008R2']).nullable().meta({
+    description: 'Version of Windows Server; null: that of its cluster, or 2008 outside of a cluster',
+  }),
   install: z.enum(['Full', 'Core']),
   edition: z.enum(['Standard', 'Enterprise', 'Datacenter']),
   processorUpdate: z.boolean(),

@@ -9,6 +9,7 @@ import type {
   FlowId,
   GroupId,
   GuestClusterId,
+  HostGroupId,
   HostId,
   JobId,
   LibraryItemId,
@@ -34,6 +35,7 @@ const idOf = <I extends `${string}:${number}`>(prefix: string, what: string): z.
 export const clusterId = idOf<ClusterId>('cluster', 'a failover cluster');
 export const networkId = idOf<NetworkId>('network', 'a network');
 export const hostId = idOf<HostId>('host', 'a host');
+export const hostGroupId = idOf<HostGroupId>('hostGroup', 'a host group');
 export const nodeId = idOf<NodeId>('node', 'a cluster node');
 export const componentId = idOf<ComponentId>('component', 'a set of connected cluster nodes');
 export const arrayId = idOf<ArrayId>('array', 'a storage array');
@@ -53,6 +55,7 @@ export const faultId = idOf<FaultId>('fault', 'an active fault');
 export const OBJECT_IDS = {
   vm: vmId,
   host: hostId,
+  hostGroup: hostGroupId,
   cluster: clusterId,
   network: networkId,
   group: groupId,

@@ -1,7 +1,15 @@
 /** The operations that set up hosts, host groups and clusters. */
 import { HEARTBEAT_SETTINGS, NETWORK_ROLES } from '../../domain/cluster-networks.ts';
+import { OS_NAMES } from '../../domain/cluster-os.ts';
+import { FABRIC_NAMES } from '../../domain/fabric-names.ts';
 import type { HeartbeatSettings } from '../../domain/infrastructure.ts';
-import { clusterId, networkId } from './ids.ts';
+import { NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
+import { MODEL_NAMES } from '../../domain/quorum.ts';
+import { HOST_LIMITS } from '../../domain/new-host.ts';
+import { quorumModel } from './failover-cluster.ts';
+import { hostSchema } from './hardware.ts';
+import { clusterId, hostGroupId, hostId, lunId, networkId } from './ids.ts';
+import { newName, witnessShare } from './names.ts';
 import { operation } from './operation.ts';
 import { whole, z } from './schema.ts';
 
@@ -26,6 +34,81 @@ const roleBody = z.strictObject({
   }),
 });
 
+const name = (description: string) =>
+  newName(63)
+    .regex(NAME_PATTERN, { error: `a name: ${NAME_RULE}` })
+    .meta({ description });
+
+const orNull = <T extends z.ZodType>(schema: T, title: string, description: string, more: object = {}) =>
+  schema
+    .nullable()
+    .default(null)
+    .meta({ title, description, ...more });
+
+export const nodes = z.array(hostId).min(1).max(16);
+
+const clusterBody = z.strictObject({
+  name: name('Name of the cluster; no host or other cluster may have it'),
+  nodes: nodes.meta({
+    description: 'Hosts that are on and in no cluster. The first one owns the Cluster Group',
+  }),
+  model: orNull(
+    quorumModel,
+    'Quorum model',
+    'Determines which nodes and witnesses have a vote; null: recommended for the number of nodes',
+    { 'x-words': MODEL_NAMES },
+  ),
+  lun: orNull(
+    lunId,
+    'Witness disk',
+    'For the models with a disk; null: a small unused LUN, or else a new one',
+  ),
+  share: orNull(
+    witnessShare,
+    'File share witness',
+    String.raw`Path of the file share, such as \\FS1\Witness`,
+  ),
+  ignoreFailedTests: z.boolean().default(false).meta({
+    description:
+      'Create the cluster even if a validation test fails, although Microsoft does not support such a cluster',
+  }),
+});
+
+const likeIt = <T extends z.ZodType>(schema: T, title: string, description: string, more?: object) =>
+  orNull(schema, title, `${description}; null: like the other host`, more);
+
+const hostBody = z.strictObject({
+  name: name('Computer name; no other host or cluster may have it'),
+  like: orNull(hostId, 'Like', 'Host whose hardware and settings are the defaults; null: the newest host'),
+  model: likeIt(newName(80), 'Model', 'Only shown'),
+  ramMB: likeIt(whole(...HOST_LIMITS.ramMB), 'Memory', 'Physical memory'),
+  logicalCpus: likeIt(
+    whole(...HOST_LIMITS.logicalCpus),
+    'Logical processors',
+    'Windows Server 2008 supports 24',
+  ),
+  adapters: likeIt(z.array(networkId).max(HOST_LIMITS.adapters), 'Adapters', 'The network of each adapter'),
+  fabric: likeIt(hostSchema.shape.fabric, 'Storage connection', 'How the host reaches shared storage', {
+    'x-words': FABRIC_NAMES,
+  }),
+  os: likeIt(z.enum(['2008', '2008R2']), 'Windows version', 'All nodes of a cluster need the same', {
+    'x-words': OS_NAMES,
+  }),
+  edition: likeIt(hostSchema.shape.edition, 'Edition', 'Standard does not include failover clustering'),
+  install: likeIt(hostSchema.shape.install, 'Installation', 'Server Core or a full installation'),
+  hostGroup: orNull(hostGroupId, 'Host group', 'Where the tree shows the host; null: All Hosts'),
+});
+
+const groupName = name('A name that no other host group has');
+const groupBody = z.strictObject({
+  name: groupName,
+  parent: orNull(hostGroupId, 'Parent', 'Host group that contains the new one; null: All Hosts'),
+});
+const renameBody = z.strictObject({ name: groupName });
+const moveBody = z.strictObject({
+  to: orNull(hostGroupId, 'Host group', 'Its new place in the tree; null: All Hosts'),
+});
+
 /** What the catalogue of actions does not say. */
 export const INFRASTRUCTURE_DETAILS = {
   configureHeartbeat: {
@@ -42,12 +125,47 @@ export const INFRASTRUCTURE_DETAILS = {
     ifMatch: 'the role',
     present: 'networkRole',
   },
+  createCluster: {
+    tag: 'Clusters',
+    summary: 'Create cluster: hosts that are in no cluster are validated, then form a new failover cluster',
+    body: clusterBody,
+  },
+  addHost: {
+    tag: 'Hosts',
+    summary:
+      'Add host: a new server is on at once, in no cluster, and like another host unless you change it',
+    body: hostBody,
+  },
+  removeHost: {
+    summary:
+      'Remove host: a host without virtual machines that is in no cluster leaves the datacenter for good. Its LUNs stay on their arrays',
+  },
+  createHostGroup: {
+    tag: 'Hosts',
+    summary: 'New host group: a folder for hosts and clusters in the tree',
+    body: groupBody,
+  },
+  renameHostGroup: { summary: 'Rename host group: its hosts and clusters stay in it', body: renameBody },
+  deleteHostGroup: { summary: 'Delete host group: possible only while it is empty' },
+  moveHost: { summary: 'Move host to host group: only its place in the tree changes', body: moveBody },
+  moveCluster: {
+    summary: 'Move cluster to host group: only its place in the tree changes, with all of its nodes',
+    body: moveBody,
+  },
 } as const;
 
 /** The arguments as the journal stores them. */
 export const infrastructureArgs = {
   configureHeartbeat: z.object({ cluster: clusterId, ...heartbeatBody.shape }),
   changeNetworkRole: z.object({ network: networkId, ...roleBody.shape }),
+  createCluster: z.object(clusterBody.shape),
+  addHost: z.object(hostBody.shape),
+  removeHost: z.object({ host: hostId }),
+  createHostGroup: z.object(groupBody.shape),
+  deleteHostGroup: z.object({ hostGroup: hostGroupId }),
+  renameHostGroup: z.object({ hostGroup: hostGroupId, ...renameBody.shape }),
+  moveHost: z.object({ host: hostId, ...moveBody.shape }),
+  moveCluster: z.object({ cluster: clusterId, ...moveBody.shape }),
 };
 
 export const infrastructureSettings = {

@@ -21,6 +21,7 @@ import type { CollectionKind } from './collections.ts';
 import { COLLECTIONS, pageOf } from './collections.ts';
 import { migrationForecastQuery, migrationForecastSchema, restartSchema } from './forecast.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
+import { clusterProposal } from './cluster-proposal.ts';
 import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { moveForecast } from './move-forecast.ts';
 import { operation } from './operation.ts';
@@ -110,6 +111,7 @@ const reads = {
     query: migrationForecastQuery,
     answer: { status: 200, schema: migrationForecastSchema },
   }),
+  clusterProposal,
   validation: operation({
     method: 'GET',
     path: '/clusters/{cluster}/validation',

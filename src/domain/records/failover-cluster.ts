@@ -7,6 +7,7 @@ import type {
   FactId,
   GroupId,
   HostId,
+  JobId,
   LunId,
   NetworkId,
   NodeId,
@@ -91,6 +92,17 @@ export type Cluster = {
   epoch: number;
   timer: Timer;
 };
+
+/** A cluster that does not exist yet. With a model that needs a witness disk, a `lun` of null stands for a new LUN. */
+export type ClusterPlan = {
+  name: string;
+  nodes: readonly HostId[];
+  model: QuorumModel;
+  lun: LunId | null;
+  share: string | null;
+};
+
+export type ClusterCreation = ClusterPlan & { job: JobId };
 
 export type NodePhase =
   | { kind: 'stopped'; since: SimMs; because: FactId; restartAt: SimMs | null }

@@ -1,9 +1,11 @@
 /** Hosts, networks, arrays, LUNs, and the servers that clusters depend on. */
+import type { ClusterOs } from '../cluster-os.ts';
 import type { ControllerKey } from '../controllers.ts';
 import type {
   ArrayId,
   ClusterId,
   FactId,
+  HostGroupId,
   HostId,
   JobId,
   LunId,
@@ -17,6 +19,7 @@ import type { MpioPolicy } from '../mpio.ts';
 import type { HostReserves } from '../placement.ts';
 import type { PowerPlan } from '../power.ts';
 import type { SimMs } from '../units.ts';
+import type { ClusterCreation } from './failover-cluster.ts';
 import type { Timer } from './timer.ts';
 
 export type Install = 'Full' | 'Core';
@@ -79,12 +82,21 @@ export type HostPower =
   | { kind: 'booting'; since: SimMs; until: SimMs; after: HostEnd }
   | { kind: 'off'; since: SimMs; because: FactId };
 
+/** A folder in the tree of hosts. `parent` is null for one that is directly in All Hosts. */
+export type HostGroup = { id: HostGroupId; name: string; parent: HostGroupId | null };
+
 export type Host = {
   id: HostId;
   name: string;
   model: string;
   cluster: ClusterId | null;
   node: NodeId | null;
+  /** null: All Hosts. All nodes of a cluster have the same, which is the host group of the cluster. */
+  hostGroup: HostGroupId | null;
+  /** The cluster that a job is creating with this host as one of its nodes. */
+  newCluster: ClusterCreation | null;
+  /** null: the file does not say. It then runs the version of any cluster that it joins, and otherwise 2008. */
+  os: ClusterOs | null;
   install: Install;
   edition: Edition;
   /** For processors of six cores: it raises what the host can hold. */

@@ -28,4 +28,74 @@ export const infrastructureRefusals = {
     reason: '{network} is the last working network over which {host} can exchange heartbeats with {other}.',
     next: 'Restore another cluster network, or change the role of one that is not used, then try again.',
   },
+  'computer-name-taken': {
+    title: 'The name is taken',
+    reason: 'A {what} already has the name {name}.',
+    next: 'Enter another name.',
+  },
+  'datacenter-full': {
+    title: 'The datacenter is full',
+    reason: 'A datacenter can have at most {most} {what}.',
+    next: 'Use the {what} that the datacenter has.',
+  },
+  'host-is-node': {
+    title: 'The host is a cluster node',
+    reason: '{host} is a node of {cluster}.',
+    next: 'Evict {host} from {cluster} first.',
+  },
+  'host-has-machines': {
+    title: 'The host has virtual machines',
+    reason: '{host} still has {vms}.',
+    next: 'Move its virtual machines to other hosts, or delete them.',
+  },
+  'host-is-busy': {
+    title: 'A job needs this host',
+    reason: 'The job "{what}" is running and needs {host}.',
+    next: 'Wait until the job has finished, then try again.',
+  },
+  'only-host': {
+    title: 'The only host',
+    reason: '{host} is the only host of this datacenter.',
+    next: 'Add another host first.',
+  },
+  'nodes-miscounted': {
+    title: 'Wrong number of nodes',
+    reason: 'A failover cluster has 1 to {most} nodes, and each host can be chosen only once.',
+    next: 'Choose 1 to {most} different hosts.',
+  },
+  'nodes-differ': {
+    title: 'Different versions of Windows Server',
+    reason: '{host} runs {os}, but {other} does not. All nodes of a cluster need the same version.',
+    next: 'Choose hosts with the same version of Windows Server.',
+  },
+  'validation-failed': {
+    title: 'Validation failed',
+    reason: 'The test "{test}" failed: {finding}.',
+    next: 'Choose other hosts, correct the problem, or create the cluster despite failed tests.',
+  },
+  'unknown-host-group': {
+    title: 'No such host group',
+    reason: 'There is no host group {id} in this datacenter.',
+    next: 'Choose a host group from the tree.',
+  },
+  'host-group-name-taken': {
+    title: 'The name is taken',
+    reason: 'A host group already has the name {name}.',
+    next: 'Enter another name.',
+  },
+  'host-group-not-empty': {
+    title: 'The host group is not empty',
+    reason: '{hostGroup} still contains {content}.',
+    next: 'Move its hosts and clusters elsewhere, and delete the host groups in it.',
+  },
+  'same-host-group': {
+    title: 'No changes',
+    reason: '{name} is already in {hostGroup}.',
+    next: 'Choose another host group.',
+  },
+  'node-moves-with-cluster': {
+    title: 'The host is a cluster node',
+    reason: '{host} is a node of {cluster}, and all nodes are in the host group of their cluster.',
+    next: 'Move {cluster} instead.',
+  },
 } as const satisfies Record<string, RefusalInfo>;

@@ -17,6 +17,9 @@ type ClusterDesign = Omit<ScenarioCluster, 'nodes' | 'witness'> & {
   witness: LunId | null;
 };
 
+/** What Windows gives a new cluster. */
+export const USUAL_SETTINGS = { heartbeat: { delayMs: 1_000, threshold: 5 }, randomizeOwners: true };
+
 export const addCluster = (world: World, scenario: ScenarioCluster, names: Names): void => {
   const id = buildCluster(world, {
     ...scenario,

@@ -92,6 +92,7 @@ const addNode = (ctx: Ctx, clusterId: ClusterId, host: HostId): void => {
   const edited = ctx.edit('hosts', host);
   edited.node = id;
   edited.cluster = clusterId;
+  edited.hostGroup = ctx.world.hosts[ctx.world.nodes[ctx.world.clusters[clusterId].nodes[0]].host].hostGroup;
   adoptShutdownTimeout(edited, ctx.world.clusters[clusterId].os);
   const byNumber = (a: NodeId, b: NodeId) => ctx.world.nodes[a].number - ctx.world.nodes[b].number;
   const cluster = ctx.edit('clusters', clusterId);

@@ -53,6 +53,7 @@ export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
   // The action of a rolling update names only the cluster; the host is the one that it shut down.
   const order = (chain.find(({ kind }) => kind === 'hostShuttingDown') ?? chain.at(0))?.ids;
   if (order?.host === undefined || order.vm !== undefined || order.group !== undefined) return true;
+  if (!Object.hasOwn(world.hosts, order.host)) return false;
   const why = hostAbsence(world, order.host);
   return world.hosts[order.host].maintenance !== null || why === 'shutDown' || why === 'shuttingDown';
 };

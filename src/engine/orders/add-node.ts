@@ -14,18 +14,18 @@ import { accept, knownHost, refuse, type Check, type CommandRule } from './order
 export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
   Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
 
-const isFree = (world: ReadWorld, id: HostId): Check => {
-  const { name, cluster, power, goingDown, jobs } = world.hosts[id];
+export const isFree = (world: ReadWorld, id: HostId): Check => {
+  const { name, cluster, power, goingDown, jobs, newCluster } = world.hosts[id];
   if (cluster !== null)
     return refuse('already-a-node', 'host', { host: name, cluster: world.clusters[cluster].name });
   if (goingDown !== null) return refuse('host-going-down', 'host', { host: name });
   if (power.kind !== 'on') return refuse('host-not-on', 'host', { host: name, state: power.kind });
-  return jobs.some((job) => world.jobs[job].kind === 'addNode')
+  return newCluster !== null || jobs.some((job) => world.jobs[job].kind === 'addNode')
     ? refuse('operation-pending', 'host', { group: name, state: 'being added to a cluster' })
     : null;
 };
 
-const hasClustering = (world: ReadWorld, id: HostId): Check => {
+export const hasClustering = (world: ReadWorld, id: HostId): Check => {
   const { name, edition } = world.hosts[id];
   return canCluster(edition) ? null : refuse('edition-cannot-cluster', 'host', { host: name });
 };
@@ -52,14 +52,16 @@ const seesDisk = (world: ReadWorld, id: ClusterId, host: HostId): Check =>
 
 /** 2008 and R2 don't mix (F-44). */
 export const isAlike = (world: ReadWorld, cluster: ClusterId, id: HostId): Check => {
-  const { name: host, otherOs: differs } = world.hosts[id];
-  return differs
+  const { name: host, otherOs: differs, os } = world.hosts[id];
+  const isBuiltOtherwise =
+    os !== null && os !== world.clusters[cluster].os && world.hosts[id].cluster === null;
+  return differs || isBuiltOtherwise
     ? refuse('other-os', 'host', { host, os: otherOs(world, cluster), cluster: world.clusters[cluster].name })
     : null;
 };
 
 /** Its computer is looked up like that of any node which joins (rule R-95). */
-const isAuthenticated = (world: ReadWorld, host: HostId): Check =>
+export const isAuthenticated = (world: ReadWorld, host: HostId): Check =>
   answers(world, 'directory') ? null : refuse('no-directory', 'host', { host: world.hosts[host].name });
 
 export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {

@@ -25,6 +25,7 @@ type FaultOrder = Extract<ScenarioOrder, { do: 'injectFault' | 'healFault' }>;
 
 const TABLES = {
   host: 'hosts',
+  hostGroup: 'hostGroups',
   network: 'networks',
   lun: 'luns',
   array: 'arrays',

@@ -10,6 +10,7 @@ import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
 import { cancelUpdate } from '../updates/run.ts';
 import { endJob } from '../vmm/job.ts';
+import { releaseHosts } from './create-cluster.ts';
 import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
 
 /**
@@ -22,6 +23,8 @@ const canStop = (world: ReadWorld, { kind, vm, migration }: DeepReadonly<Job>): 
   if (kind === 'moveVm') return world.vms[vm!].move!.stage !== 'restoring';
   if (kind === 'convertDisk' || kind === 'expandDisk' || kind === 'addDisk')
     return world.vms[vm!].fileWork !== null;
+  // A cluster does not exist before the end of its job.
+  if (kind === 'createCluster') return true;
   return kind === 'evacuateNode' || kind === 'startMaintenanceMode';
 };
 
@@ -51,6 +54,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);
   if (kind === 'updateCluster') cancelUpdate(ctx, world.jobs[id].cluster!, cause);
   if (kind === 'moveVm') ctx.after(0, 'vmm.moveGoesOn', { vm: vm! }, { class: 8, cause });
+  if (kind === 'createCluster') releaseHosts(ctx, id);
   if (kind === 'convertDisk' || kind === 'expandDisk') diskWorkFails(ctx, vm!, cause);
   if (kind === 'addDisk') diskNotAdded(ctx, vm!, 'the job was canceled', cause);
   return { ok: true, value: { at: world.now } };

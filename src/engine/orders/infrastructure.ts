@@ -3,10 +3,23 @@ import { heartbeatSettingsOf } from '../../domain/cluster-networks.ts';
 import type { Answer, QueryArgs } from '../../protocol/queries.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { changeNetworkRole, configureHeartbeat } from './cluster-networks.ts';
+import { proposeCluster } from './cluster-plan.ts';
+import { createCluster } from './create-cluster.ts';
+import { hostGroupOrders } from './host-groups.ts';
+import { addHost } from './add-host.ts';
+import { removeHost } from './remove-host.ts';
 
-export const infrastructureOrders = { configureHeartbeat, changeNetworkRole };
+export const infrastructureOrders = {
+  configureHeartbeat,
+  changeNetworkRole,
+  createCluster,
+  addHost,
+  removeHost,
+  ...hostGroupOrders,
+};
 
 export const infrastructureQueries = {
+  clusterProposal: proposeCluster,
   heartbeat: (world: ReadWorld, { cluster }: QueryArgs<'heartbeat'>): Answer<'heartbeat'> =>
     Object.hasOwn(world.clusters, cluster) ? heartbeatSettingsOf(world.clusters[cluster]) : null,
   networkRole: (world: ReadWorld, { network }: QueryArgs<'networkRole'>): Answer<'networkRole'> =>

@@ -18,7 +18,7 @@ import { clusterIsUp, isSettled, ownerAnswers } from './groups.ts';
 import { goesOn, isNode, isOn, serviceIsStopped } from './nodes.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
-const WITNESS_LEAST_MB = 512;
+export const WITNESS_LEAST_MB = 512;
 
 /** Its Cluster Group rests on a node that answers and stays, and no regroup runs. */
 const coreIsFree = (world: ReadWorld, id: ClusterId): Check => {
@@ -48,7 +48,7 @@ const storageIsFree = (world: ReadWorld, id: ClusterId): Check => {
 };
 
 /** Exactly the witness that the model has. */
-const fits = ({ model, lun, share }: QuorumChoice): Check => {
+export const fits = ({ model, lun, share }: QuorumChoice): Check => {
   const kind = witnessKind(model);
   const facts = (what: string) => ({ model: MODEL_NAMES[model], what });
   if (kind === 'disk' && lun === null) return refuse('witness-missing', 'lun', facts('witness disk'));
@@ -61,7 +61,7 @@ const fits = ({ model, lun, share }: QuorumChoice): Check => {
 };
 
 /** Who uses it, other than this cluster's witness or its Available Storage. */
-const userOf = (world: ReadWorld, id: ClusterId, lunId: LunId): string | null => {
+export const userOf = (world: ReadWorld, id: ClusterId | null, lunId: LunId): string | null => {
   const { cluster, vms, reservedBy, mountedUnder } = world.luns[lunId];
   if (vms.length > 0) return world.vms[vms[0]].name;
   const guests = Object.values(world.guestClusters).find(({ lun }) => lun === lunId);

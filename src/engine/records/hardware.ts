@@ -4,7 +4,15 @@
  * its lines.
  */
 import { usualPolicy } from '../../domain/fabrics.ts';
-import type { Host, Lun, Network, Nic, Server, StorageArray } from '../../domain/records/hardware.ts';
+import type {
+  Host,
+  HostGroup,
+  Lun,
+  Network,
+  Nic,
+  Server,
+  StorageArray,
+} from '../../domain/records/hardware.ts';
 import { NONE } from '../kernel/list.ts';
 import type { Given } from '../../domain/records/given.ts';
 
@@ -46,6 +54,9 @@ export const newHost = (
   cuts: given.cuts ?? [],
   jitters: given.jitters ?? [],
   model: given.model,
+  hostGroup: given.hostGroup ?? null,
+  newCluster: given.newCluster ?? null,
+  os: given.os ?? null,
   install: given.install,
   edition: given.edition ?? 'Enterprise',
   powerPlan: given.powerPlan ?? 'balanced',
@@ -55,6 +66,12 @@ export const newHost = (
   updateLevel: given.updateLevel ?? 0,
   shutdownGraceMs: given.shutdownGraceMs,
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
+});
+
+export const newHostGroup = (given: Given<HostGroup, 'id' | 'name'>): HostGroup => ({
+  id: given.id,
+  name: given.name,
+  parent: given.parent ?? null,
 });
 
 export const newNic = (given: Given<Nic, 'name' | 'purpose' | 'network'>): Nic => ({

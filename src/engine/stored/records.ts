@@ -10,7 +10,15 @@ import type { Tables } from '../kernel/world.ts';
 import { newCluster, newComponent, newNode } from '../records/clusters.ts';
 import { newGroup, newResource } from '../records/groups.ts';
 import { newGuestCluster, newGuestMember } from '../records/guest-clusters.ts';
-import { newArray, newHost, newLun, newNetwork, newNic, newServer } from '../records/hardware.ts';
+import {
+  newArray,
+  newHost,
+  newHostGroup,
+  newLun,
+  newNetwork,
+  newNic,
+  newServer,
+} from '../records/hardware.ts';
 import { newLibraryItem } from '../records/library.ts';
 import { newFault, newJob, newStep } from '../records/management.ts';
 import { newCheckpoint, newDisk, newMigration, newOutage, newVm } from '../records/virtual-machines.ts';
@@ -24,6 +32,7 @@ const COMPLETE: { [K in Kind]: (stored: Entities[K]) => Entities[K] } = {
   clusters: newCluster,
   networks: newNetwork,
   hosts: (host) => newHost({ ...host, nics: host.nics.map(newNic) }),
+  hostGroups: newHostGroup,
   nodes: newNode,
   components: newComponent,
   arrays: newArray,

@@ -82,7 +82,7 @@ const fromVersion15 = (state: StoredWorld): StoredWorld => {
 const fromVersion17 = (state: StoredWorld): StoredWorld => {
   const library = libraryOf();
   const nextId = { ...state.nextId, libraryItem: library.length };
-  return { ...state, nextId, records: { ...state.records, library } };
+  return { ...state, nextId, records: { ...state.records, hostGroups: [], library } };
 };
 
 /** From the version that is its key to the next one; each takes what that version stored. */

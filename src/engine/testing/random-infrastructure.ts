@@ -1,6 +1,8 @@
 /** Random actions that set up hosts, host groups and clusters. */
+import type { HostGroupId, HostId } from '../../domain/ids.ts';
 import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
 import type { Engine } from '../engine.ts';
+import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
 
 type Orders = {
@@ -12,6 +14,21 @@ type Orders = {
 
 const anyOf = <T extends { id: string }>(table: Record<string, T>, dice: Dice): T['id'] =>
   dice.pick(Object.values(table)).id;
+
+/** Mostly hosts that are in no cluster, since most of these actions are refused for a node. */
+const mostlyBare = ({ hosts }: World, dice: Dice): HostId[] => {
+  const bare = Object.values(hosts).filter(({ node }) => node === null);
+  return (bare.length > 0 && dice.roll() < 0.9 ? bare : Object.values(hosts)).map(({ id }) => id);
+};
+
+/** null is All Hosts. */
+const anyHostGroup = ({ hostGroups }: World, dice: Dice): HostGroupId | null =>
+  dice.pick([null, ...Object.values(hostGroups).map(({ id }) => id)]);
+
+const GROUP_NAMES = ['Berlin', 'Rack 1', 'Test'] as const;
+
+const sometimes = <T>(dice: Dice, values: readonly T[]): T | null =>
+  dice.roll() < 0.2 ? dice.pick(values) : null;
 
 export const INFRASTRUCTURE_ORDERS: Orders = {
   configureHeartbeat: ({ world }, dice) => ({
@@ -30,4 +47,63 @@ export const INFRASTRUCTURE_ORDERS: Orders = {
           name: 'changeNetworkRole',
           args: { network: anyOf(world.networks, dice), role: dice.pick([0, 1, 3] as const) },
         },
+  createCluster: ({ world }, dice) => {
+    const model = dice.pick([null, null, 'NM', 'NDM', 'NFSM', 'DO'] as const);
+    return {
+      name: 'createCluster',
+      args: {
+        name: `NEW${dice.below(3)}`,
+        nodes: mostlyBare(world, dice).slice(-1 - dice.below(3)),
+        model,
+        lun:
+          model === 'NDM' && Object.keys(world.luns).length > 0
+            ? sometimes(dice, [anyOf(world.luns, dice)])
+            : null,
+        share: model === 'NFSM' ? 'FS3 Witness' : null,
+        ignoreFailedTests: dice.roll() < 0.7,
+      },
+    };
+  },
+  addHost: ({ world }, dice) => ({
+    name: 'addHost',
+    args: {
+      name: `ADDED${dice.below(6)}`,
+      like: sometimes(dice, [anyOf(world.hosts, dice)]),
+      model: null,
+      ramMB: sometimes(dice, [4_096, 65_536]),
+      logicalCpus: sometimes(dice, [2, 32]),
+      adapters: sometimes(dice, [
+        Object.values(world.networks).flatMap(({ id }) => Array.from({ length: dice.below(3) }, () => id)),
+      ]),
+      fabric: sometimes(dice, ['iscsi-1g', 'fc-4g'] as const),
+      os: sometimes(dice, ['2008', '2008R2'] as const),
+      edition: null,
+      install: sometimes(dice, ['Core', 'Full'] as const),
+      hostGroup: anyHostGroup(world, dice),
+    },
+  }),
+  removeHost: ({ world }, dice) => ({
+    name: 'removeHost',
+    args: { host: dice.pick(mostlyBare(world, dice)) },
+  }),
+  createHostGroup: ({ world }, dice) => ({
+    name: 'createHostGroup',
+    args: { name: dice.pick(GROUP_NAMES), parent: anyHostGroup(world, dice) },
+  }),
+  renameHostGroup: ({ world }, dice) => {
+    const hostGroup = anyHostGroup(world, dice) ?? 'hostGroup:1';
+    return { name: 'renameHostGroup', args: { hostGroup, name: dice.pick(GROUP_NAMES) } };
+  },
+  deleteHostGroup: ({ world }, dice) => {
+    const hostGroup = anyHostGroup(world, dice) ?? 'hostGroup:1';
+    return { name: 'deleteHostGroup', args: { hostGroup } };
+  },
+  moveHost: ({ world }, dice) => ({
+    name: 'moveHost',
+    args: { host: dice.pick(mostlyBare(world, dice)), to: anyHostGroup(world, dice) },
+  }),
+  moveCluster: ({ world }, dice) => ({
+    name: 'moveCluster',
+    args: { cluster: anyOf(world.clusters, dice), to: anyHostGroup(world, dice) },
+  }),
 };

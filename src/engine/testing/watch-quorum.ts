@@ -44,6 +44,7 @@ export const watchQuorum = (start: World): Watches => {
   );
 
   const votes: Watch = ({ kind, data, ids: { cluster }, id }) => {
+    if (kind === 'clusterCreated') configured.set(cluster!, Number(data!.total));
     if (kind === 'quorumChanged' || kind === 'nodeEvicted' || kind === 'nodeAdded') {
       configured.set(cluster!, Number(data!.total));
       reconfigured.add(cluster!);

@@ -47,10 +47,14 @@ const resultOf = ({ applies, findings }: Seen): ValidationResult =>
     ? worstOf(['Success', ...findings.map(({ level }) => (level === 'Note' ? 'Success' : level))])
     : 'Not applicable';
 
-export const validate = (world: ReadWorld, id: ClusterId): ValidationReport | null => {
-  if (!Object.hasOwn(world.clusters, id)) return null;
-  const site = siteOf(world, id);
-  const tests = Object.entries(VALIDATION_TESTS).flatMap(([category, some]) =>
+export const validate = (world: ReadWorld, id: ClusterId): ValidationReport | null =>
+  Object.hasOwn(world.clusters, id) ? reportOn(siteOf(world, id)) : null;
+
+export const reportOn = (site: Site): ValidationReport => {
+  const categories = Object.entries(VALIDATION_TESTS).filter(
+    ([category]) => !site.isDraft || category !== 'Cluster Configuration',
+  );
+  const tests = categories.flatMap(([category, some]) =>
     Object.entries<TestInfo>(some)
       .filter(([, { only }]) => only === undefined || only === site.cluster.os)
       .map(([name, { why, lacks }]): ValidationTest => {
@@ -65,5 +69,10 @@ export const validate = (world: ReadWorld, id: ClusterId): ValidationReport | nu
         };
       }),
   );
-  return { cluster: id, at: world.now, result: worstOf(tests.map(({ result }) => result)), tests };
+  return {
+    cluster: site.cluster.id,
+    at: site.world.now,
+    result: worstOf(tests.map(({ result }) => result)),
+    tests,
+  };
 };

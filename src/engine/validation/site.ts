@@ -12,6 +12,8 @@ export type Site = {
   cluster: Cluster;
   /** The nodes that are on, by number. Tests cannot reach the others. */
   hosts: readonly Host[];
+  /** The cluster exists only for these tests, which tell whether it can be created. */
+  isDraft?: true;
 };
 
 /** `says` is the message of a test without findings or, if `applies` is false, the reason why it could not run. */

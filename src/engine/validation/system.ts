@@ -4,10 +4,12 @@ import { nameObstacle } from '../cluster/address.ts';
 import { otherOs } from '../cluster/start-failure.ts';
 import { failed, names, seen, verb, warning, type Host, type Look, type Looks, type Site } from './site.ts';
 
-const directory: Look = ({ world, cluster }) => {
+const directory: Look = ({ world, cluster, isDraft }) => {
   const obstacle = nameObstacle(world, cluster.id);
   if (obstacle === null)
-    return seen('A domain controller responds, and all nodes and the cluster have a computer object.');
+    return seen(
+      `A domain controller responds, and all nodes${isDraft ? '' : ' and the cluster'} have a computer object.`,
+    );
   return seen('', [
     obstacle.fact === 'nameWithoutObject'
       ? failed(
@@ -53,7 +55,10 @@ const services: Look = (site) => {
     .map((node) => world.hosts[world.nodes[node].host])
     .filter((host) => !hosts.includes(host));
   const without = Map.groupBy(hosts, (host) => missing(site, host));
-  return seen('The cluster service and the Virtual Machine Management service are running on all nodes.', [
+  const running = site.isDraft
+    ? 'The Virtual Machine Management service is'
+    : 'The cluster service and the Virtual Machine Management service are';
+  return seen(`${running} running on all nodes.`, [
     ...[...without].flatMap(([what, some]) =>
       what === null
         ? []

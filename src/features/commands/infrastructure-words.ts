@@ -6,4 +6,16 @@ export const INFRASTRUCTURE_WORDS = {
     'heartbeat delay, heartbeat threshold, samesubnetdelay, samesubnetthreshold, crosssubnetdelay, crosssubnetthreshold',
   ],
   changeNetworkRole: ['network', 'Change the role of {network}', 'network role, cluster use, allow clients'],
+  createCluster: [
+    'cluster',
+    'Create a cluster[ of {nodes}]',
+    'new cluster, form cluster, create cluster wizard',
+  ],
+  addHost: ['add', 'Add a host', 'new host, add server, new server, esx'],
+  removeHost: ['remove', 'Remove the host {host}', 'delete host, remove server, retire'],
+  createHostGroup: ['folder', 'Create a host group[ in {parent}]', 'new host group, new folder'],
+  renameHostGroup: ['folder', 'Rename the host group {hostGroup}', 'rename folder'],
+  deleteHostGroup: ['remove', 'Delete the host group {hostGroup}', 'delete folder, remove host group'],
+  moveHost: ['folder', 'Change the host group of {host}[ to {to}]', 'host folder'],
+  moveCluster: ['folder', 'Change the host group of {cluster}[ to {to}]', 'cluster folder'],
 } as const;

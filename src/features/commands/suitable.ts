@@ -47,6 +47,8 @@ const besideIts: Suits = (tables, beside) => {
   };
 };
 
+const isBare = (tables: Tables, id: string): boolean => clusterOf(tables, id) === null;
+
 const isOfVms = (tables: Tables, group: string | undefined): boolean =>
   tables.groups.get(group as GroupId)?.kind === 'vm';
 
@@ -60,6 +62,9 @@ const CONFIGURED: Partial<Record<OrderForm['operation'], (tables: Tables, id: st
     const host = tables.hosts.get(id as HostId);
     return host !== undefined && canPark(host, host.cluster && tables.clusters.get(host.cluster));
   },
+  createCluster: isBare,
+  removeHost: isBare,
+  moveHost: isBare,
   cancelJob: (tables, id) => tables.jobs.get(id as JobId)?.state === 'running',
   configureResource: (tables, id) => isOfVms(tables, tables.resources.get(id as ResourceId)?.group),
 };
@@ -71,6 +76,7 @@ const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
     const { vms, cluster } = tables.luns.get(id as LunId)!;
     return vms.length === 0 && (cluster === null || cluster === beside);
   },
+  addHost: () => () => true,
   addDisk: besideIts,
   // These lead out of a cluster.
   moveVm: () => () => true,

@@ -45,6 +45,8 @@ const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
   plan: { label: 'Change power plan…', icon: 'chart', separatorBefore: true },
   evict: { label: 'Evict node…', icon: 'remove', word: 'evictNode' },
   force: { label: 'Force quorum…', icon: 'cluster', word: 'forceQuorum' },
+  regroup: { label: 'Move to host group…', icon: 'folder', separatorBefore: true },
+  remove: { label: 'Remove host…', icon: 'remove' },
   kill: { label: 'Kill (power loss)…', icon: 'bolt', danger: true, separatorBefore: true },
   heal: { label: 'Restore power', icon: 'heal' },
 };
@@ -97,7 +99,12 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       id: 'more',
       label: 'More actions',
       icon: 'host',
-      items: [form('evict', 'evictNode'), form('force', 'forceQuorum')],
+      items: [
+        form('evict', 'evictNode'),
+        form('force', 'forceQuorum'),
+        form('regroup', 'moveHost'),
+        form('remove', 'removeHost'),
+      ],
     },
     entry('kill', () => onKill(id)),
     entry('heal', () => onHeal(id)),

@@ -3,6 +3,7 @@ import { OS_NAMES } from '../../domain/cluster-os.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { refusalText, type Refusal, type RefusalCode } from '../../domain/refusals.ts';
+import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 
 export type HostOffers = Record<
   | 'pause'
@@ -17,6 +18,8 @@ export type HostOffers = Record<
   | 'plan'
   | 'evict'
   | 'force'
+  | 'regroup'
+  | 'remove'
   | 'kill'
   | 'heal',
   string | undefined
@@ -72,8 +75,9 @@ const noService = ({ name, maintenance }: HostRow): string | undefined => {
   return maintenance === 'on' ? undefined : refused('not-in-maintenance-mode', { host: name });
 };
 
-const noPlan = ({ name, power }: HostRow, cluster: Cluster | undefined): string | undefined => {
-  if (cluster?.os !== '2008R2') return refused('no-core-parking', { host: name, os: OS_NAMES['2008'] });
+const noPlan = ({ name, power, os }: HostRow, cluster: Cluster | undefined): string | undefined => {
+  if ((cluster?.os ?? os) !== '2008R2')
+    return refused('no-core-parking', { host: name, os: OS_NAMES['2008'] });
   return power === 'on' ? undefined : refused('host-not-on', { host: name, state: power });
 };
 
@@ -91,6 +95,13 @@ const noStart = ({ name, power }: HostRow, broken: boolean): string | undefined 
   if (power !== 'off') return refused('host-not-off', { host: name, state: power });
   return broken ? `${name} has no power. Restore power, and the host starts automatically.` : undefined;
 };
+
+const notWhileNode = (because: RefusalCode, { name, cluster, clusterName }: HostRow): string | undefined =>
+  cluster === null
+    ? undefined
+    : reasonAndNext(
+        refusalText({ ok: false, because, field: 'host', facts: { host: name, cluster: clusterName } }),
+      );
 
 /**
  * `broken`: the host has an active fault. `away`: virtual machines that can be brought back. `readOnly`: the reason why
@@ -115,6 +126,8 @@ export const hostOffers = (
   plan: readOnly ?? noPlan(host, cluster),
   evict: readOnly ?? noEvict(host, cluster),
   force: readOnly ?? noForce(host, cluster),
+  regroup: readOnly ?? notWhileNode('node-moves-with-cluster', host),
+  remove: readOnly ?? notWhileNode('host-is-node', host),
   kill: readOnly ?? (host.power === 'off' ? refused('host-already-off', { host: host.name }) : undefined),
   heal: readOnly ?? (broken ? undefined : noHeal(host)),
 });

@@ -40,7 +40,10 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
               { name: 'Power', value: powerText(host, now, clock) },
               { name: 'Memory', value: <Memory row={row} /> },
               { name: 'Processor', value: processorText(host) },
-              { name: 'Installation', value: `${OS_NAMES[cluster?.os ?? '2008']}, ${row.install}` },
+              {
+                name: 'Installation',
+                value: `${OS_NAMES[cluster?.os ?? host.os ?? '2008']}, ${row.install}`,
+              },
               { name: 'Edition', value: host.edition },
               { name: 'Model', value: row.model },
               { name: 'Shutdown timeout', value: timeoutText(host) },

@@ -1,8 +1,10 @@
 /** The Hosts view: the grid of hosts, with details of a host or a cluster. */
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
+import { withSubgroups } from '../../domain/host-groups.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useMeasuredHosts, type MeasuredHost } from '../../store/measured-hosts.ts';
 import { useClusterHealth, useReadOnly } from '../../store/rows.ts';
@@ -18,6 +20,7 @@ import type { ViewProps } from '../../ui/view-props.ts';
 import { HIDDEN_AT_FIRST, HOST_COLUMNS } from './host-columns.tsx';
 import type { HostSlots } from './slots.ts';
 import { useClusterSection } from './use-cluster-section.ts';
+import { useGroupSection } from './use-group-section.ts';
 import { HostActionsMissing, useHostActions } from './use-host-actions.ts';
 import './hosts.css';
 
@@ -25,6 +28,11 @@ const HostDetails = later(async () => (await import('./host-details.tsx')).HostD
 const ClusterDetails = later(async () => (await import('./cluster-details.tsx')).ClusterDetails);
 const MaintenanceDialog = later(async () => (await import('./maintenance-dialog.tsx')).MaintenanceDialog);
 const EvacuateDialog = later(async () => (await import('./evacuate-dialog.tsx')).EvacuateDialog);
+const HostGroupDetails = later(async () => (await import('./host-group-details.tsx')).HostGroupDetails);
+const AddHostDialog = later(async () => (await import('./add-host-dialog.tsx')).AddHostDialog);
+const CreateClusterDialog = later(
+  async () => (await import('./create-cluster-dialog.tsx')).CreateClusterDialog,
+);
 const PauseDialog = later(async () => (await import('./pause-dialog.tsx')).PauseDialog);
 
 type HostsViewProps = ViewProps & {
@@ -43,6 +51,15 @@ const rowId = (row: HostRow): string => row.id;
 
 const isWithin = ({ id, cluster }: HostRow, within: string | null): boolean =>
   within === null || within.startsWith('array:') || id === within || cluster === within;
+
+/** Calls `leave` when the object that the view shows is removed, so that the view does not call its own address wrong. */
+const useLeaveRemoved = (id: string | null, exists: boolean, leave: () => void): void => {
+  const seen = useRef<string | null>(null);
+  useEffect(() => {
+    if (!exists && id !== null && seen.current === id) leave();
+    seen.current = exists ? id : null;
+  });
+};
 
 export function HostsView(props: HostsViewProps) {
   const { selected, onSelect, query, onQuery, within, goTo } = props;
@@ -68,7 +85,18 @@ export function HostsView(props: HostsViewProps) {
   });
   const clusterSection = useClusterSection(onCommand, goTo);
   const host = all.find(({ id }) => id === (selected ?? within));
-  const rows = all.filter((row) => isWithin(row, within));
+  const groups = useAll('hostGroups');
+  const group = groups.find(({ id }) => id === within);
+  const inGroup = group && withSubgroups(groups, group.id);
+  const rows = all.filter((row) => inGroup?.has(row.hostGroup) ?? isWithin(row, within));
+  const [creating, setCreating] = useState<'host' | 'cluster' | null>(null);
+  const groupSection = useGroupSection(group, {
+    onAddHost: () => setCreating('host'),
+    onCreateCluster: () => setCreating('cluster'),
+    onCommand,
+  });
+  useLeaveRemoved(selected, host !== undefined, () => onSelect(null));
+  useLeaveRemoved(within, group !== undefined || rows.length > 0, () => goTo('hosts'));
   const [shown, setShown] = useState(rows.length);
   const toPause = all.find(({ id }) => id === pausing);
   const toEvacuate = all.find(({ id }) => id === evacuating);
@@ -98,13 +126,26 @@ export function HostsView(props: HostsViewProps) {
             noun="host"
             onClearFilter={() => onQuery('')}
             onCountChange={setShown}
-            // A cluster that is chosen in the tree shows its own details.
-            selectFirst={!within?.startsWith('cluster:')}
+            // A cluster or host group that is chosen in the tree shows its own details.
+            selectFirst={!within?.startsWith('cluster:') && !group}
+            draggable={groups.length > 0}
             onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
-            emptyText={<NotFound goTo={goTo} />}
+            emptyText={
+              group ? (
+                <EmptyGroup name={group.name} onAdd={() => setCreating('host')} />
+              ) : (
+                <NotFound goTo={goTo} />
+              )
+            }
           />
         }
-        details={<Details {...props} host={host} />}
+        details={
+          group && selected === null ? (
+            <HostGroupDetails {...props} group={group} hosts={rows} />
+          ) : (
+            <Details {...props} host={host} />
+          )
+        }
         sections={[
           {
             title: host?.name ?? 'Host',
@@ -113,6 +154,7 @@ export function HostsView(props: HostsViewProps) {
             emptyText: 'Select a host to see the available actions.',
           },
           ...clusterSection(host?.cluster ?? selected ?? within),
+          groupSection,
           {
             title: 'Datacenter',
             actions: [
@@ -129,6 +171,20 @@ export function HostsView(props: HostsViewProps) {
         ]}
       />
       {returning && slots.migrate(returning.vms, returning.host, () => setReturning(null))}
+      {creating === 'host' && (
+        <DialogPart title="Add host" onClose={() => setCreating(null)}>
+          <AddHostDialog
+            like={host?.id ?? null}
+            hostGroup={group?.id ?? null}
+            onClose={() => setCreating(null)}
+          />
+        </DialogPart>
+      )}
+      {creating === 'cluster' && (
+        <DialogPart title="Create cluster" onClose={() => setCreating(null)}>
+          <CreateClusterDialog onClose={() => setCreating(null)} />
+        </DialogPart>
+      )}
       {toPause && (
         <DialogPart title="Pause node" onClose={() => setPausing(null)}>
           <PauseDialog host={toPause} onClose={() => setPausing(null)} />
@@ -166,6 +222,14 @@ function NotFound({ goTo }: Pick<ViewProps, 'goTo'>) {
       action={{ label: 'Show all hosts', run: () => goTo('hosts') }}
     >
       The address names a host or cluster that is not in this datacenter.
+    </EmptyState>
+  );
+}
+
+function EmptyGroup({ name, onAdd }: { name: string; onAdd: () => void }) {
+  return (
+    <EmptyState icon="folder" title={`${name} has no hosts`} action={{ label: 'Add host…', run: onAdd }}>
+      To move a host or cluster here, select it and choose Move to host group, or drag a host onto the tree.
     </EmptyState>
   );
 }

@@ -50,6 +50,13 @@ export const useClusterSection = (
             run: () => onCommand('changeQuorum', cluster.id),
           },
           {
+            id: 'host-group',
+            label: 'Move cluster to host group…',
+            icon: 'folder',
+            disabled: readOnly,
+            run: () => onCommand('moveCluster', cluster.id),
+          },
+          {
             id: 'add-node',
             label: 'Add node…',
             icon: 'host',

@@ -14,6 +14,7 @@ const STOPPABLE: readonly JobRow['kind'][] = [
   'moveVm',
   'evacuateNode',
   'updateCluster',
+  'createCluster',
   'startMaintenanceMode',
   'convertDisk',
   'expandDisk',

@@ -29,7 +29,7 @@ export function ValidationView({ selected, onSelect, tab, onTab, within, goTo }:
             title="No cluster to validate"
             action={{ label: 'Show the hosts', run: () => goTo('hosts') }}
           >
-            To create a datacenter with a cluster, choose New datacenter on the File menu.
+            To validate hosts and make them a cluster, choose Create cluster in the Hosts view.
           </EmptyState>
         }
         sections={[]}

@@ -1,5 +1,6 @@
 /** Refused: actions that set up hosts, host groups and clusters. */
-import { fault, refused, type RefusedOrder } from './row.ts';
+import type { Change } from '../../scenario/testing/small-file.ts';
+import { ALONE_IS_OFF, fault, refused, type RefusedOrder } from './row.ts';
 
 const role = (network: string, to: number) => ({ do: 'changeNetworkRole', network, role: to });
 const heartbeat = (more: object) => ({ do: 'configureHeartbeat', cluster: 'CLUSTER1', ...more });
@@ -22,4 +23,114 @@ const NETWORKS: RefusedOrder[] = [
   }),
 ];
 
-export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = NETWORKS;
+const add = (name: string, more: object = {}) => ({ do: 'addHost', name, ...more });
+const remove = (host: string) => ({ do: 'removeHost', host });
+const create = (more: object = {}) => ({
+  do: 'createCluster',
+  name: 'NEW',
+  nodes: ['ALONE', 'ADDED'],
+  ...more,
+});
+const ADDED = { before: [add('ADDED')] };
+
+const HOSTS: RefusedOrder[] = [
+  refused('the name of a host in other capitals', add('node1'), 'computer-name-taken name'),
+  refused(
+    '64 GB for the Standard edition',
+    add('ADDED', { edition: 'Standard', ramMB: 65_536 }),
+    'amount-out-of-range ramMB',
+  ),
+  refused('32 processors for 2008', add('ADDED', { logicalCpus: 32 }), 'amount-out-of-range logicalCpus'),
+  refused(
+    'a host with R2 for a cluster with 2008',
+    { do: 'addNode', cluster: 'CLUSTER1', host: 'ADDED' },
+    'other-os host',
+    {
+      before: [add('ADDED', { os: '2008R2' })],
+    },
+  ),
+  refused('a node', remove('NODE3'), 'host-is-node host'),
+  refused('a host with a virtual machine that is off', remove('ALONE'), 'host-has-machines host', {
+    changes: ALONE_IS_OFF,
+  }),
+  refused('a host that is becoming a node', remove('ADDED'), 'host-is-busy host', {
+    before: [add('ADDED'), create()],
+  }),
+  refused('the only host', remove('ALONE'), 'only-host host', {
+    changes: [
+      ['hosts', [{ name: 'ALONE', ramMB: 4_096 }]],
+      ['clusters', []],
+      ['vms', []],
+      ['guestClusters', []],
+    ],
+  }),
+];
+
+const CLUSTERS: RefusedOrder[] = [
+  refused('the name of a cluster', create({ name: 'CLUSTER1' }), 'computer-name-taken name', ADDED),
+  refused('a host twice', create({ nodes: ['ALONE', 'ALONE'] }), 'nodes-miscounted nodes'),
+  refused('a node of another cluster', create({ nodes: ['ALONE', 'NODE3'] }), 'already-a-node nodes'),
+  refused('hosts of a cluster that is being created', create({ name: 'OTHER' }), 'operation-pending nodes', {
+    before: [add('ADDED'), create()],
+  }),
+  refused(
+    'two versions of Windows',
+    create({ nodes: ['FIRST', 'ADDED'], ignoreFailedTests: true }),
+    'nodes-differ nodes',
+    {
+      before: [add('FIRST'), add('ADDED', { os: '2008R2' })],
+    },
+  ),
+  refused('hosts without a common network', create(), 'node-not-reached nodes', {
+    before: [add('ADDED', { adapters: ['Unused'] })],
+  }),
+  refused('an adapter that has failed', create(), 'validation-failed nodes', {
+    before: [add('ADDED'), fault('nicFailure', { host: 'ADDED', network: 'Private' })],
+  }),
+  refused('the witness disk of another cluster', create({ lun: 'Witness' }), 'lun-in-use lun', ADDED),
+  refused('a witness disk of 256 MB', create({ lun: 'Tiny' }), 'lun-too-small lun', ADDED),
+  refused('no path for the file share', create({ model: 'NFSM' }), 'witness-missing share', ADDED),
+];
+
+const groups = (...all: object[]): { changes: Change[] } => ({ changes: [['hostGroups', all]] });
+const BERLIN = groups({ name: 'Berlin', clusters: ['CLUSTER1'] }, { name: 'Paris' });
+
+const HOST_GROUPS: RefusedOrder[] = [
+  refused('the name of the root', { do: 'createHostGroup', name: 'all hosts' }, 'host-group-name-taken name'),
+  refused(
+    '256 host groups',
+    { do: 'createHostGroup', name: 'More' },
+    'datacenter-full name',
+    groups(...Array.from({ length: 256 }, (_, i) => ({ name: `Rack ${i}` }))),
+  ),
+  refused(
+    'the name of another one',
+    { do: 'renameHostGroup', hostGroup: 'Paris', name: 'Berlin' },
+    'host-group-name-taken name',
+    BERLIN,
+  ),
+  refused(
+    'a host group with a cluster',
+    { do: 'deleteHostGroup', hostGroup: 'Berlin' },
+    'host-group-not-empty hostGroup',
+    BERLIN,
+  ),
+  refused('a node', { do: 'moveHost', host: 'NODE1', to: 'Paris' }, 'node-moves-with-cluster host', BERLIN),
+  refused(
+    'a host group that was deleted',
+    { do: 'moveHost', host: 'ALONE', to: 'Paris' },
+    'unknown-host-group to',
+    {
+      ...BERLIN,
+      before: [{ do: 'deleteHostGroup', hostGroup: 'Paris' }],
+    },
+  ),
+  refused(
+    'its own host group',
+    { do: 'moveCluster', cluster: 'CLUSTER1', to: 'Berlin' },
+    'same-host-group to',
+    BERLIN,
+  ),
+];
+
+export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = [...NETWORKS, ...HOSTS, ...CLUSTERS, ...HOST_GROUPS];

@@ -19,4 +19,33 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
     ['orders/cluster-networks.ts', 'changeNetworkRole'],
     ignored,
   ),
+  off('R-362', 'no host is added', 'a-host-is-added', ['orders/add-host.ts', 'addHost'], ignored),
+  off(
+    'R-363',
+    'a removed host stays',
+    'a-dead-host-is-replaced',
+    ['kernel/erase.ts', 'erase'],
+    always(undefined),
+  ),
+  off(
+    'R-364',
+    'no witness disk is created',
+    'two-hosts-become-a-cluster',
+    ['hardware/new-lun.ts', 'arraysByRoom'],
+    always([]),
+  ),
+  off(
+    'R-365',
+    'a cluster is created on a dead host',
+    'a-cluster-is-not-created',
+    ['orders/create-cluster.ts', 'creationBreaks'],
+    always(undefined),
+  ),
+  off(
+    'R-366',
+    'host groups of the file are left out',
+    'hosts-in-host-groups',
+    ['build/host-groups.ts', 'addHostGroups'],
+    always(undefined),
+  ),
 ];

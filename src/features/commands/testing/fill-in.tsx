@@ -33,6 +33,7 @@ export const openForm = (form: OrderForm, { os = '2008', script = () => null }: 
   // So that there is a fault to heal, and a job to cancel.
   kill(console.engine, 'NODE2');
   accepted(console.engine, 'evacuateNode', { host: 'host:1' });
+  accepted(console.engine, 'createHostGroup', { name: 'Berlin', parent: null });
   console.show();
   const sent: Sent[] = [];
   const transporter: Transporter = async (path, init) => {

@@ -1,0 +1,29 @@
+/** What an added host begins with, for the dialog and for the action alike. */
+import type { ClusterOs } from './cluster-os.ts';
+import { STANDARD_MOST_MB, UPDATED_CPUS, type Edition } from './limits.ts';
+import { nameKey } from './names.ts';
+
+/** The same as for the hosts of a datacenter file. */
+export const HOST_LIMITS = { ramMB: [1_024, 1_048_576], logicalCpus: [1, 64], adapters: 32 } as const;
+
+export const mostHostMB = (edition: Edition): number =>
+  edition === 'Standard' ? STANDARD_MOST_MB : HOST_LIMITS.ramMB[1];
+
+export const mostHostCpus = (os: ClusterOs): number =>
+  os === '2008' ? UPDATED_CPUS : HOST_LIMITS.logicalCpus[1];
+
+/** The version for a host like this one. A spare host of a file often names none, and is meant for the first cluster. */
+export const osLike = (
+  host: { readonly os: ClusterOs | null; readonly cluster: string | null },
+  clusters: readonly { readonly id: string; readonly os: ClusterOs }[],
+): ClusterOs => clusters.find(({ id }) => id === host.cluster)?.os ?? host.os ?? clusters.at(0)?.os ?? '2008';
+
+/** Returns the first free name that counts on from another one: HVNODE05 after HVNODE04, SPARE2 after SPARE. */
+export const nameAfter = (name: string, taken: readonly string[]): string => {
+  const keys = new Set(taken.map(nameKey));
+  const [, stem, digits] = /^(.*?)(\d{0,6})$/su.exec(name)!;
+  for (let n = Number(digits || 1) + 1; ; n += 1) {
+    const next = stem.slice(0, 56) + String(n).padStart(digits.length, '0');
+    if (!keys.has(nameKey(next))) return next;
+  }
+};

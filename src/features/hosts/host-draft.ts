@@ -1,0 +1,60 @@
+/** The values in the Add Host dialog, and the action that they stand for. */
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { HostId, NetworkId } from '../../domain/ids.ts';
+import type { HostOptions } from '../../domain/infrastructure.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import { gigabytesAsMB } from '../../ui/form-row.tsx';
+
+export type HostDraft = Pick<Host, 'model' | 'fabric' | 'edition' | 'install'> & {
+  like: HostId;
+  os: ClusterOs;
+  /** As typed. */
+  memoryGB: string;
+  logicalCpus: string;
+  /** The number of adapters on each network that has any. */
+  adapters: Readonly<Partial<Record<NetworkId, number>>>;
+};
+
+export const draftLike = (host: Host, os: ClusterOs): HostDraft => {
+  const adapters: Partial<Record<NetworkId, number>> = {};
+  for (const { network } of host.nics) if (network !== null) adapters[network] = (adapters[network] ?? 0) + 1;
+  const { id: like, model, fabric, edition, install } = host;
+  return {
+    like,
+    model,
+    fabric,
+    edition,
+    install,
+    os,
+    adapters,
+    memoryGB: String(host.ramMB / 1_024),
+    logicalCpus: String(host.logicalCpus),
+  };
+};
+
+const listOf = (adapters: HostDraft['adapters']): NetworkId[] =>
+  (Object.keys(adapters) as NetworkId[]).flatMap((network) =>
+    Array.from({ length: adapters[network] ?? 0 }, () => network),
+  );
+
+/** The fields whose text is not a number. */
+export const unreadable = ({ memoryGB, logicalCpus }: HostDraft) => ({
+  ramMB: gigabytesAsMB(memoryGB) === null,
+  logicalCpus: !/^\d{1,4}$/.test(logicalCpus.trim()),
+});
+
+/** Only what was changed is sent, so that a comparison with other hardware changes the added host too. */
+export const optionsOf = (draft: HostDraft, start: HostDraft): HostOptions => {
+  const changed = <T>(of: (values: HostDraft) => T): T | null =>
+    String(of(draft)) === String(of(start)) ? null : of(draft);
+  return {
+    model: changed(({ model }) => model.trim()) || null,
+    ramMB: changed(({ memoryGB }) => gigabytesAsMB(memoryGB)),
+    logicalCpus: changed(({ logicalCpus }) => Number(logicalCpus)),
+    adapters: changed(({ adapters }) => listOf(adapters)),
+    fabric: changed(({ fabric }) => fabric),
+    os: changed(({ os }) => os),
+    edition: changed(({ edition }) => edition),
+    install: changed(({ install }) => install),
+  };
+};

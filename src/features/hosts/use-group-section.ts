@@ -1,0 +1,46 @@
+/** The section of a host group in the Actions pane, or of All Hosts: everything that adds something to the tree. */
+import type { CommandName } from '../../client/order.tsx';
+import { ROOT_GROUP } from '../../domain/host-groups.ts';
+import type { HostGroup } from '../../domain/records/hardware.ts';
+import { useHostRows, useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/action.ts';
+
+type Doors = {
+  onAddHost: () => void;
+  onCreateCluster: () => void;
+  onCommand: (name: CommandName, on: string | null) => void;
+};
+
+export const useGroupSection = (
+  group: HostGroup | undefined,
+  { onAddHost, onCreateCluster, onCommand }: Doors,
+) => {
+  const readOnly = useReadOnly();
+  const hasBareHost = useHostRows().some(({ cluster }) => cluster === null);
+  const form = (name: CommandName, label: string, icon: Action['icon']): Action => ({
+    id: name,
+    label,
+    icon,
+    disabled: readOnly,
+    run: () => onCommand(name, group?.id ?? null),
+  });
+  const actions: Action[] = [
+    { id: 'addHost', label: 'Add host…', icon: 'add', disabled: readOnly, run: onAddHost },
+    {
+      id: 'createCluster',
+      label: 'Create cluster…',
+      icon: 'cluster',
+      disabled:
+        readOnly ?? (hasBareHost ? undefined : 'Every host is already a node of a cluster. Add hosts first.'),
+      run: onCreateCluster,
+    },
+    form('createHostGroup', 'New host group…', 'folder'),
+    ...(group
+      ? [
+          form('renameHostGroup', 'Rename host group…', 'settings'),
+          form('deleteHostGroup', 'Delete host group…', 'remove'),
+        ]
+      : []),
+  ];
+  return { title: group?.name ?? ROOT_GROUP, actions };
+};

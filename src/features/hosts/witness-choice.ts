@@ -1,0 +1,39 @@
+/** The choices of a witness for a new cluster. Each stands for a quorum model. */
+import type { ClusterProposal } from '../../domain/cluster-proposal.ts';
+import type { LunId } from '../../domain/ids.ts';
+import { MODEL_NAMES, suits, totalVotes, votesNeeded } from '../../domain/quorum.ts';
+import type { ClusterPlan, QuorumModel } from '../../domain/records/failover-cluster.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+export type WitnessChoice = LunId | 'new' | 'share' | 'none';
+
+export const recommendedWitness = ({ model, lun }: ClusterProposal): WitnessChoice =>
+  model === 'NM' ? 'none' : (lun ?? 'new');
+
+export const witnessOptions = ({ luns }: Tables, proposal: ClusterProposal): [WitnessChoice, string][] => [
+  ...(proposal.newLunOn === null
+    ? []
+    : [['new', `New disk of 512 MB on ${proposal.newLunOn}`] as [WitnessChoice, string]]),
+  ...proposal.luns.flatMap((id): [WitnessChoice, string][] => {
+    const lun = luns.get(id);
+    return lun ? [[id, `Disk ${lun.name} (${formatMB(lun.sizeMB)})`]] : [];
+  }),
+  ['share', 'File share'],
+  ['none', 'No witness'],
+];
+
+export const quorumFor = (
+  witness: WitnessChoice,
+  path: string,
+): Pick<ClusterPlan, 'model' | 'lun' | 'share'> => {
+  if (witness === 'none') return { model: 'NM', lun: null, share: null };
+  if (witness === 'share') return { model: 'NFSM', lun: null, share: path };
+  return { model: 'NDM', lun: witness === 'new' ? null : witness, share: null };
+};
+
+export const quorumText = (model: QuorumModel, nodes: number): string => {
+  const total = totalVotes(model, nodes);
+  const advice = suits(model, nodes) ? 'Recommended' : 'Not recommended';
+  return `${MODEL_NAMES[model]}: ${votesNeeded(total)} of ${formatQuantity(total, 'vote')} needed. ${advice} for ${formatQuantity(nodes, 'node')}.`;
+};

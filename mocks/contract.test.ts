@@ -7,6 +7,7 @@ import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import type { Args, CommandName } from '../src/protocol/commands.ts';
 import { ofR2 } from './testing/files.ts';
+import { PROVISIONING_REQUESTS } from './testing/provisioning-requests.ts';
 import { INFRASTRUCTURE_REQUESTS } from './testing/infrastructure-requests.ts';
 import { openLab, type ApiLab, type Sent } from './testing/api-lab.ts';
 import { PLACEMENT_REQUESTS } from './testing/placement-requests.ts';
@@ -65,6 +66,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     before: [['POST /virtual-machines/vm:6/add-disk', { disk: 'Data', sizeMB: 64 }, 60_000]],
   },
   convertDisk: { path: '/virtual-machines/vm:6/convert-disk', body: { disk: 'PINNED', type: 'dynamic' } },
+  ...PROVISIONING_REQUESTS,
   expandDisk: { path: '/virtual-machines/vm:6/expand-disk', body: { disk: 'PINNED', sizeMB: 50_000 } },
   configureMemory: { path: '/virtual-machines/vm:6/memory-settings', body: { ramMB: 1_536 } },
   memorySettings: { path: '/virtual-machines/vm:6/memory-settings' },

@@ -16,6 +16,7 @@ import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
 import { lifecycle } from './lifecycle.ts';
 import { placement } from './placement.ts';
+import { provisioning } from './provisioning.ts';
 import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
@@ -239,6 +240,7 @@ export const HANDLERS = {
   ...lab,
   ...timeline,
   ...recovery,
+  ...provisioning,
   ...placement,
   ...updates,
   ...collections,

@@ -9,6 +9,7 @@ import type { Transporter } from './call.ts';
 import { ClientProvider, createQueryClient } from './client.tsx';
 import { useCommand } from './commands.ts';
 import { useReproduction } from './queries.ts';
+import { PROVISIONING_COMMANDS } from './testing/provisioning-commands.ts';
 
 const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } = {
   quickMigrate: [{ vm: 'vm:1', to: 'host:2' }, 'POST /virtual-machines/vm:1/quick-migration {"to":"host:2"}'],
@@ -44,6 +45,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     'POST /virtual-machines/vm:1/add-disk {"disk":"Data","type":"fixed","sizeMB":1024,"place":"SCSI 0:1","lun":null}',
   ],
   removeDisk: [{ vm: 'vm:1', disk: 'Data' }, 'POST /virtual-machines/vm:1/remove-disk {"disk":"Data"}'],
+  ...PROVISIONING_COMMANDS,
   convertDisk: [
     { vm: 'vm:1', disk: 'VM01', type: 'dynamic' },
     'POST /virtual-machines/vm:1/convert-disk {"disk":"VM01","type":"dynamic"}',

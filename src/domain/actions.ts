@@ -5,6 +5,7 @@
  */
 import { INFRASTRUCTURE_ACTIONS } from './infrastructure.ts';
 import { LIFECYCLE_ACTIONS } from './lifecycle.ts';
+import { PROVISIONING_ACTIONS } from './provisioning.ts';
 import type { JobKind } from './records/management.ts';
 import type { ScenarioOrder } from './scenario.ts';
 import { STORAGE_ACTIONS } from './storage-actions.ts';
@@ -87,6 +88,7 @@ export const ACTIONS = {
     orNull: ['place', 'lun'],
   },
   removeDisk: { on: 'vm', path: 'remove-disk', job: 'Remove virtual hard disk', values: true },
+  ...PROVISIONING_ACTIONS,
   convertDisk: { on: 'vm', path: 'convert-disk', job: 'Convert virtual hard disk', values: true },
   expandDisk: { on: 'vm', path: 'expand-disk', job: 'Expand virtual hard disk', values: true },
   configureMemory: {

@@ -12,6 +12,7 @@ import { managementFacts } from './facts/management-facts.ts';
 import { lifecycleFacts } from './facts/lifecycle-facts.ts';
 import { migrationFacts } from './facts/migration-facts.ts';
 import { updateFacts } from './facts/update-facts.ts';
+import { provisioningFacts } from './facts/provisioning-facts.ts';
 import { virtualMachineFacts } from './facts/virtual-machine-facts.ts';
 import { vmFileFacts } from './facts/vm-file-facts.ts';
 import type { SimMs } from './units.ts';
@@ -84,6 +85,7 @@ const facts = {
   ...vmFileFacts,
   ...lifecycleFacts,
   ...migrationFacts,
+  ...provisioningFacts,
   ...managementFacts,
   ...updateFacts,
   ...guestClusterFacts,

@@ -13,6 +13,7 @@ import { lunRefusals } from './refusals/luns.ts';
 import { moveRefusals } from './refusals/moves.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
 import { vmFileRefusals } from './refusals/vm-files.ts';
+import { provisioningRefusals } from './refusals/provisioning.ts';
 import { filled, type RefusalInfo } from './refusals/refusal-info.ts';
 
 const refusals = {
@@ -30,6 +31,7 @@ const refusals = {
   ...moveRefusals,
   ...virtualMachineRefusals,
   ...vmFileRefusals,
+  ...provisioningRefusals,
 };
 
 export type RefusalCode = keyof typeof refusals;

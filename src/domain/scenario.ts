@@ -36,6 +36,7 @@ import type { MpioPolicy } from './mpio.ts';
 import type { PlacementOrder } from './placement.ts';
 import type { PowerPlan } from './power.ts';
 import type { ResourcePolicies } from './policies.ts';
+import type { ProvisioningOrder } from './provisioning.ts';
 import type { SimMs } from './units.ts';
 import type { AfterUpdate, UpdateChoice } from './updates.ts';
 import type { DiskPlan, OwnDiskType } from './virtual-disks.ts';
@@ -243,6 +244,7 @@ export type ScenarioOrder =
   | LifecycleOrder
   | { at: SimMs; do: 'convertDisk'; vm: string; disk: string; type: OwnDiskType }
   | { at: SimMs; do: 'expandDisk'; vm: string; disk: string; sizeMB: number }
+  | ProvisioningOrder
   | {
       at: SimMs;
       do:

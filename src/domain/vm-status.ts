@@ -13,6 +13,7 @@ export type VmStatus =
   | 'Paused'
   | 'Paused-Critical'
   | 'Starting'
+  | 'Under Creation'
   | 'Under Migration';
 
 const LABELS: Record<VmPhase['kind'], VmStatus> = {
@@ -29,6 +30,14 @@ const LABELS: Record<VmPhase['kind'], VmStatus> = {
 
 export const vmStatus = (phase: VmPhase): VmStatus =>
   phase.kind === 'paused' && phase.outOfSpace ? 'Paused-Critical' : LABELS[phase.kind];
+
+/** From the action that creates a virtual machine until its job ends. */
+export const isUnderCreation = ({ fileWork }: { fileWork: Pick<FileWork, 'kind'> | null }): boolean =>
+  fileWork?.kind === 'deploy' || fileWork?.kind === 'setup';
+
+/** Like `vmStatus`, but it tells a virtual machine that is being created from one that is stopped. */
+export const statusOfVm = (vm: Pick<Vm, 'phase' | 'fileWork'>): VmStatus =>
+  isUnderCreation(vm) ? 'Under Creation' : vmStatus(vm.phase);
 
 /** The host whose memory it uses, if any. */
 export const vmHost = (phase: VmPhase): HostId | null =>
@@ -48,6 +57,9 @@ export const FILE_WORK: Record<FileWork['kind'], string> = {
   convert: 'converting a disk',
   expand: 'expanding a disk',
   create: 'creating a disk',
+  deploy: 'being created',
+  setup: 'being created',
+  store: 'being copied to the library',
 };
 
 /** Its host works on its files, or has some to merge. */

@@ -31,6 +31,7 @@ import { bringWitnessOnline, changeQuorum, forceQuorum } from './orders/quorum.t
 import { updateCluster } from './orders/update-cluster.ts';
 import { changeDriveLetter } from './orders/volumes.ts';
 import { vmOrders } from './orders/virtual-machines.ts';
+import { provisioningOrders } from './provisioning/orders.ts';
 import { placementOrders } from './placement/settings.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
@@ -62,6 +63,7 @@ export const commandRules: CommandRules = {
   removeDisk,
   convertDisk,
   expandDisk,
+  ...provisioningOrders,
   configureMemory,
   pauseNode: (ctx, { host }) => nodeOrder(ctx, 'pauseNode', host),
   resumeNode: (ctx, { host }) => nodeOrder(ctx, 'resumeNode', host),

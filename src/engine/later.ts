@@ -4,6 +4,7 @@ import type { Later } from './core.ts';
 import type { Rule } from './kernel/context.ts';
 import { moveRules } from './moving/progress.ts';
 import { creationBreaks, creationGoesOn } from './orders/create-cluster.ts';
+import { provisioningRules } from './provisioning/rules.ts';
 import { updateGoesOn } from './updates/stages.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
@@ -11,6 +12,7 @@ export const laterRules: Readonly<Record<string, Rule>> = {
   ...moveRules,
   'vmm.creationGoesOn': creationGoesOn,
   'vmm.creationBreaks': creationBreaks,
+  ...provisioningRules,
   'vmm.updateGoesOn': updateGoesOn,
 };
 

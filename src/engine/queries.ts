@@ -23,6 +23,7 @@ import { forecastMove } from './moving/forecast.ts';
 import { numberOf, type World } from './kernel/world.ts';
 import { outages, why } from './outage-list.ts';
 import { placementAnswers } from './placement/settings.ts';
+import { forecastDeployment } from './provisioning/forecast.ts';
 import { toldDiagnosis, toldPlan } from './recovery/told.ts';
 import { clusterUpdates, forecastUpdate } from './updates/answers.ts';
 import { validate } from './validation/report.ts';
@@ -77,6 +78,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   migrationForecast: (world, { way, moves }) => forecastMigrations(world, way, moves),
   actionForecast: forecastAction,
   moveForecast: forecastMove,
+  deploymentForecast: forecastDeployment,
   restartForecast: (world, { host }) =>
     Object.hasOwn(world.hosts, host) ? forecastRestarts(world, host) : null,
   power: (world) =>

@@ -14,9 +14,13 @@ const SHAPES: Partial<Record<VmRow['status'], Status>> = {
   'Host Not Responding': 'error',
 };
 
-/** VMM's "Under Migration" would leave no room for the bar. */
-export const statusText = (status: VmRow['status']): string =>
-  status === 'Under Migration' ? 'Migrating' : status;
+/** The words of VMM would leave no room for the bar. */
+const SHORTER: Partial<Record<VmRow['status'], string>> = {
+  'Under Migration': 'Migrating',
+  'Under Creation': 'Creating',
+};
+
+export const statusText = (status: VmRow['status']): string => SHORTER[status] ?? status;
 
 export function VmStatusCell({ row }: { row: VmRow }) {
   // Only the few rows that are changing follow the clock.

@@ -43,6 +43,7 @@ import type {
 } from './order-refusals.ts';
 import type { PlacementCommands } from './placement.ts';
 import type { StorageCommands } from './storage-commands.ts';
+import type { ProvisioningCommands } from './provisioning-commands.ts';
 
 type OnVm = { vm: VmId };
 /** `forecast`: what was shown before it was ordered. */
@@ -432,7 +433,8 @@ export type Commands = BasicCommands &
   InfrastructureCommands &
   LifecycleCommands &
   PlacementCommands &
-  StorageCommands;
+  StorageCommands &
+  ProvisioningCommands;
 
 export type CommandName = keyof Commands;
 export type Args<N extends CommandName> = Commands[N]['args'];

@@ -21,6 +21,7 @@ import type { ValidationReport } from '../domain/validation.ts';
 import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
+import type { DeploymentForecast, PlannedDeployment } from '../domain/deployment.ts';
 import type { PlacementQueries } from './placement.ts';
 import type { LifecycleQueries } from './lifecycle-commands.ts';
 import type { Saved } from './saved.ts';
@@ -162,6 +163,7 @@ type BasicQueries = {
   /** If the action were started now. */
   actionForecast: { args: PlannedAction; answer: ActionForecast };
   moveForecast: StorageQueries['moveForecast'];
+  deploymentForecast: { args: PlannedDeployment; answer: DeploymentForecast };
   migrationTargets: { args: { vm: VmId }; answer: MigrationTarget[] | null };
   /** These migrations, all ordered now. */
   migrationForecast: { args: { way: MigrationWay; moves: readonly Move[] }; answer: MigrationForecast };

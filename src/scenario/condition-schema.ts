@@ -19,6 +19,7 @@ const VM_STATES = [
   'Paused-Critical',
   'Under Migration',
   'Starting',
+  'Under Creation',
 ] as const;
 const GROUP_STATES = ['Online', 'Offline', 'Failed', 'Pending', 'Partial Online'] as const;
 

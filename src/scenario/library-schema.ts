@@ -6,17 +6,17 @@ import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../domain/virtual-disks.ts';
 import { name, oneOf, text, whole } from './fields.ts';
 import { ramMB } from './memory.ts';
 
-const guest = oneOf(Object.keys(GUESTS) as [GuestKey, ...GuestKey[]]);
-const app = oneOf(Object.keys(APPS) as [AppKey, ...AppKey[]]);
-const size = whole(1, LARGEST_DISK_MB, 'MB');
+export const guest = oneOf(Object.keys(GUESTS) as [GuestKey, ...GuestKey[]]);
+export const app = oneOf(Object.keys(APPS) as [AppKey, ...AppKey[]]);
+export const diskSize = whole(1, LARGEST_DISK_MB, 'MB');
 
 const about = { name, description: text(200).default('') };
-const hardware = { ramMB, vcpus: whole(1, 4).default(1), highlyAvailable: z.boolean().default(true) };
-const system = { guest, app: app.default('none') };
+export const hardware = { ramMB, vcpus: whole(1, 4).default(1), highlyAvailable: z.boolean().default(true) };
+export const system = { guest, app: app.default('none') };
 const disk = {
   diskType: oneOf(OWN_DISK_TYPES).default('dynamic'),
-  diskMB: size.default(USUAL_DISK_MB).meta({ description: 'Size that the guest sees, MiB' }),
-  fileMB: size.optional().meta({
+  diskMB: diskSize.default(USUAL_DISK_MB).meta({ description: 'Size that the guest sees, MiB' }),
+  fileMB: diskSize.optional().meta({
     description: 'Size of the file of a dynamic disk; default: a fresh installation of the guest',
   }),
 };
@@ -28,7 +28,7 @@ export const libraryItem = z.discriminatedUnion(
     z.strictObject({ kind: z.literal('hardwareProfile'), ...about, ...hardware }),
     z.strictObject({ kind: z.literal('guestProfile'), ...about, ...system }),
     z.strictObject({ kind: z.literal('disk'), ...about, ...system, ...disk }),
-    z.strictObject({ kind: z.literal('iso'), ...about, fileMB: size.default(700) }),
+    z.strictObject({ kind: z.literal('iso'), ...about, fileMB: diskSize.default(700) }),
   ],
   { error: `it must be one of: ${Object.keys(LIBRARY_KINDS).join(', ')}` },
 );

@@ -35,6 +35,7 @@ import { storageOrders } from './storage-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { placementOrders } from './placement-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
+import { provisioningOrders } from './provisioning-schema.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });
 const fault = oneOf(FAULT_KINDS as [FaultKind, ...FaultKind[]]);
@@ -104,6 +105,7 @@ export const order = z.discriminatedUnion(
       }),
     }),
     z.strictObject({ at, do: z.literal('removeDisk'), vm: name, disk }),
+    ...provisioningOrders,
     z.strictObject({ at, do: z.literal('convertDisk'), vm: name, disk, type: oneOf(OWN_DISK_TYPES) }),
     z.strictObject({
       at,

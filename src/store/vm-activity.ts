@@ -14,10 +14,11 @@ export type Activity =
   | { kind: 'transferring'; fraction: number; rateMBs: number | null }
   /** What its host does with its files while it is off, or serves. */
   | {
-      kind: 'checkpointing' | 'merging' | 'converting' | 'expanding' | 'creating';
+      kind: 'checkpointing' | 'merging' | 'converting' | 'expanding' | 'creating' | 'deploying' | 'storing';
       fraction: number;
       rateMBs: number;
     }
+  | { kind: 'settingUp'; fraction: number }
   /** Of a live migration: it runs on, except in the pause. */
   | { kind: 'preparing' | 'switching' }
   | { kind: 'copying'; round: number; fraction: number; leftMB: number; rateMBs: number }
@@ -95,6 +96,9 @@ const FILE_WORK = {
   convert: 'converting',
   expand: 'expanding',
   create: 'creating',
+  deploy: 'deploying',
+  setup: 'settingUp',
+  store: 'storing',
 } as const;
 
 const fileActivity = (work: keyof typeof FILE_WORK, flow: Flow | undefined, now: SimMs): Activity => ({
@@ -144,6 +148,8 @@ const FILE_TEXT = {
   converting: 'Converting a disk',
   expanding: 'Expanding a disk',
   creating: 'Creating a disk',
+  deploying: 'Copying',
+  storing: 'Copying to the library',
 };
 
 /** In a few words, for a cell or a token. */
@@ -160,11 +166,15 @@ export const activityText = (activity: Activity): string => {
     case 'converting':
     case 'expanding':
     case 'creating':
+    case 'deploying':
+    case 'storing':
       return `${FILE_TEXT[activity.kind]} ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
     case 'transferring':
       return activity.rateMBs === null
         ? `Moving its LUNs ${percent(activity.fraction)}`
         : `Copying files ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
+    case 'settingUp':
+      return `Setting up the guest ${percent(activity.fraction)}`;
     case 'changingOwner':
       return 'Changing owner';
     case 'preparing':

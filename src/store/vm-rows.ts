@@ -7,7 +7,7 @@ import type { Group } from '../domain/records/groups.ts';
 import type { Job } from '../domain/records/management.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { isServing, vmHost, vmStatus, type VmStatus } from '../domain/vm-status.ts';
+import { isServing, statusOfVm, vmHost, type VmStatus } from '../domain/vm-status.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
 import { followed, numberOf } from './followed.ts';
 import { activityOf, activityProgress, activityText, coldBootText } from './vm-activity.ts';
@@ -78,7 +78,7 @@ const isLeftBehind = (vm: Vm, owner: HostId | undefined): boolean =>
 /** A VM that migrates is shown as such, whatever part of it is under way. */
 const statusOf = (vm: Vm, isLeft: boolean, { hosts }: Tables): VmRow['status'] => {
   if (vm.migration !== null || vm.move !== null) return 'Under Migration';
-  return isLeft && hosts.get(vm.lastHost)?.power.kind !== 'on' ? LOST_HOST : vmStatus(vm.phase);
+  return isLeft && hosts.get(vm.lastHost)?.power.kind !== 'on' ? LOST_HOST : statusOfVm(vm);
 };
 
 type Given = {

@@ -16,6 +16,7 @@ import { REFUSED_OF_LIFECYCLE } from './refused/lifecycle.ts';
 import { REFUSED_OF_STORAGE } from './refused/luns.ts';
 import { REFUSED_OF_MACHINES } from './refused/machines.ts';
 import { REFUSED_OF_PLACEMENT } from './refused/placement.ts';
+import { REFUSED_OF_PROVISIONING } from './refused/provisioning.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
 import { REFUSED_UPDATES } from './refused/updates.ts';
 
@@ -28,6 +29,7 @@ const REFUSED = [
   ...REFUSED_UPDATES,
   ...REFUSED_FAULTS,
   ...REFUSED_OF_PLACEMENT,
+  ...REFUSED_OF_PROVISIONING,
 ];
 
 const timed = (orders: readonly FileOrder[], at: string): FileOrder[] =>

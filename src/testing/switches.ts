@@ -10,6 +10,7 @@ import { MACHINE_SWITCHES } from './switches/machines.ts';
 import { MEMBER_SWITCHES } from './switches/members.ts';
 import { NAME_SWITCHES } from './switches/names.ts';
 import type { SwitchedOff } from './switches/off.ts';
+import { PROVISIONING_SWITCHES } from './switches/provisioning.ts';
 import { QUORUM_SWITCHES } from './switches/quorum.ts';
 import { STORAGE_SWITCHES } from './switches/storage.ts';
 import { UPDATE_SWITCHES } from './switches/updates.ts';
@@ -31,5 +32,6 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...LUN_SWITCHES,
   ...VOLUME_SWITCHES,
   ...UPDATE_SWITCHES,
+  ...PROVISIONING_SWITCHES,
   ...VALIDATION_SWITCHES,
 ];

@@ -12,6 +12,7 @@ import { INFRASTRUCTURE_DETAILS } from './infrastructure.ts';
 import { faultSchema } from './management.ts';
 import { LIFECYCLE_DETAILS } from './lifecycle.ts';
 import { newName } from './names.ts';
+import { PROVISIONING_DETAILS } from './provisioning.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
 import { PLACEMENT_DETAILS } from './placement.ts';
@@ -136,6 +137,7 @@ const DETAILS = {
       sizeMB: diskSize.meta({ description: 'New size' }),
     }),
   },
+  ...PROVISIONING_DETAILS,
   configureMemory: {
     summary: 'Change memory: choose static memory, or Dynamic Memory (2008 R2)',
     body: memoryBody,

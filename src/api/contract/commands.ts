@@ -48,6 +48,7 @@ import {
   simMs,
   vmId,
 } from './ids.ts';
+import { provisioningArgs, type ProvisioningArgs } from './provisioning.ts';
 import { ownDiskType } from './virtual-machine.ts';
 import { groupSettings, letter, memoryBody, resourceSettings } from './settings.ts';
 import { z } from './schema.ts';
@@ -95,7 +96,12 @@ type BasicArgs = {
   healEverything: Record<never, never>;
 };
 
-type OwnArgs = BasicArgs & InfrastructureArgs & LifecycleArgs & PlacementArgs & StorageArgs;
+type OwnArgs = BasicArgs &
+  InfrastructureArgs &
+  LifecycleArgs &
+  PlacementArgs &
+  StorageArgs &
+  ProvisioningArgs;
 export type CommandName = ActionName;
 export type CommandArgs = {
   [N in CommandName]: N extends keyof OwnArgs
@@ -120,6 +126,7 @@ const ownSchemas = {
     lun: lunId.nullable(),
   }),
   removeDisk: z.object({ vm: vmId, disk: z.string() }),
+  ...provisioningArgs,
   convertDisk: z.object({ vm: vmId, disk: z.string(), type: ownDiskType }),
   expandDisk: z.object({ vm: vmId, disk: z.string(), sizeMB: z.int() }),
   configureMemory: z.object({ vm: vmId, ...memoryBody.shape }),

@@ -1,13 +1,18 @@
 /** Library items, as the API shows them. */
-import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/guests.ts';
+import { APPS, GUESTS } from '../../domain/guests.ts';
 import { LIBRARY_KINDS } from '../../domain/library.ts';
 import type { LibraryItem, LibraryKind } from '../../domain/records/library.ts';
 import { libraryItemId } from './ids.ts';
 import { shows, z } from './schema.ts';
 import { ownDiskType } from './virtual-machine.ts';
 
-const guestKey = z.enum(Object.keys(GUESTS) as GuestKey[]);
-const appKey = z.enum(Object.keys(APPS) as AppKey[]);
+const labelled = <K extends string>(table: Record<K, { label: string }>) => {
+  const keys = Object.keys(table) as K[];
+  return z.enum(keys).meta({ 'x-words': Object.fromEntries(keys.map((key) => [key, table[key].label])) });
+};
+
+export const guestKey = labelled(GUESTS);
+export const appKey = labelled(APPS);
 
 export const libraryItemSchema = shows<LibraryItem>()({
   id: libraryItemId,

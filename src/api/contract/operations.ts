@@ -26,6 +26,7 @@ import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { moveForecast } from './move-forecast.ts';
 import { operation } from './operation.ts';
 import { lifecycleOperations } from './lifecycle.ts';
+import { deploymentForecast } from './deployment-forecast.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
@@ -154,6 +155,7 @@ const reads = {
     query: actionForecastQuery,
     answer: { status: 200, schema: actionForecastSchema },
   }),
+  deploymentForecast,
   power: operation({
     method: 'GET',
     path: '/power',

@@ -13,6 +13,7 @@ import type {
   VmPhase,
 } from '../../domain/records/virtual-machines.ts';
 import { vmMoveSchema } from './storage-actions.ts';
+import { deploymentFields, storingFields } from './copy-work.ts';
 import { cpu } from './hardware.ts';
 import {
   factId,
@@ -108,6 +109,8 @@ const fileWork = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('convert'), disk: z.string(), type: ownDiskType, ...underWay }),
   z.object({ kind: z.literal('expand'), disk: z.string(), sizeMB: z.number(), ...underWay }),
   z.object({ kind: z.literal('create'), adds: disk, ...underWay }),
+  z.object({ ...deploymentFields, ...underWay }),
+  z.object({ ...storingFields, ...underWay }),
 ]) satisfies z.ZodType<FileWork>;
 
 export const vmSchema = shows<Vm>()({

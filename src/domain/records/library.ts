@@ -1,7 +1,12 @@
 /** The library: what virtual machines are made from, on a server outside the clusters. */
 import type { AppKey, GuestKey } from '../guests.ts';
-import type { LibraryItemId } from '../ids.ts';
+import type { LibraryItemId, VmId } from '../ids.ts';
+import type { GivenIntegration } from '../integration.ts';
+import type { LoadSettings } from '../load/profiles.ts';
+import type { MemorySettings } from '../memory-settings.ts';
+import type { SimMs } from '../units.ts';
 import type { OwnDiskType } from '../virtual-disks.ts';
+import type { OfflineAction } from './virtual-machines.ts';
 
 export type LibraryKind = 'template' | 'hardwareProfile' | 'guestProfile' | 'disk' | 'iso' | 'storedVm';
 
@@ -12,7 +17,20 @@ export type Hardware = { ramMB: number; vcpus: number; highlyAvailable: boolean 
 export type GuestSystem = { guest: GuestKey; app: AppKey };
 
 /** `sizeMB` is what a guest sees, `usedMB` the size of the file. */
-export type LibraryDisk = { type: OwnDiskType; sizeMB: number; usedMB: number };
+export type LibraryDisk = { type: OwnDiskType; sizeMB: number; usedMB: number; growMBPerHour?: number };
+
+/** The other settings that a copy of a virtual machine keeps, named as in a datacenter file. */
+export type VmOptions = {
+  usedMB: number | null;
+  offlineAction: OfflineAction;
+  integrationServices: GivenIntegration;
+  changesMBPerHour?: number;
+  load?: LoadSettings;
+  startsWithHost?: boolean;
+  dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
+  checkHeartbeat?: boolean;
+  cpuCompatibility?: boolean;
+};
 
 export type LibraryItem = {
   id: LibraryItemId;
@@ -28,6 +46,8 @@ export type LibraryItem = {
   disks: LibraryDisk[];
   /** All its files together, MiB. */
   filesMB: number;
+  /** Of an item that was made from a virtual machine; null: the usual ones. */
+  options: VmOptions | null;
 };
 
 /** An item as a datacenter file describes it. It has the fields of its kind. */
@@ -45,3 +65,21 @@ export type ScenarioLibraryItem = {
   /** The file of a dynamic disk or an ISO image; left out for a disk: a fresh installation of its guest. */
   fileMB?: number;
 };
+
+/** The files of a new virtual machine are copied or written (`deploy`), and then its guest is set up (`setup`). */
+export type Deployment = { kind: 'deploy' | 'setup' } & DeploymentFields;
+export type DeploymentFields = {
+  /** null: a blank disk. */
+  from: VmId | LibraryItemId | null;
+  setupMs: number;
+  /** Its LUN was created for it, and is deleted if the job fails. */
+  isLunNew: boolean;
+  highlyAvailable: boolean;
+  start: boolean;
+  /** Since when the other end of the copy cannot be reached. */
+  waitsSince: SimMs | null;
+};
+
+/** The files of a virtual machine are copied to the library, and become an item there. */
+export type Storing = { kind: 'store' } & StoringFields;
+export type StoringFields = { as: 'template' | 'storedVm'; name: string; waitsSince: SimMs | null };

@@ -16,6 +16,7 @@ import type {
 import type { InfrastructureJob } from '../infrastructure.ts';
 import type { LifecycleJob } from '../lifecycle.ts';
 import type { StorageJob } from '../storage-actions.ts';
+import type { ProvisioningJob } from '../provisioning.ts';
 import type { SimMs } from '../units.ts';
 
 export type JobKind =
@@ -34,6 +35,7 @@ export type JobKind =
   | 'deleteCheckpoint'
   | 'addDisk'
   | 'removeDisk'
+  | ProvisioningJob
   | 'convertDisk'
   | 'expandDisk'
   | StorageJob

@@ -23,6 +23,7 @@ import type { DiskType, OwnDiskType } from '../virtual-disks.ts';
 import type { VmMove } from '../vm-move.ts';
 import type { Dvd, VmAdapter } from '../vm-devices.ts';
 import type { Host } from './hardware.ts';
+import type { DeploymentFields, StoringFields } from './library.ts';
 import type { Timer } from './timer.ts';
 
 /**
@@ -121,6 +122,8 @@ export type FileWork = {
   | { kind: 'expand'; disk: string; sizeMB: number }
   /** Writes a new disk, which the machine gets once it is whole. */
   | { kind: 'create'; adds: VmDisk }
+  | ({ kind: 'deploy' | 'setup' } & DeploymentFields)
+  | ({ kind: 'store' } & StoringFields)
 );
 
 export type OfflineAction = 'turnOff' | 'save' | 'shutDown' | 'shutDownForced';

@@ -38,6 +38,10 @@ const DIRECTIONS: Record<FlowKind, 'write' | 'read' | 'both' | null> = {
   merge: 'write',
   convert: 'write',
   expand: 'write',
+  // A copy finds its own way, because it has two ends.
+  deploy: 'both',
+  store: 'both',
+  setup: 'both',
   create: 'write',
   bootDisk: 'both',
   bootCpu: null,

@@ -32,6 +32,9 @@ const IN_USE: Record<FileWork['kind'], string> = {
   convert: 'its virtual hard disk was being converted',
   expand: 'its virtual hard disk was being expanded',
   create: 'a virtual hard disk was being created for it',
+  deploy: 'it was being created',
+  setup: 'it was being created',
+  store: 'it was being copied to the library',
 };
 
 /** Starts or restores it on a host, if its memory fits. */

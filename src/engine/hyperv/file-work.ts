@@ -14,6 +14,7 @@ export const fileWorkBreaks: Rule = (ctx, ids) => {
   const vm = ctx.world.vms[ids.vm!];
   const { fileWork, phase } = vm;
   if (fileWork === null) return;
+  if ('waitsSince' in fileWork) return ctx.after(0, 'vmm.copyChecked', ids, { class: 7 });
   if (fileWork.kind === 'merge') {
     if (isDue(ctx.world, vm)) return;
     const { name } = vm.checkpoints.find((it) => it.number === fileWork.number)!;

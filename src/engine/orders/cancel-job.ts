@@ -9,15 +9,20 @@ import { canTurnBack, turnBack } from '../hyperv/live-migration.ts';
 import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
 import { cancelUpdate } from '../updates/run.ts';
+import { giveUpCopy, isCopy } from '../provisioning/copy.ts';
 import { endJob } from '../vmm/job.ts';
 import { releaseHosts } from './create-cluster.ts';
 import { firstOf, refuse, type Check, type CommandRule } from './order.ts';
+
+/** A job that creates a virtual machine, or copies one to the library, can be undone until it ends. */
+const copies = (world: ReadWorld, vm: Job['vm']): boolean => vm !== null && isCopy(world.vms[vm].fileWork);
 
 /**
  * A live migration until the machine pauses, and one that waits its turn. A host that is being emptied: what moves at the
  * moment arrives, and the rest stays. A disk that is copied or expanded: it is as it was. One that is created: it is gone.
  */
 const canStop = (world: ReadWorld, { kind, vm, migration }: DeepReadonly<Job>): boolean => {
+  if (copies(world, vm)) return true;
   if (kind === 'liveMigrate') return migration === null || canTurnBack(world.migrations[migration]);
   if (kind === 'updateCluster') return true;
   if (kind === 'moveVm') return world.vms[vm!].move!.stage !== 'restoring';
@@ -57,5 +62,6 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   if (kind === 'createCluster') releaseHosts(ctx, id);
   if (kind === 'convertDisk' || kind === 'expandDisk') diskWorkFails(ctx, vm!, cause);
   if (kind === 'addDisk') diskNotAdded(ctx, vm!, 'the job was canceled', cause);
+  if (copies(world, vm)) giveUpCopy(ctx, vm!, { why: 'the job was canceled', because: cause });
   return { ok: true, value: { at: world.now } };
 };

@@ -15,6 +15,7 @@ import {
 import { addLoad, NO_LOAD, workingLoad, type Load, type Moment } from '../../domain/utilisation.ts';
 import { assignedMB, balloonedMB, freeMemoryMB } from '../hyperv/memory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { comingMB } from './coming.ts';
 import { loadOfHost } from '../load/present.ts';
 
 export const placementOf = (world: ReadWorld): PlacementSettings => world.placement ?? DEFAULT_PLACEMENT;
@@ -28,11 +29,14 @@ export const demandOf = (world: ReadWorld, vms: readonly VmId[], moment: Moment)
     .map((id) => ({ ...workingLoad(world.vms[id], moment), memoryMB: vmMemoryMB(assignedMB(world, id)) }))
     .reduce(addLoad, NO_LOAD);
 
-/** What a host carries now. Its memory is all that is assigned, with that of the parent partition. */
+/** What a host carries now. Its memory is all that is assigned, or will be to new virtual machines, and that of the parent partition. */
 export const carriedBy = (world: ReadWorld, host: HostId, moment: Moment): Load => ({
   ...loadOfHost(world, host, moment),
   memoryMB:
-    world.hosts[host].ramMB - freeMemoryMB({ world }, host, HOST_RESERVE_MB) + balloonedMB(world, host),
+    world.hosts[host].ramMB -
+    freeMemoryMB({ world }, host, HOST_RESERVE_MB) +
+    balloonedMB(world, host) +
+    comingMB(world, host),
 });
 
 const PORT_MBPS = 1_000;

@@ -11,4 +11,5 @@ export const newLibraryItem = (given: Given<LibraryItem, 'id' | 'name' | 'kind'>
   system: given.system ?? null,
   disks: given.disks ?? [],
   filesMB: given.filesMB ?? (given.disks ?? []).reduce((sum, { usedMB }) => sum + usedMB, 0),
+  options: given.options ?? null,
 });

@@ -12,6 +12,7 @@ import { OWN_DISK_TYPES } from '../../domain/virtual-disks.ts';
 import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
+import { PROVISIONING_ORDERS } from './random-provisioning.ts';
 import type { Dice } from './dice.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
@@ -250,6 +251,7 @@ export const ORDERS: Record<CommandName, Order> = {
     const share = witnessKind(model) === 'share' ? dice.pick([null, 'FS2 Witness', 'NODE1 Witness']) : null;
     return { name: 'changeQuorum', args: { cluster: anyCluster(world, dice), model, lun, share } };
   },
+  ...PROVISIONING_ORDERS,
   bringWitnessOnline: ({ world }, dice) => ({
     name: 'bringWitnessOnline',
     args: { cluster: anyCluster(world, dice) },

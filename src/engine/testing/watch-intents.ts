@@ -41,6 +41,8 @@ export const watchIntents = (world: World): Intents => {
     stopped,
     waiting,
     ordered: (name, args) => {
+      // Only the actions that create a virtual machine have this field.
+      if (args.start === false) stopped.add(`vm:${world.nextId.vm}`);
       const group = args.group === undefined ? [] : [args.group as string];
       const ids = [...concerned(args).map(({ id }) => String(id)), ...group];
       // One that runs is turned off for it; what has failed is tried again all the same.

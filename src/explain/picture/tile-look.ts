@@ -58,6 +58,9 @@ const WORK_WORDS: Partial<Record<Activity['kind'], string>> = {
   expanding: 'Expanding',
   creating: 'Adding disk',
   transferring: 'Moving',
+  deploying: 'Creating',
+  settingUp: 'Setting up',
+  storing: 'Copying',
   shuttingDown: 'Stopping',
 };
 

@@ -2,7 +2,7 @@
 import type { FormField } from '../../client/form-fields.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
 import { diskName, freePlaces } from '../../domain/disk-places.ts';
-import type { GroupId, HostId, JobId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
+import type { GroupId, HostId, JobId, LibraryItemId, LunId, ResourceId, VmId } from '../../domain/ids.ts';
 import { canPark } from '../../domain/power.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
@@ -48,6 +48,7 @@ const besideIts: Suits = (tables, beside) => {
 };
 
 const isBare = (tables: Tables, id: string): boolean => clusterOf(tables, id) === null;
+const isStopped = (tables: Tables, id: string): boolean => tables.vms.get(id as VmId)?.phase.kind === 'off';
 
 const isOfVms = (tables: Tables, group: string | undefined): boolean =>
   tables.groups.get(group as GroupId)?.kind === 'vm';
@@ -58,6 +59,9 @@ const isOfVms = (tables: Tables, group: string | undefined): boolean =>
  */
 const CONFIGURED: Partial<Record<OrderForm['operation'], (tables: Tables, id: string) => boolean>> = {
   configureGroup: isOfVms,
+  deployVm: (tables, id) => tables.library.get(id as LibraryItemId)?.kind === 'storedVm',
+  createTemplate: isStopped,
+  storeVm: isStopped,
   changePowerPlan: (tables, id) => {
     const host = tables.hosts.get(id as HostId);
     return host !== undefined && canPark(host, host.cluster && tables.clusters.get(host.cluster));

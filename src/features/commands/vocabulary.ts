@@ -6,6 +6,7 @@
 import type { OrderForm } from '../../client/order-forms.ts';
 import type { CommandName } from '../../client/order.tsx';
 import type { FaultKind } from '../../domain/faults.ts';
+import { PROVISIONING_WORDS } from './provisioning-vocabulary.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
 import { LIFECYCLE_WORDS } from './lifecycle-vocabulary.ts';
@@ -44,6 +45,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   removeDisk: ['remove', 'Remove a disk from {vm}', 'remove disk, delete disk, detach vhd'],
   convertDisk: ['lun', 'Convert a disk of {vm}', 'thin, thick, fixed vhd, inflate'],
   expandDisk: ['lun', 'Expand a disk of {vm}', 'grow disk, resize disk, extend vhd'],
+  ...PROVISIONING_WORDS,
   configureMemory: [
     'settings',
     'Change the memory of {vm}',

@@ -179,6 +179,8 @@ export const restartOf = (job: JobRow, tables: Tables): Restart => {
   if (job.state === 'running') return impossible('This job is still running.');
   if (job.state === 'completed') return impossible('This job completed successfully.');
   if (job.kind === 'updateCluster') return ofUpdate(job, tables);
+  // Their virtual machine was removed with the failure, which is not what keeps them from starting again.
+  if (among(['createVm', 'cloneVm', 'deployVm'], job.kind)) return impossible(NOT_KEPT);
   if (job.vm !== null) return ofVm(job, tables);
   if (job.group !== null) return ofGroup(job, tables);
   return job.host === null ? impossible(NOT_KEPT) : ofHost(job, tables);

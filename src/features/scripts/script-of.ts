@@ -7,6 +7,7 @@ import { LIFECYCLE_SCRIPTS } from './lifecycle.ts';
 import { MACHINE_SCRIPTS } from './machines.ts';
 import { NODE_SCRIPTS } from './nodes.ts';
 import { NO_SCRIPTS, OTHER_SCRIPTS } from './others.ts';
+import { PROVISIONING_SCRIPTS } from './provisioning.ts';
 import { PLACEMENT_SCRIPTS } from './placement.ts';
 import type { Around, NoScript, Part, Writer } from './script.ts';
 import { UPDATE_SCRIPTS } from './updates.ts';
@@ -24,6 +25,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...INFRASTRUCTURE_SCRIPTS,
   ...UPDATE_SCRIPTS,
   ...GROUP_SCRIPTS,
+  ...PROVISIONING_SCRIPTS,
   ...OTHER_SCRIPTS,
   ...PLACEMENT_SCRIPTS,
   ...STORAGE_SCRIPTS,

@@ -3,7 +3,7 @@ import { APPS, GUESTS } from '../../domain/guests.ts';
 import { integrationText } from '../../domain/integration.ts';
 import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { vmHost, vmStatus } from '../../domain/vm-status.ts';
+import { statusOfVm, vmHost } from '../../domain/vm-status.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { vmRowIn, type VmRow } from '../../store/vm-rows.ts';
@@ -74,7 +74,7 @@ function VmState({ vm, row, goTo }: VmOverviewProps & { row: VmRow }) {
   const owner = useEntity('nodes', group?.owner);
   const host = vmHost(phase);
   const moving = useEntity('migrations', migration);
-  const status = migration === null ? vmStatus(phase) : 'Under Migration';
+  const status = migration === null ? statusOfVm(vm) : 'Under Migration';
   // A migration passes through several phases; its own beginning is when "Under Migration" began.
   const since = moving?.startedAt ?? phase.since;
   return (

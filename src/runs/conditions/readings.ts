@@ -2,7 +2,7 @@
 import type { Condition } from '../../domain/condition.ts';
 import { countVotes } from '../../domain/quorum.ts';
 import { groupState } from '../../domain/records/groups.ts';
-import { isActive, isServing, vmHost, vmStatus, wasColdBooted } from '../../domain/vm-status.ts';
+import { isActive, isServing, statusOfVm, vmHost, wasColdBooted } from '../../domain/vm-status.ts';
 import { shownState } from '../../engine/cluster/component.ts';
 import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
@@ -39,7 +39,7 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     return other && host !== null && (vmHost(other.phase) === host) === together ? name : 'not true';
   };
   return {
-    state: () => vmStatus(vm.phase),
+    state: () => statusOfVm(vm),
     on: () => (host === null ? null : world.hosts[host].name),
     guest: () => ('guest' in vm.phase ? vm.phase.guest.kind : 'none'),
     ...ofService(world, tally, vm),

@@ -1,7 +1,7 @@
 /** Other words for the entries of the window's menus, by their ids. */
 export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   new: 'new cluster, create cluster, wizard',
-  change: 'edit datacenter, new vm, add vm, create virtual machine, new host, add lun',
+  change: 'edit datacenter, new host, add lun',
   'open-file': 'import, load, upload',
   kept: 'recent, rename datacenter, delete datacenter',
   open: 'examples, demo, templates, another datacenter, 2008 r2',

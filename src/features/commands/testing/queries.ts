@@ -65,7 +65,7 @@ export const QUERIES: Record<string, Record<string, string>> = {
     import: 'Open…',
     share: 'Copy link…',
     demo: 'Sample datacenters…',
-    'new vm': 'Change this datacenter…',
+    'new vm': 'New virtual machine',
     help: 'Keyboard',
     'pause simulation': 'Pause the simulation',
     'speed 20': 'Speed: 20×',

@@ -1,0 +1,22 @@
+/** The fields of the work that copies the files of a virtual machine to a host or to the library. */
+import { libraryItemId, simMs, vmId } from './ids.ts';
+import { z } from './schema.ts';
+
+const waitsSince = simMs.nullable().meta({ description: 'Since when the other end cannot be reached' });
+
+export const deploymentFields = {
+  kind: z.literal(['deploy', 'setup']).meta({ description: 'The virtual machine is being created' }),
+  from: z.union([vmId, libraryItemId]).nullable().meta({ description: 'null: a blank disk' }),
+  setupMs: z.number(),
+  isLunNew: z.boolean(),
+  highlyAvailable: z.boolean(),
+  start: z.boolean(),
+  waitsSince,
+};
+
+export const storingFields = {
+  kind: z.literal('store'),
+  as: z.enum(['template', 'storedVm']),
+  name: z.string(),
+  waitsSince,
+};

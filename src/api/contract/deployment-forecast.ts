@@ -1,0 +1,94 @@
+/** The forecast of an action that creates a virtual machine: the action as query parameters, and the answer. */
+import type { DeploymentForecast, PlannedDeployment } from '../../domain/deployment.ts';
+import { refusalSchema } from './answers.ts';
+import { arrayId, hostId, libraryItemId, lunId, vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { DEPLOYMENT_BODIES, provisioningArgs } from './provisioning.ts';
+import { z } from './schema.ts';
+
+const { shape } = DEPLOYMENT_BODIES.createVm;
+const given = <T extends z.ZodType>(field: z.ZodDefault<z.ZodNullable<T>>) =>
+  field.unwrap().unwrap().optional();
+const number = z.coerce.number<number | string>({ error: 'a number' }).optional();
+const flag = z.enum(['true', 'false']).optional();
+
+const parameters = z.strictObject({
+  action: z
+    .enum(['createVm', 'cloneVm', 'deployVm'])
+    .meta({ description: 'The operation that would be called. The other parameters are its fields' }),
+  vm: vmId.optional().meta({ description: 'Required for cloneVm' }),
+  libraryItem: libraryItemId.optional().meta({ description: 'Required for deployVm' }),
+  name: shape.name.optional(),
+  source: given(shape.source),
+  hardwareProfile: given(shape.hardwareProfile),
+  guestProfile: given(shape.guestProfile),
+  guest: given(shape.guest),
+  app: given(shape.app),
+  ramMB: number,
+  vcpus: number,
+  diskMB: number,
+  diskType: given(shape.diskType),
+  host: given(shape.host),
+  lun: given(shape.lun),
+  newLun: given(shape.newLun),
+  highlyAvailable: flag,
+  start: flag,
+});
+type Parameters = z.infer<typeof parameters>;
+
+const argsIn = ({ action, highlyAvailable, start, ...others }: Parameters) =>
+  provisioningArgs[action].strict().safeParse({
+    ...others,
+    ...(highlyAvailable && { highlyAvailable: highlyAvailable === 'true' }),
+    ...(start && { start: start === 'true' }),
+  });
+
+const query = parameters.superRefine((asked, issues) => {
+  for (const issue of argsIn(asked).error?.issues ?? []) {
+    const isExtra = issue.code === 'unrecognized_keys';
+    const message = isExtra ? `left out for ${asked.action}` : issue.message;
+    issues.addIssue({ code: 'custom', path: isExtra ? [issue.keys[0]] : issue.path, message });
+  }
+});
+
+/** Returns the action that a valid query names, with its defaults. */
+export const plannedDeployment = (asked: Parameters): PlannedDeployment =>
+  ({ action: asked.action, ...argsIn(asked).data }) as PlannedDeployment;
+
+const lunChoice = z
+  .object({
+    id: lunId.nullable().meta({ description: 'null: a LUN that would be created' }),
+    name: z.string(),
+    array: arrayId,
+    freeMB: z.number(),
+    isShared: z.boolean(),
+  })
+  .meta({ id: 'LunChoice' });
+
+const forecast = z
+  .object({
+    refusal: refusalSchema.nullable().meta({ description: 'Why the action would be refused now' }),
+    plan: z
+      .object({
+        host: hostId,
+        highlyAvailable: z.boolean(),
+        lun: lunChoice,
+        filesMB: z.number().meta({ description: 'What is copied or written, MiB' }),
+        times: z.object({ copyMs: z.number(), setupMs: z.number(), startMs: z.number() }).nullable().meta({
+          description:
+            'The job copies and sets up; startMs is the time from its end until users can reach the virtual machine, or 0. null: the job would fail, or take more than four hours',
+        }),
+      })
+      .nullable(),
+    luns: z.array(lunChoice).meta({ description: 'Up to 50 LUNs that could take the files on that host' }),
+  })
+  .meta({ id: 'DeploymentForecast' }) satisfies z.ZodType<DeploymentForecast>;
+
+export const deploymentForecast = operation({
+  method: 'GET',
+  path: '/deployment-forecast',
+  tag: 'Virtual machines',
+  summary: 'Where a new virtual machine would go, and how long it would take to create. Nothing is changed',
+  query,
+  answer: { status: 200, schema: forecast },
+});

@@ -1,0 +1,56 @@
+/** All that a virtual machine is made from, whether that comes from the library or from another virtual machine. */
+import type { VmId } from '../../domain/ids.ts';
+import { memorySettingsOf } from '../../domain/memory-settings.ts';
+import type { GuestSystem, Hardware, LibraryDisk, VmOptions } from '../../domain/records/library.ts';
+import { convertedMB, LARGEST_DISK_MB } from '../../domain/virtual-disks.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+export type Blueprint = {
+  hardware: Hardware;
+  system: GuestSystem;
+  disks: LibraryDisk[];
+  options: VmOptions | null;
+};
+
+export const filesMB = ({ disks }: Pick<Blueprint, 'disks'>): number =>
+  disks.reduce((sum, { usedMB }) => sum + usedMB, 0);
+
+/** A copy stands alone: it contains the checkpoints and the parent of a disk, and a pass-through disk becomes a file. */
+const copiesOf = ({ disks, checkpoints }: ReadWorld['vms'][string]): LibraryDisk[] =>
+  disks.map((disk, i) => {
+    const sizeMB = Math.min(disk.sizeMB, LARGEST_DISK_MB);
+    if (disk.type === 'fixed' || disk.type === 'pass-through')
+      return { type: 'fixed', sizeMB, usedMB: sizeMB };
+    const ownMB = checkpoints.reduce((sum, { files }) => sum + files[i], disk.usedMB);
+    const wholeMB = disk.type === 'dynamic' ? ownMB : convertedMB({ ...disk, usedMB: ownMB }, 'dynamic');
+    return {
+      type: 'dynamic',
+      sizeMB,
+      usedMB: Math.min(sizeMB, Math.ceil(wholeMB)),
+      growMBPerHour: disk.growMBh,
+    };
+  });
+
+export const blueprintOf = (world: ReadWorld, id: VmId): Blueprint => {
+  const vm = world.vms[id];
+  const { dynamicMemory: memory } = vm;
+  return {
+    hardware: { ramMB: vm.ramMB, vcpus: vm.vcpus, highlyAvailable: vm.group !== null },
+    system: { guest: vm.guest, app: vm.app },
+    disks: copiesOf(vm),
+    options: {
+      usedMB: vm.usedMB,
+      offlineAction: vm.offlineAction,
+      integrationServices: vm.integrationServices && { ...vm.integration },
+      changesMBPerHour: vm.changesMBh,
+      ...(vm.load && { load: { ...vm.load } }),
+      startsWithHost: vm.startsWithHost,
+      dynamicMemory: memory && {
+        ...memorySettingsOf(memory),
+        demandMB: Math.round(memory.demandMB.reduce((sum, one) => sum + one, 0) / memory.demandMB.length),
+      },
+      checkHeartbeat: vm.checkHeartbeat,
+      cpuCompatibility: vm.cpuCompatibility,
+    },
+  };
+};

@@ -1,0 +1,86 @@
+/** Random actions that create virtual machines or change the library. */
+import type { Destination } from '../../domain/deployment.ts';
+import type { ProvisioningJob } from '../../domain/provisioning.ts';
+import type { LibraryKind } from '../../domain/records/library.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
+import type { Engine } from '../engine.ts';
+import type { World } from '../kernel/world.ts';
+import type { Dice } from './dice.ts';
+
+type Order = (engine: Engine, dice: Dice) => Omit<JournalEntry, 'at'> | null;
+
+const sometimes = <T>(dice: Dice, values: readonly T[], chance = 0.25): T | null =>
+  values.length > 0 && dice.roll() < chance ? dice.pick(values) : null;
+
+/** Few enough that one is sometimes taken. */
+const anyName = (dice: Dice): string => `NEW${dice.below(20)}`;
+
+const itemsOf = ({ library }: World, ...kinds: LibraryKind[]) =>
+  Object.values(library).flatMap(({ id, kind }) => (kinds.includes(kind) ? id : []));
+
+const idsOf = <Id>(table: Record<string, { id: Id }>): Id[] => Object.values(table).map(({ id }) => id);
+
+const anywhere = ({ hosts, luns }: World, dice: Dice): Destination => ({
+  host: sometimes(dice, idsOf(hosts)),
+  lun: sometimes(dice, idsOf(luns)),
+  newLun: sometimes(dice, [anyName(dice)], 0.1),
+  highlyAvailable: sometimes(dice, [true, false]),
+  start: dice.roll() < 0.7,
+});
+
+const mostlyStopped = ({ vms }: World, dice: Dice) =>
+  sometimes(
+    dice,
+    Object.values(vms).filter(({ phase }) => phase.kind === 'off'),
+    0.9,
+  )?.id ?? dice.pick(idsOf(vms));
+
+export const PROVISIONING_ORDERS: Record<ProvisioningJob, Order> = {
+  createVm: ({ world }, dice) => {
+    const source = sometimes(dice, itemsOf(world, 'template', 'disk'), 0.85);
+    const args = {
+      name: anyName(dice),
+      source,
+      hardwareProfile: sometimes(dice, itemsOf(world, 'hardwareProfile'), 0.1),
+      guestProfile: sometimes(dice, itemsOf(world, 'guestProfile'), 0.1),
+      guest: null,
+      app: null,
+      ramMB: sometimes(dice, [512, 4_096]),
+      vcpus: null,
+      diskMB: source ? null : 10_240,
+      diskType: source ? null : dice.pick(['fixed', 'dynamic'] as const),
+    };
+    return { name: 'createVm', args: { ...args, ...anywhere(world, dice) } };
+  },
+  cloneVm: ({ world }, dice) => ({
+    name: 'cloneVm',
+    args: { vm: dice.pick(idsOf(world.vms)), name: anyName(dice), ...anywhere(world, dice) },
+  }),
+  deployVm: ({ world }, dice) => {
+    const libraryItem =
+      sometimes(dice, itemsOf(world, 'storedVm'), 1) ?? sometimes(dice, idsOf(world.library));
+    const name = sometimes(dice, [anyName(dice)]);
+    return libraryItem && { name: 'deployVm', args: { libraryItem, name, ...anywhere(world, dice) } };
+  },
+  // The other actions need a virtual machine to choose, so the first one stays.
+  storeVm: ({ world }, dice) => {
+    const vm = mostlyStopped(world, dice);
+    return vm === idsOf(world.vms)[0] ? null : { name: 'storeVm', args: { vm } };
+  },
+  createTemplate: ({ world }, dice) => ({
+    name: 'createTemplate',
+    args: { vm: mostlyStopped(world, dice), name: anyName(dice) },
+  }),
+  createHardwareProfile: (_, dice) => ({
+    name: 'createHardwareProfile',
+    args: { name: anyName(dice), ramMB: 512, vcpus: 1 + dice.below(2), highlyAvailable: dice.roll() < 0.5 },
+  }),
+  createGuestProfile: (_, dice) => ({
+    name: 'createGuestProfile',
+    args: { name: anyName(dice), guest: 'windows-2008-core', app: 'dns' },
+  }),
+  removeLibraryItem: ({ world }, dice) => {
+    const libraryItem = sometimes(dice, idsOf(world.library), 1);
+    return libraryItem && { name: 'removeLibraryItem', args: { libraryItem } };
+  },
+};

@@ -6,6 +6,7 @@ export type ViewTitle =
   | 'Hosts'
   | 'Virtual Machines'
   | 'Storage'
+  | 'Library'
   | 'Map'
   | 'Jobs'
   | 'Validation'
@@ -17,6 +18,7 @@ const GRIDS = {
   Hosts: 'Hosts',
   'Virtual Machines': 'Virtual machines',
   Storage: 'Storage',
+  Library: 'Library',
   Jobs: 'Jobs',
   Events: 'Events',
   Outages: 'Outages',

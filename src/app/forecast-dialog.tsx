@@ -10,6 +10,7 @@ export const FaultDialog = later(
 export const MigrateDialog = later(
   async () => (await import('../features/virtual-machines/migrate-dialog.tsx')).MigrateDialog,
 );
+const DeployDialog = later(async () => (await import('../features/library/deploy-dialog.tsx')).DeployDialog);
 const HOST_DIALOGS = {
   evacuateNode: later(async () => (await import('../features/hosts/evacuate-dialog.tsx')).EvacuateDialog),
   startMaintenanceMode: later(
@@ -34,6 +35,10 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
           onClose={onClose}
         />
       );
+    case 'createVm':
+    case 'cloneVm':
+    case 'deployVm':
+      return <DeployDialog action={action} subject={subject} onClose={onClose} />;
     case 'injectFault:nodePowerLoss':
       return <FaultDialog host={subject as HostId} open onClose={onClose} />;
     case 'updateCluster':

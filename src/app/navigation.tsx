@@ -85,7 +85,7 @@ export const useTree = (): readonly TreeItem[] => {
 const viewFor = (id: string, view: ViewName): ViewName => {
   if (id.startsWith('array:')) return 'storage';
   if (view === 'validation') return id.startsWith('cluster:') ? view : 'hosts';
-  return view === 'overview' || view === 'jobs' || view === 'storage' ? 'hosts' : view;
+  return view === 'overview' || view === 'jobs' || view === 'library' || view === 'storage' ? 'hosts' : view;
 };
 
 type TreeProps = {

@@ -8,6 +8,7 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'hosts', title: 'Hosts', key: '2', icon: 'host' },
   { name: 'virtual-machines', title: 'Virtual Machines', key: '3', icon: 'vm' },
   { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
+  { name: 'library', title: 'Library', key: '0', icon: 'library' },
   { name: 'map', title: 'Map', key: '5', icon: 'map' },
   { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
   { name: 'validation', title: 'Validation', key: '7', icon: 'ok' },

@@ -17,6 +17,7 @@ const MigrateDialog = later(
   async () => (await import('../features/virtual-machines/migrate-dialog.tsx')).MigrateDialog,
 );
 const StorageView = later(async () => (await import('../features/storage/storage-view.tsx')).StorageView);
+const LibraryView = later(async () => (await import('../features/library/library-view.tsx')).LibraryView);
 const MapView = later(async () => (await import('../features/map/map-view.tsx')).MapView);
 const SmallMap = later(async () => (await import('../features/map/small-map.tsx')).SmallMap);
 const JobsView = later(async () => (await import('../features/jobs/jobs-view.tsx')).JobsView);
@@ -40,6 +41,7 @@ const VIEW_PARTS = {
   hosts: HostsView,
   'virtual-machines': VirtualMachinesView,
   storage: StorageView,
+  library: LibraryView,
   jobs: JobsView,
   validation: ValidationView,
   map: MapView,
@@ -137,6 +139,8 @@ function Chosen({ name, props, doors }: ViewSwitchProps) {
       );
     case 'storage':
       return <StorageView {...props} slots={slots} onInject={onInject} onCommand={onCommand} />;
+    case 'library':
+      return <LibraryView {...props} onCommand={onCommand} />;
     case 'jobs':
       return <JobsView {...props} onCommand={onCommand} />;
     case 'validation':

@@ -6,6 +6,7 @@ const VIEW_OF: Record<string, ViewName | undefined> = {
   cluster: 'hosts',
   lun: 'storage',
   array: 'storage',
+  libraryItem: 'library',
   job: 'jobs',
 };
 

@@ -4,6 +4,7 @@ export type ViewName =
   | 'hosts'
   | 'virtual-machines'
   | 'storage'
+  | 'library'
   | 'map'
   | 'jobs'
   | 'validation'

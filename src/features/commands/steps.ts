@@ -6,6 +6,9 @@ const WITH_FORECAST = [
   'migrate',
   'quickMigrate',
   'liveMigrate',
+  'createVm',
+  'cloneVm',
+  'deployVm',
   'evacuateNode',
   'startMaintenanceMode',
   'pauseNode',
@@ -24,6 +27,8 @@ export const stepFor = (prefilled: Prefilled, related: ReadonlyMap<string, strin
   const { form } = prefilled;
   const action = WITH_FORECAST.find((id) => id === form.id);
   if (!action) return { ...prefilled, kind: 'form' };
+  if (action === 'createVm')
+    return { kind: 'forecast', request: { action, subject: related.get('libraryItem') ?? '' } };
   const subject = String({ ...initialValues(form, related), ...prefilled.values }[keyOf(form.fields[0])]);
   if (subject === '') return { ...prefilled, kind: 'subject' };
   return { kind: 'forecast', request: { action, subject, to: prefilled.values['body.to']?.toString() } };

@@ -103,7 +103,7 @@ export const selectionActions = (
     return { ...action, disabled: readOnly ?? action.disabled, run: () => carryOut(name, ids, context) };
   };
   const several = ids.size > 1 ? 'Select only one virtual machine.' : undefined;
-  const { checkpoints, settings, failOver } = vmForms(vm, tables, onCommand, readOnly ?? several);
+  const { checkpoints, settings, failOver, copies } = vmForms(vm, tables, onCommand, readOnly ?? several);
   const [pause, resume, quick, live] = (['pauseVm', 'resumeVm', 'quickMigrate', 'liveMigrate'] as const).map(
     entry,
   );
@@ -150,7 +150,7 @@ export const selectionActions = (
       disabled: several,
       items: [...settings, properties],
     },
-    { id: 'more', label: 'More actions', icon: 'vm', items: more },
+    { id: 'more', label: 'More actions', icon: 'vm', items: [...more, ...copies] },
     {
       id: 'inject',
       label: 'Inject a fault…',

@@ -160,7 +160,7 @@ describe('actions', () => {
     const { store } = opened();
     act(() => applyStatus(store, { kind: 'read-only', reason: 'Another window has it.' }));
     click('VM01');
-    expect(disabled()).toHaveLength(8);
+    expect(disabled()).toHaveLength(9);
     expect(entry('Shut down').getAttribute('title')).toBe('Another window has it.');
     expect(entry('Show on the Map').getAttribute('aria-disabled')).toBe('false');
   });

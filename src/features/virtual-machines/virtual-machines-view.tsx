@@ -5,7 +5,7 @@ import type { CommandName } from '../../client/order.tsx';
 import type { VmId } from '../../domain/ids.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
-import { useDerived } from '../../store/rows.ts';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { useScopeOf, type Scope } from '../../store/use-scope.ts';
 import { largestVmMB, type VmRow } from '../../store/vm-rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
@@ -17,6 +17,7 @@ import { SearchBox } from '../../ui/search-box.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import { newVmAction } from './new-vm-action.ts';
 import type { VmDialogOf } from './selection-actions.ts';
 import { useSelection } from './use-selection.ts';
 import { useVmActions, VmActionsMissing } from './use-vm-actions.ts';
@@ -56,6 +57,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
     onCommand,
   });
   const room = useDatacenter(({ tables }) => Math.min(tables.vms.size, 16));
+  const create = newVmAction(onCommand, useReadOnly());
 
   return (
     <>
@@ -87,7 +89,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             selectFirst
             draggable
             onActivate={({ id }) => setDialog({ vms: [id], properties: true })}
-            emptyText={<NoMachines where={where} goTo={goTo} />}
+            emptyText={<NoMachines where={where} goTo={goTo} onCreate={() => onCommand('createVm', null)} />}
           />
         }
         details={
@@ -104,6 +106,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
         }
         longDetails={tab?.startsWith('why')}
         sections={[
+          { title: 'Virtual Machines', actions: [create] },
           {
             title: useSelectionTitle(selection),
             actions,
@@ -159,16 +162,20 @@ const countText = (shown: number, all: number, where: string): string => {
   return where === '' ? count : `${where}: ${count}`;
 };
 
-function NoMachines({ where, goTo }: { where: string } & Pick<ViewProps, 'goTo'>) {
+function NoMachines({
+  where,
+  goTo,
+  onCreate,
+}: { where: string; onCreate: () => void } & Pick<ViewProps, 'goTo'>) {
   const isThere = useDatacenter((state) => state.datacenter !== null);
   if (!isThere) return <EmptyState title="Waiting for the datacenter…" />;
   return where === '' ? (
     <EmptyState
       icon="vm"
       title="No virtual machines"
-      action={{ label: 'Show the hosts', run: () => goTo('hosts') }}
+      action={{ label: 'New virtual machine…', run: onCreate }}
     >
-      The file of this datacenter describes none.
+      Create one from a template of the library.
     </EmptyState>
   ) : (
     <EmptyState

@@ -25,6 +25,7 @@ export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string 
   );
   const noPlug = textOf(plugging(vm, tables));
   const noDisk = textOf(diskObstacle(vm));
+  const notStopped = vm.phase.kind === 'off' ? undefined : `Shut down ${vm.name} first.`;
   const noGuestCluster = vm.guestCluster ? undefined : `${vm.name} is not a node of a guest cluster.`;
   const create = form('createCheckpoint', 'New checkpoint…', 'camera');
   const checkpoints: Action = {
@@ -41,6 +42,11 @@ export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string 
   return {
     checkpoints: vm.checkpoints.some(({ deleted }) => !deleted) ? checkpoints : create,
     failOver: form('failOverApplication', 'Fail over application…', 'cluster', noGuestCluster),
+    copies: [
+      { ...form('cloneVm', 'Clone…', 'vm'), separatorBefore: true },
+      form('createTemplate', 'New template…', 'library', notStopped),
+      form('storeVm', 'Store in library…', 'library', notStopped),
+    ],
     settings: [
       form('configureMemory', 'Change memory…', 'vm'),
       form('configureGroup', 'Failover and failback settings…', 'cluster', noGroup),

@@ -25,6 +25,7 @@ export const OBJECT_KINDS = {
   job: { label: 'Job', icon: 'jobs', words: 'job task' },
   group: { label: 'Service or application', icon: 'folder', words: 'group role' },
   resource: { label: 'Cluster resource', icon: 'settings', words: 'resource' },
+  libraryItem: { label: 'Library item', icon: 'library', words: 'library template profile iso' },
 } as const satisfies Record<string, { label: string; icon: IconName; words: string }>;
 
 export type ObjectKind = keyof typeof OBJECT_KINDS;

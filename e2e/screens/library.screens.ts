@@ -1,0 +1,37 @@
+import { tour } from './tour.ts';
+
+tour('library: items, the wizard and a clone', async ({ page, lab, look }) => {
+  const dialog = page.getByRole('dialog');
+  const press = (name: string | RegExp) => dialog.getByRole('button', { name, exact: true }).click();
+  await lab.pause();
+  await lab.show('Library');
+  await lab.details.getByRole('heading', { name: 'Content' }).waitFor();
+  await look('library');
+  await lab.openTab('Supported Guests');
+  await look('library-guests');
+  await lab.act('New virtual machine…');
+  await dialog.getByRole('textbox', { name: 'Name' }).waitFor();
+  await look('new-vm-source');
+  await press('Next');
+  await dialog.getByRole('textbox', { name: 'Memory' }).fill('60000');
+  await dialog.getByRole('alert').waitFor();
+  await look('new-vm-hardware-refused');
+  await dialog.getByRole('textbox', { name: 'Memory' }).fill('2048');
+  await press('Next');
+  await dialog.getByRole('radio', { name: /^HVNODE/, checked: true }).waitFor();
+  await look('new-vm-host');
+  await press('Next');
+  await dialog.getByText('will be available').waitFor();
+  await look('new-vm-summary');
+  await press('Create VM-NEW01');
+  await lab.advance(30_000);
+  await lab.show('Virtual Machines');
+  await page.getByRole('searchbox').fill('NEW');
+  await lab.select('Virtual Machines', 'VM-NEW01');
+  await look('new-vm-copying');
+  await page.getByRole('searchbox').fill('');
+  await lab.select('Virtual Machines', 'VM-DC01');
+  await lab.actIn('More actions', /^Clone/);
+  await dialog.getByText('will be created').waitFor();
+  await look('clone');
+});

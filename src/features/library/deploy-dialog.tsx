@@ -1,0 +1,26 @@
+/** The dialog of an action that ends with a new virtual machine. */
+import type { LibraryItemId, VmId } from '../../domain/ids.ts';
+import type { DeployJob } from '../../domain/provisioning.ts';
+import { useNotify } from '../../ui/notices.tsx';
+import { CopyDialog } from './wizard/copy-dialog.tsx';
+import { NewVmWizard } from './wizard/new-vm-wizard.tsx';
+
+type DeployDialogProps = {
+  action: DeployJob;
+  /** The id of the virtual machine or library item that it was opened on; empty for none. */
+  subject: string;
+  onClose: () => void;
+};
+
+export function DeployDialog({ action, subject, onClose }: DeployDialogProps) {
+  const notify = useNotify();
+  const onDone = (name: string) => {
+    notify({ kind: 'info', title: `Creating ${name}`, text: 'Virtual Machines and Jobs show its progress.' });
+    onClose();
+  };
+  const item = subject as LibraryItemId;
+  if (action === 'createVm')
+    return <NewVmWizard item={subject === '' ? null : item} onDone={onDone} onClose={onClose} />;
+  const original = action === 'cloneVm' ? { vm: subject as VmId } : { libraryItem: item };
+  return <CopyDialog original={original} onDone={onDone} onClose={onClose} />;
+}

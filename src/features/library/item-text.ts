@@ -1,0 +1,17 @@
+/** Library items in a few words. */
+import { APPS, GUESTS } from '../../domain/guests.ts';
+import type { Hardware, LibraryDisk, LibraryItem } from '../../domain/records/library.ts';
+import { DISK_TYPES } from '../../domain/virtual-disks.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
+
+export const hardwareText = ({ ramMB, vcpus, highlyAvailable }: Hardware): string =>
+  `${formatMB(ramMB)}, ${formatQuantity(vcpus, 'processor')}${highlyAvailable ? ', highly available' : ''}`;
+
+export const diskText = ({ type, sizeMB, usedMB }: LibraryDisk): string =>
+  `${DISK_TYPES[type]}, ${formatMB(sizeMB)}${type === 'dynamic' ? `, of which ${formatMB(usedMB)} is used` : ''}`;
+
+/** What a virtual machine gets from a template or a disk. */
+export const contentText = ({ system, filesMB }: LibraryItem): string => {
+  const { guest, app } = system!;
+  return `${GUESTS[guest].label}${app === 'none' ? '' : `, ${APPS[app].label}`}; ${formatMB(filesMB)} to copy.`;
+};

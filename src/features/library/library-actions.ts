@@ -1,0 +1,48 @@
+/** The actions of the Library view. Each opens the dialog of its command. */
+import type { CommandName } from '../../client/order.tsx';
+import type { LibraryItem } from '../../domain/records/library.ts';
+import type { Action } from '../../ui/action.ts';
+
+export type Doors = {
+  onCommand: (name: CommandName, on: string | null) => void;
+  readOnly: string | undefined;
+};
+
+const entry = (
+  { onCommand, readOnly }: Doors,
+  on: string | null,
+  id: CommandName,
+  label: string,
+): Action => ({
+  id,
+  label,
+  icon: 'add',
+  disabled: readOnly,
+  run: () => onCommand(id, on),
+});
+
+const USES: Partial<Record<LibraryItem['kind'], [CommandName, string]>> = {
+  template: ['createVm', 'New virtual machine from it…'],
+  disk: ['createVm', 'New virtual machine from it…'],
+  hardwareProfile: ['createVm', 'New virtual machine with it…'],
+  guestProfile: ['createVm', 'New virtual machine with it…'],
+  storedVm: ['deployVm', 'Deploy…'],
+};
+
+/** The first is what a double click does; an ISO image has nothing of that kind. */
+export const itemActions = (item: LibraryItem | undefined, doors: Doors): Action[] => {
+  if (!item) return [];
+  const use = USES[item.kind];
+  return [
+    ...(use ? [{ ...entry(doors, item.id, ...use), icon: 'vm' as const }] : []),
+    { ...entry(doors, item.id, 'removeLibraryItem', 'Remove…'), icon: 'remove' },
+  ];
+};
+
+export const libraryActions = (doors: Doors): Action[] => [
+  entry(doors, null, 'createVm', 'New virtual machine…'),
+  entry(doors, null, 'createTemplate', 'New template…'),
+  entry(doors, null, 'createHardwareProfile', 'New hardware profile…'),
+  entry(doors, null, 'createGuestProfile', 'New guest OS profile…'),
+  { ...entry(doors, null, 'storeVm', 'Store a virtual machine…'), icon: 'library' },
+];

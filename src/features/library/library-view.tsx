@@ -1,0 +1,81 @@
+/** The Library view: templates, profiles, disks, ISO images and stored virtual machines. */
+import { useState } from 'react';
+import type { LibraryItem } from '../../domain/records/library.ts';
+import { useAll } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { runAction } from '../../ui/action.ts';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
+import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
+import { SearchBox } from '../../ui/search-box.tsx';
+import { useOneSelected } from '../../ui/use-one-selected.ts';
+import { ViewLayout } from '../../ui/view-layout.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { ItemDetails } from './item-details.tsx';
+import { itemActions, libraryActions, type Doors } from './library-actions.ts';
+import { LIBRARY_COLUMNS } from './library-columns.ts';
+
+const rowId = ({ id }: LibraryItem): string => id;
+
+export function LibraryView(props: ViewProps & Pick<Doors, 'onCommand'>) {
+  const { selected, onSelect, query, onQuery, goTo, onCommand } = props;
+  const doors = { onCommand, readOnly: useReadOnly() };
+  const items = useAll('library');
+  const itemOf = (id: string | null) => items.find((it) => it.id === id);
+  const item = itemOf(selected);
+  const memory = useGridMemory('library', LIBRARY_COLUMNS);
+  const selection = useOneSelected(selected, onSelect);
+  const [count, setCount] = useState<number>();
+  const notFound = selected !== null && (
+    <NotInDatacenter noun="library item" onShowAll={() => goTo('library')} />
+  );
+  return (
+    <ViewLayout
+      title="Library"
+      count={count}
+      rows={Math.min(14, Math.max(8, items.length))}
+      tools={
+        <>
+          <SearchBox value={query} onChange={onQuery} />
+          <GroupButton memory={memory} />
+          <ColumnsButton memory={memory} />
+        </>
+      }
+      main={
+        <PersistentGrid
+          label="Library"
+          memory={memory}
+          rows={items}
+          getRowId={rowId}
+          {...selection}
+          filterText={query}
+          actionsOf={([id]) => itemActions(itemOf(id), doors)}
+          selectFirst
+          noun="library item"
+          onClearFilter={() => onQuery('')}
+          onCountChange={setCount}
+          onActivate={(row) => row.kind !== 'iso' && runAction(itemActions(row, doors)[0])}
+          emptyText={
+            <EmptyState
+              icon="library"
+              title="The library is empty"
+              action={{ label: 'New template…', run: () => onCommand('createTemplate', null) }}
+            >
+              A template is made from a stopped virtual machine.
+            </EmptyState>
+          }
+        />
+      }
+      details={item ? <ItemDetails {...props} item={item} /> : notFound || null}
+      sections={[
+        { title: 'Library', actions: libraryActions(doors) },
+        {
+          title: item?.name ?? 'Library item',
+          actions: itemActions(item, doors),
+          emptyText: 'Select an item to see the available actions.',
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,90 @@
+/** The dialog that clones a virtual machine, or deploys one that is stored in the library. */
+import { useState } from 'react';
+import { ViewScript } from '../../../client/view-script.tsx';
+import type { LibraryItemId, VmId } from '../../../domain/ids.ts';
+import type { PlannedVm } from '../../../domain/placement.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
+import { useNameOf, useStore } from '../../../store/hooks.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { ConfirmButton } from '../../../ui/confirm-button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { ForecastPart, HostPart, StoragePart } from './destination.tsx';
+import { freeName } from './draft.ts';
+import { CheckField, Problem, problemAt, TextField } from './fields.tsx';
+import { Page } from './page.tsx';
+import { useDeployment, type Wanted } from './use-deployment.ts';
+import './wizard.css';
+
+export type Original = { vm: VmId } | { libraryItem: LibraryItemId };
+
+/** The name that is proposed, and what the hosts are rated for. null: the original does not exist. */
+const startOf = (tables: Tables, original: Original): { name: string; planned: PlannedVm } | null => {
+  if ('vm' in original) {
+    const vm = tables.vms.get(original.vm);
+    if (!vm) return null;
+    const { ramMB, vcpus, group, disks } = vm;
+    const diskMB = Math.ceil(disks.reduce((sum, { usedMB }) => sum + usedMB, ramMB));
+    const name = freeName(tables, (n) => `${vm.name.slice(0, 54)}-COPY${n === 1 ? '' : n}`);
+    return { name, planned: { ramMB, vcpus, diskMB, highlyAvailable: group !== null } };
+  }
+  const item = tables.library.get(original.libraryItem);
+  if (!item?.hardware) return null;
+  const highlyAvailable = item.hardware.highlyAvailable && tables.clusters.size > 0;
+  const diskMB = Math.ceil(item.filesMB) + item.hardware.ramMB;
+  return { name: item.name, planned: { ...item.hardware, diskMB, highlyAvailable } };
+};
+
+const CLONE_TEXT = 'Its disks and settings are copied as they are now. The original stays available.';
+const DEPLOY_TEXT = 'Its files move from the library to a host.';
+
+type CopyDialogProps = { original: Original; onDone: (name: string) => void; onClose: () => void };
+
+export function CopyDialog({ original, onDone, onClose }: CopyDialogProps) {
+  const store = useStore();
+  const nameOf = useNameOf();
+  const [first] = useState(() => startOf(store.getState().tables, original));
+  const [name, setName] = useState(first?.name ?? '');
+  const [highlyAvailable, setHighlyAvailable] = useState(first?.planned.highlyAvailable ?? false);
+  const isClone = 'vm' in original;
+  const wanted: Wanted = isClone
+    ? { name: 'cloneVm', args: { ...original, name, highlyAvailable } }
+    : { name: 'deployVm', args: { ...original, name, highlyAvailable } };
+  const deployment = useDeployment(wanted, first && { ...first.planned, highlyAvailable }, () =>
+    onDone(name),
+  );
+  const { problem, blocked, send, host, order } = deployment;
+  const obstacle = blocked ?? (problem?.field ? 'Correct the problem above first.' : undefined);
+  const title = isClone ? `Clone ${nameOf(original.vm)}` : `Deploy ${nameOf(original.libraryItem)}`;
+  const isAtField = problemAt(problem, 'name', 'host', 'lun', 'newLun') !== undefined;
+  return (
+    <Dialog
+      title={title}
+      description={isClone ? CLONE_TEXT : DEPLOY_TEXT}
+      open
+      wide
+      onClose={onClose}
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <ConfirmButton disabled={obstacle} onClick={send}>
+            {host === null ? title : `${title} to ${nameOf(host)}`}
+          </ConfirmButton>
+        </>
+      }
+    >
+      <Page title={title} onEnter={() => obstacle === undefined && send()}>
+        {!isAtField && <Problem text={problem?.text} />}
+        <TextField label="Name" problem={problemAt(problem, 'name')} value={name} onChange={setName} />
+        <StoragePart deployment={deployment} />
+        <CheckField
+          label="Make this virtual machine highly available"
+          checked={highlyAvailable}
+          onChange={setHighlyAvailable}
+        />
+        <ForecastPart deployment={deployment} name={name} />
+        {first && <HostPart deployment={deployment} />}
+        <ViewScript orders={() => [order]} />
+      </Page>
+    </Dialog>
+  );
+}

@@ -1,0 +1,106 @@
+/** What the user has entered in the New Virtual Machine wizard, and the action that it stands for. */
+import { GUESTS, type AppKey, type GuestKey } from '../../../domain/guests.ts';
+import type { LibraryItemId } from '../../../domain/ids.ts';
+import { USUAL_DISK_MB } from '../../../domain/library.ts';
+import { MEMORY_LIMITS } from '../../../domain/memory-settings.ts';
+import { nameKey } from '../../../domain/names.ts';
+import type { PlannedVm } from '../../../domain/placement.ts';
+import type { LibraryItem } from '../../../domain/records/library.ts';
+import type { OwnDiskType } from '../../../domain/virtual-disks.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
+import type { Wanted } from './use-deployment.ts';
+
+export type Draft = {
+  name: string;
+  source: LibraryItemId | null;
+  hardwareProfile: LibraryItemId | null;
+  guestProfile: LibraryItemId | null;
+  guest: GuestKey;
+  app: AppKey;
+  /** Amounts are kept as they were typed. */
+  ramMB: string;
+  vcpus: number;
+  diskMB: string;
+  diskType: OwnDiskType;
+  highlyAvailable: boolean;
+};
+
+/** The first of `nameOf(1)`, `nameOf(2)` and so on that no virtual machine has. */
+export const freeName = ({ vms }: Tables, nameOf: (n: number) => string): string => {
+  const taken = new Set([...vms.values()].map(({ name }) => nameKey(name)));
+  let n = 1;
+  while (taken.has(nameKey(nameOf(n)))) n += 1;
+  return nameOf(n);
+};
+
+/** Keeps the draft possible for its guest. */
+export const withGuest = (draft: Draft, guest: GuestKey): Draft => ({
+  ...draft,
+  guest,
+  vcpus: Math.min(draft.vcpus, GUESTS[guest].maxVcpus),
+});
+
+/** Fills in the settings that a template, a disk or a profile has. Without a cluster, nothing is highly available. */
+export const withItem = (
+  draft: Draft,
+  { id, kind, hardware, system }: LibraryItem,
+  tables: Tables,
+): Draft => {
+  const isProfile = kind === 'hardwareProfile' || kind === 'guestProfile';
+  const filled = {
+    ...draft,
+    ...(isProfile ? { [kind]: id } : { source: id, guestProfile: null }),
+    ...(hardware && {
+      hardwareProfile: isProfile ? id : null,
+      ramMB: String(hardware.ramMB),
+      vcpus: hardware.vcpus,
+      highlyAvailable: hardware.highlyAvailable && tables.clusters.size > 0,
+    }),
+    ...system,
+  };
+  return withGuest(filled, filled.guest);
+};
+
+/** Begins with the first template that goes with the item that the wizard was opened on. */
+export const firstDraft = (tables: Tables, item: LibraryItem | undefined): Draft => {
+  const blank: Draft = {
+    name: freeName(tables, (n) => `VM-NEW${String(n).padStart(2, '0')}`),
+    source: null,
+    hardwareProfile: null,
+    guestProfile: null,
+    guest: 'windows-2008-full',
+    app: 'none',
+    ramMB: '1024',
+    vcpus: 1,
+    diskMB: String(USUAL_DISK_MB),
+    diskType: 'fixed',
+    highlyAvailable: tables.clusters.size > 0,
+  };
+  const wanted = item?.system?.guest;
+  const template = [...tables.library.values()].find(
+    ({ kind, system }) => kind === 'template' && (wanted === undefined || system!.guest === wanted),
+  );
+  const usable = item?.kind === 'iso' || item?.kind === 'storedVm' ? undefined : item;
+  return [template, usable].reduce((draft, it) => (it ? withItem(draft, it, tables) : draft), blank);
+};
+
+/** Thousands may be grouped. Other text becomes 0, which the API answers with the range of the field. */
+const amountOf = (text: string): number => Number(text.replaceAll(/[, ]/g, '')) || 0;
+
+export const wantedBy = ({ ramMB, diskMB, diskType, ...draft }: Draft): Wanted => ({
+  name: 'createVm',
+  args: {
+    ...draft,
+    ramMB: amountOf(ramMB),
+    ...(draft.source === null ? { diskMB: amountOf(diskMB), diskType } : { diskMB: null, diskType: null }),
+  },
+});
+
+export const plannedBy = (draft: Draft, source: LibraryItem | undefined): PlannedVm | null => {
+  const [ramMB, filesMB] = [amountOf(draft.ramMB), Math.ceil(source?.filesMB ?? amountOf(draft.diskMB))];
+  const [least, most] = MEMORY_LIMITS.ramMB;
+  const isValid = Number.isInteger(ramMB) && ramMB >= least && ramMB <= most;
+  return isValid
+    ? { ramMB, vcpus: draft.vcpus, diskMB: filesMB + ramMB, highlyAvailable: draft.highlyAvailable }
+    : null;
+};

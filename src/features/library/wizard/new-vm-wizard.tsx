@@ -1,0 +1,112 @@
+/** The New Virtual Machine wizard. Every page can be reached from its list, and each begins with usable values. */
+import { useState } from 'react';
+import { ViewScript } from '../../../client/view-script.tsx';
+import { GUESTS } from '../../../domain/guests.ts';
+import type { LibraryItemId } from '../../../domain/ids.ts';
+import { useEntity, useNameOf, useStore } from '../../../store/hooks.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { ConfirmButton } from '../../../ui/confirm-button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { PropertyList } from '../../../ui/property-list.tsx';
+import { hardwareText } from '../item-text.ts';
+import { ForecastPart, HostPart, StoragePart } from './destination.tsx';
+import { firstDraft, plannedBy, wantedBy, type Draft } from './draft.ts';
+import { Problem } from './fields.tsx';
+import { Page } from './page.tsx';
+import { HardwarePage, SourcePage } from './pages.tsx';
+import { useDeployment, type Deployment } from './use-deployment.ts';
+import './wizard.css';
+
+/** Each page with the fields whose problems it shows. */
+const PAGES = [
+  { title: 'Source', fields: ['name', 'source', 'guestProfile'] },
+  { title: 'Hardware', fields: ['hardwareProfile', 'ramMB', 'vcpus', 'diskMB'] },
+  { title: 'Host', fields: ['host'] },
+  { title: 'Summary', fields: ['lun', 'newLun'] },
+];
+const LAST = PAGES.length - 1;
+
+type WizardProps = {
+  /** The library item that it was opened on. */
+  item: LibraryItemId | null;
+  onDone: (name: string) => void;
+  onClose: () => void;
+};
+
+export function NewVmWizard({ item, onDone, onClose }: WizardProps) {
+  const { tables } = useStore().getState();
+  const [first] = useState(() => firstDraft(tables, item === null ? undefined : tables.library.get(item)));
+  const [draft, onChange] = useState(first);
+  const [page, setPage] = useState(0);
+  const planned = plannedBy(draft, useEntity('library', draft.source));
+  const deployment = useDeployment(wantedBy(draft), planned, () => onDone(draft.name));
+  const { problem, blocked, send } = deployment;
+  const wrongPage = PAGES.findIndex(({ fields }) => fields.includes(problem?.field ?? ''));
+  const obstacle =
+    blocked ?? (wrongPage < 0 ? undefined : `Correct the ${PAGES[wrongPage].title} page first.`);
+  const goOn = () => (page < LAST ? setPage(page + 1) : obstacle === undefined && send());
+  const props = { draft, onChange, problem };
+  return (
+    <Dialog
+      title="New virtual machine"
+      open
+      wide
+      hasDraft={draft !== first}
+      onClose={onClose}
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          {page > 0 && <Button onClick={() => setPage(page - 1)}>Previous</Button>}
+          <ConfirmButton disabled={page === LAST ? obstacle : undefined} onClick={goOn}>
+            {page === LAST ? `Create ${draft.name}` : 'Next'}
+          </ConfirmButton>
+        </>
+      }
+    >
+      <div className="wizard">
+        <ol className="wizard-pages" aria-label="Pages">
+          {PAGES.map(({ title }, i) => (
+            <li key={title}>
+              <button
+                type="button"
+                className={i === page ? 'ui-selected' : undefined}
+                aria-current={i === page ? 'step' : undefined}
+                onClick={() => setPage(i)}
+              >
+                {title}
+              </button>
+            </li>
+          ))}
+        </ol>
+        <Page title={PAGES[page].title} onEnter={goOn}>
+          {page === 0 && <SourcePage {...props} />}
+          {page === 1 && <HardwarePage {...props} />}
+          {page === 2 && (planned ? <HostPart deployment={deployment} /> : <Problem text={problem?.text} />)}
+          {page === LAST && wrongPage !== LAST && <Problem text={problem?.text} />}
+          {page === LAST && <Summary draft={draft} deployment={deployment} />}
+        </Page>
+      </div>
+    </Dialog>
+  );
+}
+
+function Summary({ draft, deployment }: { draft: Draft; deployment: Deployment }) {
+  const nameOf = useNameOf();
+  const { host, order } = deployment;
+  const ramMB = order.name === 'createVm' ? order.args.ramMB! : 0;
+  return (
+    <>
+      <PropertyList
+        properties={[
+          { name: 'Source', value: draft.source === null ? 'Blank virtual hard disk' : nameOf(draft.source) },
+          { name: 'Operating system', value: GUESTS[draft.guest].label },
+          { name: 'Hardware', value: hardwareText({ ...draft, ramMB }) },
+          { name: 'Host', value: host === null ? 'None' : nameOf(host) },
+        ]}
+      />
+      <StoragePart deployment={deployment} />
+      <ForecastPart deployment={deployment} name={draft.name} />
+      <ViewScript orders={() => [order]} />
+    </>
+  );
+}

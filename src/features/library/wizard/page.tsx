@@ -1,0 +1,28 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+
+type PageProps = { title: string; onEnter: () => void; children: ReactNode };
+
+/** The fields of a dialog. The first has the focus at first, with its text selected, and Enter does what the main button does. */
+export function Page({ title, onEnter, children }: PageProps) {
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    const first = form.current?.querySelector('input');
+    first?.focus();
+    first?.select();
+  }, []);
+  return (
+    <form
+      ref={form}
+      className="wizard-page"
+      aria-label={title}
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        onEnter();
+      }}
+    >
+      {children}
+      <input type="submit" hidden />
+    </form>
+  );
+}

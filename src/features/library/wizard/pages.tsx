@@ -1,0 +1,157 @@
+/** The pages of the New Virtual Machine wizard on which the virtual machine is described. */
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../../../domain/guests.ts';
+import type { LibraryItemId } from '../../../domain/ids.ts';
+import { LIBRARY_KINDS } from '../../../domain/library.ts';
+import type { LibraryItem } from '../../../domain/records/library.ts';
+import { DISK_TYPES, OWN_DISK_TYPES } from '../../../domain/virtual-disks.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { useAll, useStore } from '../../../store/hooks.tsx';
+import { contentText } from '../item-text.ts';
+import { withGuest, withItem, type Draft } from './draft.ts';
+import { CheckField, problemAt, SelectField, TextField } from './fields.tsx';
+import type { FieldProblem } from './use-deployment.ts';
+
+type PageProps = { draft: Draft; onChange: (draft: Draft) => void; problem: FieldProblem | null };
+
+const labelsOf = <K extends string>(table: Record<K, { label: string }>) =>
+  (Object.keys(table) as K[]).map((key) => [key, table[key].label] as const);
+
+type ItemFieldProps = PageProps & {
+  field: 'source' | 'hardwareProfile' | 'guestProfile';
+  label: string;
+  none: string;
+  fits: (item: LibraryItem) => boolean;
+};
+
+/** Choosing an item fills in its settings. */
+function ItemField({ field, label, none, fits, draft, onChange, problem }: ItemFieldProps) {
+  const store = useStore();
+  const items = useAll('library').filter(fits);
+  const chosen = items.find(({ id }) => id === draft[field]);
+  const textOf = ({ name, kind }: LibraryItem) =>
+    field === 'source' ? `${LIBRARY_KINDS[kind]}: ${name}` : name;
+  const removed =
+    draft[field] !== null && !chosen ? [[draft[field], 'Removed from the library'] as const] : [];
+  const choose = (id: LibraryItemId | null) => {
+    const item = items.find((it) => it.id === id);
+    onChange(item ? withItem(draft, item, store.getState().tables) : { ...draft, [field]: null });
+  };
+  return (
+    <SelectField
+      label={label}
+      hint={
+        field === 'source'
+          ? chosen
+            ? contentText(chosen)
+            : 'The job installs the operating system.'
+          : undefined
+      }
+      problem={problemAt(problem, field)}
+      value={draft[field]}
+      options={[...items.map((it) => [it.id, textOf(it)] as const), ...removed, [null, none]]}
+      onChange={choose}
+    />
+  );
+}
+
+export function SourcePage(props: PageProps) {
+  const { draft, onChange, problem } = props;
+  const isBlank = draft.source === null;
+  return (
+    <>
+      <TextField
+        label="Name"
+        problem={problemAt(problem, 'name')}
+        value={draft.name}
+        onChange={(name) => onChange({ ...draft, name })}
+      />
+      <ItemField
+        {...props}
+        field="source"
+        label="Source"
+        none="Blank virtual hard disk"
+        fits={({ kind }) => kind === 'template' || kind === 'disk'}
+      />
+      <ItemField
+        {...props}
+        field="guestProfile"
+        label="Guest OS profile"
+        none="None"
+        fits={({ kind, system }) => kind === 'guestProfile' && (isBlank || system!.guest === draft.guest)}
+      />
+      {isBlank && (
+        <SelectField
+          label="Operating system"
+          value={draft.guest}
+          options={labelsOf<GuestKey>(GUESTS)}
+          onChange={(guest) => onChange(withGuest({ ...draft, guestProfile: null }, guest))}
+        />
+      )}
+      <SelectField
+        label="Application"
+        value={draft.app}
+        options={labelsOf<AppKey>(APPS)}
+        onChange={(app) => onChange({ ...draft, app, guestProfile: null })}
+      />
+    </>
+  );
+}
+
+function BlankDisk({ draft, onChange, problem }: PageProps) {
+  return (
+    <>
+      <TextField
+        label="Disk size (MB)"
+        isNumber
+        problem={problemAt(problem, 'diskMB')}
+        value={draft.diskMB}
+        onChange={(diskMB) => onChange({ ...draft, diskMB })}
+      />
+      <SelectField
+        label="Disk type"
+        hint="A fixed disk is written in full now. A dynamic disk grows as data is written."
+        value={draft.diskType}
+        options={OWN_DISK_TYPES.map((type) => [type, DISK_TYPES[type]] as const)}
+        onChange={(diskType) => onChange({ ...draft, diskType })}
+      />
+    </>
+  );
+}
+
+export function HardwarePage(props: PageProps) {
+  const { draft, onChange, problem } = props;
+  const { label, maxVcpus } = GUESTS[draft.guest];
+  const change = (some: Partial<Draft>) => onChange({ ...draft, ...some, hardwareProfile: null });
+  return (
+    <>
+      <ItemField
+        {...props}
+        field="hardwareProfile"
+        label="Hardware profile"
+        none="None"
+        fits={({ kind }) => kind === 'hardwareProfile'}
+      />
+      <TextField
+        label="Memory (MB)"
+        isNumber
+        problem={problemAt(problem, 'ramMB')}
+        value={draft.ramMB}
+        onChange={(ramMB) => change({ ramMB })}
+      />
+      <SelectField
+        label="Processors"
+        hint={`${label} supports at most ${formatQuantity(maxVcpus, 'virtual processor')}.`}
+        problem={problemAt(problem, 'vcpus')}
+        value={draft.vcpus}
+        options={Array.from({ length: maxVcpus }, (_, i) => [i + 1, String(i + 1)] as const)}
+        onChange={(vcpus) => change({ vcpus })}
+      />
+      {draft.source === null && <BlankDisk {...props} />}
+      <CheckField
+        label="Make this virtual machine highly available"
+        checked={draft.highlyAvailable}
+        onChange={(highlyAvailable) => change({ highlyAvailable })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+/** What the dialogs that end with a new virtual machine share: its host, its LUN, the forecast, and sending the action. */
+import { useState } from 'react';
+import { call } from '../../../client/call.ts';
+import { useClient } from '../../../client/client.tsx';
+import { useCommand } from '../../../client/commands.ts';
+import { usePacedForecast } from '../../../client/paced-forecast.ts';
+import { useRatings } from '../../../client/placement.ts';
+import type { ApiProblem } from '../../../client/problem.ts';
+import type { ScriptOrder } from '../../../client/view-script.tsx';
+import type {
+  CloneVm,
+  CreateVm,
+  DeploymentForecast,
+  DeployVm,
+  LunChoice,
+} from '../../../domain/deployment.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { bestHost, type PlannedVm } from '../../../domain/placement.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import { useStore } from '../../../store/hooks.tsx';
+import { useReadOnly } from '../../../store/rows.ts';
+
+type Chosen = 'host' | 'lun' | 'newLun' | 'start';
+
+/** An action without what `useDeployment` adds to it. */
+export type Wanted =
+  | { name: 'createVm'; args: Omit<CreateVm, Chosen> }
+  | { name: 'cloneVm'; args: Omit<CloneVm, Chosen> }
+  | { name: 'deployVm'; args: Omit<DeployVm, Chosen> };
+
+export type FieldProblem = { field: string | null; text: string };
+
+const problemOf = ({ field, detail, next }: ApiProblem): FieldProblem => ({
+  field,
+  text: `${detail} ${next}`,
+});
+
+type Foretold = Omit<DeploymentForecast, 'refusal'> & { problem: FieldProblem | null };
+
+const told = ({ refusal, ...others }: DeploymentForecast): Foretold => {
+  const text = refusal && refusalText(refusal);
+  return { ...others, problem: text && { field: refusal.field, text: `${text.reason} ${text.next}` } };
+};
+
+/** A value that the API does not accept is a problem of its field, like one that the datacenter refuses. */
+const useForecast = (action: Wanted['name'], args: object) => {
+  const { transporter, view } = useClient();
+  const store = useStore();
+  const given = Object.entries(args).flatMap(([field, value]) =>
+    value === null ? [] : [[field, String(value)]],
+  );
+  const query = { action, ...(Object.fromEntries(given) as Record<string, string>) };
+  return usePacedForecast<Foretold>({
+    key: ['deploymentForecast', query],
+    records: () => Object.values(store.getState().versions),
+    load: (signal) =>
+      call(transporter, 'deploymentForecast', { query, view, signal }).then(told, (error: ApiProblem) => {
+        if (!error.field) throw error;
+        return { plan: null, luns: [], problem: problemOf(error) };
+      }),
+  });
+};
+
+/** The best host is proposed once for each kind of virtual machine, and does not change while the user reads. */
+const useHost = (planned: PlannedVm | null) => {
+  const placement = useRatings(planned && { planned });
+  const { ratings, subject } = placement;
+  const [picked, pick] = useState<HostId | null>(null);
+  const [proposed, propose] = useState<{ subject: string; host: HostId | null } | null>(null);
+  if (ratings && proposed?.subject !== subject) propose({ subject, host: bestHost(ratings.items) });
+  return { placement, host: picked ?? proposed?.host ?? null, pick };
+};
+
+const lunFields = (lun: LunChoice | undefined) => ({
+  lun: lun?.id ?? null,
+  newLun: lun?.id === null ? lun.name : null,
+});
+
+/** `planned` is what the hosts are rated for; null while the hardware is not valid. */
+export const useDeployment = (wanted: Wanted, planned: PlannedVm | null, onDone: () => void) => {
+  const { placement, host, pick } = useHost(planned);
+  const [pickedLun, pickLun] = useState<LunChoice>();
+  const [start, setStart] = useState(wanted.name !== 'cloneVm');
+  const asked = { ...wanted.args, host, ...lunFields(pickedLun), start };
+  const forecast = useForecast(wanted.name, asked);
+  const lun = pickedLun ?? forecast?.plan?.lun;
+  // The arguments belong to the name, which the compiler cannot follow through the spread.
+  const order = { name: wanted.name, args: { ...asked, ...lunFields(lun) } } as Extract<
+    ScriptOrder,
+    { name: Wanted['name'] }
+  >;
+  const { mutate, error, variables, isPending } = useCommand();
+  const isRefused = error !== null && JSON.stringify(variables) === JSON.stringify(order);
+  const readOnly = useReadOnly();
+  return {
+    placement,
+    host,
+    chooseHost: (next: HostId) => {
+      pick(next);
+      pickLun(undefined);
+    },
+    lun,
+    pickLun,
+    start,
+    setStart,
+    forecast,
+    order,
+    problem: isRefused ? problemOf(error) : (forecast?.problem ?? null),
+    blocked: readOnly ?? (isPending ? 'Starting…' : undefined),
+    send: () => mutate(order, { onSuccess: onDone }),
+  };
+};
+
+export type Deployment = ReturnType<typeof useDeployment>;

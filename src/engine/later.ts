@@ -5,6 +5,8 @@ import type { Rule } from './kernel/context.ts';
 import { moveRules } from './moving/progress.ts';
 import { creationBreaks, creationGoesOn } from './orders/create-cluster.ts';
 import { provisioningRules } from './provisioning/rules.ts';
+import { evacuationEnds, evacuationGoesOn, evacuationMoves } from './orders/evacuation.ts';
+import { liveTriedAgain } from './orders/live-queue.ts';
 import { updateGoesOn } from './updates/stages.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
@@ -13,6 +15,10 @@ export const laterRules: Readonly<Record<string, Rule>> = {
   'vmm.creationGoesOn': creationGoesOn,
   'vmm.creationBreaks': creationBreaks,
   ...provisioningRules,
+  'vmm.evacuationGoesOn': evacuationGoesOn,
+  'vmm.evacuationMoves': evacuationMoves,
+  'vmm.evacuationEnds': evacuationEnds,
+  'vmm.liveTriedAgain': liveTriedAgain,
   'vmm.updateGoesOn': updateGoesOn,
 };
 

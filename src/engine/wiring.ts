@@ -85,8 +85,6 @@ import {
 import { migrationFollows, migrationsStop } from './hyperv/quick-migration.ts';
 import { guestLinksChange } from './hyperv/virtual-machine.ts';
 import { restoreResumes, restoreTransfers, restored, saveTransfers, saved } from './hyperv/saved-state.ts';
-import { evacuationEnds, evacuationGoesOn, evacuationMoves } from './orders/evacuation.ts';
-import { liveTriedAgain } from './orders/live-queue.ts';
 import { flowDue, shareLinks } from './kernel/flows.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import { jobFollows, jobRefreshed, jobsStop } from './vmm/job.ts';
@@ -408,10 +406,6 @@ export const wiring: Wiring = {
     'guests.memberFollows': memberFollows,
     'guests.fallsDue': fallsDue,
     'guests.disksFollow': disksFollow,
-    'vmm.evacuationGoesOn': evacuationGoesOn,
-    'vmm.evacuationMoves': evacuationMoves,
-    'vmm.evacuationEnds': evacuationEnds,
-    'vmm.liveTriedAgain': liveTriedAgain,
     'vmm.jobFollows': jobFollows,
     'vmm.jobsStop': jobsStop,
     'vmm.jobRefreshed': jobRefreshed,

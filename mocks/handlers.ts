@@ -15,6 +15,7 @@ import type { Call, Handlers } from './handling.ts';
 import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
 import { lifecycle } from './lifecycle.ts';
+import { load } from './load.ts';
 import { placement } from './placement.ts';
 import { provisioning } from './provisioning.ts';
 import { recovery } from './recovery.ts';
@@ -243,5 +244,6 @@ export const HANDLERS = {
   ...provisioning,
   ...placement,
   ...updates,
+  ...load,
   ...collections,
 } as unknown as Handlers;

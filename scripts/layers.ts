@@ -50,7 +50,7 @@ const layers: Record<string, Layer> = {
   client: { folders: ['api', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
   store: { folders: ['protocol', 'domain'], packages: ['react', 'zustand'] },
   ui: { folders: [], packages: [...components, 'papaparse'] },
-  explain: { folders: ['store', 'ui', 'domain'], packages: [] },
+  explain: { folders: ['store', 'ui', 'domain'], packages: ['react'] },
   features: { folders: ['explain', 'store', 'client', 'ui', 'domain'], packages: views },
   app: {
     folders: [

@@ -7,6 +7,9 @@ export const PLACEMENT_REQUESTS = {
   configureClusterReserve: { path: '/clusters/cluster:1/reserve', body: { nodes: 2 } },
   clusterReserve: { path: '/clusters/cluster:1/reserve' },
   clusterSlots: { path: '/clusters/cluster:1/slots' },
+  vmLoad: { path: '/virtual-machines/vm:1/load?period=day' },
+  hostLoad: { path: '/hosts/host:1/load' },
+  lunLoad: { path: '/storage/luns/lun:2/load?period=year' },
   ratings: { path: '/placement/ratings?vms=vm:1,vm:2' },
   plannedRatings: { path: '/placement/ratings-for-new?ramMB=1024' },
 };

@@ -1,6 +1,8 @@
 /** Loads the ratings of hosts, and keeps them up to date while they are shown. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import type { ClusterId } from '../domain/ids.ts';
+import type { Slots } from '../domain/slots.ts';
 import type { Goal, RatingRequest, Ratings } from '../domain/placement.ts';
 import { call } from './call.ts';
 import { useClient, type Client } from './client.tsx';
@@ -38,4 +40,15 @@ export const useRatings = (request: RatingRequest | null, fresh: string | number
     refetchInterval: AGAIN_MS,
   });
   return { ratings: data, error, subject, goal: goal ?? data?.settings.goal, setGoal };
+};
+
+/** The slots of a cluster; undefined until they are known. Loaded again when `fresh` changes. */
+export const useSlots = (cluster: ClusterId, fresh: string): Slots | undefined => {
+  const { transporter, view, scope } = useClient();
+  return useQuery({
+    queryKey: [scope, 'slots', cluster, fresh],
+    queryFn: ({ signal }) => call(transporter, 'clusterSlots', { params: { cluster }, view, signal }),
+    placeholderData: (previous, query) =>
+      query?.queryKey[0] === scope && query.queryKey[2] === cluster ? previous : undefined,
+  }).data;
 };

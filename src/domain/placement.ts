@@ -96,8 +96,6 @@ export type RatingRequest = {
       vms: readonly VmId[];
       /** `cluster`, the default: the nodes of their clusters. `datacenter`: every host. */
       among?: 'cluster' | 'datacenter';
-      /** How they are to move when they are spread; default: quick. */
-      way?: 'quick' | 'live';
     }
 );
 
@@ -141,7 +139,7 @@ export type Ratings = {
   /** For all of the virtual machines together, the best host first. */
   items: HostRating[];
   /** For several virtual machines: the best node for each, given where the others go. */
-  spread: Move[];
+  spread: Record<'quick' | 'live', Move[]>;
 };
 
 export const isBlocked = ({ reasons }: Pick<HostRating, 'reasons'>): boolean =>

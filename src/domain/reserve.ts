@@ -35,7 +35,7 @@ export type Reserve = {
 };
 
 /** More at once isn't tried: 16 nodes have 1,820 ways to lose four. */
-const MOST = 3;
+export const MOST_LOST = 3;
 
 /** Those for which there is no room when these nodes are gone. */
 const homeless = ({ nodes, stopped }: ClusterLoad, lost: readonly LoadNode[]): LoadVm[] => {
@@ -59,7 +59,7 @@ const ways = <T>(items: readonly T[], count: number): T[][] =>
     : items.flatMap((item, i) => ways(items.slice(i + 1), count - 1).map((rest) => [item, ...rest]));
 
 /** `wanted`: nodes that are lost at once at most. */
-export const reserveOf = (load: ClusterLoad, wanted = MOST): Reserve => {
+export const reserveOf = (load: ClusterLoad, wanted = MOST_LOST): Reserve => {
   const { nodes } = load;
   const most = Math.min(wanted, nodes.length - 1);
   for (let count = 0; count <= most; count += 1) {

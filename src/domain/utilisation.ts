@@ -2,11 +2,12 @@
  * The load of processors, memory, disks and network (rule R-880): a function of what a virtual machine does and of the
  * time. The simulation neither stores it nor waits for it. All factors are our own model.
  */
+import { cpuActivityOf, type CpuActivity } from './load/activity.ts';
 import { calendarAt, CURVE_KEYS, CURVES, localMs, multiplierAt } from './load/curves.ts';
 import type { Calendar, CurveKey } from './load/curves.ts';
 import { PROFILES } from './load/profiles.ts';
 import type { Host } from './records/hardware.ts';
-import type { GuestPhase, Vm } from './records/virtual-machines.ts';
+import type { Vm } from './records/virtual-machines.ts';
 import { FNV_START, fold, mix } from './text-hash.ts';
 import { MINUTE, type SimMs } from './units.ts';
 
@@ -98,25 +99,10 @@ export const workingLoad = (vm: Workload, moment: Moment): Load => {
   };
 };
 
-/** What the processors of a virtual machine are doing. `none`: they do not execute. */
-export type Activity = 'none' | 'working' | 'starting' | 'idle';
-
-const ACTIVITIES: Record<GuestPhase['kind'], Activity> = {
-  booting: 'starting',
-  applicationStarting: 'starting',
-  shuttingDown: 'starting',
-  ready: 'working',
-  applicationFailed: 'idle',
-  hung: 'idle',
-};
-
-export const activityOf = (phase: Readonly<Vm['phase']>): Activity =>
-  phase.kind === 'running' ? ACTIVITIES[phase.guest.kind] : 'none';
-
 /** A guest that boots or shuts down has no users, but keeps its processors and disks busy. */
 const STARTING = { share: 0.6, iops: 300 };
 
-export const loadDuring = (activity: Activity, vm: Workload, moment: Moment): Load => {
+export const loadDuring = (activity: CpuActivity, vm: Workload, moment: Moment): Load => {
   if (activity === 'none') return NO_LOAD;
   const working = workingLoad(vm, moment);
   if (activity === 'working') return working;
@@ -126,7 +112,7 @@ export const loadDuring = (activity: Activity, vm: Workload, moment: Moment): Lo
 
 export type LoadedVm = Workload & { readonly phase: Readonly<Vm['phase']> };
 
-export const vmLoad = (vm: LoadedVm, moment: Moment): Load => loadDuring(activityOf(vm.phase), vm, moment);
+export const vmLoad = (vm: LoadedVm, moment: Moment): Load => loadDuring(cpuActivityOf(vm.phase), vm, moment);
 
 export const addLoad = (a: Load, b: Load): Load => ({
   processors: a.processors + b.processors,

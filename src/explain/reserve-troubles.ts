@@ -1,15 +1,18 @@
-/** Clusters that are whole, but whose memory would not be enough after the loss of a node. */
+/** Clusters that are whole, but whose memory would not be enough after the loss of the nodes in reserve. */
 import { listed } from '../domain/listed.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
-import { reserveOf } from '../domain/reserve.ts';
+import { MOST_LOST, reserveOf } from '../domain/reserve.ts';
 import { loadOf } from '../store/cluster-load.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
 
-const troubleOf = ({ id, name }: Cluster, tables: Tables): Trouble[] => {
-  const { breaks } = reserveOf(loadOf(id, tables)!, 1);
+const troubleOf = ({ id, name, reserveNodes }: Cluster, tables: Tables): Trouble[] => {
+  const { breaks } = reserveOf(loadOf(id, tables)!, Math.min(reserveNodes, MOST_LOST));
   if (breaks === null) return [];
-  const when = breaks.nodes.length === 0 ? 'even with all nodes' : `if ${breaks.nodes[0]} is lost`;
+  const when =
+    breaks.nodes.length === 0
+      ? 'even with all nodes'
+      : `if ${listed(breaks.nodes)} ${breaks.nodes.length > 1 ? 'are' : 'is'} lost`;
   const text = `is over-committed: ${when}, there is not enough memory for ${listed(breaks.vms)}`;
   return [{ id: `reserve ${id}`, on: id, name, text, severity: 'warning', since: null, remedy: null }];
 };

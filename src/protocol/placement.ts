@@ -1,4 +1,4 @@
-/** The commands and queries of placement. */
+/** The commands and queries of load and placement. */
 import type { ClusterId, HostId, JobId } from '../domain/ids.ts';
 import type {
   HostReserves,
@@ -7,6 +7,7 @@ import type {
   RatingRequest,
   Ratings,
 } from '../domain/placement.ts';
+import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { Slots } from '../domain/slots.ts';
 
@@ -36,6 +37,7 @@ export type PlacementQueries = {
   hostReserves: { args: { host: HostId }; answer: HostReserves | null };
   clusterReserve: { args: { cluster: ClusterId }; answer: { nodes: number } | null };
   clusterSlots: { args: { cluster: ClusterId }; answer: Slots | null };
+  loadHistory: { args: { of: LoadSubject; period: Period }; answer: LoadHistory | null };
   /** Refused if a virtual machine does not exist. */
   ratings: { args: RatingRequest; answer: Ratings | Refusal };
 };

@@ -83,6 +83,8 @@ export type Departure = {
   how: 'live' | 'quick' | 'save';
   /** null: it is saved, waits for another operation, or has nowhere to go. */
   to: HostId | null;
+  /** The rating of that node once the earlier ones have arrived. */
+  stars?: number;
   /** Why it would stay; null: it would not. */
   why: string | null;
   /** How long its migration or its save takes; null: it stays. */

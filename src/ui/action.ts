@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { ExplainedWord } from './explained.tsx';
 import type { IconName } from './icons.tsx';
 
@@ -8,8 +9,8 @@ export type Action = {
   icon?: IconName;
   /** As shown to the user, such as `Ctrl+R`; whoever owns the view listens for the keys. */
   shortcut?: string;
-  /** A quiet text at the end of a menu entry. */
-  note?: string;
+  /** A quiet text or picture at the end of a menu entry. */
+  note?: ReactNode;
   /** Why it cannot be done now. The entry stays visible and reachable and says this. */
   disabled?: string;
   danger?: boolean;
@@ -22,6 +23,8 @@ export type Action = {
   separatorBefore?: boolean;
   /** With entries of its own it is a submenu and `run` is not called. */
   items?: readonly Action[];
+  /** For a submenu that loads better entries while its menu is open: returns a component that passes them to `show`. */
+  renderItems?: (show: (items: readonly Action[]) => ReactNode) => ReactNode;
   run?: () => void;
 };
 

@@ -49,6 +49,8 @@ function Entry({ action }: { action: Action }) {
   );
 }
 
+const showSubmenu = (items: readonly Action[]) => <MenuSurface actions={items} side="inline-end" />;
+
 function Submenu({ action }: { action: Action }) {
   return (
     <Menu.SubmenuRoot>
@@ -57,7 +59,7 @@ function Submenu({ action }: { action: Action }) {
         <span className="ui-menu-label">{action.label}</span>
         <Icon name="chevron-right" size={12} />
       </Menu.SubmenuTrigger>
-      <MenuSurface actions={action.items ?? []} side="inline-end" />
+      {action.renderItems?.(showSubmenu) ?? showSubmenu(action.items ?? [])}
     </Menu.SubmenuRoot>
   );
 }

@@ -154,6 +154,10 @@ export const departureSchema = z
     vm: vmId,
     how: z.enum(['live', 'quick', 'save']),
     to: hostId.nullable().meta({ description: 'Node that it would be migrated to' }),
+    stars: z
+      .number()
+      .optional()
+      .meta({ description: 'Rating of that node once the earlier ones have arrived, from 0 to 5' }),
     why: z
       .string()
       .nullable()

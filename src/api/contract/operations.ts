@@ -24,6 +24,7 @@ import { clusterId, hostId, vmId } from './ids.ts';
 import { clusterProposal } from './cluster-proposal.ts';
 import { datacenterSchema, factSchema, runSchema } from './management.ts';
 import { moveForecast } from './move-forecast.ts';
+import { loadOperations } from './load.ts';
 import { operation } from './operation.ts';
 import { lifecycleOperations } from './lifecycle.ts';
 import { deploymentForecast } from './deployment-forecast.ts';
@@ -310,6 +311,7 @@ export const OPERATIONS = {
   ...recoveryOperations,
   ...placementOperations,
   ...updateOperations,
+  ...loadOperations,
   ...lists,
   ...gets,
 };

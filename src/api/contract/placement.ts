@@ -95,6 +95,7 @@ export const placementSettingOperations = {
 };
 
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+const moves = z.array(z.object({ vm: vmId, to: hostId }));
 const share = z.number();
 
 const ratingsSchema = z
@@ -125,8 +126,8 @@ const ratingsSchema = z
       'For all of the virtual machines together, the best host first',
     ),
     spread: about(
-      z.array(z.object({ vm: vmId, to: hostId })),
-      'For several virtual machines inside their clusters: the best node for each, given where the others go',
+      z.object({ quick: moves, live: moves }),
+      'For several virtual machines inside their clusters: the best node for each, given where the others go, for each kind of migration',
     ),
   })
   .meta({ id: 'Ratings' }) satisfies z.ZodType<Ratings>;
@@ -161,7 +162,6 @@ export const placementOperations = {
         z.enum(['cluster', 'datacenter']).default('cluster'),
         'The nodes of their clusters, or every host',
       ),
-      way: about(z.enum(['quick', 'live']).default('quick'), 'The kind of migration for `spread`'),
       goal,
     }),
     answer: { status: 200, schema: ratingsSchema },

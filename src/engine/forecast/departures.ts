@@ -8,6 +8,7 @@ import type { Engine } from '../core.ts';
 import { factsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { leavingOf } from '../orders/evacuation.ts';
+import { starsInTurn } from '../placement/ratings.ts';
 import { gapOf, lastMigration, migrationsSince } from './migrations.ts';
 import { plays, spanOf } from './play.ts';
 
@@ -50,6 +51,7 @@ export const departures = (world: World, host: HostId, choice: DepartureChoice):
       .filter(({ kind }) => kind === 'vmStaysOnHost')
       .map(({ ids, data }) => [ids.vm, String(data!.reason)]),
   );
+  const starsAt = starsInTurn(world);
   return machines.map(({ vm, how }, i): Departure => {
     const ends = played.map((one) => leftAfter(one.world, one.started, i, world.now));
     if (ends[0] === null) {
@@ -65,6 +67,7 @@ export const departures = (world: World, host: HostId, choice: DepartureChoice):
       vm,
       how,
       to: moved?.to ?? null,
+      ...(moved && { stars: starsAt(vm, moved.to) }),
       why: null,
       ms: moved ? moved.endedAt! - moved.startedAt : step.endedAt! - step.since!,
       gapMs: moved ? gapOf(moved) : null,

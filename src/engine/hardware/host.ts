@@ -1,9 +1,11 @@
 import type { CauseId, HostId } from '../../domain/ids.ts';
 import type { HostEnd } from '../../domain/records/hardware.ts';
 import { SECOND } from '../../domain/units.ts';
+import { noteActivity } from '../kernel/activity-log.ts';
 import { timingOf } from '../kernel/timing.ts';
 import type { Ctx, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
+import type { World } from '../kernel/world.ts';
 import { mount, unmount } from './lun.ts';
 import { reaches } from './lun-access.ts';
 
@@ -19,10 +21,15 @@ const goDark = (ctx: Ctx, id: HostId): void => {
   for (const lun of host.mounted.slice()) unmount(ctx, lun);
 };
 
+/** Call it before the power of a host changes, or may change. */
+const logPower = (ctx: Ctx, id: HostId): void =>
+  noteActivity(ctx.world as World, id, null, ctx.world.hosts[id].power.kind === 'off' ? 'none' : 'working');
+
 /** Both supplies fail at once: memory is gone, volumes are no longer mounted. */
 export const losePower = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   const because = ctx.tell('hostPowerLost', { host: id }, { cause });
   goDark(ctx, id);
+  logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because };
 };
 
@@ -51,6 +58,7 @@ export const stopError = (
 export const turnOffHost = (ctx: Ctx, id: HostId, told: CauseId): void => {
   const restarts = ctx.world.hosts[id].goingDown?.restart === true;
   goDark(ctx, id);
+  logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because: told };
   if (restarts)
     ctx.after(
@@ -85,6 +93,7 @@ export const powerOn = (ctx: Ctx, id: HostId, cause: CauseId): void =>
 const boot = (ctx: Ctx, id: HostId, after: HostEnd, since: number, cause: CauseId): void => {
   const host = ctx.edit('hosts', id);
   const ms = timingOf(ctx.world).hostBoot[host.install];
+  logPower(ctx, id);
   host.power = { kind: 'booting', since, until: ctx.world.now + ms, after };
   ctx.after(ms, 'hardware.bootEnds', { host: id }, { class: 0, owner: { kind: 'hosts', id }, cause });
 };

@@ -12,9 +12,11 @@ import { POLICIES_2008, policiesOf } from '../../domain/policies.ts';
 import { isActive, isServing, vmHost } from '../../domain/vm-status.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { SeriesKey, VmStateClass } from '../../protocol/queries.ts';
+import { cpuActivityOf } from '../../domain/load/activity.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import { pollSpace } from '../hardware/lun-space.ts';
 import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../hardware/network.ts';
+import { noteActivity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { takeOut } from '../kernel/list.ts';
@@ -81,6 +83,7 @@ export const setPhase = (ctx: Ctx, id: VmId, phase: VmPhase, because: FactId, pl
   if (is === 'running' && was !== 'running')
     for (const lun of vm.luns) if (ctx.world.luns[lun].space === 'critical') pollSpace(ctx, lun, because);
   count(ctx.world as World, stateClass(before), stateClass(phase));
+  if (was === 'running' || is === 'running') logActivity(ctx.world as World, id, before, phase);
   plugIn(ctx, vm, from, to, because);
   keepTime(ctx, vm, because);
   noteService(ctx, vm, served, because, planned);
@@ -204,6 +207,14 @@ const moveMemory = (ctx: Ctx, vm: Vm, from: HostId | null, to: HostId | null): v
     vm.lastHost = to;
     shift(world, memoryOf(to), size);
   }
+};
+
+const logActivity = (world: World, id: VmId, before: VmPhase, phase: VmPhase): void => {
+  const from = before.kind === 'running' ? before.on : null;
+  const to = phase.kind === 'running' ? phase.on : null;
+  if (from === to && cpuActivityOf(before) === cpuActivityOf(phase)) return;
+  if (from !== null) noteActivity(world, from, id, cpuActivityOf(before));
+  if (to !== null && to !== from) noteActivity(world, to, id, 'none');
 };
 
 const count = (world: World, from: VmStateClass, to: VmStateClass): void => {

@@ -13,7 +13,15 @@ import { isFull } from '../hyperv/virtual-machine.ts';
 import { lacksIso } from '../../domain/vm-devices.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { momentNow } from '../load/present.ts';
-import { byRank, carriedBy, demandOf, placementOf, reservesOf, scoreOf, useOf } from '../placement/score.ts';
+import {
+  byRank,
+  carriedBy,
+  demandOf,
+  placementOf,
+  reservesOf,
+  scoreOf,
+  utilizationOf,
+} from '../placement/score.ts';
 import { busyWith, checkLive, processorsFit } from './live-checks.ts';
 import type { Check } from './order.ts';
 import { whyNotTo, whyStays } from './reasons.ts';
@@ -57,7 +65,11 @@ const checkQuick = (world: ReadWorld, id: VmId, host: HostId): Check =>
 
 const rankOf = (world: ReadWorld, id: VmId, host: HostId, leftMB: number): number[] => {
   const moment = momentNow(world);
-  const use = useOf(world, host, addLoad(carriedBy(world, host, moment), demandOf(world, [id], moment)));
+  const use = utilizationOf(
+    world,
+    host,
+    addLoad(carriedBy(world, host, moment), demandOf(world, [id], moment)),
+  );
   return [
     Number(rivals(world, world.vms[id].group!, world.hosts[host].node!).length > 0),
     Number(leftMB < reservesOf(world, host).memoryMB || Math.max(use.cpu, use.disk, use.network) > 1),

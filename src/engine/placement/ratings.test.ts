@@ -126,7 +126,7 @@ describe('several virtual machines', () => {
     const scenario = datacenter({ nodes: 4, vmsPerNode: 1 });
     const vms = scenario.vms.map((one, i) => ({ ...one, on: 'NODE1', ...vm(i) }));
     const { world } = createEngine({ ...scenario, vms });
-    return ratings(world, { vms: ['vm:1', 'vm:2', 'vm:3'], goal }).spread.map(({ to }) => to);
+    return ratings(world, { vms: ['vm:1', 'vm:2', 'vm:3'], goal }).spread.quick.map(({ to }) => to);
   };
 
   it('given load balancing, then each goes to another node', () => {

@@ -8,7 +8,7 @@ import { rivals } from '../cluster/failover-policy.ts';
 import { stateFileMB } from '../hyperv/memory.ts';
 import { travellers } from '../hyperv/migration-forecast.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { byRank, demandOf, scoreOf, starsOf, useOf } from './score.ts';
+import { byRank, demandOf, scoreOf, starsOf, utilizationOf } from './score.ts';
 import { siteOf, type Site } from './site.ts';
 import { spread } from './spread.ts';
 import { availableMB, zeroStarReasons, type Candidate } from './zero-stars.ts';
@@ -58,7 +58,7 @@ const rate = (site: Site, id: HostId, movers: readonly Mover[]): HostRating => {
   const host = world.hosts[id];
   const machines = movers.filter((vm) => vm.host !== id);
   const demand = machines.reduce((sum, vm) => addLoad(sum, vm.demand), NO_LOAD);
-  const use = useOf(world, id, addLoad(site.carried(id), demand));
+  const use = utilizationOf(world, id, addLoad(site.carried(id), demand));
   const score = scoreOf(use, site.settings);
   const reasons = zeroStarReasons({ site, host, machines, demand, use });
   return {
@@ -83,6 +83,16 @@ const bestFirst = (world: ReadWorld, all: readonly HostRating[]): HostRating[] =
     .sort((a, b) => byRank(a, b) || (a.name < b.name ? -1 : 1))
     .map(({ it }) => it);
 
+/** Returns a function that rates a host for one virtual machine after another, each with those that arrived before it. */
+export const starsInTurn = (world: ReadWorld): ((vm: VmId, host: HostId) => number) => {
+  const site = siteOf(world);
+  const arrived = new Map<HostId, Mover[]>();
+  return (vm, host) => {
+    arrived.set(host, [...(arrived.get(host) ?? []), moverOf(site, vm)]);
+    return rate(site, host, arrived.get(host)!).stars;
+  };
+};
+
 /** The virtual machines of the request must exist. */
 export const ratings = (world: ReadWorld, request: RatingRequest): Ratings => {
   const site = siteOf(world, request.goal);
@@ -92,14 +102,15 @@ export const ratings = (world: ReadWorld, request: RatingRequest): Ratings => {
       world,
       hosts.map(({ id }) => rate(site, id, movers)),
     ),
-    spread: [],
+    spread: { quick: [], live: [] },
   });
   if ('planned' in request) return rated([plannedMover(request.planned)]);
-  const { vms, among = 'cluster', way = 'quick' } = request;
+  const { vms, among = 'cluster' } = request;
   if (among === 'datacenter') return rated(vms.map((id) => moverOf(site, id)));
   const together = new Set(vms.flatMap((id) => (world.vms[id].group === null ? [] : travellers(world, id))));
   const movers = [...together].map((id) => moverOf(site, id));
   const clusters = new Set(movers.map(({ cluster }) => cluster));
   const nodes = Object.values(world.hosts).filter(({ cluster }) => clusters.has(cluster));
-  return { ...rated(movers, nodes), spread: vms.length > 1 ? spread(site, vms, way) : [] };
+  const by = (way: 'quick' | 'live') => (vms.length > 1 ? spread(site, vms, way) : []);
+  return { ...rated(movers, nodes), spread: { quick: by('quick'), live: by('live') } };
 };

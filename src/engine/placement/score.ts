@@ -41,7 +41,7 @@ export const carriedBy = (world: ReadWorld, host: HostId, moment: Moment): Load 
 
 const PORT_MBPS = 1_000;
 
-export const useOf = (world: ReadWorld, host: HostId, load: Load): HostRating['use'] => {
+export const utilizationOf = (world: ReadWorld, host: HostId, load: Load): HostRating['use'] => {
   const { logicalCpus, ramMB, nics } = world.hosts[host];
   const reserves = reservesOf(world, host);
   const ports = Math.max(1, nics.filter(({ purpose }) => purpose === 'guest').length);

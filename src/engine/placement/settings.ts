@@ -1,4 +1,4 @@
-/** The actions that change how hosts are rated, and the queries of placement. */
+/** The actions that change how hosts are rated, and the queries of load and placement. */
 import type { ClusterId } from '../../domain/ids.ts';
 import {
   CLUSTER_RESERVE_AMOUNTS,
@@ -14,6 +14,7 @@ import type { Reply } from '../../protocol/commands.ts';
 import type { PlacementQueries } from '../../protocol/placement.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
+import { loadHistory } from '../load/history.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../orders/order.ts';
 import { completeStep, type JobOn } from '../vmm/job.ts';
 import { ratings } from './ratings.ts';
@@ -117,6 +118,7 @@ export const placementAnswers: {
   clusterReserve: (world, { cluster }) =>
     knownCluster(world, cluster) ? null : { nodes: world.clusters[cluster].reserveNodes },
   clusterSlots: (world, { cluster }) => (knownCluster(world, cluster) ? null : slotsOf(world, cluster)),
+  loadHistory,
   ratings: (world, request) => {
     const id = 'vms' in request ? request.vms.find((vm) => !Object.hasOwn(world.vms, vm)) : undefined;
     return id === undefined ? ratings(world, request) : refuse('unknown-vm', 'vms', { id });

@@ -7,13 +7,14 @@ import { travellers } from '../hyperv/migration-forecast.ts';
 import { checkLive, processorsFit } from '../orders/live-checks.ts';
 import { whyUnfit } from '../orders/placement.ts';
 import { checkMigration } from '../orders/vm-checks.ts';
-import { byRank, demandOf, scoreOf, useOf } from './score.ts';
+import { byRank, demandOf, scoreOf, utilizationOf } from './score.ts';
 import type { Site } from './site.ts';
 import { availableMB } from './zero-stars.ts';
 
 /**
  * The largest is placed first, on the node with the best score once those before it have arrived. Processors that can run
- * it, enough memory and anti-affinity count before the score. One that can go nowhere is left out.
+ * it, enough memory and anti-affinity count before the score, and a node that one of them leaves comes last.
+ * One that can go nowhere is left out.
  */
 export const spread = (site: Site, vms: readonly VmId[], way: 'quick' | 'live'): Move[] => {
   const { world, moment, settings } = site;
@@ -21,6 +22,7 @@ export const spread = (site: Site, vms: readonly VmId[], way: 'quick' | 'live'):
   const moved = new Map<GroupId, NodeId>();
   const check = way === 'live' ? checkLive : checkMigration;
   const clustered = vms.filter((id) => world.vms[id].group !== null);
+  const sources = new Set(clustered.map((id) => world.vms[id].lastHost));
   const demands = new Map(clustered.map((id) => [id, demandOf(world, travellers(world, id), moment)]));
   for (const id of clustered.toSorted((a, b) => demands.get(b)!.memoryMB - demands.get(a)!.memoryMB)) {
     const group = world.vms[id].group!;
@@ -35,7 +37,8 @@ export const spread = (site: Site, vms: readonly VmId[], way: 'quick' | 'live'):
           Number(processorsFit(world, id, host) !== null),
           Number(world.hosts[host].power.kind !== 'on' || added.memoryMB > availableMB(world, host)),
           rivals(world, group, node, moved).length,
-          -scoreOf(useOf(world, host, addLoad(site.carried(host), added)), settings),
+          Number(sources.has(host)),
+          -scoreOf(utilizationOf(world, host, addLoad(site.carried(host), added)), settings),
         ];
         return { node, host, added, rank };
       })

@@ -6,6 +6,7 @@ import { guestSubnets } from '../../domain/adapters.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { libraryOf } from '../build/library.ts';
+import { activityKey, FORGOTTEN } from '../kernel/activity-log.ts';
 import { chainOf, factOf, historyOf, type History } from '../kernel/history.ts';
 import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import type { Due, World } from '../kernel/world.ts';
@@ -82,7 +83,14 @@ const fromVersion15 = (state: StoredWorld): StoredWorld => {
 const fromVersion17 = (state: StoredWorld): StoredWorld => {
   const library = libraryOf();
   const nextId = { ...state.nextId, libraryItem: library.length };
-  return { ...state, nextId, records: { ...state.records, hostGroups: [], library } };
+  // What ran where was not logged, so charts of load know it only from now on.
+  const logs = state.records.hosts.map(({ id }) => ({ id: activityKey(id), steps: [state.now, FORGOTTEN] }));
+  return {
+    ...state,
+    nextId,
+    series: [...state.series, ...logs],
+    records: { ...state.records, hostGroups: [], library },
+  };
 };
 
 /** From the version that is its key to the next one; each takes what that version stored. */

@@ -24,7 +24,7 @@ export function RatingExplanation({ rating, settings }: { rating: HostRating; se
     <section className="rating-explanation" aria-label="Rating explanation">
       <p className="ui-muted">
         {rating.stars === 0 ? `${name} has zero stars.` : `${name} scores ${rating.score.toFixed(2)} of 5.`}{' '}
-        Use after the placement, of what its reserves leave:
+        Use after the placement, as a share of what its reserves leave:
       </p>
       <dl>
         {RATED_RESOURCES.map((resource) => (

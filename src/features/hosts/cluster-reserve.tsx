@@ -1,27 +1,31 @@
 import { useMemo } from 'react';
+import { useSlots } from '../../client/placement.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { reserveOf } from '../../domain/reserve.ts';
-import { formatMB } from '../../format/format.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
+import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { explained } from '../../ui/explained.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { freeForFailover, useClusterLoad } from './reserve.ts';
-import { reserveText } from './reserve-text.ts';
+import { reserveState, reserveText, slotsText } from './reserve-text.ts';
 
-/** The default cluster reserve in VMM for a new cluster: one node can fail. */
-const WANTED = 1;
-
-/** Shows whether the remaining nodes have enough memory for the virtual machines of lost nodes. */
+/** Shows whether the remaining nodes have enough memory for the virtual machines of lost nodes: exactly, and as VMM counts. */
 export function ClusterReserve({ id }: { id: ClusterId }) {
   const load = useClusterLoad(id);
+  const wanted = useEntity('clusters', id)?.reserveNodes ?? 0;
   const reserve = useMemo(() => load && reserveOf(load), [load]);
+  // Every change of a setting is a job.
+  const jobs = useDatacenter(({ versions }) => versions.jobs);
+  const memory = load?.nodes.map(({ freeMB, receives }) => `${freeMB} ${receives}`);
+  const slots = useSlots(id, [wanted, jobs, load?.stopped.map(({ mb }) => mb), memory].join());
   if (!load || !reserve) return null;
-  const free = freeForFailover(load);
-  const over = reserve.survives < WANTED;
-  const state = (
+  const state = reserveState(load, reserve, wanted);
+  const over = state === 'Over-committed';
+  const badge = (
     <StatusBadge
       status={over ? 'warning' : 'ok'}
-      text={`${over ? 'Over-committed' : 'OK'} (reserve: ${WANTED} node)`}
+      text={`${state} (reserve: ${formatQuantity(wanted, 'node')})`}
     />
   );
   return (
@@ -31,10 +35,14 @@ export function ClusterReserve({ id }: { id: ClusterId }) {
         {
           name: 'Cluster reserve',
           word: 'clusterReserve',
-          value: explained(over ? 'overCommitted' : undefined, state),
+          value: explained(over ? 'overCommitted' : undefined, badge),
         },
-        { name: 'Free memory', value: `${formatMB(free)} on nodes that are Up and not paused` },
+        {
+          name: 'Free memory',
+          value: `${formatMB(freeForFailover(load))} on nodes that are Up and not paused`,
+        },
         { name: 'Node failures', value: reserveText(load, reserve) },
+        { name: 'By the slots of VMM', value: slots ? slotsText(slots, wanted) : '' },
       ]}
     />
   );

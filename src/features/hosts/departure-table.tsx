@@ -11,6 +11,7 @@ import { formatDuration } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
+import { Stars } from '../../ui/stars.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import './hosts.css';
 
@@ -56,6 +57,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
         return to === null ? `${way}, target not chosen yet` : `${way} to ${nameOf(to)}`;
       },
     },
+    { title: 'Rating', cell: ({ stars }) => stars !== undefined && <Stars count={stars} /> },
     { title: 'Duration', numeric: true, cell: ({ ms }) => (ms === null ? '' : formatDuration(ms)) },
     { title: 'Downtime', numeric: true, cell: awayText },
   ];

@@ -36,7 +36,7 @@ function Evacuating({ id }: Pick<MeasuredHost, 'id'>) {
 
 export const HIDDEN_AT_FIRST: readonly string[] = ['model', 'paths', 'disks'];
 
-export const HOST_COLUMNS: readonly GridColumn<MeasuredHost>[] = [
+export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredHost>[] => [
   { id: 'name', title: 'Name', width: 105, narrow: 105, names: true, value: ({ name }) => name },
   {
     id: 'status',
@@ -79,6 +79,7 @@ export const HOST_COLUMNS: readonly GridColumn<MeasuredHost>[] = [
     hint: 'Virtual machines that are running on the host',
     value: ({ vms }) => vms,
   },
+  { ...cpu, optional: 1.5 },
   {
     id: 'usedMB',
     title: 'Used Memory',

@@ -94,6 +94,7 @@ describe('the grid', () => {
       'Job Status',
       'Host Cluster',
       'VMs',
+      'CPU Average',
       'Used Memory',
       'Available Memory',
       'Total Memory',
@@ -107,6 +108,7 @@ describe('the grid', () => {
       '',
       'CLUSTER1',
       '2',
+      '3 %',
       '6.1 GB',
       '25.9 GB',
       '32 GB',
@@ -330,7 +332,7 @@ describe('actions', () => {
     fireEvent.click(action('Evacuate node…'));
     const dialog = within(await screen.findByRole('dialog', { name: 'Evacuate NODE2' }));
     expect(
-      await dialog.findByRole('row', { name: /^VM02 Quick migration to NODE1 (\d+ s) \1$/ }),
+      await dialog.findByRole('row', { name: /^VM02 Quick migration to NODE1 4\.5 of 5 stars (\d+ s) \1$/ }),
     ).toBeTruthy();
     fireEvent.click(dialog.getByRole('button', { name: 'Evacuate NODE2' }));
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());

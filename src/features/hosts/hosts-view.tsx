@@ -17,7 +17,8 @@ import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { HIDDEN_AT_FIRST, HOST_COLUMNS } from './host-columns.tsx';
+import { useCpuColumn, useCpuOrder } from '../../explain/cpu-column.tsx';
+import { HIDDEN_AT_FIRST, hostColumns } from './host-columns.tsx';
 import type { HostSlots } from './slots.ts';
 import { useClusterSection } from './use-cluster-section.ts';
 import { useGroupSection } from './use-group-section.ts';
@@ -66,7 +67,9 @@ export function HostsView(props: HostsViewProps) {
   const { onKill, onHeal, onInject, onCommand, slots } = props;
   const all = useMeasuredHosts();
   const readOnly = useReadOnly();
-  const memory = useGridMemory('hosts', HOST_COLUMNS, { hidden: HIDDEN_AT_FIRST });
+  const memory = useCpuOrder(
+    useGridMemory('hosts', hostColumns(useCpuColumn()), { hidden: HIDDEN_AT_FIRST }),
+  );
   const selection = useOneSelected(selected, onSelect);
   const [pausing, setPausing] = useState<HostId | null>(null);
   const [returning, setReturning] = useState<{ host: HostId; vms: VmId[] } | null>(null);

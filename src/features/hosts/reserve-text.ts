@@ -1,7 +1,8 @@
 /** Texts about the memory reserve of a cluster: how many nodes it can lose. */
 import { listed } from '../../domain/listed.ts';
 import type { ClusterLoad, Reserve } from '../../domain/reserve.ts';
-import { formatQuantity } from '../../format/format.ts';
+import type { Slots } from '../../domain/slots.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
 
 /** The estimate never tries the loss of more than three nodes. */
 const COUNTS = ['no node', 'one node', 'two nodes', 'three nodes'];
@@ -23,6 +24,22 @@ export const reserveText = (load: ClusterLoad, { survives, breaks }: Reserve): s
     : `There is enough memory to tolerate the loss of any ${nodes(survives)}. ${together}`;
 };
 
+/** `wanted`: the cluster reserve. */
+export const reserveState = (load: ClusterLoad, { survives, breaks }: Reserve, wanted: number): string => {
+  if (breaks?.nodes.length === 0) return 'Over-committed';
+  if (survives >= wanted) return 'OK';
+  return breaks === null && wanted < load.nodes.length
+    ? `OK for at least ${nodes(survives)}`
+    : 'Over-committed';
+};
+
+export const slotsText = ({ slotMB, free, needed, isOverCommitted }: Slots, wanted: number): string => {
+  if (slotMB === 0) return 'OK: no highly available virtual machine needs a slot.';
+  if (wanted === 0) return 'OK: without a reserve, every node may be filled.';
+  const has = `${formatQuantity(free, 'free slot')} of ${formatMB(slotMB)}`;
+  return `${isOverCommitted ? 'Over-committed' : 'OK'}: ${has}; the reserve needs more than ${needed}.`;
+};
+
 /** Explains the estimate to someone who sees it for the first time. */
 export const RESERVE_MEANING =
-  'When a node is lost, each of its virtual machines must fit into the free memory of one other node that is Up and not paused. Like Virtual Machine Manager, this estimate also keeps room for highly available virtual machines that are off or saved, because they may be started at any time. A cluster can therefore be over-committed although much of its memory is free. The estimate places the largest virtual machines first, each on the node with the most free memory; a different order might need less memory. The cluster itself ignores memory when it chooses a node, and tries the next node if a virtual machine cannot start.';
+  'When a node is lost, each of its virtual machines must fit into the free memory of one other node that is Up and not paused. Like Virtual Machine Manager, this estimate also keeps room for highly available virtual machines that are off or saved, because they may be started at any time. A cluster can therefore be over-committed although much of its memory is free. The estimate places the largest virtual machines first, each on the node with the most free memory; a different order might need less memory. The cluster itself ignores memory when it chooses a node, and tries the next node if a virtual machine cannot start. VMM 2008 counts in slots as large as the largest virtual machine, so it can call a cluster over-committed that has enough memory. Its count decides the stars for new virtual machines.';

@@ -1,8 +1,8 @@
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import type { Series } from './measured.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { ToolButton } from '../../ui/tool-button.tsx';
-import { chartRows } from './chart-rows.ts';
+import { chartRows, tableRows } from './chart-rows.ts';
 import { LIMIT, type ChartSpec } from './chart-specs.ts';
 import { ChartTable } from './chart-table.tsx';
 import { SeriesChart } from './series-chart.tsx';
@@ -13,42 +13,51 @@ type ChartCardProps = { spec: ChartSpec; series: readonly Series[]; from: SimMs;
 
 /** A chart with its legend, which says the present values, and the same as a table. */
 export function ChartCard({ spec, series, from, to }: ChartCardProps) {
-  const id = useId();
-  const [asTable, setAsTable] = useState(false);
   const rows = chartRows(spec.lines, series, from, to);
   const now = rows.at(-1)?.values ?? [];
   const isInLegend = (i: number) => spec.look !== 'stack' || rows.some(({ values }) => values[i] > 0);
   return (
+    <ChartFrame
+      title={spec.title}
+      chart={<SeriesChart spec={spec} rows={rows} from={from} to={to} />}
+      table={<ChartTable spec={spec} rows={tableRows(spec.lines, series, from, to, 5 * MINUTE)} to={to} />}
+    >
+      {spec.lines.map(
+        (line, i) =>
+          isInLegend(i) && (
+            <li key={line.name}>
+              <Swatch line={line} look={spec.look} />
+              {line.name}: <strong>{valueText(spec.unit, now[i] ?? 0)}</strong>
+            </li>
+          ),
+      )}
+      {spec.limit && (
+        <li>
+          <Swatch line={LIMIT} look="lines" />
+          {spec.limit.name}: <strong>{valueText(spec.unit, spec.limit.value)}</strong>
+        </li>
+      )}
+    </ChartFrame>
+  );
+}
+
+type ChartFrameProps = { title: string; chart: ReactNode; table: ReactNode; children: ReactNode };
+
+/** Shows the chart or its table. The children are the entries of the legend. */
+export function ChartFrame({ title, chart, table, children }: ChartFrameProps) {
+  const id = useId();
+  const [asTable, setAsTable] = useState(false);
+  return (
     <figure className="performance-card" aria-labelledby={id}>
       <div className="performance-head">
-        <span id={id}>{spec.title}</span>
+        <span id={id}>{title}</span>
         <ToolButton
           action={{ id: 'table', label: 'Table', checked: asTable, run: () => setAsTable(!asTable) }}
         />
       </div>
-      {asTable ? (
-        <ChartTable spec={spec} series={series} from={from} to={to} />
-      ) : (
-        <SeriesChart spec={spec} rows={rows} from={from} to={to} />
-      )}
+      {asTable ? table : chart}
       <figcaption>
-        <ul className="performance-legend">
-          {spec.lines.map(
-            (line, i) =>
-              isInLegend(i) && (
-                <li key={line.name}>
-                  <Swatch line={line} look={spec.look} />
-                  {line.name}: <strong>{valueText(spec.unit, now[i] ?? 0)}</strong>
-                </li>
-              ),
-          )}
-          {spec.limit && (
-            <li>
-              <Swatch line={LIMIT} look="lines" />
-              {spec.limit.name}: <strong>{valueText(spec.unit, spec.limit.value)}</strong>
-            </li>
-          )}
-        </ul>
+        <ul className="performance-legend">{children}</ul>
       </figcaption>
     </figure>
   );

@@ -1,19 +1,18 @@
 import { useGoToTime } from '../../client/timeline.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
-import type { Series } from './measured.ts';
-import { useClockText } from '../../store/clock.ts';
-import { tableRows } from './chart-rows.ts';
+import { useClockText, type ClockText } from '../../store/clock.ts';
+import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';
 import { valueText } from './value-text.ts';
 
-type ChartTableProps = { spec: ChartSpec; series: readonly Series[]; from: SimMs; to: SimMs };
+type ChartTableProps = { spec: ChartSpec; rows: readonly ChartRow[]; to: SimMs; timeText?: ClockText };
 
-/** The same values to read: now, and every five minutes before. */
-export function ChartTable({ spec, series, from, to }: ChartTableProps) {
-  const clock = useClockText();
+/** The same values to read. A time between the start and now leads there. */
+export function ChartTable({ spec, rows, to, timeText }: ChartTableProps) {
+  const usual = useClockText();
+  const clock = timeText ?? usual;
   const goToTime = useGoToTime();
-  const rows = tableRows(spec.lines, series, from, to, 5 * MINUTE);
   return (
     <table className="performance-table">
       <caption className="ui-visually-hidden">{spec.title}</caption>
@@ -32,7 +31,11 @@ export function ChartTable({ spec, series, from, to }: ChartTableProps) {
         {rows.map(({ at, values }) => (
           <tr key={at}>
             <th scope="row">
-              {at === to ? clock(at) : <LinkButton onClick={() => void goToTime(at)}>{clock(at)}</LinkButton>}
+              {at === to || at < 0 ? (
+                clock(at)
+              ) : (
+                <LinkButton onClick={() => void goToTime(at)}>{clock(at)}</LinkButton>
+              )}
             </th>
             {spec.lines.map(({ name }, i) => (
               <td key={name}>{valueText(spec.unit, values[i])}</td>

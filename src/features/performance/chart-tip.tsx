@@ -1,4 +1,4 @@
-import { useClockText } from '../../store/clock.ts';
+import { useClockText, type ClockText } from '../../store/clock.ts';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';
 import { Swatch } from './swatch.tsx';
@@ -6,20 +6,21 @@ import { valueText } from './value-text.ts';
 
 type ChartTipProps = {
   spec: ChartSpec;
+  timeText?: ClockText;
   /** Given by the chart: whether the pointer is over it, and the row below the pointer. */
   active?: boolean;
   payload?: readonly { payload?: unknown }[];
 };
 
 /** What held at the instant under the pointer. */
-export function ChartTip({ spec, active, payload }: ChartTipProps) {
+export function ChartTip({ spec, timeText, active, payload }: ChartTipProps) {
   const clock = useClockText();
   // The chart hands back the row that it was given, as anything.
   const row = payload?.[0]?.payload as ChartRow | undefined;
   if (!active || !row) return null;
   return (
     <div className="performance-tip">
-      <strong>{clock(row.at)}</strong>
+      <strong>{(timeText ?? clock)(row.at)}</strong>
       <ul>
         {spec.lines.map((line, i) => (
           <li key={line.name}>

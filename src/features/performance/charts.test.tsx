@@ -71,3 +71,24 @@ describe('charts of one thing', () => {
     expect(await screen.findByText('No performance data')).toBeTruthy();
   });
 });
+
+describe('charts of load', () => {
+  it('given a virtual machine that was turned off, then its table and the text say so, for any period', async () => {
+    const { engine, runUntil, render } = openConsole({ nodes: 2, vmsPerNode: 1, vm: () => ({ app: 'dns' }) });
+    runUntil(120_000);
+    engine.order('turnOffVm', { vm: 'vm:1' });
+    runUntil(300_000);
+    render(<EntityCharts of="vm:1" />);
+    const rows = await tableOf(/^CPU$/);
+    expect([rows[1], rows[4]]).toEqual([
+      ['08:04', '0 %'],
+      ['08:01', '5 %'],
+    ]);
+    expect(
+      screen.getByText(/^VM01 was on NODE1 from 08:00:00; not running from 08:02:0\d\./).textContent,
+    ).toContain('The pale part before 08:00:00, when the simulation started,');
+    fireEvent.click(screen.getByRole('button', { name: 'Year' }));
+    expect(await screen.findByRole('rowheader', { name: 'Mar 1, 2008' })).toBeTruthy();
+    fireEvent.click(screen.getByRole('button', { name: 'Hour' }));
+  });
+});

@@ -35,7 +35,7 @@ export function Charts({ specs }: { specs: readonly ChartSpec[] }) {
   if (specs.length === 0)
     return (
       <EmptyState title="No performance data">
-        Performance data is recorded for hosts. To see it, select a host.
+        To see performance data, select a host, a virtual machine or a LUN.
       </EmptyState>
     );
   if (error && !data)

@@ -1,9 +1,18 @@
 /** One chart: simulated time across, values with units up, no movement of its own. */
 import type { MouseEvent } from 'react';
-import { Area, AreaChart, ReferenceLine, ResponsiveContainer, Tooltip, XAxis, YAxis } from 'recharts';
+import {
+  Area,
+  AreaChart,
+  ReferenceArea,
+  ReferenceLine,
+  ResponsiveContainer,
+  Tooltip,
+  XAxis,
+  YAxis,
+} from 'recharts';
 import { useGoToTime } from '../../client/timeline.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { useTimeText } from '../../store/clock.ts';
+import { useTimeText, type ClockText } from '../../store/clock.ts';
 import type { ChartRow } from './chart-rows.ts';
 import { LIMIT, type ChartSpec } from './chart-specs.ts';
 import { ChartTip } from './chart-tip.tsx';
@@ -12,7 +21,14 @@ import { roundedUp, valueText } from './value-text.ts';
 /** Before the pane has told its size. */
 const FIRST_SIZE = { width: 240, height: 70 };
 
-type SeriesChartProps = { spec: ChartSpec; rows: readonly ChartRow[]; from: SimMs; to: SimMs };
+type SeriesChartProps = {
+  spec: ChartSpec;
+  rows: readonly ChartRow[];
+  from: SimMs;
+  to: SimMs;
+  /** For a chart that can reach back before the start: its labels, and the end of its pale part. */
+  long?: { timeText: ClockText; knownFrom: SimMs };
+};
 
 const highest = (spec: ChartSpec, rows: readonly ChartRow[]): number =>
   rows.reduce(
@@ -24,12 +40,17 @@ const highest = (spec: ChartSpec, rows: readonly ChartRow[]): number =>
     spec.limit?.value ?? 0,
   );
 
+const topOf = ({ unit }: ChartSpec, most: number): number => {
+  if (unit === '%') return 100;
+  return unit === 'MB' || unit === 'VMs' ? Math.max(1, most) : roundedUp(most);
+};
+
 /** The scale has its top and the two ends of time as its only labels, so that it fits into a low pane. */
-export function SeriesChart({ spec, rows, from, to }: SeriesChartProps) {
+export function SeriesChart({ spec, rows, from, to, long }: SeriesChartProps) {
   const clock = useTimeText();
   const goToTime = useGoToTime();
-  const top = spec.unit === 'MB/s' ? roundedUp(highest(spec, rows)) : Math.max(1, highest(spec, rows));
-  const time = (at: SimMs) => clock(at).slice(0, to - from < 4 * MINUTE ? 8 : 5);
+  const top = topOf(spec, highest(spec, rows));
+  const time = long?.timeText ?? ((at: SimMs) => clock(at).slice(0, to - from < 4 * MINUTE ? 8 : 5));
   const isStack = spec.look === 'stack';
   // At the very start there is one instant, and an area needs two.
   const data = rows.length > 1 ? [...rows] : [rows[0], { ...rows[0], at: from + 1 }];
@@ -37,7 +58,8 @@ export function SeriesChart({ spec, rows, from, to }: SeriesChartProps) {
   const goToPoint = ({ currentTarget, clientX }: MouseEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const away = ({ at }: ChartRow) => Math.abs(from + ((to - from) * (clientX - left)) / width - at);
-    void goToTime(rows.reduce((a, b) => (away(b) < away(a) ? b : a)).at);
+    const { at } = rows.reduce((a, b) => (away(b) < away(a) ? b : a));
+    if (at >= 0) void goToTime(at);
   };
   return (
     <div className="performance-chart" aria-hidden="true">
@@ -48,7 +70,7 @@ export function SeriesChart({ spec, rows, from, to }: SeriesChartProps) {
             <XAxis hide dataKey="at" type="number" domain={[from, Math.max(to, from + 1)]} />
             <YAxis hide domain={[0, top]} />
             <Tooltip
-              content={<ChartTip spec={spec} />}
+              content={<ChartTip spec={spec} timeText={long?.timeText} />}
               cursor={{ stroke: 'var(--border-control)' }}
               isAnimationActive={false}
               wrapperStyle={{ zIndex: 1 }}
@@ -75,6 +97,9 @@ export function SeriesChart({ spec, rows, from, to }: SeriesChartProps) {
                 isAnimationActive={false}
               />
             ))}
+            {long && long.knownFrom > from && (
+              <ReferenceArea x1={from} x2={long.knownFrom} fill="var(--bg)" fillOpacity={0.4} zIndex={300} />
+            )}
           </AreaChart>
         </ResponsiveContainer>
       </div>

@@ -1,11 +1,12 @@
 /** Values with their units, and the top of a scale, in the words of the console. */
-import { formatMB, formatQuantity, formatRate } from '../../format/format.ts';
+import { formatCount, formatMB, formatQuantity, formatRate } from '../../format/format.ts';
 import type { Unit } from './chart-specs.ts';
 
 export const valueText = (unit: Unit, value: number): string => {
   if (unit === 'MB') return formatMB(value);
   if (unit === 'MB/s') return formatRate(value);
-  return formatQuantity(value, 'VM');
+  if (unit === 'VMs') return formatQuantity(value, 'VM');
+  return `${value < 10 ? Number(value.toFixed(1)) : formatCount(value)} ${unit}`;
 };
 
 /** Returns the next number with one significant digit, and 100 for a chart without any value. */

@@ -1,7 +1,7 @@
 /** The nodes as targets of a migration of one or more machines, and which of them is best. */
-import type { Move } from '../../domain/forecast.ts';
 import type { GroupId, HostId, VmId } from '../../domain/ids.ts';
 import { vmMemoryMB } from '../../domain/memory.ts';
+import type { HostRating } from '../../domain/placement.ts';
 import type { Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
 import { gapMs, wholeMs, type Kind } from './phases.ts';
@@ -48,6 +48,8 @@ export type Choice = {
   freeMB: number | null;
   /** Memory that those machines need there. */
   neededMB: number;
+  /** For all of them together; left out for a part of a plan that spreads them. */
+  rating?: HostRating;
 };
 
 type Machine = Pick<Vm, 'id' | 'ramMB'>;
@@ -141,49 +143,6 @@ export const choicesOf = (
   return [...hosts].map((host) => choiceOf(host, vms, targets, freeMB(host), all, kind));
 };
 
-/**
- * A node for each machine: one that can run it, has the memory beside those that are placed already, and has as few as
- * possible of what it is to be kept apart from. The largest are placed first.
- */
-export const spread = (
-  vms: readonly Mover[],
-  targets: readonly (readonly Target[])[],
-  freeMB: (host: HostId) => number | null,
-  kind: Kind,
-): Move[] => {
-  const placed: { to: HostId; vm: Mover }[] = [];
-  const all = vms.map((vm, i) => ({ vm, answers: targets[i] }));
-  for (const { vm, answers } of all.toSorted((a, b) => b.vm.ramMB - a.vm.ramMB)) {
-    const nodes = answers.flatMap((target) => {
-      const answer = answerOf(target, kind)!;
-      if (!answer.predicted || answer.unfit) return [];
-      const there = placed.filter(({ to }) => to === target.host).map((one) => one.vm);
-      const leftMB = [...there, vm].reduce(
-        (left, { ramMB }) => left - vmMemoryMB(ramMB),
-        freeMB(target.host) ?? -Infinity,
-      );
-      const names = new Set(there.flatMap(({ antiAffinity = [] }) => antiAffinity));
-      const met = answer.rivals.length + (vm.antiAffinity ?? []).filter((name) => names.has(name)).length;
-      return [{ to: target.host, leftMB, rank: [Number(!answer.processorsFit), Number(leftMB < 0), met] }];
-    });
-    const [best] = nodes.toSorted(
-      (a, b) =>
-        a.rank[0] - b.rank[0] || a.rank[1] - b.rank[1] || a.rank[2] - b.rank[2] || b.leftMB - a.leftMB,
-    );
-    if (best) placed.push({ to: best.to, vm });
-  }
-  return vms.flatMap(({ id }) => {
-    const to = placed.find(({ vm }) => vm.id === id)?.to;
-    return to === undefined ? [] : [{ vm: id, to }];
-  });
-};
-
-/** One node takes all that can move at all, has the memory, and nothing meets there that is to be kept apart. */
-export const takesAll = (choice: Choice, count: number): boolean =>
-  choice.able.length === count &&
-  fits(choice) &&
-  choice.unfit.length + choice.rivals.length + choice.meeting.length === 0;
-
 /** Those whose order moves all of them: one that goes along needs no order of its own. */
 export const ordered = ({ able }: Choice): VmId[] =>
   able
@@ -198,10 +157,12 @@ const better = (a: Choice, b: Choice): number =>
   a.unfit.length - b.unfit.length ||
   Number(fits(b)) - Number(fits(a)) ||
   a.rivals.length - b.rivals.length ||
+  Number(a.rating?.stars === 0) - Number(b.rating?.stars === 0) ||
+  (b.rating?.score ?? 0) - (a.rating?.score ?? 0) ||
   a.longestMs - b.longestMs ||
   (b.freeMB ?? 0) - (a.freeMB ?? 0);
 
-/** Takes most of them, can run them, has the memory, keeps apart what shall be, is quickest, has most memory left. */
+/** Takes most of them, can run them, has the memory, keeps apart what shall be, is rated best, is quickest, has most memory left. */
 export const bestOf = (choices: readonly Choice[]): Choice | undefined =>
   choices.filter(({ able }) => able.length > 0).toSorted(better)[0];
 

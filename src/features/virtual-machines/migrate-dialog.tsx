@@ -4,6 +4,8 @@ import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { Forecast, Move } from '../../domain/forecast.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { useRatedOrder } from '../../explain/placement/host-chooser.tsx';
+import { GoalChoice, RatingExplanation } from '../../explain/placement/rating-explanation.tsx';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
@@ -42,12 +44,19 @@ export function MigrateDialog({ scope, ...props }: MigrateDialogProps & { scope?
 }
 
 function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps & { scopes: ReactNode }) {
-  const { ways, fresh, error } = useChoices(vms);
+  const { ways, fresh, placement, error } = useChoices(vms);
   const noLive = ways && whyNotLive(ways);
   const [chosenKind, setKind] = useChoice<Kind>(way ?? (ways && (noLive === null ? 'live' : 'quick')));
   const kind = chosenKind ?? 'live';
   const plans = ways && ways[kind];
   const [chosen, setChosen] = useChoice<PlanId>(to ?? plans?.proposed ?? null);
+  // Whoever asks for another goal wants to see what it proposes.
+  const ratedFor = placement.ratings?.settings.goal;
+  const [proposedFor, setProposedFor] = useState(ratedFor);
+  if (ratedFor !== undefined && ratedFor !== proposedFor) {
+    setProposedFor(ratedFor);
+    if (proposedFor !== undefined && plans?.proposed) setChosen(plans.proposed);
+  }
   const [sending, setSending] = useState(false);
   const nameOf = useNameOf();
   const order = useOrder();
@@ -99,6 +108,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
       {scopes}
       <Body
         plans={plans}
+        placement={placement}
         way={
           ways && plans!.nodes.length > 0 ? (
             <WayChoice
@@ -169,6 +179,7 @@ const buttonText = (
 
 type BodyProps = {
   plans: Plans | null;
+  placement: ReturnType<typeof useChoices>['placement'];
   way: ReactNode;
   kind: Kind;
   problem: string | null;
@@ -183,7 +194,10 @@ type BodyProps = {
 };
 
 function Body(props: BodyProps) {
-  const { plans, way, kind, problem, chosen, parts, obstacle, several } = props;
+  const { plans, placement, way, kind, problem, chosen, parts, obstacle, several } = props;
+  const placeOf = useRatedOrder(placement);
+  const { ratings, goal, setGoal } = placement;
+  const rating = ratings?.items.find(({ host }) => host === chosen);
   if (problem !== null)
     return <EmptyState title="The list of targets could not be loaded">{problem}</EmptyState>;
   if (plans === null) return <EmptyState title="Checking each node…" />;
@@ -198,7 +212,7 @@ function Body(props: BodyProps) {
       {way}
       <TargetTable
         kind={kind}
-        plans={plans}
+        plans={{ ...plans, nodes: plans.nodes.toSorted((a, b) => placeOf(a.host) - placeOf(b.host)) }}
         chosen={chosen}
         several={several}
         forecastTo={props.forecastTo}
@@ -209,6 +223,13 @@ function Body(props: BodyProps) {
         <GapNote parts={parts} kind={kind} forecast={props.forecast} />
       )}
       {several && parts.length > 0 && <PerMachine parts={parts} forecast={props.forecast} />}
+      {ratings && goal && (
+        <details className="rating-details">
+          <summary>Rating explanation</summary>
+          <GoalChoice goal={goal} onChoose={setGoal} />
+          {rating && <RatingExplanation rating={rating} settings={ratings.settings} />}
+        </details>
+      )}
     </>
   );
 }

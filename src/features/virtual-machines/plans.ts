@@ -1,7 +1,8 @@
 /** Where the machines of a dialog go: all to one node, or each to a node of its own choice. */
 import { moveOf, moveText, type Move } from '../../domain/forecast.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { bestOf, choicesOf, ordered, spread, takesAll, type Choice } from './choices.ts';
+import type { Ratings } from '../../domain/placement.ts';
+import { bestOf, choicesOf, ordered, type Choice } from './choices.ts';
 import type { Kind } from './phases.ts';
 
 type Given = Parameters<typeof choicesOf>;
@@ -31,12 +32,14 @@ export const plansOf = (
   targets: Given[1],
   freeMB: Given[2],
   all: NonNullable<Given[3]>,
-  kind: Kind,
+  { kind, ratings }: { kind: Kind; ratings: Ratings },
 ): Plans => {
-  const nodes = choicesOf(vms, targets, freeMB, all, kind);
-  const moves = vms.length > 1 ? spread(vms, targets, freeMB, kind) : [];
+  const nodes = choicesOf(vms, targets, freeMB, all, kind).map((choice) => ({
+    ...choice,
+    rating: ratings.items.find(({ host }) => host === choice.host),
+  }));
+  const moves = ratings.spread[kind];
   const spreads = new Set(moves.map(({ to }) => to)).size > 1 ? idOf(moves) : null;
-  const best = bestOf(nodes);
   const partsOf = (plan: PlanId | null): Choice[] => {
     if (plan === null) return [];
     if (!isSpread(plan)) return nodes.filter(({ host }) => host === plan);
@@ -54,11 +57,10 @@ export const plansOf = (
       ).filter((choice) => choice.host === host);
     });
   };
-  const isEnough = best !== undefined && takesAll(best, Math.max(best.able.length, moves.length));
   return {
     nodes,
     spread: spreads,
-    proposed: isEnough ? best.host : (spreads ?? best?.host ?? null),
+    proposed: spreads ?? moves.at(0)?.to ?? bestOf(nodes)?.host ?? null,
     partsOf,
   };
 };

@@ -7,9 +7,9 @@ import { freeMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
 import type { VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
-import { formatMB } from '../../format/format.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ableTo, offersFor, type Offer } from './offers.ts';
+import { ratedEntries } from './rated-targets.tsx';
 import { entryOf } from './vm-actions.ts';
 import { vmForms, type OpenForm } from './vm-forms.ts';
 
@@ -52,10 +52,7 @@ const carryOut = (name: VmOrder, ids: Iterable<string>, { tables, order, elsewhe
   for (const vm of able.length > 0 ? able : ([...ids] as VmId[])) void order(name, { vm });
 };
 
-/** The dialog has the other nodes of a larger cluster. */
-const MOST_TARGETS = 8;
-
-/** The nodes with the most free memory. Each opens the dialog, which shows the downtime before anything moves. */
+/** The nodes, by free memory until they are rated. Each opens the dialog, which shows the downtime before anything moves. */
 const targetsOf = (vm: Vm, vms: VmId[], tables: Tables, { onDialog }: Elsewhere): Action[] => {
   const cluster = vm.group && tables.groups.get(vm.group)?.cluster;
   return [...tables.nodes.values()]
@@ -66,24 +63,25 @@ const targetsOf = (vm: Vm, vms: VmId[], tables: Tables, { onDialog }: Elsewhere)
     )
     .map((host) => ({ host, freeMB: Math.max(0, freeMemory(host, tables)) }))
     .toSorted((a, b) => b.freeMB - a.freeMB)
-    .slice(0, MOST_TARGETS)
-    .map(({ host: { id, name }, freeMB }) => ({
+    .map(({ host: { id, name } }) => ({
       id,
       label: name,
       icon: 'host',
-      note: `${formatMB(freeMB)} free`,
       run: () => onDialog({ vms, way: null, to: id }),
     }));
 };
 
-const migrateMenu = (quick: Action, live: Action, targets: Action[]): Action => ({
+const migrateMenu = (quick: Action, live: Action, vms: VmId[], targets: Action[]): Action => ({
   ...quick,
   label: quick.label.replace('…', ''),
-  items: [
-    ...targets,
-    { ...quick, label: 'Compare nodes…', icon: 'columns' },
-    { ...live, separatorBefore: true },
-  ],
+  ...ratedEntries({
+    vms,
+    targets,
+    others: [
+      { ...quick, label: 'Compare nodes…', icon: 'columns' },
+      { ...live, separatorBefore: true },
+    ],
+  }),
 });
 
 /** Twelve entries, which keep their places in every state. */
@@ -116,7 +114,7 @@ export const selectionActions = (
     run: () => onDialog({ vms: [vm.id], way: null, scope }),
   });
   const inCluster = isMenu
-    ? migrateMenu(quick, live, targetsOf(vm, [...ids] as VmId[], tables, elsewhere))
+    ? migrateMenu(quick, live, [...ids] as VmId[], targetsOf(vm, [...ids] as VmId[], tables, elsewhere))
     : quick;
   // Outside a cluster, a virtual machine can migrate only with its files.
   const migrate =

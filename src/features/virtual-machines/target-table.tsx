@@ -3,6 +3,7 @@ import type { MigrationForecast } from '../../client/queries.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
+import { Stars } from '../../ui/stars.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { fits, refusedText, type Choice } from './choices.ts';
 import { seconds, type Kind } from './phases.ts';
@@ -38,6 +39,7 @@ export function TargetTable(props: TargetTableProps) {
         <thead>
           <tr>
             <th scope="col">Move to</th>
+            <th scope="col">Rating</th>
             {titlesOf(kind, several).map((title) => (
               <th key={title} scope="col" className="ui-numeric">
                 {title}
@@ -102,6 +104,7 @@ function SpreadLine({ group, parts, checked, onChoose, onKeyDown }: SpreadLinePr
           Spread over {parts.length} nodes
         </label>
       </th>
+      <td className="ui-muted">Best for each</td>
       <td className="ui-numeric">{able}</td>
       <td className="ui-numeric">{formatMB(neededMB)}</td>
       <td className="ui-numeric">
@@ -129,7 +132,9 @@ function TargetLine(props: TargetLineProps) {
   const id = useId();
   const failure = forecast?.machines[0]?.why;
   const rivals = choice.rivals.map(nameOf).join(' and ');
-  const note = failure ? `Will fail: ${failure}` : rivals && `Keep apart from ${rivals}`;
+  // Too little memory shows in its own column.
+  const zero = choice.rating?.reasons.find(({ kind: why }) => why !== 'memory' || fits(choice))?.text;
+  const note = failure ? `Will fail: ${failure}` : (zero ?? (rivals && `Keep apart from ${rivals}`));
   const possible = choice.able.length > 0;
   return (
     <tr onClick={possible ? onChoose : undefined} className={checked ? 'ui-selected' : undefined}>
@@ -141,7 +146,7 @@ function TargetLine(props: TargetLineProps) {
             checked={checked}
             // A chosen one keeps the focus, so that the arrow keys lead to another.
             disabled={!possible && !checked}
-            aria-describedby={id}
+            aria-describedby={possible ? `${id}-stars ${id}` : id}
             onChange={onChoose}
             onKeyDown={onKeyDown}
           />
@@ -150,11 +155,12 @@ function TargetLine(props: TargetLineProps) {
       </th>
       {possible ? (
         <>
+          <td id={`${id}-stars`}>{choice.rating && <Stars count={choice.rating.stars} />}</td>
           <Figures id={id} kind={kind} choice={choice} several={several} forecast={forecast} />
           <td>{note && <StatusBadge status="warning" text={note} />}</td>
         </>
       ) : (
-        <td id={id} colSpan={titlesOf(kind, several).length + 1} className="ui-muted">
+        <td id={id} colSpan={titlesOf(kind, several).length + 2} className="ui-muted">
           {checked ? <StatusBadge status="warning" text={refusedText(choice)} /> : refusedText(choice)}
         </td>
       )}

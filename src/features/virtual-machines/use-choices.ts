@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useRatings } from '../../client/placement.ts';
 import { useMigrationTargets } from '../../client/queries.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -48,6 +49,10 @@ export const useChoices = (ids: readonly VmId[]) => {
   const [last, keep] = useState(answer);
   if (answer !== null && answer !== last) keep(answer);
   const targets = answer ?? last;
+  const placement = useRatings({ vms: ids }, fresh);
+  const [lastRatings, keepRatings] = useState(placement.ratings);
+  if (placement.ratings && placement.ratings !== lastRatings) keepRatings(placement.ratings);
+  const ratings = placement.ratings ?? lastRatings;
   const state = useDatacenter((all) => all);
   const vms = ids.flatMap((id) => {
     const vm = state.tables.vms.get(id);
@@ -58,8 +63,8 @@ export const useChoices = (ids: readonly VmId[]) => {
     return host?.power.kind === 'on' ? Math.max(0, freeMemory(host, state.tables)) : null;
   };
   const sized = sizesOf([...ids, ...alongIn(targets ?? [])], state);
-  const complete = targets !== null && vms.length === ids.length;
-  const by = (kind: Kind): Plans => plansOf(vms, targets ?? [], free, sized, kind);
+  const complete = targets !== null && ratings !== undefined && vms.length === ids.length;
+  const by = (kind: Kind): Plans => plansOf(vms, targets ?? [], free, sized, { kind, ratings: ratings! });
   const ways: Ways | null = complete ? { quick: by('quick'), live: by('live') } : null;
-  return { ways, fresh, error };
+  return { ways, fresh, placement, error: error ?? placement.error };
 };

@@ -15,6 +15,7 @@ describe('the grid', () => {
       'Name',
       'Status',
       'Host',
+      'CPU Average',
       'Memory',
       'Application',
       'Activity',
@@ -27,7 +28,7 @@ describe('the grid', () => {
     ]);
     expect(names()).toEqual(['VM01', 'VM02', 'VM03', 'VM04']);
     expect(line('VM02').textContent).toBe(
-      'VM02RunningNODE22 GBFile serverWindows Server 2008 (Full)NODE22LUN02',
+      'VM02RunningNODE26 %2 GBFile serverWindows Server 2008 (Full)NODE22LUN02',
     );
   });
 

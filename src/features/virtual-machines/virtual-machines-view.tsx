@@ -3,6 +3,7 @@ import { useDeferredValue, useState, type ComponentProps } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
 import type { VmId } from '../../domain/ids.ts';
+import { useCpuColumn, useCpuOrder } from '../../explain/cpu-column.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
@@ -45,10 +46,8 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
   const [dialog, setDialog] = useState<VmDialogOf | null>(null);
   const [shown, setShown] = useState(0);
   const hasRoles = useDatacenter(({ tables }) => tables.guestClusters.size > 0);
-  const memory = useGridMemory(
-    'virtual-machines',
-    vmColumns(useClockText(), useDatacenter(largestVmMB), hasRoles),
-  );
+  const columns = vmColumns(useClockText(), useDatacenter(largestVmMB), hasRoles, useCpuColumn());
+  const memory = useCpuOrder(useGridMemory('virtual-machines', columns));
   const { actions, actionsOf } = useVmActions(selection, {
     goTo,
     onTab,

@@ -9,7 +9,12 @@ import type { GridColumn } from '../../ui/grid/grid-types.ts';
 const memoryText = (vm: VmRow): string => `${vm.dynamicMemory ? '≥ ' : ''}${formatMB(vm.ramMB)}`;
 
 /** `largestMB`: the memory that a full bar stands for. `hasRoles`: some applications are followed by "active" or "passive". */
-export const vmColumns = (clock: ClockText, largestMB: number, hasRoles: boolean): GridColumn<VmRow>[] => [
+export const vmColumns = (
+  clock: ClockText,
+  largestMB: number,
+  hasRoles: boolean,
+  cpu: GridColumn<VmRow>,
+): GridColumn<VmRow>[] => [
   { id: 'name', title: 'Name', width: 92, narrow: 92, names: true, value: (vm) => vm.name },
   {
     id: 'status',
@@ -21,6 +26,7 @@ export const vmColumns = (clock: ClockText, largestMB: number, hasRoles: boolean
     render: (vm) => <VmStatusCell row={vm} />,
   },
   { id: 'host', title: 'Host', width: 80, narrow: 80, names: true, value: (vm) => vm.hostName || null },
+  { ...cpu, optional: 1.5 },
   {
     id: 'memory',
     title: 'Memory',
@@ -34,13 +40,13 @@ export const vmColumns = (clock: ClockText, largestMB: number, hasRoles: boolean
     render: (vm) => <BarCell fraction={vm.ramMB / largestMB} text={memoryText(vm)} />,
     hint: 'A full bar is the largest virtual machine. With Dynamic Memory (≥), this is the startup RAM.',
   },
-  { id: 'app', title: 'Application', width: hasRoles ? 212 : 178, optional: 3, value: (vm) => vm.app },
+  { id: 'app', title: 'Application', width: hasRoles ? 212 : 178, optional: 2, value: (vm) => vm.app },
   {
     id: 'activity',
     title: 'Activity',
     width: 184,
     grow: 3,
-    optional: 2,
+    optional: 3,
     value: (vm) => vm.activity || vm.mark || null,
     render: (vm) => (
       <span className="vm-activity" data-may-cut>

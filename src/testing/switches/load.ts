@@ -30,6 +30,23 @@ const rated = (lab: Lab): Ratings => {
 export const LOAD_CHECKS: readonly Checked[] = [
   {
     ...off(
+      'R-886',
+      'hosts remember nothing',
+      'src/engine/load/history.test.ts',
+      ['kernel/activity-log.ts', 'noteActivity'],
+      idle,
+    ),
+    check: (lab) => {
+      const engine = lab.createEngine(lab.datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' }));
+      engine.runUntil(60_000);
+      engine.order('turnOffVm', { vm: 'vm:1' });
+      engine.runUntil(120_000);
+      return lab.answer(engine, 'loadHistory', { of: 'vm:1', period: 'hour' })!.stays.map(({ host }) => host);
+    },
+    sees: ['host:1', null],
+  },
+  {
+    ...off(
       'R-882',
       'every host has stars',
       RATED,
@@ -41,7 +58,7 @@ export const LOAD_CHECKS: readonly Checked[] = [
   },
   {
     ...off('R-883', 'nothing is spread', RATED, ['placement/spread.ts', 'spread'], always([])),
-    check: (lab) => rated(lab).spread.map(({ to }) => to),
+    check: (lab) => rated(lab).spread.quick.map(({ to }) => to),
     sees: ['host:2', 'host:3'],
   },
 ];

@@ -1,0 +1,34 @@
+/**
+ * What charts of load need to know of the past. Each log is a list of pairs: an instant, and what applied until then. What
+ * applies now is in the records, so nothing is written while nothing changes. No rule reads these logs.
+ */
+import type { HostId, VmId } from '../../domain/ids.ts';
+import type { Surge } from '../../domain/load/profiles.ts';
+import type { CpuActivity } from '../../domain/load/activity.ts';
+import { memoizeById } from './memoize-by-id.ts';
+import { numberOf, type World } from './world.ts';
+
+export const ACTIVITY_CODES: readonly CpuActivity[] = ['none', 'working', 'starting', 'idle'];
+
+/** As the first value of a log: what happened before its instant was dropped. */
+export const FORGOTTEN = -1;
+const MOST_ENTRIES = 1_024;
+const DROPPED_AT_ONCE = 256;
+
+export const activityKey = memoizeById((host: HostId): string => `activity|${host}`);
+export const surgeKey = (vm: VmId, part: keyof Surge): string => `surge|${vm}|${part}`;
+
+export const noteUntilNow = (world: World, key: string, value: number): void => {
+  const log = (world.series[key] ??= []);
+  if (log.push(world.now, value) <= 2 * MOST_ENTRIES) return;
+  log.splice(0, 2 * DROPPED_AT_ONCE);
+  log[1] = FORGOTTEN;
+};
+
+/** A virtual machine stops doing this on a host. Without one, it is the host itself, which is `working` unless it is off. */
+export const noteActivity = (world: World, host: HostId, vm: VmId | null, until: CpuActivity): void =>
+  noteUntilNow(
+    world,
+    activityKey(host),
+    (vm === null ? 0 : numberOf(vm)) * ACTIVITY_CODES.length + ACTIVITY_CODES.indexOf(until),
+  );

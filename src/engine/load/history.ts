@@ -1,0 +1,145 @@
+/** The load of a virtual machine, a host or a LUN over a period (R-886). */
+import { timeOfDay } from '../../domain/failback.ts';
+import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import {
+  PERIODS,
+  type LoadHistory,
+  type LoadSubject,
+  type Period,
+  type Stay,
+} from '../../domain/load/history.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { loadDuring, NO_LOAD, PARENT_LOAD, type Load, type Moment } from '../../domain/utilisation.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { knownFrom, spellsOn, surgeAt, surgeChanges, type Spell } from './past.ts';
+import { momentsIn } from './present.ts';
+
+/** A part of a point, with the sum of load × time in it. */
+type Slice = { from: SimMs; to: SimMs; moment: Moment; sum: Load };
+
+/** Points begin at full minutes, hours and days of the datacenter's clock. The last one ends now. */
+const slicesOf = (world: ReadWorld, period: Period): Slice[] => {
+  const { points, stepMs, samples } = PERIODS[period];
+  const offset = timeOfDay(world.datacenter.startsAt);
+  const start = (Math.ceil((world.now + offset) / stepMs) - points) * stepMs - offset;
+  const sliceMs = stepMs / samples;
+  const momentAt = momentsIn(world);
+  return Array.from({ length: Math.ceil((world.now - start) / sliceMs) }, (_, i) => {
+    const from = start + i * sliceMs;
+    const to = Math.min(world.now, from + sliceMs);
+    return { from, to, moment: momentAt((from + to) / 2), sum: { ...NO_LOAD } };
+  });
+};
+
+/** A slice that is covered only in part gets that part, so an outage of seconds shows in the average of a day. */
+const add = (
+  slices: readonly Slice[],
+  from: SimMs,
+  to: SimMs,
+  weight: number,
+  loadAt: (moment: Moment) => Load,
+) => {
+  const first = Math.max(0, Math.floor((from - slices[0].from) / (slices[0].to - slices[0].from)));
+  for (let i = first; i < slices.length && slices[i].from < to; i += 1) {
+    const { sum, moment, ...slice } = slices[i];
+    const ms = weight * Math.max(0, Math.min(to, slice.to) - Math.max(from, slice.from));
+    const load = loadAt(moment);
+    sum.processors += ms * load.processors;
+    sum.memoryMB += ms * load.memoryMB;
+    sum.iops += ms * load.iops;
+    sum.networkMbps += ms * load.networkMbps;
+  }
+};
+
+const addSpell = (world: ReadWorld, slices: readonly Slice[], spell: Spell, weight: number): void => {
+  const { vm: id, activity, from, to } = spell;
+  if (id === null) return add(slices, from, to, weight, () => PARENT_LOAD);
+  const changes = surgeChanges(world, id).filter((at) => at > from && at < to);
+  const edges = [from, ...changes.sort((a, b) => a - b), to];
+  const { app, vcpus, ramMB, load } = world.vms[id];
+  edges.slice(0, -1).forEach((edge, i) => {
+    const vm = { id, app, vcpus, ramMB, load, surge: surgeAt(world, id, edge) };
+    add(slices, edge, edges[i + 1], weight, (moment) => loadDuring(activity, vm, moment));
+  });
+};
+
+/** The times in which it ran on each host, and those between them. */
+const staysOf = (spells: readonly Spell[], from: SimMs, to: SimMs): Stay[] => {
+  const stays: Stay[] = [];
+  const extend = (host: HostId | null, until: SimMs) => {
+    const last = stays.at(-1);
+    const since = last?.to ?? from;
+    if (until <= since) return;
+    if (last?.host === host) last.to = until;
+    else stays.push({ from: since, to: until, host });
+  };
+  for (const spell of spells.toSorted((a, b) => (a.from < b.from ? -1 : Number(a.from > b.from)))) {
+    extend(null, spell.from);
+    extend(spell.host, Math.min(to, spell.to));
+  }
+  extend(null, to);
+  return stays;
+};
+
+/** `shareOf`: how much of the load of a virtual machine, or of the parent partition, counts. */
+type Subject = {
+  hosts: HostId[];
+  shareOf: (vm: VmId | null) => number;
+  /** Whose stays are told: a virtual machine, or null for the host. A LUN has neither these nor processors. */
+  runs?: { who: VmId | null; processors: number };
+};
+
+/** The I/O of a virtual machine is divided evenly among its disks. */
+const subjectOf = (world: ReadWorld, of: LoadSubject): Subject | null => {
+  const hosts = Object.keys(world.hosts) as HostId[];
+  if (Object.hasOwn(world.hosts, of))
+    return {
+      hosts: [of as HostId],
+      shareOf: () => 1,
+      runs: { who: null, processors: world.hosts[of].logicalCpus },
+    };
+  if (Object.hasOwn(world.vms, of))
+    return {
+      hosts,
+      shareOf: (vm) => Number(vm === of),
+      runs: { who: of as VmId, processors: world.vms[of].vcpus },
+    };
+  if (!Object.hasOwn(world.luns, of)) return null;
+  const shares = new Map<VmId | null, number>();
+  for (const vm of world.luns[of].vms) {
+    const { disks } = world.vms[vm];
+    shares.set(vm, disks.filter(({ lun }) => lun === (of as LunId)).length / Math.max(1, disks.length));
+  }
+  return { hosts, shareOf: (vm) => shares.get(vm) ?? 0 };
+};
+
+export const loadHistory = (
+  world: ReadWorld,
+  { of, period }: { of: LoadSubject; period: Period },
+): LoadHistory | null => {
+  const subject = subjectOf(world, of);
+  if (subject === null) return null;
+  const { hosts, shareOf, runs } = subject;
+  const since = knownFrom(world, hosts);
+  const spells = hosts.flatMap((host) => spellsOn(world, host, since, (vm) => shareOf(vm) > 0));
+  const slices = slicesOf(world, period);
+  for (const spell of spells) addSpell(world, slices, spell, shareOf(spell.vm));
+  const { points: length, samples } = PERIODS[period];
+  const points = Array.from({ length }, (_, i) => slices.slice(i * samples, (i + 1) * samples));
+  const averages = (part: keyof Load, scale = 1, most = Infinity): number[] =>
+    points.map((some) => {
+      const average = some.reduce((sum, it) => sum + it.sum[part], 0) / (some.at(-1)!.to - some[0].from);
+      return Math.min(most, Math.round(100 * scale * average) / 100);
+    });
+  const own = spells.filter(({ vm }) => vm === runs?.who);
+  return {
+    to: world.now,
+    knownFrom: since,
+    at: points.map(([{ from }]) => from),
+    cpuPercent: runs ? averages('processors', 100 / runs.processors, 100) : null,
+    memoryMB: runs ? averages('memoryMB') : null,
+    iops: averages('iops'),
+    networkMbps: runs ? averages('networkMbps') : null,
+    stays: runs ? staysOf(own, Math.max(since, slices[0].from), world.now) : [],
+  };
+};

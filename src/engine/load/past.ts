@@ -1,0 +1,60 @@
+/** What virtual machines and hosts did when, read backward from the present through the logs. */
+import type { HostId, VmId } from '../../domain/ids.ts';
+import type { Surge } from '../../domain/load/profiles.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { cpuActivityOf, type CpuActivity } from '../../domain/load/activity.ts';
+import { ACTIVITY_CODES, activityKey, FORGOTTEN, surgeKey } from '../kernel/activity-log.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+/** `vm` is null for the host itself. `from` is -Infinity if it goes back as far as anything is known. */
+export type Spell = { vm: VmId | null; host: HostId; activity: CpuActivity; from: SimMs; to: SimMs };
+
+/** Since when the logs of all these hosts are complete. */
+export const knownFrom = (world: ReadWorld, hosts: readonly HostId[]): SimMs =>
+  hosts.reduce((latest, host) => {
+    const log = world.series[activityKey(host)] ?? [];
+    return log[1] === FORGOTTEN ? Math.max(latest, log[0]) : latest;
+  }, 0);
+
+/** Everything that executed on a host since an instant, of what `isWanted`. Deleted virtual machines are left out. */
+export const spellsOn = (
+  world: ReadWorld,
+  host: HostId,
+  since: SimMs,
+  isWanted: (vm: VmId | null) => boolean,
+): Spell[] => {
+  const spells: Spell[] = [];
+  const open = new Map<VmId | null, Spell>();
+  const begin = (vm: VmId | null, activity: CpuActivity, to: SimMs) => {
+    if (!isWanted(vm) || (vm !== null && !Object.hasOwn(world.vms, vm))) return;
+    const later = open.get(vm);
+    if (later) later.from = to;
+    const spell = { vm, host, activity, from: -Infinity, to };
+    open.set(vm, spell);
+    if (activity !== 'none') spells.push(spell);
+  };
+  const { power, vms } = world.hosts[host];
+  begin(null, power.kind === 'off' ? 'none' : 'working', Infinity);
+  for (const vm of vms) begin(vm, cpuActivityOf(world.vms[vm].phase), Infinity);
+  const log = world.series[activityKey(host)] ?? [];
+  for (let i = log.length - 2; i >= 0 && log[i] > since; i -= 2) {
+    const number = Math.floor(log[i + 1] / ACTIVITY_CODES.length);
+    begin(number === 0 ? null : `vm:${number}`, ACTIVITY_CODES[log[i + 1] % ACTIVITY_CODES.length], log[i]);
+  }
+  return spells;
+};
+
+const PARTS = ['processors', 'memoryMB'] as const;
+
+/** The instants at which a surge of a virtual machine began or ended. */
+export const surgeChanges = (world: ReadWorld, vm: VmId): SimMs[] =>
+  PARTS.flatMap((part) => (world.series[surgeKey(vm, part)] ?? []).filter((_, i) => i % 2 === 0));
+
+export const surgeAt = (world: ReadWorld, vm: VmId, at: SimMs): Surge => {
+  const [processors, memoryMB] = PARTS.map((part) => {
+    const log = world.series[surgeKey(vm, part)] ?? [];
+    const next = log.findIndex((instant, i) => i % 2 === 0 && instant > at);
+    return next === -1 ? (world.vms[vm].surge?.[part] ?? 0) : Math.max(0, log[next + 1]);
+  });
+  return { processors, memoryMB };
+};

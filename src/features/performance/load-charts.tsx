@@ -1,0 +1,119 @@
+/** The load of a virtual machine, a host or a LUN, from the last hour to the last year. */
+import type { ReactNode } from 'react';
+import { useLoadHistory } from '../../client/load.ts';
+import {
+  PERIOD_NAMES,
+  PERIODS,
+  type LoadHistory,
+  type LoadSubject,
+  type Period,
+} from '../../domain/load/history.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { Part } from '../../ui/part.tsx';
+import { useStored } from '../../ui/stored.ts';
+import { ToolButton } from '../../ui/tool-button.tsx';
+import { ChartFrame } from './chart-card.tsx';
+import type { ChartSpec } from './chart-specs.ts';
+import { ChartTable } from './chart-table.tsx';
+import { averageOf, loadSpecs, pointText, staysText } from './load-specs.ts';
+import { SeriesChart } from './series-chart.tsx';
+import { useSampledNow } from './use-sampled-now.ts';
+import { valueText } from './value-text.ts';
+import './performance.css';
+
+const LABELS: Record<Period, string> = {
+  hour: 'Hour',
+  day: 'Day',
+  week: 'Week',
+  month: 'Month',
+  year: 'Year',
+};
+const isPeriod = (value: unknown): value is Period => PERIOD_NAMES.some((name) => name === value);
+
+/** A chart is calculated again when this part of one of its points has passed. */
+const RENEWALS_PER_POINT = 60;
+
+/** `lastHour`: further charts, which exist only for that period. */
+export function LoadCharts({ of, lastHour }: { of: LoadSubject; lastHour: ReactNode }) {
+  const [period, setPeriod] = useStored<Period>('failover-lab.load-period', 'hour', isPeriod);
+  const fresh = Math.ceil((useSampledNow() * RENEWALS_PER_POINT) / PERIODS[period].stepMs);
+  const { data, error } = useLoadHistory(of, period, fresh);
+  return (
+    <div className="performance-load">
+      <div className="performance-periods" role="group" aria-label="Period of the charts">
+        {PERIOD_NAMES.map((name) => (
+          <ToolButton
+            key={name}
+            action={{ id: name, label: LABELS[name], checked: name === period, run: () => setPeriod(name) }}
+          />
+        ))}
+      </div>
+      {data ? (
+        <Cards of={of} history={data} period={data.period} />
+      ) : (
+        <EmptyState title={error ? 'The load could not be loaded' : 'Calculating the load…'}>
+          {error?.detail}
+        </EmptyState>
+      )}
+      {period === 'hour' && lastHour}
+    </div>
+  );
+}
+
+type CardsProps = { of: LoadSubject; history: LoadHistory; period: Period };
+
+function Cards({ of, history, period }: CardsProps) {
+  const nameOf = useNameOf();
+  const startsAt = useDatacenter(({ datacenter }) => datacenter!.startsAt);
+  const timeText = (at: number) => pointText(startsAt, at, period);
+  const exact = (at: number) => pointText(startsAt, at, period === 'hour' ? 'exact time' : 'exact date');
+  const isAssumed = history.knownFrom > history.at[0];
+  const why =
+    history.knownFrom === 0
+      ? 'when the simulation started'
+      : 'which is as far back as the datacenter remembers';
+  return (
+    <>
+      <div className="performance">
+        {loadSpecs(history).map(({ spec, values }) => (
+          <Part key={spec.id} name={`The chart "${spec.title}"`}>
+            <LoadCard spec={spec} values={values} history={history} timeText={timeText} />
+          </Part>
+        ))}
+      </div>
+      <p className="ui-muted">
+        {staysText(of, history.stays, nameOf, exact)}{' '}
+        {isAssumed &&
+          `The pale part before ${exact(history.knownFrom)}, ${why}, assumes that everything ran as it did then.`}
+      </p>
+    </>
+  );
+}
+
+type LoadCardProps = {
+  spec: ChartSpec;
+  values: number[];
+  history: LoadHistory;
+  timeText: (at: number) => string;
+};
+
+function LoadCard({ spec, values, history, timeText }: LoadCardProps) {
+  const { at, to, knownFrom } = history;
+  const rows = at.map((instant, i) => ({ at: instant, values: [values[i]] }));
+  const drawn = [...rows, { at: to, values: values.slice(-1) }];
+  return (
+    <ChartFrame
+      title={spec.title}
+      chart={<SeriesChart spec={spec} rows={drawn} from={at[0]} to={to} long={{ timeText, knownFrom }} />}
+      table={<ChartTable spec={spec} rows={rows.toReversed()} to={to} timeText={timeText} />}
+    >
+      <li>
+        Average: <strong>{valueText(spec.unit, averageOf(values, history))}</strong>
+      </li>
+      <li>
+        Highest: <strong>{valueText(spec.unit, Math.max(...values))}</strong>
+      </li>
+    </ChartFrame>
+  );
+}

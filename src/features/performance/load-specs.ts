@@ -1,0 +1,64 @@
+/** The charts of load, and the texts beside them. */
+import type { NameOf } from '../../domain/fact-text.ts';
+import type { LoadHistory, LoadSubject, Period, Stay } from '../../domain/load/history.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { formatQuantity } from '../../format/format.ts';
+import type { ChartSpec, Unit } from './chart-specs.ts';
+
+const QUANTITIES: readonly ['cpuPercent' | 'memoryMB' | 'iops' | 'networkMbps', title: string, Unit][] = [
+  ['cpuPercent', 'CPU', '%'],
+  ['memoryMB', 'Guest memory', 'MB'],
+  ['iops', 'Disk I/O', 'IOPS'],
+  ['networkMbps', 'Network', 'Mbit/s'],
+];
+
+export const loadSpecs = (history: LoadHistory): { spec: ChartSpec; values: number[] }[] =>
+  QUANTITIES.flatMap(([id, title, unit]) => {
+    const values = history[id];
+    const lines = [{ name: 'Average', colour: 'var(--fill-load)', keys: [] }];
+    return values ? [{ spec: { id, title, unit, look: 'lines', lines }, values }] : [];
+  });
+
+/** The last point is shorter than the others. */
+export const averageOf = (values: readonly number[], { at, to }: LoadHistory): number =>
+  values.reduce((sum, value, i) => sum + value * ((at[i + 1] ?? to) - at[i]), 0) / (to - at[0]);
+
+const DATE = { month: 'short', day: 'numeric' } as const;
+const TIME = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
+const formatOf = (options: Intl.DateTimeFormatOptions) =>
+  new Intl.DateTimeFormat('en-US', { ...options, timeZone: 'UTC' });
+const DATE_AND_TIME = formatOf({ ...DATE, ...TIME });
+
+const FORMATS = {
+  hour: formatOf(TIME),
+  day: DATE_AND_TIME,
+  week: DATE_AND_TIME,
+  month: DATE_AND_TIME,
+  year: formatOf({ ...DATE, year: 'numeric' }),
+  'exact time': formatOf({ ...TIME, second: '2-digit' }),
+  'exact date': formatOf({ ...DATE, ...TIME, second: '2-digit' }),
+} satisfies Record<Period | `exact ${'time' | 'date'}`, Intl.DateTimeFormat>;
+
+/** An instant in the datacenter's clock, also before its start. */
+export const pointText = (startsAt: string, at: SimMs, style: keyof typeof FORMATS): string =>
+  FORMATS[style].format(Date.parse(`${startsAt}Z`) + at);
+
+const MOST_STAYS = 5;
+
+/** Where a virtual machine ran, or when a host was off. */
+export const staysText = (
+  of: LoadSubject,
+  stays: readonly Stay[],
+  nameOf: NameOf,
+  clock: (at: SimMs) => string,
+): string => {
+  const isHost = of.startsWith('host:');
+  if (stays.length === 0 || (isHost && stays.every(({ host }) => host !== null))) return '';
+  const stateOf = ({ host }: Stay) => {
+    if (isHost) return host === null ? 'off' : 'on';
+    return host === null ? 'not running' : `on ${nameOf(host)}`;
+  };
+  const told = stays.slice(-MOST_STAYS).map((stay) => `${stateOf(stay)} from ${clock(stay.from)}`);
+  const earlier = stays.length - told.length;
+  return `${nameOf(of)} was ${told.join('; ')}${earlier > 0 ? `, after ${formatQuantity(earlier, 'earlier change')}` : ''}.`;
+};

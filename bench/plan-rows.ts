@@ -6,7 +6,7 @@ import { createDiagnoser } from '../src/engine/diagnosis/diagnose.ts';
 import { createEngine } from '../src/engine/engine.ts';
 import { toldPlan } from '../src/engine/recovery/told.ts';
 import { parseScenario } from '../src/scenario/parse.ts';
-import { told, type Row } from './row.ts';
+import { msOf, told, type Row } from './row.ts';
 
 const withoutPower = (count: number): Fault[] =>
   Array.from({ length: count }, (_, i) => ({ kind: 'nodePowerLoss', host: `host:${i + 1}` }));
@@ -22,12 +22,6 @@ const open = () => {
   const read = parseScenario(JSON.parse(file));
   if (!read.ok) throw new Error(read.problems[0].reason);
   return createEngine(read.scenario);
-};
-
-const msOf = (work: () => unknown): number => {
-  const from = performance.now();
-  work();
-  return performance.now() - from;
 };
 
 const planRow = (what: string, faults: readonly Fault[], rounds: number): Row => {

@@ -19,3 +19,9 @@ export const told = (what: string, value: number, unit: string, how: string): Ro
   goal: null,
   how,
 });
+
+export const msOf = (work: () => unknown): number => {
+  const from = performance.now();
+  work();
+  return performance.now() - from;
+};

@@ -41,7 +41,7 @@ tour('machines: details and menus', async ({ page, lab, look }) => {
   await look('machines-menu');
   await page.mouse.click(40, 20);
   await lab.row(VIEW, 'VM-EX01').dblclick();
-  await page.getByRole('button', { name: 'Change settings' }).click();
+  await page.getByRole('button', { name: 'High availability' }).click();
   await look('machines-properties');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Close', exact: true }).click();

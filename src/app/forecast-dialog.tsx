@@ -19,6 +19,9 @@ const HOST_DIALOGS = {
   pauseNode: later(async () => (await import('../features/hosts/pause-dialog.tsx')).PauseDialog),
 };
 const UpdateDialog = later(async () => (await import('../features/hosts/update-dialog.tsx')).UpdateDialog);
+const DeleteDialog = later(
+  async () => (await import('../features/virtual-machines/delete-dialog.tsx')).DeleteDialog,
+);
 const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live' } as const;
 
 export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest & { onClose: () => void }) {
@@ -39,6 +42,8 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
     case 'cloneVm':
     case 'deployVm':
       return <DeployDialog action={action} subject={subject} onClose={onClose} />;
+    case 'deleteVm':
+      return <DeleteDialog vms={[subject as VmId]} onClose={onClose} />;
     case 'injectFault:nodePowerLoss':
       return <FaultDialog host={subject as HostId} open onClose={onClose} />;
     case 'updateCluster':

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent } from 'react';
 import { useHashLocation } from 'wouter/use-hash-location';
 import type { Tables } from '../store/datacenter-store.ts';
 import { useStore } from '../store/hooks.tsx';
-import { tableOf } from '../store/name-of.ts';
+import { tableOf, wasRemoved } from '../store/name-of.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { isUnknownView, type Place } from './routing.ts';
 
@@ -13,9 +13,13 @@ const isMissing = (tables: Tables, id: string | null): boolean => {
   return typeof kind !== 'string' || !(tables[kind] as ReadonlyMap<string, unknown>).has(id);
 };
 
+/** Events and outages can still be limited to an object that was deleted. */
+const hasHistory = (tables: Tables, view: Place['view'], id: string | null): boolean =>
+  (view === 'events' || view === 'outages') && id !== null && wasRemoved(tables, id);
+
 /** The parts of the address to clear, because the view would show something else for them without a word. */
 const unknownIn = (tables: Tables, { view, selected, within }: Place): Partial<Place> => ({
-  ...(view !== 'hosts' && isMissing(tables, within) && { within: null }),
+  ...(view !== 'hosts' && isMissing(tables, within) && !hasHistory(tables, view, within) && { within: null }),
   ...((view === 'map' || view === 'validation') && isMissing(tables, selected) && { selected: null }),
 });
 

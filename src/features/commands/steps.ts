@@ -12,6 +12,7 @@ const WITH_FORECAST = [
   'evacuateNode',
   'startMaintenanceMode',
   'pauseNode',
+  'deleteVm',
   'updateCluster',
   'injectFault:nodePowerLoss',
 ] as const;

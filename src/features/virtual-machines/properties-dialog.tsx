@@ -1,48 +1,167 @@
-/** What a double click on a virtual machine opens, as in VMM: all its settings, and the way to change them. */
+/** What a double click on a virtual machine opens, as in VMM: all its properties, which one action changes together. */
+import { useEffect, useId, useRef, useState, type FormEvent, type ReactNode } from 'react';
+import { useCommand } from '../../client/commands.ts';
+import { useVmProperties } from '../../client/lifecycle.ts';
+import { ViewScript } from '../../client/view-script.tsx';
 import type { VmId } from '../../domain/ids.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { FormProblem } from '../../ui/form-row.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
-import { PropertyColumns } from '../../ui/property-list.tsx';
+import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import {
+  changesOf,
+  problemOf,
+  typingMistake,
+  type Draft,
+  type Page,
+  type Problem,
+} from './properties/draft.ts';
+import { HardwarePage } from './properties/hardware-page.tsx';
+import { NetworkPage } from './properties/network-page.tsx';
+import { ActionsPage, DisksPage, GeneralPage, IntegrationPage } from './properties/other-pages.tsx';
 import { vmForms, type OpenForm } from './vm-forms.ts';
-import { VmSettings } from './vm-overview.tsx';
+import './properties/properties.css';
 
 export type PropertiesDoors = Pick<ViewProps, 'goTo'> & { onCommand: OpenForm; onClose: () => void };
 
-export function PropertiesDialog({ id, goTo, onCommand, onClose }: PropertiesDoors & { id: VmId }) {
-  const tables = useDatacenter((state) => state.tables);
-  const vm = useDatacenter((state) => state.tables.vms.get(id));
+/** The tab of each field that can show a problem. Any other problem is shown below the tabs. */
+const TAB_OF: [field: RegExp, tab: string][] = [
+  [/^name$/, 'general'],
+  [/^(vcpus|cpuCompatibility|ramMB|dynamicMemory(\.\w+)?)$/, 'hardware'],
+  [/^adapters\.\d\.mac$/, 'network'],
+  [/^dvd$/, 'disks'],
+  [/^integrationServices$/, 'integration'],
+  [/^start(Action|DelaySeconds)$/, 'actions'],
+];
+const tabOf = ({ field }: Problem): string | undefined =>
+  TAB_OF.find(([pattern]) => pattern.test(field))?.[1];
+
+export function PropertiesDialog({ id, ...doors }: PropertiesDoors & { id: VmId }) {
+  const vm = useEntity('vms', id);
+  return vm ? <Properties vm={vm} {...doors} /> : null;
+}
+
+function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm }) {
+  const formId = useId();
+  const form = useRef<HTMLFormElement>(null);
   const readOnly = useReadOnly();
-  if (!vm) return null;
-  const open: OpenForm = (name, on) => {
+  const { properties, options } = useVmProperties(vm.id, `${vm.lastFact} ${vm.checkpoints.length}`);
+  const { mutate, isPending } = useCommand();
+  const [draft, setDraft] = useState<Draft>({});
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const [tab, setTab] = useState('general');
+  const changes = properties.data ? changesOf(properties.data, draft) : {};
+  const isChanged = Object.keys(changes).length > 0;
+  const args = { vm: vm.id, ...changes };
+  useEffect(() => {
+    if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+  }, [problem]);
+
+  const show = (found: Problem) => {
+    setProblem(found);
+    setTab((open) => tabOf(found) ?? open);
+  };
+  const apply = (event: FormEvent) => {
+    event.preventDefault();
+    const mistake = typingMistake(changes);
+    if (mistake) show(mistake);
+    else if (!isChanged) onClose();
+    else if (readOnly !== undefined) show({ field: '', text: readOnly });
+    else if (!isPending)
+      mutate(
+        { name: 'configureVm', args },
+        { onSuccess: onClose, onError: (error) => show(problemOf(error)) },
+      );
+  };
+  const page: Page | undefined = properties.data &&
+    options.data && {
+      vm,
+      values: { ...properties.data, ...draft },
+      options: options.data,
+      change: (part) => {
+        setDraft({ ...draft, ...part });
+        setProblem(null);
+      },
+      problemAt: (field) => (problem?.field === field ? problem.text : undefined),
+    };
+  const leave: OpenForm = (name, on) => {
     onClose();
     onCommand(name, on);
   };
+  const blocked = readOnly ?? (isChanged ? 'Apply or cancel your changes first.' : undefined);
   return (
     <Dialog
       title={`Properties of ${vm.name}`}
       open
       wide
+      hasDraft={isChanged}
       onClose={onClose}
       buttons={
         <>
-          <MenuButton
-            label="Change settings"
-            icon="settings"
-            actions={vmForms(vm, tables, open, readOnly).settings}
-          />
-          <Button autoFocus onClick={onClose}>
-            Close
+          <Button onClick={onClose}>{isChanged ? 'Cancel' : 'Close'}</Button>
+          <Button submit form={formId} look="primary" aria-disabled={!isChanged}>
+            Change {vm.name}
           </Button>
         </>
       }
     >
-      <PropertyColumns>
-        <VmSettings vm={vm} goTo={goTo} />
-      </PropertyColumns>
+      <form id={formId} ref={form} className="vm-properties" aria-label="Properties" onSubmit={apply}>
+        {page ? (
+          <Pages page={page} tab={tab} onTab={setTab} goTo={goTo} onCommand={leave} blocked={blocked} />
+        ) : (
+          <p role="status">{(properties.error ?? options.error)?.message ?? 'Loading the properties…'}</p>
+        )}
+      </form>
+      {problem && !tabOf(problem) && <FormProblem>{problem.text}</FormProblem>}
+      <ViewScript
+        orders={() => (isChanged && !typingMistake(changes) ? [{ name: 'configureVm', args }] : null)}
+      />
     </Dialog>
+  );
+}
+
+type PagesProps = Omit<PropertiesDoors, 'onClose'> & {
+  page: Page;
+  tab: string;
+  onTab: (tab: string) => void;
+  /** Why no other dialog can be opened from this one. */
+  blocked: string | undefined;
+};
+
+function Pages({ page, tab, onTab, goTo, onCommand, blocked }: PagesProps) {
+  const tables = useDatacenter((state) => state.tables);
+  const { cluster, disks } = vmForms(page.vm, tables, onCommand, blocked);
+  const menu = (label: string, actions: Action[]) => (
+    <MenuButton label={label} icon="settings" actions={actions} />
+  );
+  const tabs: [id: string, title: string, content: ReactNode][] = [
+    [
+      'general',
+      'General',
+      <GeneralPage {...page} key="general" goTo={goTo} menu={menu('High availability', cluster)} />,
+    ],
+    ['hardware', 'Processors and Memory', <HardwarePage {...page} key="hardware" />],
+    ['network', 'Network', <NetworkPage {...page} key="network" />],
+    ['disks', 'Disks and DVD', <DisksPage {...page} key="disks" menu={menu('Change disks', disks)} />],
+    ['integration', 'Integration Services', <IntegrationPage {...page} key="integration" />],
+    ['actions', 'Start and Stop', <ActionsPage {...page} key="actions" />],
+  ];
+  return (
+    <Tabs
+      label="Properties"
+      value={tab}
+      onChange={onTab}
+      tabs={tabs.map(([id, title, content]) => ({
+        id,
+        title,
+        content: () => <div className="vm-properties-rows">{content}</div>,
+      }))}
+    />
   );
 }

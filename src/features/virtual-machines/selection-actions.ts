@@ -2,11 +2,14 @@
 import type { Order } from '../../client/order.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { adapterObstacle } from '../../domain/vm-devices.ts';
+import { MOST_DELETED } from '../../domain/vm-settings.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { freeMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
 import type { VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
+import type { IconName } from '../../ui/icons.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ableTo, offersFor, type Offer } from './offers.ts';
 import { ratedEntries } from './rated-targets.tsx';
@@ -19,10 +22,11 @@ export { offersFor };
 const LOSES_MEMORY = ['turnOffVm', 'resetVm', 'discardSavedState'] as const;
 export type MemoryLoss = { order: (typeof LOSES_MEMORY)[number]; vms: readonly VmId[] };
 
-/** What a dialog is about: where to migrate, whether to lose memory, or the properties of one virtual machine. */
+/** What a dialog is about: where to migrate, whether to lose memory or delete, or the properties of one virtual machine. */
 export type VmDialogOf =
   | { vms: VmId[]; way: 'live' | null; to?: HostId; scope?: 'lun' | 'host' }
   | MemoryLoss
+  | { vms: VmId[]; deletes: true }
   | { vms: [VmId]; properties: true };
 
 export type Elsewhere = Pick<ViewProps, 'goTo' | 'onTab'> & {
@@ -84,6 +88,21 @@ const migrateMenu = (quick: Action, live: Action, vms: VmId[], targets: Action[]
   }),
 });
 
+/** They are listed only while they have something to do. */
+const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
+  const entry = (id: 'ejectDvd' | 'reconnectVm', label: string, icon: IconName): Action => ({
+    id,
+    label,
+    icon,
+    disabled: readOnly,
+    run: () => void order(id, { vm: vm.id }),
+  });
+  return [
+    ...(vm.dvd ? [entry('ejectDvd', 'Eject ISO image', 'remove')] : []),
+    ...(adapterObstacle(vm) ? [entry('reconnectVm', 'Repair network connection', 'refresh')] : []),
+  ];
+};
+
 /** Twelve entries, which keep their places in every state. */
 export const selectionActions = (
   offers: readonly Offer[],
@@ -101,7 +120,12 @@ export const selectionActions = (
     return { ...action, disabled: readOnly ?? action.disabled, run: () => carryOut(name, ids, context) };
   };
   const several = ids.size > 1 ? 'Select only one virtual machine.' : undefined;
-  const { checkpoints, settings, failOver, copies } = vmForms(vm, tables, onCommand, readOnly ?? several);
+  const { checkpoints, memory, cluster, disks, failOver, copies } = vmForms(
+    vm,
+    tables,
+    onCommand,
+    readOnly ?? several,
+  );
   const [pause, resume, quick, live] = (['pauseVm', 'resumeVm', 'quickMigrate', 'liveMigrate'] as const).map(
     entry,
   );
@@ -126,6 +150,18 @@ export const selectionActions = (
     separatorBefore: true,
     run: () => onDialog({ vms: [vm.id], properties: true }),
   };
+  const repairs = repairsOf(vm, context);
+  const remove: Action = {
+    id: 'deleteVm',
+    label: 'Delete…',
+    icon: 'remove',
+    danger: true,
+    separatorBefore: true,
+    disabled:
+      readOnly ??
+      (ids.size > MOST_DELETED ? `You can delete at most ${MOST_DELETED} at the same time.` : undefined),
+    run: () => onDialog({ vms: [...ids] as VmId[], deletes: true }),
+  };
   const more = [
     opposite,
     entry('resetVm'),
@@ -146,9 +182,16 @@ export const selectionActions = (
       label: 'Settings',
       icon: 'settings',
       disabled: several,
-      items: [...settings, properties],
+      items: [
+        memory,
+        ...cluster,
+        { ...disks[0], separatorBefore: true },
+        ...disks.slice(1),
+        ...repairs,
+        properties,
+      ],
     },
-    { id: 'more', label: 'More actions', icon: 'vm', items: [...more, ...copies] },
+    { id: 'more', label: 'More actions', icon: 'vm', items: [...more, ...copies, remove] },
     {
       id: 'inject',
       label: 'Inject a fault…',

@@ -101,16 +101,6 @@ describe('actions', () => {
     expect(pane().getByRole('button', { name: 'VM01' })).toBeTruthy();
   });
 
-  it('given a double click, then the properties open, lead to the settings, and change nothing', () => {
-    const { engine, onCommand, vm } = opened();
-    fireEvent.doubleClick(line('VM02'));
-    const dialog = within(screen.getByRole('dialog', { name: 'Properties of VM02' }));
-    fireEvent.click(dialog.getByRole('button', { name: 'Change settings' }));
-    fireEvent.click(screen.getByRole('menuitem', { name: 'Change memory…' }));
-    expect(onCommand).toHaveBeenCalledWith('configureMemory', vm('VM02'));
-    expect(engine.world.jobs).toEqual({});
-  });
-
   const disabled = () =>
     pane()
       .getAllByRole('button')

@@ -122,6 +122,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             goTo={goTo}
             onCommand={onCommand}
             onClose={() => setDialog(null)}
+            onDeleted={() => onSelect(null)}
           />
         </DialogPart>
       )}

@@ -1,7 +1,8 @@
 /** All about one virtual machine, in tabs. */
 import type { ReactNode } from 'react';
 import type { VmId } from '../../domain/ids.ts';
-import { useEntity } from '../../store/hooks.tsx';
+import { useDatacenter, useEntity } from '../../store/hooks.tsx';
+import { nameOfIn, wasRemoved } from '../../store/name-of.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { Tabs } from '../../ui/tabs.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -28,6 +29,16 @@ type VmDetailsProps = Pick<ViewProps, 'onTab' | 'goTo'> & {
 
 export function VmDetails({ id, of, tab, onTab, goTo, slots }: VmDetailsProps) {
   const vm = useEntity('vms', id);
+  const deleted = useDatacenter(({ tables }) => (wasRemoved(tables, id) ? nameOfIn(tables)(id) : null));
+  if (!vm && deleted !== null)
+    return (
+      <EmptyState
+        title={`${deleted} was deleted`}
+        action={{ label: 'Show its events', run: () => goTo('events', null, null, id) }}
+      >
+        Its events and outages are still listed.
+      </EmptyState>
+    );
   if (!vm)
     return (
       <EmptyState

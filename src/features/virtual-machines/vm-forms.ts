@@ -47,11 +47,16 @@ export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string 
       form('createTemplate', 'New template…', 'library', notStopped),
       form('storeVm', 'Store in library…', 'library', notStopped),
     ],
-    settings: [
-      form('configureMemory', 'Change memory…', 'vm'),
+    memory: form('configureMemory', 'Change memory…', 'vm'),
+    cluster: [
+      vm.group
+        ? form('removeHighAvailability', 'Remove high availability…', 'cluster')
+        : form('makeHighlyAvailable', 'Make highly available…', 'cluster'),
       form('configureGroup', 'Failover and failback settings…', 'cluster', noGroup),
       form('configureResource', 'Resource policies…', 'heart', noGroup),
-      { ...form('addDisk', 'Add virtual hard disk…', 'add', noPlug), separatorBefore: true },
+    ],
+    disks: [
+      form('addDisk', 'Add virtual hard disk…', 'add', noPlug),
       ...(vm.disks.length > 1 ? [form('removeDisk', 'Remove virtual hard disk…', 'remove', noPlug)] : []),
       form('convertDisk', 'Convert virtual hard disk…', 'lun', noDisk),
       form('expandDisk', 'Expand virtual hard disk…', 'lun', noDisk),

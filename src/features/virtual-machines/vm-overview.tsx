@@ -2,6 +2,7 @@ import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import { APPS, GUESTS } from '../../domain/guests.ts';
 import { integrationText } from '../../domain/integration.ts';
 import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';
+import { adaptersOf } from '../../domain/mac-addresses.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { statusOfVm, vmHost } from '../../domain/vm-status.ts';
 import { useClockText } from '../../store/clock.ts';
@@ -129,6 +130,20 @@ function VmConfiguration({ vm, goTo }: VmOverviewProps) {
         { name: 'Operating system', value: GUESTS[vm.guest].label },
         { name: 'Application', value: APPS[vm.app].label },
         ...(vm.subnet === null ? [] : [{ name: 'IP address', value: `Static, in ${vm.subnet}` }]),
+        {
+          name: 'MAC address',
+          value: adaptersOf(vm)
+            .map(({ mac, macType, connected }) => `${mac}, ${macType}${connected ? '' : ', not connected'}`)
+            .join('; '),
+        },
+        ...(vm.dvd === null
+          ? []
+          : [
+              {
+                name: 'DVD drive',
+                value: `${vm.dvd.iso}, ${vm.dvd.host ? `on ${nameOf(vm.dvd.host)}` : 'shared'}`,
+              },
+            ]),
         {
           name: 'Integration components',
           word: 'integrationComponents',

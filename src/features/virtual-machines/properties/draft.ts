@@ -1,0 +1,46 @@
+/** What a person has entered in the Properties dialog, and the request that it stands for. */
+import type { ApiProblem } from '../../../client/problem.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { same } from '../../../domain/same.ts';
+import type { VmOptions, VmProperties } from '../../../domain/vm-settings.ts';
+
+/** A number that is being typed may not be one yet; it is NaN then. */
+export type Draft = Partial<VmProperties>;
+
+/** What each page of the dialog gets. */
+export type Page = {
+  vm: Vm;
+  /** The present properties, with the draft over them. */
+  values: VmProperties;
+  options: VmOptions;
+  change: (draft: Draft) => void;
+  /** Why a field was refused. Parts of a field follow a dot: `adapters.0.mac`. */
+  problemAt: (field: string) => string | undefined;
+};
+
+/** Only what differs is sent, so that changes which others make meanwhile stay. */
+export const changesOf = (present: VmProperties, draft: Draft): Draft =>
+  Object.fromEntries(
+    Object.entries(draft).filter(([field, value]) => !same(value, present[field as keyof VmProperties])),
+  );
+
+export type Problem = { field: string; text: string };
+
+const numbersIn = ({ dynamicMemory, ...draft }: Draft): [string, unknown][] => [
+  ...Object.entries(draft),
+  ...Object.entries(dynamicMemory ?? {}).map(([name, value]): [string, unknown] => [
+    `dynamicMemory.${name}`,
+    value,
+  ]),
+];
+
+/** The first field whose text is no number, which no request could carry. */
+export const typingMistake = (draft: Draft): Problem | null => {
+  const field = numbersIn(draft).find(([, value]) => Number.isNaN(value))?.[0];
+  return field === undefined ? null : { field, text: 'Enter a whole number.' };
+};
+
+export const problemOf = ({ field, detail, next }: ApiProblem): Problem => ({
+  field: (field ?? '').replaceAll(/\[(\d+)\]/g, '.$1'),
+  text: `${detail} ${next}`.trim(),
+});

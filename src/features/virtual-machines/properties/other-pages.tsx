@@ -1,0 +1,146 @@
+/** The short pages of the Properties dialog. */
+import type { ReactNode } from 'react';
+import { OFFLINE_ACTIONS } from '../../../domain/group-settings.ts';
+import { INTEGRATION_SERVICES, integrationOf, type IntegrationService } from '../../../domain/integration.ts';
+import { DVD_SOURCES, START_ACTIONS } from '../../../domain/vm-settings.ts';
+import { useAll } from '../../../store/hooks.tsx';
+import { FormRow } from '../../../ui/form-row.tsx';
+import { PropertyColumns } from '../../../ui/property-list.tsx';
+import type { ViewProps } from '../../../ui/view-props.ts';
+import { VmDisks } from '../vm-disks.tsx';
+import { VmSettings } from '../vm-overview.tsx';
+import type { Page } from './draft.ts';
+import { ChoiceRow, choicesOf, FlagRow, NumberRow } from './rows.tsx';
+
+/** `menu` leads to the actions that take time or concern the cluster, which have their own dialogs. */
+type WithMenu = Page & { menu: ReactNode };
+
+export function GeneralPage({
+  vm,
+  values,
+  change,
+  problemAt,
+  menu,
+  goTo,
+}: WithMenu & Pick<ViewProps, 'goTo'>) {
+  return (
+    <>
+      <FormRow label="Name" problem={problemAt('name')}>
+        {(control) => (
+          <input
+            {...control}
+            spellCheck={false}
+            autoComplete="off"
+            value={values.name}
+            onChange={({ target }) => change({ name: target.value })}
+          />
+        )}
+      </FormRow>
+      <div>{menu}</div>
+      <PropertyColumns>
+        <VmSettings vm={vm} goTo={goTo} />
+      </PropertyColumns>
+    </>
+  );
+}
+
+const DVD_HINTS = {
+  library: 'VMM refuses to migrate a virtual machine with a shared ISO image.',
+  host: 'No other host can open the image, so the virtual machine cannot migrate or fail over.',
+};
+
+export function DisksPage({ vm, values: { dvd }, change, problemAt, menu }: WithMenu) {
+  const images = useAll('library').flatMap(({ kind, name }) => (kind === 'iso' ? name : []));
+  const names = [...new Set([...images, ...(dvd ? [dvd.iso] : [])])];
+  return (
+    <>
+      <VmDisks vm={vm} />
+      <div>{menu}</div>
+      <ChoiceRow
+        label="DVD drive"
+        value={dvd?.iso ?? ''}
+        choices={[['', 'Empty'], ...names.map((name) => [name, name] as const)]}
+        problem={problemAt('dvd')}
+        onChange={(iso) => change({ dvd: iso === '' ? null : { iso, source: dvd?.source ?? 'library' } })}
+      />
+      {dvd && (
+        <ChoiceRow
+          label="Image file"
+          value={dvd.source}
+          choices={choicesOf(DVD_SOURCES)}
+          hint={DVD_HINTS[dvd.source]}
+          onChange={(source) => change({ dvd: { ...dvd, source } })}
+        />
+      )}
+    </>
+  );
+}
+
+const SERVICE_HINTS: Record<IntegrationService, string> = {
+  shutdown: 'Without it, the guest can only be turned off or saved.',
+  timeSync: 'Without it, the clock of the guest falls behind while it is saved or paused.',
+  dataExchange: 'Has no effect in the simulation.',
+  heartbeat: 'Without it, a cluster cannot notice that the guest hangs.',
+  backup: 'Has no effect in the simulation.',
+};
+
+export function IntegrationPage({
+  values: { integrationServices, integration },
+  options,
+  change,
+  problemAt,
+}: Page) {
+  return (
+    <>
+      <FlagRow
+        label="Components installed"
+        value={integrationServices}
+        lock={options.locks.integrationServices}
+        problem={problemAt('integrationServices')}
+        onChange={(isOn) => change({ integrationServices: isOn, integration: integrationOf(isOn) })}
+      />
+      {choicesOf(INTEGRATION_SERVICES).map(([service, label]) => (
+        <FlagRow
+          key={service}
+          label={label}
+          value={integration[service] === true}
+          hint={SERVICE_HINTS[service]}
+          lock={integrationServices ? undefined : ''}
+          onChange={(isOn) => change({ integration: { ...integration, [service]: isOn } })}
+        />
+      ))}
+    </>
+  );
+}
+
+export function ActionsPage({ vm, values, options, change, problemAt }: Page) {
+  const lock = options.locks.startAction;
+  return (
+    <>
+      <ChoiceRow
+        label="Start action"
+        value={values.startAction}
+        choices={choicesOf(START_ACTIONS)}
+        hint="What its host does with the virtual machine after booting."
+        lock={lock}
+        problem={problemAt('startAction')}
+        onChange={(startAction) => change({ startAction })}
+      />
+      <NumberRow
+        label="Start delay"
+        unit="seconds"
+        value={values.startDelaySeconds}
+        lock={lock === undefined && values.startAction !== 'never' ? undefined : ''}
+        problem={problemAt('startDelaySeconds')}
+        onChange={(startDelaySeconds) => change({ startDelaySeconds })}
+      />
+      <ChoiceRow
+        label="Stop action"
+        value={values.offlineAction}
+        choices={choicesOf(OFFLINE_ACTIONS)}
+        hint={`What happens to the virtual machine when ${vm.group ? 'its cluster takes it Offline' : 'its host shuts down'}.`}
+        onChange={(offlineAction) => change({ offlineAction })}
+      />
+    </>
+  );
+}

@@ -18,7 +18,7 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
     await dialog.getByLabel('Size').fill('9000');
     await page.keyboard.press('Enter');
     await expect(dialog.getByLabel('Size')).toHaveAccessibleDescription(
-      /that no LUN uses, but 9216000 MB are needed/,
+      /that no LUN uses, but 9000 GB are needed/,
     );
     await dialog.getByLabel('Size').fill('20');
     await press('Create Larger');
@@ -34,12 +34,14 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
     await lab.show('Virtual Machines');
     await lab.select('Virtual Machines', 'VM-WEB01');
     await lab.act(/^Migrate/);
-    await dialog.getByRole('radio', { name: 'Another LUN' }).click();
+    await dialog.getByRole('radio', { name: 'Another node' }).press('ArrowRight');
+    await expect(dialog.getByRole('radio', { name: 'Another LUN' })).toBeFocused();
     await expect(dialog).toContainText(/VM-WEB01 will be unavailable for \d+ min/);
     await press('Move to Larger');
     await dialog.waitFor({ state: 'hidden' });
+    await expect(lab.actions.getByRole('button', { name: /^Migrate/ })).toBeFocused();
     await lab.advance(120_000);
-    await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText(/Copying files \d+ %/);
+    await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText(/Copying \d+ %/);
     await lab.advance(1_800_000);
     await lab.show('Storage');
     await expect(lab.row('Storage', 'Larger')).toContainText('VM-WEB01');
@@ -57,7 +59,7 @@ test('given a cluster and a single host, when LUNs are made and a machine moves,
     await press('Move to HVNODE05');
     await dialog.waitFor({ state: 'hidden' });
     await page.reload();
-    await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText('Under Migration');
+    await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText('Migrating');
     await lab.advance(300_000);
     await expect(lab.row('Virtual Machines', 'VM-WEB01')).toContainText(/Running.*HVNODE05/);
   });

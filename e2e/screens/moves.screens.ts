@@ -7,10 +7,7 @@ const spare = sample('four-nodes-and-a-spare');
 const copy = { at: '1s', do: 'moveVm', vm: 'VM-WEB01', to: 'HVNODE05', transfer: 'network' };
 
 tour('moves: the dialogs of a LUN', async ({ page, lab, look }) => {
-  await lab.runFile(
-    withOrders(sample('r2-shared-volumes'), { at: '0s', do: 'createLun', name: 'Spare' }),
-    1_000,
-  );
+  await lab.runFile(sample('r2-shared-volumes'), 1_000);
   await lab.show('Storage');
   await lab.select('Storage', 'Spare');
   for (const action of ['Extend', 'Present', 'Delete']) {
@@ -41,12 +38,14 @@ tour('moves: a virtual machine with its files', async ({ page, lab, look }) => {
   await lab.runFile(withOrders(spare, copy), 180_000);
   await lab.select('Virtual Machines', 'VM-WEB01');
   await look('move-copying');
-  await lab.openTab('Why?');
+  await lab.openTab('Why');
   await look('move-why');
   for (const view of ['Overview', 'Map'] as const) {
     await lab.show(view);
     await look(`move-${view.toLowerCase()}`);
   }
+  await lab.advance(370_000);
+  await look('move-map-afterward');
 });
 
 test.describe(() => {

@@ -48,6 +48,14 @@ const ofArbitration = (started: Fact, all: readonly Fact[]): string[] => {
 };
 
 const ofPlanned = (find: Find, design: Design): string[] => {
+  if (find('moveCopying'))
+    return [
+      'The virtual machine stays saved while all of its files are copied, so the downtime grows with the size of its disks. A SAN transfer copies nothing, but needs another host and a LUN that no other virtual machine uses.',
+    ];
+  if (find('moveOverSan'))
+    return [
+      'Outside its cluster, a virtual machine cannot be migrated live: it stays saved until the target has mounted its LUNs.',
+    ];
   if (find('liveMigrationCompleted') || find('livePaused'))
     return [
       'The only part of a live migration that users can notice is the pause at the end: by then, nearly all of the memory is on the other node. The pause is longer if the guest changes its memory faster than the network can copy it.',

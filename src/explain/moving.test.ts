@@ -33,6 +33,7 @@ describe('given a virtual machine whose files are being copied', () => {
       'Copy files',
     ]);
     expect(lab.troubles()).toEqual([]);
+    expect(lab.advice('vm:1')).toEqual([expect.stringContaining('A SAN transfer copies nothing')]);
   });
 
   it('when it has arrived, then the headline says that it cannot fail over any more', () => {

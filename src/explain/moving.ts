@@ -1,22 +1,15 @@
-/** Virtual machines that move with their files, in the headline and on the bar from "down" to "available". */
+/** Virtual machines that move with their files, in the headline. */
 import { leftText } from '../domain/diagnosis/wording.ts';
 import { factSentence } from '../domain/fact-text.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import type { SimMs } from '../domain/units.ts';
-import { flowDone } from '../domain/vm-status.ts';
 import { formatCount } from '../format/format.ts';
-import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { recordsWhere } from '../store/records-where.ts';
+import { transferLeftMs } from './transfer-left.ts';
 
 const movingIn = recordsWhere('vms', ({ move }) => move !== null);
-
-/** Until the transfer ends, at its present rate; null before and after it, and while it waits. */
-export const transferLeftMs = ({ move }: Vm, { flows }: Tables, now: SimMs): number | null => {
-  const flow = move?.flow ? flows.get(move.flow) : undefined;
-  return flow && flow.rate > 0 ? (flow.total - flowDone(flow, now)) / flow.rate : null;
-};
 
 const stageText = (vm: Vm, { tables, at }: DatacenterState): string => {
   const { stage, lun } = vm.move!;

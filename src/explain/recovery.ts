@@ -7,7 +7,7 @@ import type { SimMs } from '../domain/units.ts';
 import { isServing } from '../domain/vm-status.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
 import { formatDuration } from '../format/format.ts';
-import { transferLeftMs } from './moving.ts';
+import { transferLeftMs } from './transfer-left.ts';
 import { isArriving, migrationLeftMs, startupLeftMs, type Mirror } from './time-left.ts';
 
 export type Recovery = {

@@ -172,7 +172,7 @@ export const activityText = (activity: Activity): string => {
     case 'transferring':
       return activity.rateMBs === null
         ? `Moving its LUNs ${percent(activity.fraction)}`
-        : `Copying files ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
+        : `Copying ${percent(activity.fraction)}, ${Math.round(activity.rateMBs)} MB/s`;
     case 'settingUp':
       return `Setting up the guest ${percent(activity.fraction)}`;
     case 'changingOwner':

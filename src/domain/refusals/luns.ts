@@ -14,7 +14,7 @@ export const lunRefusals = {
   },
   'array-full': {
     title: 'Not enough space on the array',
-    reason: '{array} has {freeMB} MB that no LUN uses, but {needMB} MB are needed.',
+    reason: '{array} has {freeGB} GB that no LUN uses, but {needGB} GB are needed.',
     next: 'Enter a smaller size, or delete a LUN that is no longer needed.',
   },
   'too-many-luns': {

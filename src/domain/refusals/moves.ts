@@ -44,7 +44,7 @@ export const moveRefusals = {
   },
   'move-lacks-space': {
     title: 'Not enough space',
-    reason: '{vm} needs {needMB} MB, but {lun} has only {freeMB} MB free.',
+    reason: '{vm} needs {needGB} GB, but {lun} has only {freeGB} GB free.',
     next: 'Choose a larger LUN.',
   },
 } as const satisfies Record<string, RefusalInfo>;

@@ -6,7 +6,7 @@ import { deleteFiles } from '../hyperv/removal.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { filesMB } from './storage.ts';
 
-const useSpace = (ctx: Ctx, id: LunId, moreMB: number, cause: CauseId) => {
+const changeUsed = (ctx: Ctx, id: LunId, moreMB: number, cause: CauseId) => {
   settleGrowth(ctx, id);
   const lun = ctx.edit('luns', id);
   lun.usedMB = Math.max(0, lun.usedMB + moreMB);
@@ -16,12 +16,12 @@ const useSpace = (ctx: Ctx, id: LunId, moreMB: number, cause: CauseId) => {
 
 /** The whole size is taken before the first byte is copied, so that a copy never fails halfway for lack of space. */
 export const reserveSpace = (ctx: Ctx, vm: VmId, id: LunId, sizeMB: number, cause: CauseId): void => {
-  const lun = useSpace(ctx, id, sizeMB, cause);
+  const lun = changeUsed(ctx, id, sizeMB, cause);
   lun.incoming = [...lun.incoming, vm];
 };
 
 export const releaseSpace = (ctx: Ctx, vm: VmId, id: LunId, sizeMB: number, cause: CauseId): void => {
-  const lun = useSpace(ctx, id, -sizeMB, cause);
+  const lun = changeUsed(ctx, id, -sizeMB, cause);
   lun.incoming = lun.incoming.filter((other) => other !== vm);
   ctx.ask('filesFollow', { lun: id }, cause);
 };
@@ -30,7 +30,7 @@ export const releaseSpace = (ctx: Ctx, vm: VmId, id: LunId, sizeMB: number, caus
 export const switchFiles = (ctx: Ctx, id: VmId, to: LunId, cause: CauseId): void => {
   deleteFiles(ctx, id, cause);
   const vm = ctx.edit('vms', id);
-  const lun = useSpace(ctx, to, filesMB(vm), cause);
+  const lun = changeUsed(ctx, to, filesMB(vm), cause);
   lun.vms.push(id);
   vm.luns = [to];
   vm.disks = vm.disks.map((disk) => ({ ...disk, lun: to, parent: disk.parent && to }));

@@ -8,7 +8,7 @@ import { filesReached } from '../orders/checkpoint-checks.ts';
 import { checkNewLun, knownLun, planLun } from '../orders/lun-checks.ts';
 import { firstOf, knownHost, refuse, type Check } from '../orders/order.ts';
 import { isAtRest, isReadable } from '../orders/vm-at-rest.ts';
-import { isNoticed, vmChecks } from '../orders/vm-checks.ts';
+import { hasNoSharedIso, isNoticed, vmChecks } from '../orders/vm-checks.ts';
 import { copyNetwork, type Machine } from './route.ts';
 import {
   at,
@@ -58,6 +58,7 @@ const checkSource = (world: ReadWorld, { id, phase }: Machine): Check =>
     () => (phase.kind === 'off' ? isNoticed(world, id) : null),
     () => isAtRest(world, id),
     () => isReadable(world, id),
+    () => hasNoSharedIso(world, id),
     () => filesReached(world, id),
     () => {
       const { name: host, goingDown } = world.hosts[keeperOf(world, id)!];

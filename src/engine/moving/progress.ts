@@ -13,7 +13,7 @@ import { timingOf } from '../kernel/timing.ts';
 import type { World } from '../kernel/world.ts';
 import { isDecided } from '../orders/evict.ts';
 import { clusterIsUp, isSettled, ownerAnswers } from '../orders/groups.ts';
-import { checkOwner } from '../orders/lun-checks.ts';
+import { checkOwner, shortage } from '../orders/lun-checks.ts';
 import { refuse, type Check } from '../orders/order.ts';
 import { completeStep, endJob } from '../vmm/job.ts';
 import { arrive } from './arrival.ts';
@@ -84,7 +84,7 @@ const storageStillFits = (world: ReadWorld, vm: Machine, move: VmMove): Check =>
   const lun = world.luns[move.lun];
   const [needMB, freeMB] = [Math.ceil(filesMB(vm)), freeSpaceMB(world, lun.id) + Math.ceil(move.reservedMB)];
   if (needMB > freeMB)
-    return refuse('move-lacks-space', 'lun', { vm: vm.name, lun: lun.name, needMB, freeMB });
+    return refuse('move-lacks-space', 'lun', { vm: vm.name, lun: lun.name, ...shortage(needMB, freeMB) });
   if (isSharedVolume(lun)) return null;
   const other =
     move.clustered || lun.cluster !== null

@@ -6,7 +6,7 @@ import { assignedMB, stateFileMB } from '../hyperv/memory.ts';
 import { storedOnMB } from '../hyperv/own-luns.ts';
 import { lunOutOfReach } from '../hyperv/vm-files.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { checkOwner, mayLeave, userOfLun } from '../orders/lun-checks.ts';
+import { checkOwner, mayLeave, shortage, userOfLun } from '../orders/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../orders/order.ts';
 import type { Machine } from './route.ts';
 
@@ -96,7 +96,9 @@ const isAtHand = (world: ReadWorld, vm: Machine, lun: Lun, target: Target): Chec
 
 export const hasRoom = (world: ReadWorld, vm: Machine, lun: string, freeMB: number): Check => {
   const needMB = neededMB(world, vm);
-  return needMB <= freeMB ? null : refuse('move-lacks-space', 'lun', { vm: vm.name, lun, needMB, freeMB });
+  return needMB <= freeMB
+    ? null
+    : refuse('move-lacks-space', 'lun', { vm: vm.name, lun, ...shortage(needMB, freeMB) });
 };
 
 export const checkReceiver = (world: ReadWorld, vm: Machine, id: LunId, target: Target): Check => {

@@ -1,6 +1,8 @@
 /** Whether a host can have a virtual machine that moves there with its files (R-650). */
+import { hostOs } from '../../domain/cluster-os.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/memory.ts';
+import { lacksIso } from '../../domain/vm-devices.ts';
 import { shownState } from '../cluster/component.ts';
 import { isPossibleOwner } from '../cluster/failover-policy.ts';
 import { isActiveNode } from '../cluster/resource.ts';
@@ -48,8 +50,9 @@ const whyUnfit = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
   const { name } = host;
   if (!hasProcessorsFor(host, vm)) return `${name} has too few logical processors`;
   if (isFull(world, host)) return `${name} already runs its maximum number of virtual machines`;
-  if (vm.dynamicMemory !== null && (host.cluster === null || world.clusters[host.cluster].os !== '2008R2'))
-    return 'Dynamic Memory needs a cluster with 2008 R2';
+  if (vm.dynamicMemory !== null && hostOs(host, host.cluster && world.clusters[host.cluster]) !== '2008R2')
+    return `${name} does not support Dynamic Memory`;
+  if (lacksIso(vm, to)) return `${name} cannot open the ISO image in its DVD drive`;
   if (!hasSubnetOf(world, host, vm)) return `${name} is not on its subnet ${vm.subnet}`;
   return reachesGuest(world, host, vm) ? null : `${name} has no working virtual network`;
 };

@@ -23,11 +23,19 @@ export const knownLun = (world: ReadWorld, lun: LunId, field = 'lun'): Check =>
 export const arrayResponds = (world: ReadWorld, id: ArrayId, field: string): Check =>
   serves(world.arrays[id]) ? null : refuse('array-answers-nobody', field, { array: world.arrays[id].name });
 
+/** The facts of a refusal for lack of space. Dialogs ask for GB, and rounding must not make the two amounts look equal. */
+export const shortage = (needMB: number, freeMB: number) => ({
+  needMB,
+  freeMB,
+  needGB: Math.ceil((needMB * 10) / 1_024) / 10,
+  freeGB: Math.floor((freeMB * 10) / 1_024) / 10,
+});
+
 export const arrayHasRoom = (world: ReadWorld, id: ArrayId, needMB: number, field = 'sizeMB'): Check => {
   const freeMB = unallocatedMB(world, id);
   return needMB <= freeMB
     ? null
-    : refuse('array-full', field, { array: world.arrays[id].name, freeMB, needMB });
+    : refuse('array-full', field, { array: world.arrays[id].name, ...shortage(needMB, freeMB) });
 };
 
 export const isLunSize = (sizeMB: number): Check => {

@@ -79,7 +79,7 @@ export function LunForm({
         {problem !== null && problemAt(...fields) === undefined && <FormProblem>{problem.text}</FormProblem>}
         {children?.(problemAt)}
         {/* Enter submits a form with several fields only if it has such a button. */}
-        <button type="submit" hidden />
+        <input type="submit" hidden />
       </form>
       <ViewScript orders={() => ('name' in order ? [order] : null)} />
     </Dialog>

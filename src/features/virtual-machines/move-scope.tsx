@@ -1,5 +1,5 @@
 /** The first choice of the Migrate dialog for one virtual machine: how far it goes. */
-import { useId } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import type { VmId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import './move-dialog.css';
@@ -23,6 +23,12 @@ type MoveScopeProps = {
 export function MoveScope({ vm, scope, hasFocus, onChoose }: MoveScopeProps) {
   const name = useId();
   const isClustered = useDatacenter(({ tables }) => Boolean(tables.vms.get(vm)?.group));
+  const checked = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    // A frame later, because the dialog that was replaced first returns the focus to its opener.
+    const frame = requestAnimationFrame(() => hasFocus && checked.current?.focus());
+    return () => cancelAnimationFrame(frame);
+  }, [hasFocus]);
   return (
     <div role="radiogroup" aria-labelledby={name} className="vm-scopes">
       <span id={name}>Move to</span>
@@ -32,7 +38,7 @@ export function MoveScope({ vm, scope, hasFocus, onChoose }: MoveScopeProps) {
             type="radio"
             name={name}
             checked={one === scope}
-            autoFocus={hasFocus && one === scope}
+            ref={one === scope ? checked : null}
             onChange={() => onChoose(one)}
           />
           {label}

@@ -66,7 +66,7 @@ export function MoveStorage({ storage, offered, toHost, onChange }: MoveStorageP
           >
             {toHost && (
               <option value="san" disabled={noSan !== null}>
-                Keep its LUNs, and move them over the SAN
+                Move its LUNs over the SAN
               </option>
             )}
             {luns.map(({ lun, freeMB }) => (
@@ -75,7 +75,7 @@ export function MoveStorage({ storage, offered, toHost, onChange }: MoveStorageP
               </option>
             ))}
             {isGone && <option value={where}>{`Copy to ${nameOf(where)}`}</option>}
-            <option value="new">{`Copy to a new LUN, ${newLun.name}`}</option>
+            <option value="new">{`Copy to a new LUN (${newLun.name})`}</option>
           </select>
         )}
       </FormRow>

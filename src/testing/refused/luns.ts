@@ -5,6 +5,11 @@ import { ALONE_IS_OFF, fault, refused, type RefusedOrder } from './row.ts';
 const create = (more: object) => ({ do: 'createLun', ...more });
 const present = (lun: string, more: object = {}) => ({ do: 'presentLun', lun, ...more });
 const move = (vm: string, more: object = {}) => ({ do: 'moveVm', vm, ...more });
+const insert = (source: string) => ({
+  do: 'configureVm',
+  vm: 'SQL01',
+  dvd: { iso: 'WindowsServer2008.iso', source },
+});
 const TO_CLUSTER = { cluster: 'CLUSTER1' };
 
 const NO_STORAGE: Change[] = [
@@ -92,6 +97,12 @@ const MOVES: RefusedOrder[] = [
   }),
   refused('no common network', move('SQL01', { to: 'ALONE', transfer: 'network' }), 'move-needs-network to', {
     before: ['Public', 'Private'].map((network) => fault('nicFailure', { host: 'ALONE', network })),
+  }),
+  refused('a shared ISO image', move('SQL01', { to: 'ALONE' }), 'shared-iso vm', {
+    before: [insert('library')],
+  }),
+  refused('an ISO image on its host', move('SQL01', { to: 'ALONE' }), 'move-target-unfit to', {
+    before: [insert('host')],
   }),
   refused('a pass-through disk', move('SQL01'), 'move-pass-through transfer', { changes: PASS_THROUGH }),
   refused('a LUN that it shares', move('SQL01', { to: 'ALONE', transfer: 'san' }), 'move-no-san transfer', {

@@ -2,6 +2,7 @@
 import { actionOf, type ActionName, type ObjectKind } from '../domain/actions.ts';
 import { volumeName } from '../domain/lun-sharing.ts';
 import type { Index } from './check.ts';
+import { LunNames } from './default-luns.ts';
 
 /** The action that first gives a name. Actions at the same time run in the order of the file. */
 export class Creation {
@@ -20,7 +21,7 @@ type Order = { at: number; do: ActionName };
 export type Names = {
   of: (kind: string) => ReadonlyMap<string, unknown>;
   /** The groups of Cluster Shared Volumes. */
-  volumes: ReadonlySet<string>;
+  volumes: { has: (group: string) => boolean };
 };
 
 /** The objects that a file defines, by the prefix of their ids. */
@@ -28,7 +29,6 @@ const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> =
   host: index.hosts,
   hostGroup: index.hostGroups,
   network: index.networks,
-  lun: index.luns,
   array: index.arrays,
   libraryItem: index.library,
   vm: index.vms,
@@ -45,7 +45,8 @@ const givenBy = (order: Order): [ObjectKind, string][] =>
 
 export const namesIn = (index: Index, orders: readonly Order[]): Names => {
   const defined = definedIn(index);
-  const all = new Map<string, Map<string, unknown>>();
+  const luns = new LunNames(index.luns, orders);
+  const all = new Map<string, Map<string, unknown>>([['lun', luns]]);
   const of = (kind: string) => all.get(kind) ?? all.set(kind, new Map(defined[kind])).get(kind)!;
   const volumes = new Set(index.volumes);
   for (const [place, order] of [...orders.entries()].toSorted(([, a], [, b]) => a.at - b.at))
@@ -53,5 +54,8 @@ export const namesIn = (index: Index, orders: readonly Order[]): Names => {
       if (!of(kind).has(name)) of(kind).set(name, new Creation(order.at, place));
       if (kind === 'lun') volumes.add(volumeName(name));
     }
-  return { of, volumes };
+  const prefix = volumeName('');
+  const mayBeGiven = (group: string) =>
+    group.startsWith(prefix) && luns.mayBeGiven(group.slice(prefix.length));
+  return { of, volumes: { has: (group) => volumes.has(group) || mayBeGiven(group) } };
 };

@@ -262,6 +262,9 @@ const shareAnew = (ctx: Ctx, touched: string[]): void => {
 const noteThroughput = (world: World, { throughput, flows }: SharedLink): void => {
   if (throughput === null) return;
   let rate = 0;
-  for (const id of flows) rate += world.flows[id].rate;
+  for (const id of flows) {
+    const flow = world.flows[id];
+    if (flow.kind !== 'move') rate += flow.rate;
+  }
   noteStep(throughput, world.now, rate * 1000);
 };

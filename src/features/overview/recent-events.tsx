@@ -34,6 +34,9 @@ const WORTH_READING: ReadonlySet<FactName> = new Set([
   'migrationCompleted',
   'liveMigrationStarted',
   'liveMigrationCompleted',
+  'moveCopying',
+  'moveOverSan',
+  'vmMoved',
 ]);
 
 const isNotable = ({ kind }: Fact): boolean => FACTS[kind].level !== 'info' || WORTH_READING.has(kind);

@@ -10,6 +10,12 @@ export const provisioningFacts = {
   },
   vmSettingUp: { area: 'vm', level: 'info', text: 'the guest of {vm} is being set up', rule: 'R-861' },
   vmCreated: { area: 'vm', level: 'info', text: '{vm} was created on {host}', rule: 'R-861' },
+  newVmLeftOff: {
+    area: 'vm',
+    level: 'warning',
+    text: '{vm} was not started: {host} is {state}',
+    rule: 'R-861',
+  },
   vmNotCreated: {
     area: 'vm',
     level: 'warning',

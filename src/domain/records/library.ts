@@ -27,6 +27,8 @@ export type VmOptions = {
   changesMBPerHour?: number;
   load?: LoadSettings;
   startsWithHost?: boolean;
+  startsIfRunning?: boolean;
+  startDelaySeconds?: number;
   dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
   checkHeartbeat?: boolean;
   cpuCompatibility?: boolean;

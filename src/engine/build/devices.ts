@@ -1,19 +1,12 @@
-/** The adapters, the DVD drive and the start action of a virtual machine whose file names them. */
+/** The adapters and the DVD drive of a virtual machine whose file names them. */
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
-import { SECOND } from '../../domain/units.ts';
 import { adapterObstacle } from '../../domain/vm-devices.ts';
 import { adaptersFrom, nextDynamicMac } from '../hyperv/adapters.ts';
 import type { World } from '../kernel/world.ts';
 import { newNumber } from './names.ts';
 
-export const addDevices = (
-  world: World,
-  vm: Vm,
-  { adapters, dvd, startsIfRunning, startDelaySeconds }: ScenarioVm,
-): void => {
-  if (startsIfRunning) vm.startsIfRunning = true;
-  if (startDelaySeconds) vm.startDelayMs = startDelaySeconds * SECOND;
+export const addDevices = (world: World, vm: Vm, { adapters, dvd }: ScenarioVm): void => {
   if (dvd) vm.dvd = { iso: dvd.iso, host: dvd.source === 'host' ? vm.lastHost : null };
   if (!adapters) return;
   const newDynamic = () => nextDynamicMac({ newNumber: (prefix) => newNumber(world, prefix) }, vm.lastHost);

@@ -5,6 +5,7 @@ import { integrationOf } from '../../domain/integration.ts';
 import type { DynamicMemory } from '../../domain/memory-settings.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
+import { SECOND } from '../../domain/units.ts';
 import { layDisks } from '../../domain/virtual-disks.ts';
 import { guestSubnetsOn } from '../hardware/network.ts';
 import { withDemand } from '../hyperv/memory.ts';
@@ -63,5 +64,7 @@ export const machineOf = (world: World, settings: VmSettings, { id, on, phase, l
     changesMBh: settings.changesMBPerHour,
     cpuCompatibility: settings.cpuCompatibility,
     startsWithHost: settings.startsWithHost,
+    startsIfRunning: settings.startsIfRunning,
+    startDelayMs: (settings.startDelaySeconds ?? 0) * SECOND,
   });
 };

@@ -22,8 +22,12 @@ const isDispensable = (world: ReadWorld, id: HostId): Check => {
   );
   if (own.length > 0)
     return refuse('host-has-machines', 'host', { host, vms: listed(own.map(({ name }) => name)) });
+  // A clone notices only after some seconds that its source has left the host.
+  const copy = Object.values(world.flows).find(({ links }) => links.some((it) => it.startsWith(`${id}|`)));
   const job = Object.values(world.jobs).find(
-    (it) => it.state === 'running' && (it.host === id || it.target === id || it.id === newCluster?.job),
+    (it) =>
+      it.state === 'running' &&
+      (it.host === id || it.vm === copy?.vm || it.target === id || it.id === newCluster?.job),
   );
   if (job) return refuse('host-is-busy', 'host', { host, what: jobLabel(job.kind) });
   return Object.keys(world.hosts).length === 1 ? refuse('only-host', 'host', { host }) : null;

@@ -2,6 +2,7 @@
 import type { VmId } from '../../domain/ids.ts';
 import { memorySettingsOf } from '../../domain/memory-settings.ts';
 import type { GuestSystem, Hardware, LibraryDisk, VmOptions } from '../../domain/records/library.ts';
+import { SECOND } from '../../domain/units.ts';
 import { convertedMB, LARGEST_DISK_MB } from '../../domain/virtual-disks.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 
@@ -45,6 +46,8 @@ export const blueprintOf = (world: ReadWorld, id: VmId): Blueprint => {
       changesMBPerHour: vm.changesMBh,
       ...(vm.load && { load: { ...vm.load } }),
       startsWithHost: vm.startsWithHost,
+      startsIfRunning: vm.startsIfRunning,
+      startDelaySeconds: vm.startDelayMs / SECOND,
       dynamicMemory: memory && {
         ...memorySettingsOf(memory),
         demandMB: Math.round(memory.demandMB.reduce((sum, one) => sum + one, 0) / memory.demandMB.length),

@@ -56,13 +56,7 @@ const prepareLun = (ctx: Ctx, { home, host }: Plan, cause: CauseId): LunId => {
 /** Settings of 2008 R2 are dropped on other hosts, and a cluster starts its virtual machines itself. */
 const optionsOf = (world: ReadWorld, { wish, host, highlyAvailable }: Plan) => {
   const { cluster } = world.hosts[host];
-  const {
-    dynamicMemory: memory,
-    checkHeartbeat,
-    cpuCompatibility,
-    startsWithHost,
-    ...options
-  } = wish.options ?? {};
+  const { dynamicMemory: memory, checkHeartbeat, cpuCompatibility, ...options } = wish.options ?? {};
   const dynamicMemory = memory && { ...memory, maximumMB: Math.max(memory.maximumMB, wish.hardware.ramMB) };
   const ofR2 = cluster !== null && world.clusters[cluster].os === '2008R2';
   return {
@@ -71,7 +65,7 @@ const optionsOf = (world: ReadWorld, { wish, host, highlyAvailable }: Plan) => {
     integrationServices: true,
     ...options,
     ...(ofR2 && { dynamicMemory, checkHeartbeat, cpuCompatibility }),
-    startsWithHost: startsWithHost && !highlyAvailable,
+    ...(highlyAvailable && { startsWithHost: false, startsIfRunning: false, startDelaySeconds: 0 }),
   };
 };
 

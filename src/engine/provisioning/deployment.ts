@@ -54,13 +54,20 @@ const whyNotClustered = (
   if (!membership || !isActiveNode(world, node)) return `${name} is not running in a cluster`;
   const { phase, members, silences } = world.components[membership];
   if (phase.kind !== 'stable' || silences.length > 0 || !members.includes(node)) return 'wait';
-  const { kind, vms, name: disk } = world.luns[lun];
-  if (kind === 'plain' && vms.length > 1) return `another virtual machine has files on ${disk}`;
+  const { kind, vms, incoming, name: disk } = world.luns[lun];
+  if (kind === 'plain' && vms.length + incoming.length > 1)
+    return `another virtual machine has files on ${disk}`;
   return kind !== 'plain' || reaches(world, lastHost, world.luns[lun]) ? null : 'wait';
 };
 
 const start = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { group, resource, lastHost, name } = ctx.world.vms[id];
+  const { maintenance, goingDown } = ctx.world.hosts[lastHost];
+  if (maintenance !== null || goingDown !== null) {
+    const data = { state: maintenance ? 'in maintenance mode' : 'shutting down' };
+    ctx.edit('vms', id).lastFact = ctx.tell('newVmLeftOff', { vm: id, host: lastHost }, { data, cause });
+    return;
+  }
   if (group === null) return powerUp(ctx, id, lastHost, cause);
   setWanted(ctx, [resource!], true, name, cause);
   retryNow(ctx, group, cause, 'admin');

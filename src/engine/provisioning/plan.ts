@@ -73,18 +73,30 @@ const planOn = (world: ReadWorld, planned: PlannedDeployment, wish: Wish, host: 
   return 'ok' in home ? home : { ...arrival, home };
 };
 
-/** The best rated host that can take it. If none can, the refusal is that of the host that came closest. */
+/** Looking for a LUN takes long among thousands, and hosts without space have the worst ratings anyway. */
+const MOST_LUN_SEARCHES = 16;
+
+/** Of the refusals of all hosts, that of the host that came closest: it lacked only a LUN, or had the most free memory. */
+const closest = (refusals: readonly Refusal[]): Refusal =>
+  refusals.find(({ field }) => field !== 'host') ??
+  refusals
+    .filter(({ because }) => because === 'host-lacks-memory')
+    .sort((a, b) => Number(b.facts.freeMB) - Number(a.facts.freeMB))
+    .at(0) ??
+  refusals[0];
+
+/** The best rated host that can take it. */
 const planOnBest = (world: ReadWorld, planned: PlannedDeployment, wish: Wish): Plan | Refusal => {
   const refusals: Refusal[] = [];
+  let searches = 0;
   for (const host of hostsByRating(world, wish, planned.highlyAvailable)) {
     const plan = planOn(world, planned, wish, host);
     if (!('ok' in plan)) return plan;
     refusals.push(plan);
+    if (planned.lun === null && plan.field !== 'host') searches += 1;
+    if (searches === MOST_LUN_SEARCHES) break;
   }
-  const isOf = (code: Refusal['because']) => (it: Refusal) => it.because === code;
-  return (
-    refusals.find(({ field }) => field !== 'host') ?? refusals.find(isOf('host-lacks-memory')) ?? refusals[0]
-  );
+  return closest(refusals);
 };
 
 export const planDeployment = (world: ReadWorld, planned: PlannedDeployment): Plan | Refusal => {

@@ -127,6 +127,15 @@ describe('a new virtual machine', () => {
     },
   );
 
+  it('given a host that entered maintenance mode meanwhile, then it is complete but stays off', () => {
+    const engine = engineOf();
+    create(engine, 'NEW', { host: 'NODE1' });
+    give(engine, { do: 'startMaintenanceMode', host: 'NODE1', machines: 'save' });
+    engine.runUntil(10 * MINUTE);
+    expect(vmOf(engine, 'NEW')).toMatchObject({ fileWork: null, phase: { kind: 'off' } });
+    expect(factsOf(engine, 'newVmLeftOff')).toHaveLength(1);
+  });
+
   it('given a node that was paused meanwhile, then it starts on another one', () => {
     const engine = engineOf();
     create(engine, 'NEW', { host: 'NODE1' });
@@ -171,6 +180,15 @@ describe('a clone', () => {
     const engine = engineOf({ os: '2008R2', quorumModel: 'NM', array: { luns } });
     give(engine, { do: 'cloneVm', vm: 'VM01', name: 'COPY' });
     expect(vmOf(engine, 'COPY').luns).toEqual([named(engine.world, 'luns', 'LUN03')!.id]);
+  });
+
+  it('given a source that is deleted, when its host is removed at once, then that waits for the copy to end', () => {
+    const engine = engineOf({ vm: () => ({ state: 'off', highlyAvailable: false }) });
+    give(engine, { do: 'evictNode', host: 'NODE3' });
+    engine.runUntil(MINUTE);
+    give(engine, { do: 'cloneVm', vm: 'VM03', name: 'COPY', host: 'NODE1' });
+    give(engine, { do: 'deleteVm', vm: 'VM03', keepLuns: false });
+    expect(engine.order('removeHost', { host: 'host:3' })).toMatchObject({ because: 'host-is-busy' });
   });
 
   it('given a source that is deleted meanwhile, then the job fails and says so', () => {

@@ -1,4 +1,7 @@
+import { test } from '@playwright/test';
+import { showView } from '../phone.ts';
 import { tour } from './tour.ts';
+import { PHONE } from './windows.ts';
 
 tour('library: items, the wizard and a clone', async ({ page, lab, look }) => {
   const dialog = page.getByRole('dialog');
@@ -25,13 +28,36 @@ tour('library: items, the wizard and a clone', async ({ page, lab, look }) => {
   await look('new-vm-summary');
   await press('Create VM-NEW01');
   await lab.advance(30_000);
-  await lab.show('Virtual Machines');
-  await page.getByRole('searchbox').fill('NEW');
-  await lab.select('Virtual Machines', 'VM-NEW01');
+  await page.getByRole('button', { name: 'Show VM-NEW01' }).click();
+  await lab.details.getByRole('heading', { name: 'VM-NEW01' }).waitFor();
   await look('new-vm-copying');
-  await page.getByRole('searchbox').fill('');
+  await lab.show('Map');
+  await look('new-vm-map');
+  await lab.show('Overview');
+  await look('new-vm-overview');
+  await lab.show('Virtual Machines');
   await lab.select('Virtual Machines', 'VM-DC01');
   await lab.actIn('More actions', /^Clone/);
   await dialog.getByText('will be created').waitFor();
   await look('clone');
+});
+
+test.describe(() => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+  tour('phone: library and the wizard', async ({ page, look }) => {
+    const dialog = page.getByRole('dialog', { name: 'New virtual machine' });
+    await showView(page, 'Library');
+    await look('phone-library');
+    await page.getByRole('row', { name: /^Windows Server 2003/ }).tap();
+    await page.getByRole('button', { name: 'Use template…' }).tap();
+    await dialog.getByRole('textbox', { name: 'Name' }).waitFor();
+    await look('phone-new-vm-source');
+    await dialog.getByRole('button', { name: '3. Host' }).tap();
+    await dialog.getByRole('radio', { checked: true }).waitFor();
+    await look('phone-new-vm-host');
+    await dialog.getByRole('button', { name: 'Next' }).tap();
+    await dialog.getByText('will be available').waitFor();
+    await look('phone-new-vm-summary');
+  });
 });

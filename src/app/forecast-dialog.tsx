@@ -3,6 +3,7 @@ import type { ClusterId, HostId, VmId } from '../domain/ids.ts';
 import type { ForecastRequest } from '../features/commands/steps.ts';
 import { useHostRows } from '../store/rows.ts';
 import { later } from '../ui/later.tsx';
+import { usePlace } from './routing.ts';
 
 export const FaultDialog = later(
   async () => (await import('../features/faults/fault-dialog.tsx')).FaultDialog,
@@ -26,6 +27,9 @@ const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live' } as co
 
 export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest & { onClose: () => void }) {
   const host = useHostRows().find(({ id }) => id === subject);
+  const { go } = usePlace();
+  const show = (selected: VmId) =>
+    go({ view: 'virtual-machines', selected, tab: null, within: null, query: '' });
   switch (action) {
     case 'migrate':
     case 'quickMigrate':
@@ -41,7 +45,7 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
     case 'createVm':
     case 'cloneVm':
     case 'deployVm':
-      return <DeployDialog action={action} subject={subject} onClose={onClose} />;
+      return <DeployDialog action={action} subject={subject} onShow={show} onClose={onClose} />;
     case 'deleteVm':
       return <DeleteDialog vms={[subject as VmId]} onClose={onClose} />;
     case 'injectFault:nodePowerLoss':

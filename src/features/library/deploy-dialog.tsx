@@ -1,6 +1,8 @@
 /** The dialog of an action that ends with a new virtual machine. */
 import type { LibraryItemId, VmId } from '../../domain/ids.ts';
+import { cleanName } from '../../domain/names.ts';
 import type { DeployJob } from '../../domain/provisioning.ts';
+import { useStore } from '../../store/hooks.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 import { CopyDialog } from './wizard/copy-dialog.tsx';
 import { NewVmWizard } from './wizard/new-vm-wizard.tsx';
@@ -9,13 +11,24 @@ type DeployDialogProps = {
   action: DeployJob;
   /** The id of the virtual machine or library item that it was opened on; empty for none. */
   subject: string;
+  onShow: (vm: VmId) => void;
   onClose: () => void;
 };
 
-export function DeployDialog({ action, subject, onClose }: DeployDialogProps) {
+export function DeployDialog({ action, subject, onShow, onClose }: DeployDialogProps) {
   const notify = useNotify();
+  const store = useStore();
+  const show = (name: string) => {
+    const vm = [...store.getState().tables.vms.values()].find((it) => it.name === cleanName(name));
+    if (vm) onShow(vm.id);
+  };
   const onDone = (name: string) => {
-    notify({ kind: 'info', title: `Creating ${name}`, text: 'Virtual Machines and Jobs show its progress.' });
+    notify({
+      kind: 'info',
+      title: `Creating ${name}`,
+      text: 'Its job has started.',
+      action: { label: `Show ${name}`, run: () => show(name) },
+    });
     onClose();
   };
   const item = subject as LibraryItemId;

@@ -22,10 +22,10 @@ const entry = (
 });
 
 const USES: Partial<Record<LibraryItem['kind'], [CommandName, string]>> = {
-  template: ['createVm', 'New virtual machine from it…'],
-  disk: ['createVm', 'New virtual machine from it…'],
-  hardwareProfile: ['createVm', 'New virtual machine with it…'],
-  guestProfile: ['createVm', 'New virtual machine with it…'],
+  template: ['createVm', 'Use template…'],
+  disk: ['createVm', 'Use disk…'],
+  hardwareProfile: ['createVm', 'Use profile…'],
+  guestProfile: ['createVm', 'Use profile…'],
   storedVm: ['deployVm', 'Deploy…'],
 };
 

@@ -16,12 +16,12 @@ const amount = (value: (item: LibraryItem) => number | undefined) => ({
 });
 
 export const LIBRARY_COLUMNS: readonly GridColumn<LibraryItem>[] = [
-  { id: 'name', title: 'Name', width: 190, narrow: 190, names: true, value: ({ name }) => name },
+  { id: 'name', title: 'Name', width: 176, narrow: 176, names: true, value: ({ name }) => name },
   { id: 'kind', title: 'Type', width: 160, narrow: 160, value: ({ kind }) => LIBRARY_KINDS[kind] },
   {
     id: 'guest',
     title: 'Operating System',
-    width: 250,
+    width: 236,
     optional: 2,
     value: ({ system }) => system && GUESTS[system.guest].label,
   },

@@ -69,7 +69,7 @@ export function LibraryView(props: ViewProps & Pick<Doors, 'onCommand'>) {
       }
       details={item ? <ItemDetails {...props} item={item} /> : notFound || null}
       sections={[
-        { title: 'Library', actions: libraryActions(doors) },
+        { title: 'Create', actions: libraryActions(doors) },
         {
           title: item?.name ?? 'Library item',
           actions: itemActions(item, doors),

@@ -105,7 +105,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
         }
         longDetails={tab?.startsWith('why')}
         sections={[
-          { title: 'Virtual Machines', actions: [create] },
+          { title: 'Create', actions: [create] },
           {
             title: useSelectionTitle(selection),
             actions,

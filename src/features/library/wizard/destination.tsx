@@ -35,7 +35,7 @@ export function StoragePart({ deployment }: Props) {
   const luns = lun && !listed.some((it) => keyOf(it) === keyOf(lun)) ? [lun, ...listed] : listed;
   const textOf = ({ id, name, array, freeMB }: LunChoice): string =>
     id === null
-      ? `New LUN ${name}: ${formatMB(freeMB)} on ${nameOf(array)}`
+      ? `${name} (new): ${formatMB(freeMB)} on ${nameOf(array)}`
       : `${name}: ${formatMB(freeMB)} free`;
   const none = [null, forecast === undefined ? 'Looking for a LUN…' : 'Choose automatically'] as const;
   return (
@@ -68,7 +68,7 @@ function Times({ name, isBlank, plan: { times, filesMB } }: TimesProps) {
       <PhaseBar
         label={`Creation of ${name}`}
         phases={[
-          { label: `${isBlank ? 'Write' : 'Copy'} ${formatMB(filesMB)}`, ms: copyMs },
+          { label: `${isBlank ? 'Write' : 'Copy'} ${formatMB(filesMB)}:`, ms: copyMs },
           { label: isBlank ? 'Install' : 'Customize', ms: setupMs },
           { label: 'Start', ms: startMs },
         ]}

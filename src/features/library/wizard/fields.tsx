@@ -1,44 +1,21 @@
 /** Labeled controls, each with its hint and with the problem that concerns it. */
-import { useId, type ReactNode } from 'react';
+import { FormProblem, FormRow, type RowControl } from '../../../ui/form-row.tsx';
 import type { FieldProblem } from './use-deployment.ts';
 
 type About = { label: string; hint?: string; problem?: string };
-type Aria = { id: string; 'aria-invalid': boolean; 'aria-describedby': string };
 
 /** The text of a problem, if it is about one of these fields. */
 export const problemAt = (problem: FieldProblem | null, ...fields: string[]): string | undefined =>
   problem && fields.includes(problem.field ?? '') ? problem.text : undefined;
 
 export function Problem({ text }: { text: string | undefined }) {
-  return (
-    text !== undefined && (
-      <p className="wizard-problem" role="alert">
-        {text}
-      </p>
-    )
-  );
-}
-
-function Field({ label, hint, problem, control }: About & { control: (aria: Aria) => ReactNode }) {
-  const id = useId();
-  return (
-    <div className="wizard-field">
-      <label htmlFor={id}>{label}</label>
-      <div>
-        {control({ id, 'aria-invalid': problem !== undefined, 'aria-describedby': `${id}-about` })}
-        <div id={`${id}-about`}>
-          {hint && <p className="wizard-hint">{hint}</p>}
-          <Problem text={problem} />
-        </div>
-      </div>
-    </div>
-  );
+  return text !== undefined && <FormProblem>{text}</FormProblem>;
 }
 
 type TextProps = About & { value: string; onChange: (value: string) => void; isNumber?: boolean };
 
 export function TextField({ value, onChange, isNumber, ...about }: TextProps) {
-  const control = (aria: Aria) => (
+  const control = (aria: RowControl) => (
     <input
       {...aria}
       className={isNumber ? 'wizard-number' : undefined}
@@ -49,7 +26,7 @@ export function TextField({ value, onChange, isNumber, ...about }: TextProps) {
       onChange={(event) => onChange(event.target.value)}
     />
   );
-  return <Field {...about} control={control} />;
+  return <FormRow {...about}>{control}</FormRow>;
 }
 
 type SelectProps<T> = About & {
@@ -64,7 +41,7 @@ export function SelectField<T extends string | number | null>({
   onChange,
   ...about
 }: SelectProps<T>) {
-  const control = (aria: Aria) => (
+  const control = (aria: RowControl) => (
     <select
       {...aria}
       value={value ?? ''}
@@ -77,7 +54,7 @@ export function SelectField<T extends string | number | null>({
       ))}
     </select>
   );
-  return <Field {...about} control={control} />;
+  return <FormRow {...about}>{control}</FormRow>;
 }
 
 type CheckProps = { label: string; checked: boolean; onChange: (checked: boolean) => void };

@@ -73,7 +73,7 @@ export function NewVmWizard({ item, onDone, onClose }: WizardProps) {
                 aria-current={i === page ? 'step' : undefined}
                 onClick={() => setPage(i)}
               >
-                {title}
+                {i + 1}. {title}
               </button>
             </li>
           ))}

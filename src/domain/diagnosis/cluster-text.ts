@@ -175,7 +175,8 @@ const alsoNeeded = (controllers: readonly SilentController[], words: Words): str
 
 const ofDirectory = ({ cluster, stop, absent, sides, need }: Stopped, words: Words): Explanation => {
   const controllers = stop.controllers ?? [];
-  if (votesIn({ sides }) < need)
+  // Nodes that boot are only a matter of time, and a controller that needs the cluster is not.
+  if (votesIn({ sides }) < need && controllers.some(({ why }) => why !== 'inCluster'))
     return {
       reason: `${words.nameOf(cluster)} ${verbsFor(1, words).cannot} start yet: ${absentText(absent, words)}. ${alsoNeeded(controllers, words)}`,
       next: controllers.some(({ why }) => why === 'serviceStopped') ? 'Start the directory service.' : '',

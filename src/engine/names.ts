@@ -4,8 +4,8 @@ import type { HostId } from '../domain/ids.ts';
 import { KINDS, type EntityOf, type Kind } from '../domain/records.ts';
 import { type Group } from '../domain/records/groups.ts';
 import { FAULT_CATALOGUE } from '../domain/faults.ts';
-import { hostsOfNodes, removedName, type NodeAndHost } from '../domain/removed.ts';
-import { allFacts } from './kernel/history.ts';
+import { removedName } from '../domain/removed.ts';
+import { evictedIn } from './evicted.ts';
 import type { World } from './kernel/world.ts';
 
 /** The thing with this name; undefined if it does not exist yet, or was removed. */
@@ -36,10 +36,6 @@ export const groupNamed = (world: World, name: string): Group | undefined => {
   const group = named(world, 'vms', name)?.group ?? null;
   return named(world, 'groups', name) ?? (group === null ? undefined : world.groups[group]);
 };
-
-/** The host of each node that was evicted, as far as the history tells. */
-export const evictedIn = (world: World): NodeAndHost[] =>
-  [...new Map(hostsOfNodes(allFacts(world.history)))].filter(([node]) => !Object.hasOwn(world.nodes, node));
 
 /** The name of anything that events can name, even if it was removed since. */
 export const nameIn = (world: World): NameOf => {

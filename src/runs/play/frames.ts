@@ -2,7 +2,7 @@
 import { everything } from '../../engine/core.ts';
 import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { evictedIn } from '../../engine/names.ts';
+import { evictedIn } from '../../engine/evicted.ts';
 import { FACTS_KEPT, type DatacenterInfo, type Frame, type Removed } from '../../protocol/frames.ts';
 
 /** Returns the names of removed objects as a frame carries them; without `removed`, all that are known. */

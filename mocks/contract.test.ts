@@ -119,6 +119,19 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     before: [['PUT /datacenter', { scenario: withoutFailback, seed: 'update' }, 0]],
   },
   clusterUpdates: { path: '/clusters/cluster:1/updates' },
+  proTips: { path: '/pro-tips', before: [['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000]] },
+  implementTip: {
+    path: '/pro-tips/implement',
+    ...empty,
+    before: [['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000]],
+  },
+  dismissTip: {
+    path: '/pro-tips/dismiss',
+    body: { tip: 'vmCpu', vm: 'vm:2' },
+    before: [['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000]],
+  },
+  configurePro: { path: '/clusters/cluster:1/pro', body: { automatic: 'all' } },
+  proSettings: { path: '/clusters/cluster:1/pro' },
   updateForecast: {
     path: '/clusters/cluster:1/update-forecast?updates=all',
     before: [['PUT /datacenter', { scenario: withoutFailback, seed: 'update' }, 0]],

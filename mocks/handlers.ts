@@ -22,6 +22,7 @@ import { recovery } from './recovery.ts';
 import { settings } from './settings.ts';
 import { timeline } from './timeline.ts';
 import { updates } from './updates.ts';
+import { proTips } from './pro.ts';
 
 const unknownOne = (what: string, field: string, id: string, path: string): Problem =>
   problem('not-found', {
@@ -245,5 +246,6 @@ export const HANDLERS = {
   ...placement,
   ...updates,
   ...load,
+  proTips,
   ...collections,
 } as unknown as Handlers;

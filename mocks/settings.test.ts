@@ -24,6 +24,7 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
   placementSettings: ['/placement/settings', { goal: 'resourceMaximization', diskWeight: 7 }],
   hostReserves: ['/hosts/host:1/reserves', { memoryMB: 1_024 }],
   clusterReserve: ['/clusters/cluster:1/reserve', { nodes: 2 }],
+  proSettings: ['/clusters/cluster:1/pro', { automatic: 'all' }],
   driveLetter: ['/storage/luns/lun:1/drive-letter', { letter: 'R' }],
 };
 

@@ -48,6 +48,11 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
     return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), (value) => value);
   },
   ...placementSettings,
+  proSettings: async (call) => {
+    const { cluster } = call.params;
+    const asked = await call.link.ask('proSettings', { cluster }, call.view);
+    return answered(asked, call, unknownOne('unknown-cluster', 'cluster', cluster), (value) => value);
+  },
   quorum: async (call) => {
     const { cluster } = call.params;
     const asked = await call.link.ask('quorum', { cluster }, call.view);

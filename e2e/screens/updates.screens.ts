@@ -1,5 +1,6 @@
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { tour } from './tour.ts';
+import { PHONE, WINDOWS } from './windows.ts';
 
 const update = { at: '1s', do: 'updateCluster', cluster: 'HVCLUSTER01' };
 
@@ -29,3 +30,20 @@ tour('updates: a rolling update', async ({ page, lab, look }) => {
   await lab.select('Jobs', 'Update cluster');
   await look('updates-failed');
 });
+
+const surges = ['VM-WEB01', 'VM-SQL01'].map((vm) => ({ at: '1s', do: 'injectFault', fault: 'cpuSurge', vm }));
+
+for (const [name, size] of [
+  ['pro-tips', WINDOWS.small],
+  ['phone-pro-tips', PHONE],
+] as const)
+  tour(`updates: ${name}`, async ({ page, lab, look }) => {
+    await lab.runFile(withOrders(sample('reference'), ...surges), 1_020_000);
+    await page.setViewportSize(size);
+    const button = page.getByRole('button', { name: '2 PRO tips' });
+    await button.waitFor();
+    await look(`${name}-button`);
+    await button.click();
+    await page.getByRole('button', { name: 'Implement' }).waitFor();
+    await look(name);
+  });

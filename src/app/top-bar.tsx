@@ -2,9 +2,13 @@ import { useDatacenter } from '../store/hooks.tsx';
 import { Button } from '../ui/button.tsx';
 import { useIsColumn } from '../ui/column.ts';
 import { Icon } from '../ui/icons.tsx';
+import { later } from '../ui/later.tsx';
 import type { BarMenu } from '../ui/menu-parts.tsx';
 import { MenuBar, MenuButton } from '../ui/menu.tsx';
+import { Part } from '../ui/part.tsx';
 import './top-bar.css';
+
+const ProButton = later(async () => (await import('../features/pro/pro-button.tsx')).ProButton);
 
 /** The entries of the File menu that lead to another datacenter. */
 const SWITCHES = new Set(['new', 'open-file', 'kept', 'open']);
@@ -15,7 +19,7 @@ type TopBarProps = {
   present: { checked: boolean; run: () => void };
 };
 
-/** The name of the product, the menus, the search, the name of the open datacenter, and the way to the stage. */
+/** The name of the product, the menus, the search, PRO tips, the name of the open datacenter, and the way to the stage. */
 export function TopBar({ menus, onSearch, present }: TopBarProps) {
   const name = useDatacenter((state) => state.datacenter?.name ?? '');
   const isColumn = useIsColumn();
@@ -40,6 +44,9 @@ export function TopBar({ menus, onSearch, present }: TopBarProps) {
         </span>
         <kbd aria-hidden="true">Ctrl+K</kbd>
       </button>
+      <Part name="The PRO tips" look="line" loading={null}>
+        <ProButton />
+      </Part>
       <h1 className="app-name" data-may-cut>
         <MenuButton label={name} actions={menus[0].actions.filter(({ id }) => SWITCHES.has(id))} />
       </h1>

@@ -70,6 +70,18 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   ],
   stopMaintenanceMode: [{ host: 'host:1' }, 'POST /hosts/host:1/stop-maintenance-mode {}'],
   evacuateNode: [{ host: 'host:1' }, 'POST /hosts/host:1/evacuate {}'],
+  implementTip: [
+    { tip: 'vmCpu', vm: 'vm:1', host: null, array: null },
+    'POST /pro-tips/implement {"tip":"vmCpu","vm":"vm:1","host":null,"array":null}',
+  ],
+  dismissTip: [
+    { tip: null, vm: null, host: 'host:1', array: null },
+    'POST /pro-tips/dismiss {"tip":null,"vm":null,"host":"host:1","array":null}',
+  ],
+  configurePro: [
+    { cluster: 'cluster:1', automatic: 'all' },
+    'POST /clusters/cluster:1/pro {"automatic":"all"}',
+  ],
   updateCluster: [
     { cluster: 'cluster:1', updates: 'all', afterward: 'stay' },
     'POST /clusters/cluster:1/update {"updates":"all","afterward":"stay"}',

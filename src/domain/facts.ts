@@ -12,6 +12,7 @@ import { managementFacts } from './facts/management-facts.ts';
 import { lifecycleFacts } from './facts/lifecycle-facts.ts';
 import { migrationFacts } from './facts/migration-facts.ts';
 import { updateFacts } from './facts/update-facts.ts';
+import { proFacts } from './facts/pro-facts.ts';
 import { provisioningFacts } from './facts/provisioning-facts.ts';
 import { virtualMachineFacts } from './facts/virtual-machine-facts.ts';
 import { vmFileFacts } from './facts/vm-file-facts.ts';
@@ -88,6 +89,7 @@ const facts = {
   ...provisioningFacts,
   ...managementFacts,
   ...updateFacts,
+  ...proFacts,
   ...guestClusterFacts,
 };
 

@@ -9,6 +9,7 @@ import { lifecycleRefusals } from './refusals/lifecycle.ts';
 import { placementRefusals } from './refusals/placement.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { updateRefusals } from './refusals/updates.ts';
+import { proRefusals } from './refusals/pro.ts';
 import { lunRefusals } from './refusals/luns.ts';
 import { moveRefusals } from './refusals/moves.ts';
 import { virtualMachineRefusals } from './refusals/virtual-machines.ts';
@@ -23,6 +24,7 @@ const refusals = {
   ...hostRefusals,
   ...infrastructureRefusals,
   ...updateRefusals,
+  ...proRefusals,
   ...memoryRefusals,
   ...lifecycleRefusals,
   ...placementRefusals,

@@ -35,6 +35,7 @@ import type { OfflineAction } from './records/virtual-machines.ts';
 import type { MpioPolicy } from './mpio.ts';
 import type { PlacementOrder } from './placement.ts';
 import type { PowerPlan } from './power.ts';
+import type { ProOrder } from './pro.ts';
 import type { ResourcePolicies } from './policies.ts';
 import type { ProvisioningOrder } from './provisioning.ts';
 import type { SimMs } from './units.ts';
@@ -265,6 +266,7 @@ export type ScenarioOrder =
   | PlacementOrder
   | { at: SimMs; do: 'startMaintenanceMode'; host: string; machines: MaintenanceChoice }
   | { at: SimMs; do: 'updateCluster'; cluster: string; updates: UpdateChoice; afterward: AfterUpdate }
+  | ProOrder
   /** Without `to`: to the best possible node. */
   | { at: SimMs; do: 'moveGroup'; group: string; to?: string }
   | { at: SimMs; do: 'offlineGroup' | 'onlineGroup'; group: string }

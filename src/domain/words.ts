@@ -111,6 +111,12 @@ const words = {
       'You want to install more memory in HVNODE02. Two minutes after you choose Evacuate node, the host is empty.',
     also: ['drain', 'empty a host', 'reboot', 'patch'],
   },
+  proTip: {
+    title: 'PRO tip',
+    text: 'A recommendation of Virtual Machine Manager when a host or a virtual machine stays overloaded. PRO stands for Performance and Resource Optimization.',
+    example: 'VM-WEB01 has used all of its processors for 15 minutes. The tip offers to give it one more.',
+    also: ['dynamic optimization', 'DRS', 'recommendation'],
+  },
   rollingUpdate: {
     title: 'Rolling update',
     text: 'Installs updates from WSUS on one node after another, so that the cluster keeps running. The level of a node is the number of its last update.',

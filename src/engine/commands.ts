@@ -29,6 +29,7 @@ import { refuse, type CommandRule, type CommandRules } from './orders/order.ts';
 import { changePowerPlan } from './orders/power-plan.ts';
 import { bringWitnessOnline, changeQuorum, forceQuorum } from './orders/quorum.ts';
 import { updateCluster } from './orders/update-cluster.ts';
+import { proOrders } from './pro/orders.ts';
 import { changeDriveLetter } from './orders/volumes.ts';
 import { vmOrders } from './orders/virtual-machines.ts';
 import { provisioningOrders } from './provisioning/orders.ts';
@@ -72,6 +73,7 @@ export const commandRules: CommandRules = {
   startMaintenanceMode,
   stopMaintenanceMode,
   updateCluster,
+  ...proOrders,
   evacuateNode,
   addNode,
   evictNode,

@@ -8,6 +8,8 @@ import { provisioningRules } from './provisioning/rules.ts';
 import { evacuationEnds, evacuationGoesOn, evacuationMoves } from './orders/evacuation.ts';
 import { liveTriedAgain } from './orders/live-queue.ts';
 import { updateGoesOn } from './updates/stages.ts';
+import { tipGoesOn } from './pro/implement.ts';
+import { tipsChecked } from './pro/orders.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
 export const laterRules: Readonly<Record<string, Rule>> = {
@@ -20,6 +22,8 @@ export const laterRules: Readonly<Record<string, Rule>> = {
   'vmm.evacuationEnds': evacuationEnds,
   'vmm.liveTriedAgain': liveTriedAgain,
   'vmm.updateGoesOn': updateGoesOn,
+  'vmm.tipGoesOn': tipGoesOn,
+  'vmm.tipsChecked': tipsChecked,
 };
 
 export const later: Later = { commands: commandRules, rules: laterRules };

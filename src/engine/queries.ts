@@ -26,6 +26,7 @@ import { placementAnswers } from './placement/settings.ts';
 import { forecastDeployment } from './provisioning/forecast.ts';
 import { toldDiagnosis, toldPlan } from './recovery/told.ts';
 import { clusterUpdates, forecastUpdate } from './updates/answers.ts';
+import { tipsOf } from './pro/tips.ts';
 import { validate } from './validation/report.ts';
 
 /** Answers that need nothing but the world; `state` belongs to whoever keeps the journal. */
@@ -91,6 +92,9 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   ...infrastructureQueries,
   clusterUpdates: (world, { cluster }) => clusterUpdates(world, cluster),
   updateForecast: forecastUpdate,
+  proTips: (world) => tipsOf(world),
+  proSettings: ({ clusters }, { cluster }) =>
+    Object.hasOwn(clusters, cluster) ? { automatic: clusters[cluster].proAutomation } : null,
   ...settings,
 };
 

@@ -42,6 +42,7 @@ import type {
   MigrationRefusal,
 } from './order-refusals.ts';
 import type { PlacementCommands } from './placement.ts';
+import type { ProCommands } from './pro.ts';
 import type { StorageCommands } from './storage-commands.ts';
 import type { ProvisioningCommands } from './provisioning-commands.ts';
 
@@ -433,6 +434,7 @@ export type Commands = BasicCommands &
   InfrastructureCommands &
   LifecycleCommands &
   PlacementCommands &
+  ProCommands &
   StorageCommands &
   ProvisioningCommands;
 

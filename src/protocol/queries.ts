@@ -23,6 +23,7 @@ import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
 import type { DeploymentForecast, PlannedDeployment } from '../domain/deployment.ts';
 import type { PlacementQueries } from './placement.ts';
+import type { ProQueries } from './pro.ts';
 import type { LifecycleQueries } from './lifecycle-commands.ts';
 import type { Saved } from './saved.ts';
 import type { StorageQueries } from './storage-commands.ts';
@@ -231,7 +232,7 @@ type BasicQueries = {
   };
 };
 
-export type Queries = BasicQueries & LifecycleQueries & InfrastructureQueries & PlacementQueries;
+export type Queries = BasicQueries & ProQueries & LifecycleQueries & InfrastructureQueries & PlacementQueries;
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;

@@ -34,6 +34,7 @@ import { lifecycleOrders } from './lifecycle-schema.ts';
 import { storageOrders } from './storage-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { placementOrders } from './placement-schema.ts';
+import { proOrders } from './pro-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 import { provisioningOrders } from './provisioning-schema.ts';
 
@@ -129,6 +130,7 @@ export const order = z.discriminatedUnion(
     plain('host'),
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
     ...placementOrders,
+    ...proOrders,
     z.strictObject({
       at,
       do: z.literal('startMaintenanceMode'),

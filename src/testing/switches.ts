@@ -14,6 +14,7 @@ import { PROVISIONING_SWITCHES } from './switches/provisioning.ts';
 import { QUORUM_SWITCHES } from './switches/quorum.ts';
 import { STORAGE_SWITCHES } from './switches/storage.ts';
 import { UPDATE_SWITCHES } from './switches/updates.ts';
+import { PRO_SWITCHES } from './switches/pro.ts';
 import { VALIDATION_SWITCHES } from './switches/validation.ts';
 import { VOLUME_SWITCHES } from './switches/volumes.ts';
 
@@ -32,6 +33,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...LUN_SWITCHES,
   ...VOLUME_SWITCHES,
   ...UPDATE_SWITCHES,
+  ...PRO_SWITCHES,
   ...PROVISIONING_SWITCHES,
   ...VALIDATION_SWITCHES,
 ];

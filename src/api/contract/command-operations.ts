@@ -16,6 +16,7 @@ import { PROVISIONING_DETAILS } from './provisioning.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
 import { PLACEMENT_DETAILS } from './placement.ts';
+import { PRO_DETAILS } from './pro.ts';
 import { groupSettings, letterBody, memoryBody, planBody, quorumBody, resourceBody } from './settings.ts';
 import { whole, z } from './schema.ts';
 import { updateSettings } from './updates.ts';
@@ -199,6 +200,7 @@ const DETAILS = {
     present: 'powerPlan',
   },
   ...PLACEMENT_DETAILS,
+  ...PRO_DETAILS,
   moveGroup: {
     summary:
       'Move service or application: it moves to the node that you choose, or to the best possible node',

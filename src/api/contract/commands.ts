@@ -28,6 +28,8 @@ import type { GroupSettings } from '../../domain/group-settings.ts';
 import { POWER_PLANS, type PowerPlan } from '../../domain/power.ts';
 import type { PlacementArgs } from '../../domain/placement.ts';
 import { placementArgs } from './placement.ts';
+import type { ProArgs } from '../../domain/pro.ts';
+import { proArgs } from './pro.ts';
 import type { ResourcePolicies } from '../../domain/policies.ts';
 import { faultSchema } from './management.ts';
 import { lifecycleArgs, type LifecycleArgs } from './lifecycle.ts';
@@ -100,6 +102,7 @@ type OwnArgs = BasicArgs &
   InfrastructureArgs &
   LifecycleArgs &
   PlacementArgs &
+  ProArgs &
   StorageArgs &
   ProvisioningArgs;
 export type CommandName = ActionName;
@@ -140,6 +143,7 @@ const ownSchemas = {
   }),
   evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
   updateCluster: z.object({ cluster: clusterId, ...updateSettings, forecast: shownForecast }),
+  ...proArgs,
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),
   ...placementArgs,
   moveGroup: z.object({ group: groupId, to: hostId.nullable() }),

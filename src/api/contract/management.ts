@@ -61,6 +61,7 @@ export const jobSchema = shows<Job>()({
   error: factId.nullable(),
   because: factId,
   migration: migrationId.nullable(),
+  proTipId: z.string().nullable().meta({ description: 'The PRO tip for which it was started' }),
   forecast: forecastSchema
     .nullable()
     .meta({ description: 'The forecast that was shown before the action was started' }),

@@ -28,6 +28,7 @@ export type PresentName =
   | 'placementSettings'
   | 'hostReserves'
   | 'clusterReserve'
+  | 'proSettings'
   | 'quorum'
   | 'heartbeat'
   | 'networkRole'

@@ -36,6 +36,7 @@ import { z } from './schema.ts';
 import { transportOrderSchema, transportReplySchema, transportSchema } from './time.ts';
 import { timelineOperations } from './timeline-operations.ts';
 import { updateOperations } from './update-operations.ts';
+import { proTips } from './pro.ts';
 
 const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
@@ -312,6 +313,7 @@ export const OPERATIONS = {
   ...placementOperations,
   ...updateOperations,
   ...loadOperations,
+  proTips,
   ...lists,
   ...gets,
 };

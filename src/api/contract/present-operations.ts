@@ -4,6 +4,7 @@ import { infrastructureSettings } from './infrastructure.ts';
 import { vmProperties } from './lifecycle.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
 import { placementSettingOperations } from './placement.ts';
+import { proSettings } from './pro.ts';
 import {
   letterBody,
   planBody,
@@ -40,6 +41,7 @@ export const presentOperations = {
     answer: { status: 200, schema: presentMemory },
   }),
   ...placementSettingOperations,
+  proSettings,
   vmProperties,
   quorum: operation({
     method: 'GET',

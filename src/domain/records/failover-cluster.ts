@@ -14,6 +14,7 @@ import type {
   ResourceId,
 } from '../ids.ts';
 import type { SimMs } from '../units.ts';
+import type { ProAutomation } from '../pro.ts';
 import type { UpdateRun } from '../updates.ts';
 import type { Timer } from './timer.ts';
 
@@ -66,6 +67,9 @@ export type Cluster = {
   /** The number of the last update that is approved in WSUS for its nodes. */
   approvedLevel: number;
   updateRun: UpdateRun | null;
+  proAutomation: ProAutomation;
+  /** An entry is pending that takes the next sample for automatic PRO tips. */
+  proIsWatching: boolean;
   /** Volumes that all of its nodes have mounted. */
   volumes: LunId[];
   networks: NetworkId[];

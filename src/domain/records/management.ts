@@ -18,6 +18,7 @@ import type { LifecycleJob } from '../lifecycle.ts';
 import type { StorageJob } from '../storage-actions.ts';
 import type { ProvisioningJob } from '../provisioning.ts';
 import type { SimMs } from '../units.ts';
+import type { TipWork } from '../pro.ts';
 
 export type JobKind =
   | 'quickMigrate'
@@ -54,6 +55,9 @@ export type JobKind =
   | 'stopMaintenanceMode'
   | 'evacuateNode'
   | 'updateCluster'
+  | 'implementTip'
+  | 'dismissTip'
+  | 'configurePro'
   | 'shutDownHost'
   | 'restartHost'
   | 'startHost'
@@ -99,6 +103,9 @@ export type Job = {
   migration: MigrationId | null;
   /** What was shown before it was started; null: nothing was. */
   forecast: Forecast | null;
+  /** The PRO tip that it implements or dismisses, or of whose remedy it is a step. */
+  proTipId: string | null;
+  tipWork: TipWork | null;
 };
 
 /** A fault that is in effect. Healed ones are gone; the facts remember them. */

@@ -20,6 +20,8 @@ export const newCluster = (
   witnessFailure: given.witnessFailure ?? null,
   approvedLevel: given.approvedLevel ?? 0,
   updateRun: given.updateRun ?? null,
+  proAutomation: given.proAutomation ?? 'off',
+  proIsWatching: given.proIsWatching ?? false,
   volumes: given.volumes ?? [],
   networks: given.networks,
   networkTroubles: given.networkTroubles ?? [],

@@ -21,6 +21,8 @@ export const newJob = (given: Given<Job, 'id' | 'kind' | 'startedAt' | 'steps' |
   because: given.because,
   migration: given.migration ?? null,
   forecast: given.forecast ?? null,
+  proTipId: given.proTipId ?? null,
+  tipWork: given.tipWork ?? null,
 });
 
 export const newStep = (given: Given<JobStep, 'name'>): JobStep => ({

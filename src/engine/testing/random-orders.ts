@@ -6,6 +6,7 @@ import type { ArrayId, ClusterId, FaultId, GroupId, HostId, JobId, LunId, VmId }
 import { witnessKind } from '../../domain/quorum.ts';
 import { MAINTENANCE_CHOICES } from '../../domain/maintenance.ts';
 import { POWER_PLANS } from '../../domain/power.ts';
+import { AUTOMATIONS } from '../../domain/pro.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES } from '../../domain/updates.ts';
 import { OWN_DISK_TYPES } from '../../domain/virtual-disks.ts';
@@ -224,6 +225,12 @@ export const ORDERS: Record<CommandName, Order> = {
     args: { host: anyHost(engine, dice), machines: dice.pick(MAINTENANCE_CHOICES) },
   }),
   evacuateNode: onHost('evacuateNode', ({ node, vms }) => node !== null && vms.length > 0),
+  implementTip: () => ({ name: 'implementTip', args: { tip: null, vm: null, host: null, array: null } }),
+  dismissTip: () => ({ name: 'dismissTip', args: { tip: null, vm: null, host: null, array: null } }),
+  configurePro: ({ world }, dice) => ({
+    name: 'configurePro',
+    args: { cluster: anyCluster(world, dice), automatic: dice.pick(AUTOMATIONS) },
+  }),
   updateCluster: ({ world }, dice) => ({
     name: 'updateCluster',
     args: {

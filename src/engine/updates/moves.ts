@@ -30,7 +30,7 @@ const nothingPlaced = (): Placed => ({ taken: new Map(), moved: new Map() });
 export const isController = (world: ReadWorld, vm: VmId): boolean =>
   world.vms[vm].app === 'domain-controller';
 
-const movesLive = (world: ReadWorld, vm: VmId): boolean => {
+export const movesLive = (world: ReadWorld, vm: VmId): boolean => {
   const { group, phase } = world.vms[vm];
   const isR2 = world.clusters[world.groups[group!].cluster].os === '2008R2';
   return isR2 && phase.kind === 'running' && vmsOf(world, group!).length === 1;

@@ -66,6 +66,9 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   ],
   evacuateNode: ['migrate', 'Evacuate {host}', 'drain, drain roles, empty node, move all vms off, patch'],
   updateCluster: ['refresh', 'Update {cluster}', 'rolling update, install updates, wsus, patch cluster, cau'],
+  implementTip: ['hint', 'Implement a PRO tip', 'apply recommendation, optimize, drs'],
+  dismissTip: ['hint', 'Dismiss a PRO tip', 'ignore recommendation'],
+  configurePro: ['settings', 'Change the PRO settings of {cluster}', 'dynamic optimization, automatic tips'],
   stopMaintenanceMode: [
     'settings',
     'Stop maintenance mode on {host}',

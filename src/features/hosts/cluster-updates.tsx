@@ -2,7 +2,7 @@
 import { useOrder, type CommandName } from '../../client/order.tsx';
 import { useClusterUpdates, useUpdateForecast } from '../../client/updates.ts';
 import type { ClusterId } from '../../domain/ids.ts';
-import { HOUR } from '../../domain/units.ts';
+import { HOUR, MINUTE } from '../../domain/units.ts';
 import { USUAL_UPDATE, type ClusterUpdates as Offer, type UpdateRun } from '../../domain/updates.ts';
 import { leftText } from '../../explain/recovery.ts';
 import { formatQuantity } from '../../format/format.ts';
@@ -116,7 +116,11 @@ function Progress({ id, run, goTo }: Pick<Props, 'id' | 'goTo'> & { run: UpdateR
         tone="busy"
         fraction={leftMs > 0 ? spentMs / (spentMs + leftMs) : done / (job?.steps.length ?? 1)}
       />
-      {leftMs > 0 && <span className="ui-quiet">about {leftText(leftMs)} left</span>}
+      {leftMs > 0 && (
+        <span className="ui-quiet">
+          about {leftText(leftMs > MINUTE ? Math.round(leftMs / MINUTE) * MINUTE : leftMs)} left
+        </span>
+      )}
       {job && <LinkButton onClick={() => goTo('jobs', job.id)}>Show job</LinkButton>}
       {step && readOnly === undefined && (
         <Button onClick={() => void order('cancelJob', { job: run.job })}>Cancel update</Button>

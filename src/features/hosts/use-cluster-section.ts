@@ -71,6 +71,14 @@ export const useClusterSection = (
             disabled: readOnly,
             run: () => onCommand('updateCluster', cluster.id),
           },
+          {
+            id: 'pro',
+            label: 'PRO settings…',
+            icon: 'hint',
+            word: 'proTip',
+            disabled: readOnly,
+            run: () => onCommand('configurePro', cluster.id),
+          },
         ],
       },
     ];

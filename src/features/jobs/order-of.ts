@@ -6,8 +6,13 @@ import type { Job } from '../../domain/records/management.ts';
  * null if the job has not kept all settings, such as names of checkpoints, or if the object has changed so that the same
  * command no longer makes sense, such as a node that was evicted.
  */
-export const orderOf = ({ kind, vm, group, host, target }: Job): ScriptOrder | null => {
+export const orderOf = ({ kind, vm, group, host, target, tipWork }: Job): ScriptOrder | null => {
   switch (kind) {
+    case 'implementTip':
+    case 'dismissTip': {
+      const { kind: tip, ...source } = tipWork!.finding;
+      return { name: kind, args: { tip, vm: source.vm, host: source.host, array: source.array } };
+    }
     case 'quickMigrate':
     case 'liveMigrate':
       return vm && target && { name: kind, args: { vm, to: target } };

@@ -11,6 +11,7 @@ import { PROVISIONING_SCRIPTS } from './provisioning.ts';
 import { PLACEMENT_SCRIPTS } from './placement.ts';
 import type { Around, NoScript, Part, Writer } from './script.ts';
 import { UPDATE_SCRIPTS } from './updates.ts';
+import { PRO_SCRIPTS } from './pro.ts';
 import { STORAGE_SCRIPTS } from './storage.ts';
 
 const WITHOUT = Object.fromEntries(
@@ -24,6 +25,7 @@ export const SCRIPTS: { readonly [N in CommandName]: Writer<N> } = {
   ...NODE_SCRIPTS,
   ...INFRASTRUCTURE_SCRIPTS,
   ...UPDATE_SCRIPTS,
+  ...PRO_SCRIPTS,
   ...GROUP_SCRIPTS,
   ...PROVISIONING_SCRIPTS,
   ...OTHER_SCRIPTS,

@@ -1,0 +1,11 @@
+/** PRO tips. That a tip appears is no event: it is found when somebody asks. */
+import type { FactInfo } from '../facts.ts';
+
+export const proFacts = {
+  tipNotImplemented: {
+    area: 'job',
+    level: 'error',
+    text: 'the PRO tip was not implemented: {reason}',
+    rule: 'R-391',
+  },
+} as const satisfies Record<string, FactInfo>;

@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import { isOpen } from '../../domain/pro.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { Button } from '../../ui/button.tsx';
+import { useIsColumn } from '../../ui/column.ts';
+import { ProDialog } from './pro-dialog.tsx';
+import { useTips } from './use-tips.ts';
+
+/** Stands in the top bar while there are open tips. */
+export function ProButton() {
+  const tips = useTips();
+  const isColumn = useIsColumn();
+  const [isShown, setShown] = useState(false);
+  const count = tips.filter(isOpen).length;
+  const label = formatQuantity(count, 'PRO tip');
+  return (
+    <>
+      {(count > 0 || isShown) && (
+        <span className="pro-button">
+          <Button icon="hint" aria-label={label} onClick={() => setShown(true)}>
+            {isColumn ? count : label}
+          </Button>
+        </span>
+      )}
+      {isShown && <ProDialog tips={tips} onClose={() => setShown(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,15 @@
+/** PRO tips. */
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+export const PRO_SWITCHES: readonly SwitchedOff[] = [
+  off(
+    'R-390',
+    'no condition is found',
+    'a-pro-tip-is-implemented',
+    ['pro/conditions.ts', 'findingsOf'],
+    always([]),
+  ),
+  off('R-391', 'no step is started', 'a-pro-tip-is-implemented', ['pro/implement.ts', 'tipGoesOn'], idle),
+  off('R-392', 'no tip has a state', 'a-pro-tip-is-dismissed', ['pro/tips.ts', 'tipsOf'], always([])),
+  off('R-393', 'no sample is taken', 'pro-tips-are-automatic', ['pro/orders.ts', 'tipsChecked'], idle),
+];

@@ -28,7 +28,7 @@ const storedMB = (vm: Machine): number => vm.luns.reduce((sum, lun) => sum + sto
 export const filesMB = (vm: Machine): number => storedMB(vm) + stateFileMB(vm);
 
 /** The free space with which it can run on another LUN, MiB. It includes what disks have written since they were measured. */
-export const neededMB = (world: ReadWorld, vm: Machine): number => {
+const neededMB = (world: ReadWorld, vm: Machine): number => {
   const grown = vm.luns.reduce((sum, lun) => sum + grownMB(world, lun), 0);
   return (
     Math.ceil(storedMB(vm) + grown + Math.max(stateFileMB(vm), assignedMB(world, vm.id))) + PAUSE_BELOW_MB

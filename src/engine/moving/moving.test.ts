@@ -89,6 +89,14 @@ describe('a move with the files', () => {
     expect(engine.world.luns['lun:4'].usedMB).toBe(FILES_MB);
   });
 
+  it('given Cancel while it is being saved, then its target cannot be removed before the move is undone', () => {
+    const engine = opened({}, ({ vms }) => vms.pop());
+    accepted(engine, 'cancelJob', accepted(engine, 'moveVm', COPY));
+    expect(engine.order('removeHost', { host: 'host:3' })).toMatchObject({ because: 'host-is-busy' });
+    runTo(engine, 2 * MINUTE);
+    accepted(engine, 'removeHost', { host: 'host:3' });
+  });
+
   it('given a target that has no memory left at the end, then it stays and runs at its source', () => {
     const engine = opened({ ramMB: 16_384 }, ({ vms }) =>
       Object.assign(vms[2], { ramMB: 20_480, state: 'off' }),

@@ -17,6 +17,9 @@ const isDispensable = (world: ReadWorld, id: HostId): Check => {
   const { name: host, cluster, vms, shells, newCluster } = world.hosts[id];
   if (cluster !== null)
     return refuse('host-is-node', 'host', { host, cluster: world.clusters[cluster].name });
+  // A canceled move lets go of its target only when its virtual machine has been saved.
+  if (Object.values(world.vms).some(({ move }) => move?.to === id && move.from !== id))
+    return refuse('host-is-busy', 'host', { host, what: jobLabel('moveVm') });
   const own = Object.values(world.vms).filter(
     (vm) => (vm.group === null && vm.lastHost === id) || vms.includes(vm.id) || shells.includes(vm.id),
   );

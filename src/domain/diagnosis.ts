@@ -167,7 +167,7 @@ export type Blocker =
   /** It has failed on `host`, which cannot start it. Another node could. */
   | { kind: 'wrongOwner'; host: HostId }
   /** An administrator wanted it so. */
-  | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' }
+  | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' | 'being created' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */
   | { kind: 'sharedLun'; lun: LunId; leader: VmId }
   | { kind: 'underWay'; doing: 'starting' | 'stopping' | 'moving' | 'transferring' };

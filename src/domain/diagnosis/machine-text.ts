@@ -214,6 +214,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
     case 'idle':
       return ofIdle(blocker, context);
     case 'stopped':
+      if (blocker.state === 'being created') return only(`${who} ${v.is} being created.`);
       return only(
         `${who} ${verbsFor(v.it === 'it' ? 1 : 2, { isPast: true }).is} ${STOPS[blocker.state]} on purpose.`,
       );

@@ -1,6 +1,7 @@
 /** Why a virtual machine that is off or saved does not start. */
 import type { Absent, Blocker } from '../../domain/diagnosis.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { isUnderCreation } from '../../domain/vm-status.ts';
 import { livingMembers } from '../cluster/component.ts';
 import { isEligible, isPossibleOwner } from '../cluster/failover-policy.ts';
 import { isPending, resourcesOf } from '../cluster/resource.ts';
@@ -90,6 +91,7 @@ const ofClustered = (world: ReadWorld, vm: Machine, group: Group): Blocker | nul
 /** Returns null if the cluster is about to start it. */
 export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null => {
   if (vm.move?.resumes === true && vm.move.stage !== 'restoring') return null;
+  if (isUnderCreation(vm)) return { kind: 'stopped', state: 'being created' };
   if (isStoppedOnPurpose(world, vm))
     return { kind: 'stopped', state: vm.phase.kind === 'saved' ? 'saved' : 'off' };
   return vm.group === null ? ofUnclustered(world, vm) : ofClustered(world, vm, world.groups[vm.group]);

@@ -4,6 +4,7 @@ import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import { PRODUCT_DATACENTERS } from '../../testing/product-datacenters.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
 import { createEngine, reopenEngine, type Engine } from '../engine.ts';
 import { checkInvariants } from '../invariants.ts';
 import { stateHash } from '../kernel/hash.ts';
@@ -37,6 +38,15 @@ describe('a new virtual machine', () => {
     engine.runUntil(10 * MINUTE);
     expect(firstAt(engine, 'vmSettingUp')).toBeCloseTo(ms, -1);
     expect(firstAt(engine, 'vmCreated')).toBeCloseTo(ms + 90 * SECOND, -1);
+  });
+
+  it('given its files are being copied, then the diagnosis says that it is being created', () => {
+    const engine = engineOf();
+    create(engine, 'NEW');
+    engine.runUntil(10 * SECOND);
+    expect(diagnose(engine.world).machines).toMatchObject([
+      { blocker: { kind: 'stopped', state: 'being created' } },
+    ]);
   });
 
   it('given several in the same instant, then they are spread over the hosts', () => {

@@ -59,15 +59,22 @@ function Figure({ name, value, unit, tone, children }: FigureProps) {
 }
 
 const vmCount = stableValue(allVmsIn);
+const comingCount = stableValue(
+  ({ diagnosis }) =>
+    diagnosis.machines.find(({ blocker }) => blocker.kind === 'stopped' && blocker.state === 'being created')
+      ?.vms.length ?? 0,
+);
 const downCount = stableValue((state) => downIn(state).length);
 
 function Available() {
   const { vms, serving } = useDerived(vmCount);
   const failed = useDerived(downCount);
-  const planned = vms - serving - failed;
+  const coming = useDerived(comingCount);
+  const planned = vms - serving - failed - coming;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
+    coming > 0 && `${formatCount(coming)} being created`,
   ];
   return (
     <Figure

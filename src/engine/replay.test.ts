@@ -9,6 +9,7 @@ import { allFacts } from './kernel/history.ts';
 import { storedForm } from './stored/form.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { diceOf } from './testing/dice.ts';
+import { ORDERS } from './testing/random-orders.ts';
 import { randomRun } from './testing/random-run.ts';
 import { randomScenario } from './testing/random-scenario.ts';
 import { sampleSize } from '../testing/sample-size.ts';
@@ -108,7 +109,7 @@ describe('the same scenario, seed and orders', () => {
 
 // ------------------------------------------------------------------------------------- any sequence of commands
 
-type Step = { wait: number; name: CommandName; vm: number; host: number };
+type Step = { wait: number; name: CommandName; roll: number };
 
 const steps: fc.Arbitrary<Step[]> = fc.array(
   fc.record({
@@ -118,30 +119,14 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
       ...(['quickMigrate', 'injectFault', 'healFault'] as const),
       ...(Object.keys(commandRules) as CommandName[]),
     ),
-    vm: fc.integer({ min: 1, max: 6 }),
-    host: fc.integer({ min: 1, max: 3 }),
+    roll: fc.nat(1_000),
   }),
   { minLength: 1, maxLength: 25 },
 );
 
-const give = (engine: Engine, { name, vm, host }: Step): string => {
-  // Most orders ask for no more than the machine; the rest is for those to its disks, and to jobs.
-  const disk = { disk: 'Data', type: 'dynamic', sizeMB: 1_024, place: null, lun: null } as const;
-  const onVm = { vm: `vm:${vm}` as const, job: `job:${vm}` as const, ...disk };
-  const onHost = `host:${host}` as const;
-  const reply =
-    name === 'quickMigrate'
-      ? engine.order(name, { ...onVm, to: onHost })
-      : name === 'pauseNode' || name === 'resumeNode'
-        ? engine.order(name, { host: onHost })
-        : name === 'injectFault'
-          ? engine.order(name, { fault: { kind: 'nodePowerLoss', host: onHost } })
-          : name === 'healFault'
-            ? engine.order(name, {
-                fault: (Object.keys(engine.world.faults)[0] ?? 'fault:0') as `fault:${number}`,
-              })
-            : engine.order(name, onVm);
-  return JSON.stringify(reply);
+const give = (engine: Engine, { name, roll }: Step): string => {
+  const entry = ORDERS[name](engine, diceOf(`${roll}`));
+  return JSON.stringify(entry && engine.order(entry.name, entry.args as never));
 };
 
 type Pass = (engine: Engine, at: number) => Engine;

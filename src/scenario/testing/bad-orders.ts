@@ -208,7 +208,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'a state that there is not',
     changes: [['expect[0].state', 'Happy']],
     field: 'expect[0].state',
-    says: 'The value is "Happy". A state is needed; of a VM: Running, Stopped, Stopping, Saved State, Saving, Restoring, Paused, Paused-Critical, Under Migration, Starting; of a group: Online, Offline, Failed, Pending, Partial Online.',
+    says: 'The value is "Happy". A state is needed; of a VM: Running, Stopped, Stopping, Saved State, Saving, Restoring, Paused, Paused-Critical, Under Migration, Starting, Under Creation; of a group: Online, Offline, Failed, Pending, Partial Online.',
   },
   {
     given: 'an expectation of a virtual machine that is not there',

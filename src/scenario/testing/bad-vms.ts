@@ -354,6 +354,14 @@ export const BAD_VMS: BadFile[] = [
     says: 'A fixed disk has no parent. Remove this field.',
   },
   {
+    given: 'a library disk whose file is larger than the disk',
+    changes: [
+      ['library', [{ kind: 'disk', name: 'Base', guest: 'windows-2003-r2', diskMB: 1_024, fileMB: 2_048 }]],
+    ],
+    field: 'library[0].fileMB',
+    says: 'The file has 2048 MB, but the disk holds only 1024 MB. Enter 1024 or less, or increase "diskMB".',
+  },
+  {
     given: 'a restart action that there is not',
     changes: [['vms[0].policies', { restartAction: 3 }]],
     field: 'vms[0].policies.restartAction',

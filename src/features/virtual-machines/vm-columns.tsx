@@ -1,4 +1,4 @@
-/** The columns of the grid, in the words of VMM 2008. The first six fit a window of 1280 pixels. */
+/** The columns of the grid, in the words of VMM 2008. A window of 1280 pixels has room for the first seven but Memory. */
 import { statusText, VmStatusCell } from '../../explain/vm-status-cell.tsx';
 import type { ClockText } from '../../store/clock.ts';
 import type { VmRow } from '../../store/vm-rows.ts';
@@ -32,7 +32,7 @@ export const vmColumns = (
     title: 'Memory',
     width: 108,
     grow: 3,
-    optional: 1,
+    optional: 3,
     numeric: true,
     bar: true,
     value: (vm) => vm.ramMB,
@@ -46,7 +46,7 @@ export const vmColumns = (
     title: 'Activity',
     width: 184,
     grow: 3,
-    optional: 3,
+    optional: 1,
     value: (vm) => vm.activity || vm.mark || null,
     render: (vm) => (
       <span className="vm-activity" data-may-cut>

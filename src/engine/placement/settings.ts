@@ -82,7 +82,7 @@ const configureHostReserves: CommandRule<'configureHostReserves'> = (ctx, { host
   const reserves = next();
   ctx.edit('hosts', host).reserves = reserves;
   const { cpuPercent, memoryMB, diskSpaceMB, maximumIops, networkPercent } = reserves;
-  const what = `${world.hosts[host].name} reserves ${cpuPercent} % of its CPU, ${memoryMB} MB of memory, ${diskSpaceMB} MB of disk space and ${networkPercent} % of its network, and serves at most ${maximumIops} I/Os per second`;
+  const what = `${world.hosts[host].name} reserves ${cpuPercent} % of its CPU, ${memoryMB} MB of memory, ${diskSpaceMB} MB of disk space and ${networkPercent} % of its network, with a maximum of ${maximumIops} I/Os per second`;
   return saved(ctx, 'configureHostReserves', { host }, what);
 };
 

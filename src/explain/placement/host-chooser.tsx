@@ -27,13 +27,6 @@ export const useRatedOrder = ({ ratings, subject }: Placement): ((host: HostId) 
   return (host) => held.places.get(host) ?? held.places.size;
 };
 
-/** Why the dialog cannot place anything on the chosen host now; undefined if it can. */
-export const placementObstacle = ({ ratings }: Placement, chosen: HostId | null): string | undefined => {
-  if (!ratings) return 'Waiting for the ratings of the hosts.';
-  const rating = ratings.items.find(({ host }) => host === chosen);
-  return rating ? rating.reasons.find(({ blocks }) => blocks)?.text : 'No host is available as a target.';
-};
-
 type HostChooserProps = { placement: Placement; chosen: HostId | null; onChoose: (host: HostId) => void };
 
 export function HostChooser({ placement, chosen, onChoose }: HostChooserProps) {

@@ -98,7 +98,7 @@ export function SeriesChart({ spec, rows, from, to, long }: SeriesChartProps) {
               />
             ))}
             {long && long.knownFrom > from && (
-              <ReferenceArea x1={from} x2={long.knownFrom} fill="var(--bg)" fillOpacity={0.4} zIndex={300} />
+              <ReferenceArea x1={from} x2={long.knownFrom} fill="var(--bg)" fillOpacity={0.3} zIndex={300} />
             )}
           </AreaChart>
         </ResponsiveContainer>

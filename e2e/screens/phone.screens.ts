@@ -43,6 +43,25 @@ tour('phone: views', async ({ page, lab, look }) => {
   }
 });
 
+tour('phone: hosts and clusters', async ({ page, lab, look }) => {
+  const added = ['BRANCH01', 'BRANCH02'].map((name) => ({ at: '1s', do: 'addHost', name }));
+  await lab.runFile(withOrders(sample('reference'), ...added), 20_000);
+  await showView(page, 'Hosts');
+  for (const [action, name] of [
+    ['Add host…', 'phone-add-host'],
+    ['Create cluster…', 'phone-create-cluster'],
+  ]) {
+    await lab.row('Hosts', 'BRANCH01').tap({ position: { x: 4, y: 10 } });
+    await page.getByRole('button', { name: action }).tap();
+    await page.getByRole('combobox', { name: /^(Like|Witness)$/ }).waitFor();
+    await look(name);
+    await page.getByRole('button', { name: 'Cancel' }).tap();
+  }
+  await page.goto('./#/hosts?in=cluster:1&tab=services');
+  await page.getByRole('button', { name: 'Expand the details' }).tap();
+  await look('phone-cluster-services');
+});
+
 tour('phone: menus, tree and time', async ({ page, lab, look }) => {
   await lab.runFile(failover, 180_000);
   await page.getByRole('button', { name: /^View: / }).tap();

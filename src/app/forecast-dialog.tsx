@@ -23,6 +23,12 @@ const UpdateDialog = later(async () => (await import('../features/hosts/update-d
 const DeleteDialog = later(
   async () => (await import('../features/virtual-machines/delete-dialog.tsx')).DeleteDialog,
 );
+const AddHostDialog = later(
+  async () => (await import('../features/hosts/add-host-dialog.tsx')).AddHostDialog,
+);
+const CreateClusterDialog = later(
+  async () => (await import('../features/hosts/create-cluster-dialog.tsx')).CreateClusterDialog,
+);
 const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live' } as const;
 
 export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest & { onClose: () => void }) {
@@ -50,6 +56,10 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
       return <DeleteDialog vms={[subject as VmId]} onClose={onClose} />;
     case 'injectFault:nodePowerLoss':
       return <FaultDialog host={subject as HostId} open onClose={onClose} />;
+    case 'addHost':
+      return <AddHostDialog on={subject} onClose={onClose} />;
+    case 'createCluster':
+      return <CreateClusterDialog onClose={onClose} />;
     case 'updateCluster':
       return <UpdateDialog cluster={subject as ClusterId} onClose={onClose} />;
     default: {

@@ -116,7 +116,12 @@ export const addHost: CommandRule<'addHost'> = (ctx, args) => {
   if (unsupported) return unsupported as Reply<'addHost'>;
   const host = buildHost(world as World, design);
   ctx.add('hosts', (world as World).hosts[host]);
-  ctx.edit('hosts', host).hostGroup = args.hostGroup;
+  const { updateLevel, reserves } = world.hosts[like];
+  Object.assign(ctx.edit('hosts', host), {
+    hostGroup: args.hostGroup,
+    updateLevel,
+    reserves: reserves && { ...reserves },
+  });
   record(world as World, `memory|${host}`, 0);
   const { cause, job } = accept(ctx, 'addHost', { host });
   const { model, ramMB, os, edition, install } = design;

@@ -32,7 +32,12 @@ const isDispensable = (world: ReadWorld, id: HostId): Check => {
       it.state === 'running' &&
       (it.host === id || it.vm === copy?.vm || it.target === id || it.id === newCluster?.job),
   );
-  if (job) return refuse('host-is-busy', 'host', { host, what: jobLabel(job.kind) });
+  // A rolling update keeps a node in its plan even after the node was evicted.
+  const isInUpdate = Object.values(world.clusters).some(({ updateRun }) =>
+    updateRun?.nodes.some((it) => it.host === id),
+  );
+  if (job || isInUpdate)
+    return refuse('host-is-busy', 'host', { host, what: jobLabel(job?.kind ?? 'updateCluster') });
   return Object.keys(world.hosts).length === 1 ? refuse('only-host', 'host', { host }) : null;
 };
 

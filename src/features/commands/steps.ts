@@ -13,6 +13,8 @@ const WITH_FORECAST = [
   'startMaintenanceMode',
   'pauseNode',
   'deleteVm',
+  'addHost',
+  'createCluster',
   'updateCluster',
   'injectFault:nodePowerLoss',
 ] as const;
@@ -30,6 +32,11 @@ export const stepFor = (prefilled: Prefilled, related: ReadonlyMap<string, strin
   if (!action) return { ...prefilled, kind: 'form' };
   if (action === 'createVm')
     return { kind: 'forecast', request: { action, subject: related.get('libraryItem') ?? '' } };
+  if (action === 'addHost' || action === 'createCluster')
+    return {
+      kind: 'forecast',
+      request: { action, subject: related.get('host') ?? related.get('hostGroup') ?? '' },
+    };
   const subject = String({ ...initialValues(form, related), ...prefilled.values }[keyOf(form.fields[0])]);
   if (subject === '') return { ...prefilled, kind: 'subject' };
   return { kind: 'forecast', request: { action, subject, to: prefilled.values['body.to']?.toString() } };

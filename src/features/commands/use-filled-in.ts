@@ -65,7 +65,9 @@ export const useFilledIn = (given: Given) => {
     (field) => (isReady || field.part === 'params') && isAsked(field, form.fields, values),
   );
 
-  const lost = useLost(fields, values);
+  const missing = useLost(fields, values);
+  // An action that removes its object does so before its answer arrives.
+  const lost = order.isPending ? {} : missing;
 
   const change = (field: FormField, value: FormValue) => {
     const key = keyOf(field);

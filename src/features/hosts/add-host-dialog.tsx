@@ -15,9 +15,8 @@ import { useSubmit } from './use-submit.ts';
 import { PURPOSES } from './words.ts';
 
 type AddHostDialogProps = {
-  /** The host to copy at first, and the host group that is chosen in the tree. */
-  like: HostId | null;
-  hostGroup: HostGroupId | null;
+  /** The id of the host to copy at first, or of the host group for the new one; may be empty. */
+  on: string;
   onClose: () => void;
 };
 
@@ -25,15 +24,15 @@ const FIELDS = ['name', 'like', 'model', 'ramMB', 'logicalCpus', 'adapters', 'ho
 const EDITIONS = { Standard: 'Standard (no clustering)', Enterprise: 'Enterprise', Datacenter: 'Datacenter' };
 const INSTALLS = { Core: 'Server Core', Full: 'Full installation' };
 
-const startOf = ({ hosts, clusters }: Tables, like: HostId | null): HostDraft => {
-  const host = (like && hosts.get(like)) ?? [...hosts.values()].at(-1)!;
+const startOf = ({ hosts, clusters }: Tables, like: HostId): HostDraft => {
+  const host = hosts.get(like) ?? [...hosts.values()].at(-1)!;
   return draftLike(host, osLike(host, [...clusters.values()]));
 };
 
-export function AddHostDialog({ like, hostGroup, onClose }: AddHostDialogProps) {
+export function AddHostDialog({ on, onClose }: AddHostDialogProps) {
   const { tables } = useStore().getState();
   const [hosts, groups] = [useAll('hosts'), useAll('hostGroups')];
-  const [start, setStart] = useState(() => startOf(tables, like));
+  const [start, setStart] = useState(() => startOf(tables, on as HostId));
   const [draft, setDraft] = useState(start);
   const [name, setName] = useState(() =>
     nameAfter(
@@ -41,7 +40,9 @@ export function AddHostDialog({ like, hostGroup, onClose }: AddHostDialogProps) 
       hosts.map((host) => host.name),
     ),
   );
-  const [group, setGroup] = useState<HostGroupId | ''>(hostGroup ?? '');
+  const [group, setGroup] = useState<HostGroupId | ''>(
+    groups.find(({ id }) => id === on)?.id ?? tables.hosts.get(on as HostId)?.hostGroup ?? '',
+  );
   const [isChecked, setChecked] = useState(false);
   const { submit, problemAt, otherProblem, clearProblem, isRefused } = useSubmit(
     FIELDS,

@@ -65,7 +65,7 @@ const groupActions = (
     form('offlineGroup', 'Take offline…', 'stop', state === 'Offline' && `${name} is already Offline.`),
     form(
       'configureGroup',
-      'Failover settings…',
+      'Settings…',
       'settings',
       kind !== 'vm' && `The settings of ${name} cannot be changed.`,
     ),
@@ -128,7 +128,10 @@ function Resources({ group: { id, name }, onCommand }: { group: ServiceRow; onCo
       ),
     },
     { title: 'Status', cell: ({ state }) => <StatusBadge {...STATE_LOOKS[state]} /> },
-    { title: 'Depends on', cell: ({ needs }) => needs || 'Nothing' },
+    {
+      title: 'Depends on',
+      cell: ({ needs }) => (needs.length === 0 ? 'Nothing' : needs.map((it) => <div key={it}>{it}</div>)),
+    },
   ];
   const policies: TableColumn<ResourceRow> = {
     title: 'Policies',

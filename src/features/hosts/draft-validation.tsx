@@ -35,10 +35,13 @@ export function DraftValidation({ report }: { report: ClusterProposal['validatio
   const isFinding = ({ result }: ValidationTest) => result === 'Failed' || result === 'Warning';
   return (
     <>
-      <p role="status">
-        <StatusBadge status={LOOKS[report.result]} text={report.result} /> {summaryText(report)}{' '}
-        <span className="ui-muted">Tests: {countsText(report)}.</span>
-      </p>
+      <div role="status">
+        <p>
+          <StatusBadge status={LOOKS[report.result]} text={report.result} />{' '}
+          <span className="ui-muted">({countsText(report)})</span>
+        </p>
+        <p>{summaryText(report)}</p>
+      </div>
       {tests.some(isFinding) && <Tests tests={tests.filter(isFinding)} />}
       <details>
         <summary>Show the other tests</summary>

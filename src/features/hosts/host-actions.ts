@@ -45,6 +45,8 @@ const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
   plan: { label: 'Change power plan…', icon: 'chart', separatorBefore: true },
   evict: { label: 'Evict node…', icon: 'remove', word: 'evictNode' },
   force: { label: 'Force quorum…', icon: 'cluster', word: 'forceQuorum' },
+  reserves: { label: 'Host reserves…', icon: 'settings', separatorBefore: true },
+  placement: { label: 'Placement settings…', icon: 'settings' },
   regroup: { label: 'Move to host group…', icon: 'folder', separatorBefore: true },
   remove: { label: 'Remove host…', icon: 'remove' },
   kill: { label: 'Kill (power loss)…', icon: 'bolt', danger: true, separatorBefore: true },
@@ -102,6 +104,8 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       items: [
         form('evict', 'evictNode'),
         form('force', 'forceQuorum'),
+        form('reserves', 'configureHostReserves'),
+        form('placement', 'configurePlacement'),
         form('regroup', 'moveHost'),
         form('remove', 'removeHost'),
       ],

@@ -18,6 +18,8 @@ export type HostOffers = Record<
   | 'plan'
   | 'evict'
   | 'force'
+  | 'reserves'
+  | 'placement'
   | 'regroup'
   | 'remove'
   | 'kill'
@@ -126,6 +128,8 @@ export const hostOffers = (
   plan: readOnly ?? noPlan(host, cluster),
   evict: readOnly ?? noEvict(host, cluster),
   force: readOnly ?? noForce(host, cluster),
+  reserves: readOnly,
+  placement: readOnly,
   regroup: readOnly ?? notWhileNode('node-moves-with-cluster', host),
   remove: readOnly ?? notWhileNode('host-is-node', host),
   kill: readOnly ?? (host.power === 'off' ? refused('host-already-off', { host: host.name }) : undefined),

@@ -221,7 +221,7 @@ describe('actions', () => {
     expect(reasonOf('Force quorum…')).toBe('CLUSTER1 has quorum, so forcing quorum is not necessary.');
     fireEvent.click(action('Configure cluster quorum settings…'));
     expect(onCommand).toHaveBeenCalledWith('changeQuorum', 'cluster:1');
-    expect(reasonOf('Add node…')).toBe('Every host is already a node of a cluster.');
+    expect(reasonOf('Add node…')).toBe('Every host is already a node of a cluster. Add a host first.');
     for (const name of ['NODE2', 'NODE3', 'NODE4']) killNode(name);
     runUntil(60_000);
     fireEvent.click(action('Force quorum…'));
@@ -414,6 +414,32 @@ describe('actions', () => {
   });
 });
 
+describe('host groups', () => {
+  it('given a cluster in a group below the chosen one, then its nodes are listed; a deleted group is left', () => {
+    const { look, engine, show, goTo, onCommand } = opened();
+    accepted(engine, 'createHostGroup', { name: 'Berlin', parent: null });
+    accepted(engine, 'createHostGroup', { name: 'Rack 1', parent: 'hostGroup:1' });
+    accepted(engine, 'createHostGroup', { name: 'Paris', parent: null });
+    accepted(engine, 'moveCluster', { cluster: 'cluster:1', to: 'hostGroup:2' });
+    show();
+    look({ within: 'hostGroup:1' });
+    expect(rowOf('NODE4')).toBeTruthy();
+    expect([valueOf('Host groups'), valueOf('Clusters'), valueOf('Hosts')]).toEqual([
+      'Rack 1',
+      'CLUSTER1',
+      '4',
+    ]);
+    expect(reasonOf('Create cluster…')).toBe('Every host is already a node of a cluster. Add hosts first.');
+    look({ within: 'hostGroup:3' });
+    expect(screen.getByText('Paris has no hosts')).toBeTruthy();
+    fireEvent.click(action('Add host…'));
+    expect(onCommand).toHaveBeenCalledWith('addHost', 'hostGroup:3');
+    accepted(engine, 'deleteHostGroup', { hostGroup: 'hostGroup:3' });
+    act(show);
+    expect(goTo).toHaveBeenCalledWith('hosts');
+  });
+});
+
 describe('the details of a cluster', () => {
   it('given a cluster in the tree, then its quorum stands there vote by vote', () => {
     const { look } = opened();
@@ -516,7 +542,7 @@ describe('the details of a cluster', () => {
     const { look, onCommand } = opened();
     look({ within: 'cluster:1', tab: 'services' });
     expect(table('Resources of VM01').map((row) => row.slice(1, 3))).toEqual([
-      ['Online', 'Configuration VM01, Disk LUN01'],
+      ['Online', 'Configuration VM01Disk LUN01'],
       ['Online', 'Disk LUN01'],
       ['Online', 'Nothing'],
     ]);

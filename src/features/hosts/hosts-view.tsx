@@ -10,6 +10,7 @@ import { useMeasuredHosts, type MeasuredHost } from '../../store/measured-hosts.
 import { useClusterHealth, useReadOnly } from '../../store/rows.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { later } from '../../ui/later.tsx';
+import { MenuButton } from '../../ui/menu.tsx';
 import { DialogPart } from '../../ui/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
@@ -30,10 +31,6 @@ const ClusterDetails = later(async () => (await import('./cluster-details.tsx'))
 const MaintenanceDialog = later(async () => (await import('./maintenance-dialog.tsx')).MaintenanceDialog);
 const EvacuateDialog = later(async () => (await import('./evacuate-dialog.tsx')).EvacuateDialog);
 const HostGroupDetails = later(async () => (await import('./host-group-details.tsx')).HostGroupDetails);
-const AddHostDialog = later(async () => (await import('./add-host-dialog.tsx')).AddHostDialog);
-const CreateClusterDialog = later(
-  async () => (await import('./create-cluster-dialog.tsx')).CreateClusterDialog,
-);
 const PauseDialog = later(async () => (await import('./pause-dialog.tsx')).PauseDialog);
 
 type HostsViewProps = ViewProps & {
@@ -92,12 +89,7 @@ export function HostsView(props: HostsViewProps) {
   const group = groups.find(({ id }) => id === within);
   const inGroup = group && withSubgroups(groups, group.id);
   const rows = all.filter((row) => inGroup?.has(row.hostGroup) ?? isWithin(row, within));
-  const [creating, setCreating] = useState<'host' | 'cluster' | null>(null);
-  const groupSection = useGroupSection(group, {
-    onAddHost: () => setCreating('host'),
-    onCreateCluster: () => setCreating('cluster'),
-    onCommand,
-  });
+  const groupSection = useGroupSection(group, host?.id, onCommand);
   useLeaveRemoved(selected, host !== undefined, () => onSelect(null));
   useLeaveRemoved(within, group !== undefined || rows.length > 0, () => goTo('hosts'));
   const [shown, setShown] = useState(rows.length);
@@ -112,6 +104,7 @@ export function HostsView(props: HostsViewProps) {
         rows={Math.min(all.length, MOST_ROWS)}
         tools={
           <>
+            <MenuButton label="New" icon="add" actions={groupSection.creating} />
             <SearchBox value={query} onChange={onQuery} />
             <GroupButton memory={memory} />
             <ColumnsButton memory={memory} />
@@ -135,7 +128,7 @@ export function HostsView(props: HostsViewProps) {
             onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
             emptyText={
               group ? (
-                <EmptyGroup name={group.name} onAdd={() => setCreating('host')} />
+                <EmptyGroup name={group.name} onAdd={() => onCommand('addHost', group.id)} />
               ) : (
                 <NotFound goTo={goTo} />
               )
@@ -174,20 +167,6 @@ export function HostsView(props: HostsViewProps) {
         ]}
       />
       {returning && slots.migrate(returning.vms, returning.host, () => setReturning(null))}
-      {creating === 'host' && (
-        <DialogPart title="Add host" onClose={() => setCreating(null)}>
-          <AddHostDialog
-            like={host?.id ?? null}
-            hostGroup={group?.id ?? null}
-            onClose={() => setCreating(null)}
-          />
-        </DialogPart>
-      )}
-      {creating === 'cluster' && (
-        <DialogPart title="Create cluster" onClose={() => setCreating(null)}>
-          <CreateClusterDialog onClose={() => setCreating(null)} />
-        </DialogPart>
-      )}
       {toPause && (
         <DialogPart title="Pause node" onClose={() => setPausing(null)}>
           <PauseDialog host={toPause} onClose={() => setPausing(null)} />

@@ -41,7 +41,7 @@ export const serviceRows = (tables: Tables, cluster: ClusterId): ServiceRow[] =>
     return { id, name: group.name, kind: group.kind, state, owner };
   });
 
-export type ResourceRow = Pick<Resource, 'id' | 'name' | 'type' | 'state'> & { needs: string };
+export type ResourceRow = Pick<Resource, 'id' | 'name' | 'type' | 'state'> & { needs: string[] };
 
 /** Each resource stands above those that it depends on: they go offline from the top, and come online from the bottom. */
 export const resourceRows = (tables: Tables, group: GroupId): ResourceRow[] => {
@@ -56,9 +56,7 @@ export const resourceRows = (tables: Tables, group: GroupId): ResourceRow[] => {
         name,
         type,
         state,
-        needs: needed(resource)
-          .map((it) => it.name)
-          .join(', '),
+        needs: needed(resource).map((it) => it.name),
       };
     });
 };

@@ -25,7 +25,14 @@ export const useClusterSection = (
         : undefined;
     const nobody = hosts.some((host) => host.cluster === null)
       ? undefined
-      : 'Every host is already a node of a cluster.';
+      : 'Every host is already a node of a cluster. Add a host first.';
+    const form = (name: CommandName, label: string, icon: Action['icon'], obstacle?: string): Action => ({
+      id: name,
+      label,
+      icon,
+      disabled: readOnly ?? obstacle,
+      run: () => onCommand(name, cluster.id),
+    });
     return [
       {
         title: cluster.name,
@@ -50,13 +57,6 @@ export const useClusterSection = (
             run: () => onCommand('changeQuorum', cluster.id),
           },
           {
-            id: 'host-group',
-            label: 'Move cluster to host group…',
-            icon: 'folder',
-            disabled: readOnly,
-            run: () => onCommand('moveCluster', cluster.id),
-          },
-          {
             id: 'add-node',
             label: 'Add node…',
             icon: 'host',
@@ -78,6 +78,16 @@ export const useClusterSection = (
             word: 'proTip',
             disabled: readOnly,
             run: () => onCommand('configurePro', cluster.id),
+          },
+          {
+            id: 'settings',
+            label: 'More cluster settings',
+            icon: 'settings',
+            items: [
+              form('configureHeartbeat', 'Heartbeat settings…', 'heart', down),
+              form('configureClusterReserve', 'Cluster reserve…', 'settings'),
+              form('moveCluster', 'Move to host group…', 'folder'),
+            ],
           },
         ],
       },

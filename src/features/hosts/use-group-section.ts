@@ -5,15 +5,11 @@ import type { HostGroup } from '../../domain/records/hardware.ts';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
 
-type Doors = {
-  onAddHost: () => void;
-  onCreateCluster: () => void;
-  onCommand: (name: CommandName, on: string | null) => void;
-};
-
+/** `host`: the selected one, which a new host is like. */
 export const useGroupSection = (
   group: HostGroup | undefined,
-  { onAddHost, onCreateCluster, onCommand }: Doors,
+  host: string | undefined,
+  onCommand: (name: CommandName, on: string | null) => void,
 ) => {
   const readOnly = useReadOnly();
   const hasBareHost = useHostRows().some(({ cluster }) => cluster === null);
@@ -24,17 +20,17 @@ export const useGroupSection = (
     disabled: readOnly,
     run: () => onCommand(name, group?.id ?? null),
   });
-  const actions: Action[] = [
-    { id: 'addHost', label: 'Add host…', icon: 'add', disabled: readOnly, run: onAddHost },
+  const creating: Action[] = [
+    { ...form('addHost', 'Add host…', 'add'), run: () => onCommand('addHost', host ?? group?.id ?? null) },
     {
-      id: 'createCluster',
-      label: 'Create cluster…',
-      icon: 'cluster',
+      ...form('createCluster', 'Create cluster…', 'cluster'),
       disabled:
         readOnly ?? (hasBareHost ? undefined : 'Every host is already a node of a cluster. Add hosts first.'),
-      run: onCreateCluster,
     },
     form('createHostGroup', 'New host group…', 'folder'),
+  ];
+  const actions = [
+    ...creating,
     ...(group
       ? [
           form('renameHostGroup', 'Rename host group…', 'settings'),
@@ -42,5 +38,5 @@ export const useGroupSection = (
         ]
       : []),
   ];
-  return { title: group?.name ?? ROOT_GROUP, actions };
+  return { title: group?.name ?? ROOT_GROUP, actions, creating };
 };

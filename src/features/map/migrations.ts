@@ -2,6 +2,7 @@
 import type { MigrationId, VmId } from '../../domain/ids.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
 
 /** `actualMs` is null before it begins, and grows while it runs. */
 export type PhaseRow = { name: string; predictedMs: number; actualMs: number | null };
@@ -38,7 +39,7 @@ const rowOf = (migration: Migration, tables: Tables, now: number): MigrationRow 
     id: migration.id,
     vm: migration.vm,
     name: tables.vms.get(migration.vm)?.name ?? migration.vm,
-    to: tables.hosts.get(migration.to)?.name ?? '',
+    to: nameOfIn(tables)(migration.to),
     outcome: endedAt === null ? 'running' : migration.phase.kind === 'failed' ? 'failed' : 'completed',
     phases: live
       ? [

@@ -69,7 +69,7 @@ export const BAD_PARAMETERS: BadRequest[] = [
   {
     given: 'a filter without a value',
     request: 'GET /hosts?filter=name',
-    says: '400 invalid-query filter: "filter" is "name"; it must be field:value, with one of the fields id, name, model, cluster, node, install, ramMB, logicalCpus, fabric, power.kind, vms.',
+    says: '400 invalid-query filter: "filter" is "name"; it must be field:value, with one of the fields id, name, model, cluster, node, install, hostGroup, ramMB, logicalCpus, fabric, power.kind, vms.',
   },
   {
     given: 'a filter by a field that is not there',

@@ -12,6 +12,8 @@ type Orders = {
   ) => { name: N; args: InfrastructureArgs[N] } | null;
 };
 
+const isEmpty = (table: object): boolean => Object.keys(table).length === 0;
+
 const anyOf = <T extends { id: string }>(table: Record<string, T>, dice: Dice): T['id'] =>
   dice.pick(Object.values(table)).id;
 
@@ -31,17 +33,23 @@ const sometimes = <T>(dice: Dice, values: readonly T[]): T | null =>
   dice.roll() < 0.2 ? dice.pick(values) : null;
 
 export const INFRASTRUCTURE_ORDERS: Orders = {
-  configureHeartbeat: ({ world }, dice) => ({
-    name: 'configureHeartbeat',
-    args: {
-      cluster: anyOf(world.clusters, dice),
-      ...(dice.roll() < 0.6 && { delayMs: dice.pick([250, 700, 1_000, 2_000]) }),
-      ...(dice.roll() < 0.6 && { threshold: dice.pick([3, 5, 10]) }),
-      ...(dice.roll() < 0.3 && { crossSubnetDelayMs: dice.pick([500, 4_000]), crossSubnetThreshold: 4 }),
-    },
-  }),
+  configureHeartbeat: ({ world }, dice) =>
+    isEmpty(world.clusters)
+      ? null
+      : {
+          name: 'configureHeartbeat',
+          args: {
+            cluster: anyOf(world.clusters, dice),
+            ...(dice.roll() < 0.6 && { delayMs: dice.pick([250, 700, 1_000, 2_000]) }),
+            ...(dice.roll() < 0.6 && { threshold: dice.pick([3, 5, 10]) }),
+            ...(dice.roll() < 0.3 && {
+              crossSubnetDelayMs: dice.pick([500, 4_000]),
+              crossSubnetThreshold: 4,
+            }),
+          },
+        },
   changeNetworkRole: ({ world }, dice) =>
-    Object.keys(world.networks).length === 0
+    isEmpty(world.networks)
       ? null
       : {
           name: 'changeNetworkRole',
@@ -55,10 +63,7 @@ export const INFRASTRUCTURE_ORDERS: Orders = {
         name: `NEW${dice.below(3)}`,
         nodes: mostlyBare(world, dice).slice(-1 - dice.below(3)),
         model,
-        lun:
-          model === 'NDM' && Object.keys(world.luns).length > 0
-            ? sometimes(dice, [anyOf(world.luns, dice)])
-            : null,
+        lun: model === 'NDM' && !isEmpty(world.luns) ? sometimes(dice, [anyOf(world.luns, dice)]) : null,
         share: model === 'NFSM' ? 'FS3 Witness' : null,
         ignoreFailedTests: dice.roll() < 0.7,
       },
@@ -91,19 +96,22 @@ export const INFRASTRUCTURE_ORDERS: Orders = {
     args: { name: dice.pick(GROUP_NAMES), parent: anyHostGroup(world, dice) },
   }),
   renameHostGroup: ({ world }, dice) => {
-    const hostGroup = anyHostGroup(world, dice) ?? 'hostGroup:1';
-    return { name: 'renameHostGroup', args: { hostGroup, name: dice.pick(GROUP_NAMES) } };
+    const hostGroup = anyHostGroup(world, dice);
+    return hostGroup && { name: 'renameHostGroup', args: { hostGroup, name: dice.pick(GROUP_NAMES) } };
   },
   deleteHostGroup: ({ world }, dice) => {
-    const hostGroup = anyHostGroup(world, dice) ?? 'hostGroup:1';
-    return { name: 'deleteHostGroup', args: { hostGroup } };
+    const hostGroup = anyHostGroup(world, dice);
+    return hostGroup && { name: 'deleteHostGroup', args: { hostGroup } };
   },
   moveHost: ({ world }, dice) => ({
     name: 'moveHost',
     args: { host: dice.pick(mostlyBare(world, dice)), to: anyHostGroup(world, dice) },
   }),
-  moveCluster: ({ world }, dice) => ({
-    name: 'moveCluster',
-    args: { cluster: anyOf(world.clusters, dice), to: anyHostGroup(world, dice) },
-  }),
+  moveCluster: ({ world }, dice) =>
+    isEmpty(world.clusters)
+      ? null
+      : {
+          name: 'moveCluster',
+          args: { cluster: anyOf(world.clusters, dice), to: anyHostGroup(world, dice) },
+        },
 };

@@ -296,5 +296,7 @@ export const randomScenario = (seed: string, size: Size = 'small'): Scenario => 
   if (sites.roll() < 0.3) addSite(scenario, sites);
   const processors = diceOf(`${seed}/processors`);
   if (processors.roll() < 0.2) renewProcessors(scenario, processors);
+  if (diceOf(`${seed}/host groups`).roll() < 0.3)
+    scenario.hostGroups = [{ name: 'Berlin', parent: null, hosts: [], clusters: [clusters[0]!.name] }];
   return scenario;
 };

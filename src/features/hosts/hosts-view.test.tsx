@@ -435,7 +435,7 @@ describe('host groups', () => {
     fireEvent.click(action('Add host…'));
     expect(onCommand).toHaveBeenCalledWith('addHost', 'hostGroup:3');
     accepted(engine, 'deleteHostGroup', { hostGroup: 'hostGroup:3' });
-    act(show);
+    show();
     expect(goTo).toHaveBeenCalledWith('hosts');
   });
 });

@@ -31,4 +31,10 @@ export const BAD_HOST_GROUPS: BadFile[] = [
     field: 'clusters[0].nodes[0]',
     says: 'NODE1 runs Windows Server 2008 R2, but CLUSTER1 runs Windows Server 2008. Remove "os" from NODE1, or give the cluster the same version.',
   },
+  {
+    given: 'an action that sets a heartbeat that is too slow',
+    changes: [['orders', [{ at: '1s', do: 'configureHeartbeat', cluster: 'CLUSTER1', delay: '5s' }]]],
+    field: 'orders[0].delay',
+    says: 'The value is "5s". A time from 0.25s to 2s is needed.',
+  },
 ];

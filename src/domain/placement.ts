@@ -109,6 +109,7 @@ export const ZERO_STAR_KINDS = [
   'processors',
   'tooManyVms',
   'dynamicMemory',
+  'isoImage',
   'virtualNetwork',
   'notClustered',
   'overCommitted',

@@ -108,6 +108,13 @@ describe('zero stars', () => {
     });
   });
 
+  it('given an ISO image on the disk of its host, then no other host can take it', () => {
+    const engine = referenceAt();
+    const request = moving(engine, 'VM-WEB01');
+    accepted(engine, 'configureVm', { vm: request.vms[0], dvd: { iso: 'vmguest.iso', source: 'host' } });
+    expect(ratingOf(engine, request, 'HVNODE02').reasons).toMatchObject([{ kind: 'isoImage', blocks: true }]);
+  });
+
   it('given a host outside of the cluster, then it suits only a virtual machine that is not highly available', () => {
     const engine = referenceAt();
     accepted(engine, 'evictNode', { host: 'host:4' });

@@ -5,6 +5,7 @@ import { HOST_RESERVE_MB } from '../../domain/memory.ts';
 import type { HostRating, PlannedVm, RatedResource, ZeroStarReason } from '../../domain/placement.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Load } from '../../domain/utilisation.ts';
+import { lacksIso } from '../../domain/vm-devices.ts';
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { isActiveNode } from '../cluster/resource.ts';
 import { hasSubnetOf } from '../hardware/network.ts';
@@ -81,6 +82,9 @@ const hardware = ({ site: { world }, host }: Placement, vm: Candidate): Reasons 
     vm.dynamicMemory === true &&
       hostOs(host, cluster) !== '2008R2' &&
       blocks('dynamicMemory', `${host.name} does not support Dynamic Memory, which ${vm.name} uses.`),
+    vm.id !== null &&
+      lacksIso(world.vms[vm.id], host.id) &&
+      blocks('isoImage', `${host.name} cannot open the ISO image in the DVD drive of ${vm.name}.`),
   ];
 };
 

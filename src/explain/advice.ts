@@ -30,11 +30,12 @@ type Find = (kind: Fact['kind']) => Fact | undefined;
 
 const number = (fact: Fact, word: string): number => Number(fact.data?.[word] ?? 0);
 
-/** The design around the host on which an outage began. */
+/** The design around the host on which an outage began or, if that was removed, around the present one. */
 export const designOf = ({ causes }: Told, vm: Vm, tables: Tables): Design =>
   designAround(
     vm,
-    tables.hosts.get(causes.findLast(({ ids }) => ids.host)?.ids.host ?? vm.lastHost)!,
+    tables.hosts.get(causes.findLast(({ ids }) => ids.host)?.ids.host ?? vm.lastHost) ??
+      tables.hosts.get(vm.lastHost)!,
     tables,
   );
 

@@ -20,10 +20,11 @@ import { randomHistory } from '../runs/what-if/testing/histories.ts';
 import { scenarioIn } from './case-file.ts';
 import { sampleSize } from './sample-size.ts';
 
-/** What is said about each outage in a world. */
+/** What is said about each outage in a world. A virtual machine that was deleted gets no advice. */
 const explained = (world: World) => {
   const [tables, facts] = [tablesOf(world), allFacts(world.history)];
-  return outages(world, {}).outages.map((listed) => {
+  const present = outages(world, {}).outages.filter(({ vm }) => vm in world.vms);
+  return present.map((listed) => {
     const answer = why(world, listed)!;
     const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[listed.vm]];
     return {
@@ -167,7 +168,12 @@ const hasTwoPaths = ({ file }: Case) => file.hosts.every(({ fabric }) => fabric 
 const hasTeam = ({ file }: Case) => file.hosts.every(({ nics }) => nics.some(({ name }) => name === 'VM 2'));
 const hasWitness = (it: Case) => clusterOf(it).quorumModel !== 'NM';
 const lacks = (kind: Fact['kind']) => (it: Case) => !it.during.some((fact) => fact.kind === kind);
-const isLocal = ({ vm }: Case) => vm.group === null;
+/** One that left its cluster later was highly available in this outage. */
+const isLocal = ({ vm, world, outage }: Case) =>
+  vm.group === null &&
+  !allFacts(world.history).some(
+    ({ kind, ids, at }) => kind === 'vmMadeStandalone' && ids.vm === vm.id && at >= outage.from,
+  );
 const hasAllOwners = ({ world, vm }: Case) =>
   Object.values(world.resources).every(
     ({ group, possibleOwners }) => group !== vm.group || possibleOwners === null,
@@ -175,7 +181,10 @@ const hasAllOwners = ({ world, vm }: Case) =>
 
 /** Sentences and changes, each with the case in which it is false or already fulfilled. */
 const UNFIT: [RegExp | ChangeKind, (it: Case) => boolean][] = [
-  [/second cluster network/, ({ file }) => file.networks.filter(({ role }) => role > 0).length > 1],
+  [
+    /second cluster network/,
+    ({ world }) => Object.values(world.networks).filter(({ role }) => role > 0).length > 1,
+  ],
   [/two adapters and two switches/, hasTwoPaths],
   ['secondPath', hasTwoPaths],
   [/several storage paths/, (it) => !hasTwoPaths(it)],

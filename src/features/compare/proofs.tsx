@@ -44,8 +44,8 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
     const reasons = await whatIf.ask('reasons', { history, incident }, (done) =>
       onProgress(done * FOR_REASONS),
     );
-    const vm = [...tables.vms.values()].find(({ name }) => name === incident.vm)!;
-    const all = distinct([...changes, ...changesAgainst(reasons, vm, tables)]);
+    const vm = [...tables.vms.values()].find(({ name }) => name === incident.vm);
+    const all = distinct([...changes, ...(vm ? changesAgainst(reasons, vm, tables) : [])]);
     return whatIf
       .ask('prove', { history, incident, changes: all }, (done) =>
         onProgress(FOR_REASONS + done * (1 - FOR_REASONS)),

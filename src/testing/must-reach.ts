@@ -24,6 +24,7 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'amount-out-of-range',
   'letter-reserved',
   'no-such-place',
+  'no-such-iso',
   'nobody-named',
   'owner-twice',
   // Every host is plugged into both networks, LUNs have much space, and a cluster has few of them with letters.
@@ -41,7 +42,11 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   // They take sixteen nodes, or fifty checkpoints of one machine.
   'cluster-full',
   'too-many-checkpoints',
+  // No guest is a domain controller.
+  'vm-is-last-server',
   // So seldom that ten thousand runs may miss them.
+  'hardware-has-checkpoints',
+  'mac-taken',
   'guest-disk-lost',
   'no-cluster-network',
   'no-common-subnet',

@@ -58,7 +58,6 @@ const properties = {
     .max(MOST_ADAPTERS, { error: ADAPTERS_WORDS })
     .meta({
       description: 'All network adapters',
-      'x-form': false,
     }),
   dvd: z
     .strictObject({
@@ -81,7 +80,7 @@ const properties = {
       backup: service,
     })
     .partial()
-    .meta({ description: 'Integration services that are offered to the guest', 'x-form': false }),
+    .meta({ description: 'Integration services that are offered to the guest' }),
   startAction: z.enum(['never', 'ifRunning', 'always']).meta({
     description: 'What its host does after booting, if it is not highly available',
     'x-words': START_ACTIONS,
@@ -94,8 +93,14 @@ const properties = {
   }),
 };
 
-/** A property that is left out does not change. */
-const propertiesBody = z.strictObject({ ...properties, ...memoryBody.shape }).partial();
+/** A property that is left out does not change. Only the Properties dialog has controls for the last two. */
+const propertiesBody = z
+  .strictObject({ ...properties, ...memoryBody.shape })
+  .partial()
+  .extend({
+    adapters: properties.adapters.optional().meta({ 'x-form': false }),
+    integration: properties.integration.optional().meta({ 'x-form': false }),
+  });
 
 export const LIFECYCLE_DETAILS = {
   configureVm: {

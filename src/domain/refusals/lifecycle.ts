@@ -19,7 +19,7 @@ export const lifecycleRefusals = {
   },
   'compatibility-needs-r2': {
     title: 'Processor compatibility is not supported',
-    reason: '{vm} is not on a node of a Windows Server 2008 R2 cluster.',
+    reason: 'Processor compatibility needs a Windows Server 2008 R2 cluster, and {vm} is not on one.',
     next: '',
   },
   'mac-taken': {

@@ -46,8 +46,14 @@ const SETTERS: { [K in keyof Own]: (vm: Vm, value: Own[K], ctx: Ctx) => string }
     rename(ctx, vm, name);
     return text;
   },
-  vcpus: (vm, vcpus) => `processors: ${(vm.vcpus = vcpus)}`,
-  cpuCompatibility: (vm, isOn) => `processor compatibility: ${(vm.cpuCompatibility = isOn) ? 'on' : 'off'}`,
+  vcpus: (vm, vcpus) => {
+    vm.vcpus = vcpus;
+    return `processors: ${vcpus}`;
+  },
+  cpuCompatibility: (vm, isOn) => {
+    vm.cpuCompatibility = isOn;
+    return `processor compatibility: ${isOn ? 'on' : 'off'}`;
+  },
   adapters: (vm, settings, ctx) => {
     const newDynamic = () => nextDynamicMac(ctx, keeperOf(ctx.world, vm.id)!);
     vm.adapters = adaptersFrom(settings, { id: vm.id, present: adaptersOf(vm), newDynamic });
@@ -60,7 +66,8 @@ const SETTERS: { [K in keyof Own]: (vm: Vm, value: Own[K], ctx: Ctx) => string }
   },
   integrationServices: (vm, isInstalled) => {
     vm.integration = integrationOf(isInstalled);
-    return `integration components: ${(vm.integrationServices = isInstalled) ? 'installed' : 'removed'}`;
+    vm.integrationServices = isInstalled;
+    return `integration components: ${isInstalled ? 'installed' : 'removed'}`;
   },
   integration: (vm, services) => {
     vm.integration = { ...vm.integration, ...services };

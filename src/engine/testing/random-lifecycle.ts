@@ -1,7 +1,8 @@
 /** Random actions that change or delete a virtual machine. */
 import type { LifecycleJob } from '../../domain/lifecycle.ts';
+import { adaptersOf } from '../../domain/mac-addresses.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { AdapterSettings } from '../../domain/vm-devices.ts';
+import { adapterObstacle, type AdapterSettings } from '../../domain/vm-devices.ts';
 import type { VmProperties } from '../../domain/vm-settings.ts';
 import { isActive } from '../../domain/vm-status.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
@@ -33,7 +34,15 @@ const anyProperties = ({ world }: Engine, vm: Vm, dice: Dice): Partial<VmPropert
     vcpus: 1 + dice.below(2),
     cpuCompatibility: dice.roll() < 0.5,
     ramMB: dice.pick([512, 1_024]),
-    adapters: Array.from({ length: dice.pick([1, 1, 2]) }, () => anyAdapter(dice)),
+    adapters:
+      isActive(vm.phase) && dice.roll() < 0.8
+        ? adaptersOf(vm).map(({ macType, mac, dhcpReservation }) => ({
+            macType,
+            mac,
+            dhcpReservation,
+            connected: dice.roll() < 0.3,
+          }))
+        : Array.from({ length: dice.pick([1, 1, 2]) }, () => anyAdapter(dice)),
     dvd:
       dice.roll() < 0.2 ? null : { iso: dice.pick(images), source: dice.pick(['library', 'host'] as const) },
     integrationServices: dice.roll() < 0.7,
@@ -65,7 +74,7 @@ export const LIFECYCLE_ORDERS: Record<LifecycleJob, Order> = {
   }),
   reconnectVm: (engine, dice) => ({
     name: 'reconnectVm',
-    args: { vm: anyWith(engine, dice, ({ connected }) => !connected) },
+    args: { vm: anyWith(engine, dice, (vm) => adapterObstacle(vm) !== null) },
   }),
   makeHighlyAvailable: (engine, dice) => ({
     name: 'makeHighlyAvailable',

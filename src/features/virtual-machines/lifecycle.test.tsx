@@ -43,7 +43,7 @@ describe('the properties of a virtual machine', () => {
   it.each([
     ['General', 'Name', 'vm02', /Another virtual machine already has the name VM02/],
     ['Processors and Memory', 'Memory', '2 GB', /Enter a whole number/],
-    ['Network', 'MAC address', '00-1D', /unicast MAC address/],
+    ['Network', 'MAC address', '00-1D', /^The value is "00-1D"; it must be a unicast MAC address/],
     ['Network', 'MAC address', '00:1d:d8:b7:1c:08', /An adapter of VM02 already has/],
   ])(
     'given a mistake on the tab %s, then it is shown at the field %s, and nothing changes',

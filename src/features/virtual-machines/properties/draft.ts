@@ -40,7 +40,11 @@ export const typingMistake = (draft: Draft): Problem | null => {
   return field === undefined ? null : { field, text: 'Enter a whole number.' };
 };
 
-export const problemOf = ({ field, detail, next }: ApiProblem): Problem => ({
-  field: (field ?? '').replaceAll(/\[(\d+)\]/g, '.$1'),
-  text: `${detail} ${next}`.trim(),
-});
+/** The API names a malformed field by its path, which means nothing beside the field itself. */
+export const problemOf = ({ field, detail, next }: ApiProblem): Problem => {
+  const path = `"${field}"`;
+  return {
+    field: (field ?? '').replaceAll(/\[(\d+)\]/g, '.$1'),
+    text: detail.startsWith(path) ? `The value${detail.slice(path.length)}` : `${detail} ${next}`.trim(),
+  };
+};

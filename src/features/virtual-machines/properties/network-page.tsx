@@ -17,7 +17,7 @@ const MAC_TYPES: Record<MacType, string> = { static: 'Static', dynamic: 'Dynamic
 const HINTS: Record<MacType, string> = {
   static: 'The address stays the same on every host.',
   dynamic:
-    'The address changes when the virtual machine starts on another host, so also in a failover. A Linux guest then loses its network settings.',
+    'The host on which the virtual machine starts assigns the address, so a failover changes it. A Linux guest loses its network settings with each new address.',
 };
 
 export function NetworkPage({ values: { adapters }, options, change, problemAt }: Page) {

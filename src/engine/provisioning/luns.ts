@@ -75,7 +75,7 @@ const isUsable = (world: ReadWorld, arrival: Arrival, id: LunId): Check => {
   );
 };
 
-export const checkLun = (world: ReadWorld, arrival: Arrival, id: LunId): Check => {
+const checkLun = (world: ReadWorld, arrival: Arrival, id: LunId): Check => {
   const unknown = knownLun(world, id);
   if (unknown) return unknown;
   const { wish } = arrival;

@@ -24,6 +24,7 @@ const SHAPES: Record<HostRow['status'], Status> = {
   'Needs Attention': 'warning',
   'Not Responding': 'error',
   'In Maintenance Mode': 'idle',
+  Updating: 'busy',
 };
 
 type HostItem = TreeItem & Pick<HostRow, 'id' | 'cluster' | 'hostGroup'>;

@@ -6,9 +6,10 @@ import type { DatacenterState, DatacenterStore, Tables } from './datacenter-stor
 import { followed, followedRows } from './followed.ts';
 import { shownState } from './node-state.ts';
 import { storagePaths } from './storage-paths.ts';
+import { updateStageOf } from './updating.ts';
 
 /** The console's words for how a host answers its management server. */
-export type HostStatus = 'OK' | 'Needs Attention' | 'Not Responding' | 'In Maintenance Mode';
+export type HostStatus = 'OK' | 'Needs Attention' | 'Not Responding' | 'In Maintenance Mode' | 'Updating';
 
 export type HostRow = {
   id: HostId;
@@ -38,7 +39,8 @@ const maintenanceOf = ({ maintenance }: Host): HostRow['maintenance'] =>
   maintenance && (maintenance.starting ? 'starting' : 'on');
 
 /** The manager does not refresh the status of a host in maintenance mode, whatever is done with it. */
-const statusOf = (host: Host, { node, isHit }: Around): HostStatus => {
+const statusOf = (host: Host, { node, isHit, isUpdating }: Around): HostStatus => {
+  if (isUpdating) return 'Updating';
   if (maintenanceOf(host) === 'on') return 'In Maintenance Mode';
   if (host.power.kind !== 'on') return 'Not Responding';
   const isWell =
@@ -58,7 +60,7 @@ const hitHosts = ({ faults }: Tables): Set<unknown> =>
 const isSilent = ({ phase, hungUntil }: Node): boolean => phase.kind !== 'active' || hungUntil !== null;
 
 /** What a row says beyond its host. */
-type Around = Pick<HostRow, 'node' | 'jobStatus' | 'clusterName'> & { isHit: boolean };
+type Around = Pick<HostRow, 'node' | 'jobStatus' | 'clusterName'> & { isHit: boolean; isUpdating: boolean };
 
 const made = (host: Host, around: Around): HostRow => {
   const { node, jobStatus, clusterName } = around;
@@ -94,6 +96,7 @@ const rowOf = (host: Host, around: Around): HostRow => {
   const holds =
     row?.node === around.node &&
     row.jobStatus === around.jobStatus &&
+    (row.status === 'Updating') === around.isUpdating &&
     row.clusterName === around.clusterName &&
     before?.isHit === around.isHit;
   if (row && holds) return row;
@@ -132,6 +135,7 @@ export const hostRowsIn = followedRows('hosts', {
       jobStatus: host.newCluster === null ? (jobs[host.id] ?? '') : 'Running',
       clusterName: host.cluster === null ? '' : (tables.clusters.get(host.cluster)?.name ?? ''),
       isHit: hit.has(host.id) || (node !== undefined && isSilent(node)),
+      isUpdating: updateStageOf(host, tables) !== null,
     });
   },
 });

@@ -14,6 +14,7 @@ export const HOST_STATUSES: Record<HostStatus, Status> = {
   'Needs Attention': 'warning',
   'Not Responding': 'error',
   'In Maintenance Mode': 'paused',
+  Updating: 'busy',
 };
 
 export const NODE_STATES: Record<NodeState, Status> = {

@@ -44,10 +44,13 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'too-many-checkpoints',
   // No guest is a domain controller.
   'vm-is-last-server',
+  // An update takes longer than actions are given.
+  'no-updates',
   // So seldom that ten thousand runs may miss them.
   'hardware-has-checkpoints',
   'mac-taken',
   'guest-disk-lost',
+  'tip-in-progress',
   'no-cluster-network',
   'no-common-subnet',
   'node-not-reached',
@@ -83,6 +86,8 @@ const NEVER_TOLD: ReadonlySet<FactName> = new Set<FactName>([
   'liveRestoreFailed',
   'mergeNeedsRoom',
   'serviceDisowned',
+  'tipNotImplemented',
+  'updateFinishesRestart',
 ]);
 
 /** Names of what was not reached. */

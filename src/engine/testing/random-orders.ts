@@ -15,6 +15,7 @@ import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import { PROVISIONING_ORDERS } from './random-provisioning.ts';
 import type { Dice } from './dice.ts';
+import { onTip } from './random-tips.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
 import { PLACEMENT_ORDERS } from './random-placement.ts';
@@ -225,8 +226,8 @@ export const ORDERS: Record<CommandName, Order> = {
     args: { host: anyHost(engine, dice), machines: dice.pick(MAINTENANCE_CHOICES) },
   }),
   evacuateNode: onHost('evacuateNode', ({ node, vms }) => node !== null && vms.length > 0),
-  implementTip: () => ({ name: 'implementTip', args: { tip: null, vm: null, host: null, array: null } }),
-  dismissTip: () => ({ name: 'dismissTip', args: { tip: null, vm: null, host: null, array: null } }),
+  implementTip: onTip('implementTip'),
+  dismissTip: onTip('dismissTip'),
   configurePro: ({ world }, dice) => ({
     name: 'configurePro',
     args: { cluster: anyCluster(world, dice), automatic: dice.pick(AUTOMATIONS) },

@@ -1,0 +1,21 @@
+/** Random actions on PRO tips. Tips seldom arise by chance, so a run without one provokes one instead. */
+import { isOpen } from '../../domain/pro.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
+import type { Engine } from '../engine.ts';
+import { usedMB } from '../pro/remedies.ts';
+import { tipsOf } from '../pro/tips.ts';
+import type { Dice } from './dice.ts';
+
+/** Just enough for the tip about a host's memory. */
+const TAKEN = 0.92;
+
+export const onTip =
+  (name: 'implementTip' | 'dismissTip') =>
+  ({ world }: Engine, dice: Dice): Omit<JournalEntry, 'at'> => {
+    const host = dice.pick(Object.values(world.hosts));
+    const megabytes = Math.ceil(TAKEN * host.ramMB) - usedMB(world, host.id);
+    const provokes = host.vms.length > 0 && megabytes > 0 && !tipsOf(world).some(isOpen) && dice.roll() < 0.7;
+    return provokes
+      ? { name: 'injectFault', args: { fault: { kind: 'hostMemoryPressure', host: host.id, megabytes } } }
+      : { name, args: { tip: null, vm: null, host: null, array: null } };
+  };

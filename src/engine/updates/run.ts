@@ -19,7 +19,7 @@ export const edit = ({ ctx, cluster }: Updating): UpdateRun => ctx.edit('cluster
 export const turnOf = ({ nodes, turn }: Run): NodeUpdate => nodes[turn];
 
 /** A canceled job may have been forgotten before its node is back. */
-export const isCanceled = ({ ctx, run }: Updating): boolean => ctx.world.jobs[run.job]?.state !== 'running';
+const isCanceled = ({ ctx, run }: Updating): boolean => ctx.world.jobs[run.job]?.state !== 'running';
 
 export const enter = (it: Updating, stage: UpdateStage): void => {
   Object.assign(edit(it), { stage, since: it.ctx.world.now });

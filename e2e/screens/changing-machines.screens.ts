@@ -71,6 +71,7 @@ test.describe(() => {
     await page.getByRole('tab', { name: 'Network' }).tap();
     await look('phone-properties');
     await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).last().tap();
+    await page.getByRole('button', { name: 'Actions', exact: true }).tap();
     await open('More actions', /^Delete/);
     await page.getByText(/will be deleted permanently/).waitFor();
     await look('phone-delete');

@@ -1,5 +1,6 @@
 /** A page that came over plain http from another machine has no clipboard: what is to be copied is selected instead. */
 import { expect, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { Lab } from '../console.ts';
 
 test.use({ baseURL: ({ baseURL }, provide) => provide(baseURL!.replace('127.0.0.1', 'lab.test')) });
@@ -21,4 +22,28 @@ test('given a page over plain http, when the reproduction is copied, then it can
   });
   await page.keyboard.press('Control+c');
   expect(await taken.jsonValue()).toEqual([expect.stringMatching(/"datacenter":.*"seed":/)]);
+});
+
+test('given a list, then Ctrl+C copies its selection even over plain http, and the file has what the filter leaves', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.show('Virtual Machines');
+  await lab.row('Virtual machines', 'VM-SQL02').click();
+  await page.keyboard.press('Control+c');
+  await expect(page.getByText('Copied 1 row')).toBeVisible();
+  const filter = page.getByRole('searchbox');
+  await filter.press('Control+v');
+  await expect(filter).toHaveValue(/^Name\tStatus.*VM-SQL02\tRunning/);
+
+  await filter.fill('VM-SQL');
+  await page.getByRole('button', { name: 'Export' }).click();
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: 'Save as CSV' }).click(),
+  ]);
+  const lines = readFileSync(await file.path(), 'utf8')
+    .trim()
+    .split('\r\n');
+  expect(lines.map((line) => line.split(',')[0])).toEqual(['Name', 'VM-SQL01', 'VM-SQL02']);
 });

@@ -39,6 +39,9 @@ tour('files: new datacenter', async ({ page, lab, look }) => {
   await lab.choose('File', /^New datacenter/);
   await page.getByRole('region', { name: 'Preview' }).waitFor();
   await look('new-form');
+  await page.getByRole('tab', { name: 'Virtual machines' }).click();
+  await look('new-machines');
+  await page.getByRole('tab', { name: 'Form' }).click();
   await page.getByRole('combobox', { name: 'Number' }).selectOption('12');
   await page.getByRole('spinbutton', { name: 'SQL Server' }).fill('99');
   await look('new-large');

@@ -109,8 +109,8 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       const read = await askFiles({ type: 'read', bytes });
       if (read.ok) {
         const opened = await open(read, keep);
-        // The user looks for it in My datacenters. If it cannot be stored, the next replacement says so.
-        if (opened.ok && keep) await mine.keepOpen().catch(() => {});
+        // The user will look for it in My datacenters.
+        if (opened.ok && keep) mine.keepOpen();
         return opened;
       }
       const [{ field, reason, next }] = read.problems;

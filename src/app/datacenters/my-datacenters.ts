@@ -48,6 +48,7 @@ export class MyDatacenters {
   readonly #store: DatacenterStore;
   readonly #base: URL;
   readonly #shelf;
+  #keeping: Promise<unknown> = Promise.resolve();
 
   constructor(link: Link, store: DatacenterStore, base: URL) {
     this.#link = link;
@@ -57,6 +58,7 @@ export class MyDatacenters {
   }
 
   async list(): Promise<Listed[]> {
+    await this.#keeping;
     const [all, open] = await Promise.all([this.#shelf.list(), this.#open()]);
     return all.map((one) => ({ ...one, isOpen: one.id === open?.id }));
   }
@@ -73,13 +75,17 @@ export class MyDatacenters {
     );
   }
 
-  /** Gives the open datacenter its entry now, instead of when another one replaces it. */
-  async keepOpen(): Promise<void> {
-    valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
+  /**
+   * Gives the open datacenter its entry now, instead of when another one replaces it. Nobody waits for that but the list and
+   * the next replacement, which also reports it if the browser cannot store anything.
+   */
+  keepOpen(): void {
+    this.#keeping = this.#afterKeeping(async () => ({ ok: true }) as const).catch(() => {});
   }
 
   async duplicate({ id }: Kept): Promise<void> {
-    if ((await this.#open())?.id === id) await this.keepOpen();
+    if ((await this.#open())?.id === id)
+      valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
     const { entry, bytes } = await this.#entry(id);
     const { name, keptAt, state, work } = entry;
     await this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
@@ -128,6 +134,7 @@ export class MyDatacenters {
   async #afterKeeping<T extends { ok: true }>(
     act: (safe?: Safe) => Promise<T | LinkError>,
   ): Promise<T | LinkError> {
+    await this.#keeping;
     // A window that cannot write may show an old state, which must not replace what another window has kept.
     if (this.#store.getState().status.kind === 'read-only') return act();
     for (let tries = 0; tries < MOST_TRIES; tries += 1) {

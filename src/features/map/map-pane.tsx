@@ -14,7 +14,7 @@ import { Stage, type StageHandlers } from './stage.tsx';
 import { PointingContext } from './thing.tsx';
 import { countHosts } from '../../explain/picture/topology.ts';
 import { useFullScreen } from './use-full-screen.ts';
-import { useLayers } from './use-layers.ts';
+import { hasNetworkTrouble, useLayers } from './use-layers.ts';
 import { usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
 import './map.css';
@@ -37,9 +37,7 @@ export function MapPane({
   const { ref, pane } = usePane();
   const [isFull, setFull] = useFullScreen();
   const storage = places.flatMap(storageIn);
-  const needsNetworks = useDatacenter(({ tables }) =>
-    [...tables.clusters.values()].some(({ networkTroubles }) => networkTroubles.length > 0),
-  );
+  const needsNetworks = useDatacenter(hasNetworkTrouble);
   const { layers, actions } = useLayers({
     heat,
     hasRoomForDisks: pane !== null && !heat && hasRoomForDisks(places, pane),

@@ -1,4 +1,5 @@
 /** The parts of the Map that can be shown or hidden. Until the user chooses, each is shown where there is room for it. */
+import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { Action } from '../../ui/action.ts';
 import { useStored } from '../../ui/stored.ts';
 import { useMedia } from '../../ui/use-media.ts';
@@ -16,6 +17,14 @@ const isChoice = (value: unknown): value is Partial<Layers> =>
   typeof value === 'object' &&
   value !== null &&
   Object.values(value).every((one) => typeof one === 'boolean');
+
+/** A cluster that has stopped no longer keeps track of its networks, so those that are down count by themselves. */
+export const hasNetworkTrouble = ({ tables: { clusters, networks } }: DatacenterState): boolean =>
+  [...clusters.values()].some(
+    (cluster) =>
+      cluster.networkTroubles.length > 0 ||
+      cluster.networks.some((id) => networks.get(id)?.down && networks.get(id)?.role !== 0),
+  );
 
 type LayersInput = {
   heat: boolean;

@@ -116,6 +116,16 @@ class Shrinking {
     }
   }
 
+  /** Returns null if this file does not break the rule without further healing. */
+  again(file: CaseFile): CaseFile | null {
+    const before = this.#file;
+    this.#file = file;
+    this.#tryWithoutHealing();
+    if (!this.heal) return this.shrink();
+    this.#file = before;
+    return null;
+  }
+
   shrink(): CaseFile {
     this.#tryWithoutHealing();
     this.#fewerOrders();
@@ -130,9 +140,15 @@ class Shrinking {
 /** Shrinks a case that breaks a rule; `file` is complete but for the healing in the end. */
 export const shrinkCase = (file: CaseFile, broken: string, wires?: Wiring): CounterExample => {
   const shrinking = new Shrinking(file, kindOf(broken), wires);
-  const short = shrinking.shrink();
-  const { wrong, now, healing } = shrinking.play(short);
-  const orders = [...short.orders, ...fileOf({ orders: healing } as never).orders];
+  const withHealing = (it: CaseFile): CaseFile => ({
+    ...it,
+    orders: [...it.orders, ...fileOf({ orders: shrinking.play(it).healing } as never).orders],
+  });
+  const first = shrinking.shrink();
+  // If only the healing breaks the rule, its orders can be shrunk like the others once they are in the file.
+  const short = (shrinking.heal && shrinking.again(withHealing(first))) || first;
+  const { wrong, now } = shrinking.play(short);
+  const { orders } = withHealing(short);
   return {
     file: {
       ...short,

@@ -55,6 +55,20 @@ const SHIPPED: readonly Fixture[] = [
     links: true,
   },
   {
+    name: 'things-are-created-and-updated',
+    file: shipped('reference', [
+      { at: '10s', do: 'turnOffVm', vm: 'VM-VDI01' },
+      { at: '20s', do: 'deleteVm', vm: 'VM-VDI01' },
+      { at: '30s', do: 'addHost', name: 'BRANCH01' },
+      { at: '40s', do: 'createHostGroup', name: 'Branch' },
+      { at: '50s', do: 'configurePro', cluster: 'HVCLUSTER01' },
+      { at: '1m', do: 'cloneVm', vm: 'VM-WEB01', name: 'VM-WEB04' },
+      { at: '2m', do: 'updateCluster', cluster: 'HVCLUSTER01' },
+    ]),
+    checkpointAt: 3 * MINUTE,
+    until: 3 * MINUTE + 20 * SECOND,
+  },
+  {
     name: 'machines-boot-after-a-failover',
     file: shipped('reference', [{ at: '5s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }]),
     until: 40 * SECOND,

@@ -25,6 +25,9 @@ const startServer = async (dir = DIST, port = 0): Promise<{ port: number; stop: 
 /** What is loaded last after the first picture: parts of parts. */
 const LAST = ['migrate-dialog', 'vm-details', 'host-details', 'lun-details', 'job-details', 'script-view'];
 
+// A browser lists only the first 250 resources by default.
+test.beforeEach(({ page }) => page.addInitScript(() => performance.setResourceTimingBufferSize(5_000)));
+
 const allLoaded = (page: Page) =>
   page.waitForFunction((names) => {
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
@@ -69,6 +72,7 @@ const VIEWS: readonly ViewTitle[] = [
   'Hosts',
   'Virtual Machines',
   'Storage',
+  'Library',
   'Map',
   'Jobs',
   'Validation',

@@ -51,7 +51,7 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
   await test.step('it is made by keyboard', async () => {
     await page.getByRole('treeitem').first().focus();
     await page.keyboard.press('Control+k');
-    await lab.search.fill('new cluster');
+    await lab.search.fill('new datacenter');
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog', { name: 'New datacenter' });
     await expect(dialog.getByRole('textbox', { name: 'Name' })).toBeFocused();

@@ -31,7 +31,9 @@ export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps
   };
   const entryOf = ({ items, note, ...action }: Action): Action => ({
     ...action,
-    label: [items ? `${action.label}…` : action.label, note].filter(Boolean).join(' '),
+    label: [items ? `${action.label}…` : action.label, typeof note === 'string' && note]
+      .filter(Boolean)
+      .join(' '),
     run: items ? () => setPath(submenu ? [...path, action.id] : [action.id]) : closing(action.run),
   });
   const shown = submenu ? [{ title: submenu.label, actions: submenu.items! }] : sections;

@@ -29,7 +29,7 @@ test('given a list, then Ctrl+C copies its selection even over plain http, and t
 }) => {
   const lab = await Lab.open(page);
   await lab.show('Virtual Machines');
-  await lab.row('Virtual machines', 'VM-SQL02').click();
+  await lab.row('Virtual Machines', 'VM-SQL02').click();
   await page.keyboard.press('Control+c');
   await expect(page.getByText('Copied 1 row')).toBeVisible();
   const filter = page.getByRole('searchbox');

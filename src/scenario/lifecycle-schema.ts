@@ -20,12 +20,10 @@ const adapter = z.strictObject({
 });
 
 const shared = {
-  adapters: list(adapter, MOST_ADAPTERS, 1)
-    .optional()
-    .meta({
-      description:
-        'All network adapters; a virtual machine without this field has one, with a static MAC address',
-    }),
+  adapters: list(adapter, MOST_ADAPTERS, 1).optional().meta({
+    description:
+      'All network adapters; a virtual machine without this field has one, with a static MAC address',
+  }),
   dvd: z
     .strictObject({
       iso: name.meta({ description: 'The name of an ISO image in the library' }),

@@ -5,7 +5,7 @@ import { DAY, HOUR, MINUTE } from '../../domain/units.ts';
 import type { Engine } from '../engine.ts';
 import { storedForm } from '../stored/form.ts';
 import { readWorld } from '../stored/read.ts';
-import { referenceAt } from '../testing/reference.ts';
+import { referenceAt } from '../../testing/reference.ts';
 import { accepted, inject, kill, vmNamed } from '../testing/run.ts';
 import { loadHistory } from './history.ts';
 

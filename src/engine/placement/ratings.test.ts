@@ -9,7 +9,7 @@ import { answer } from '../queries.ts';
 import { readWorld } from '../stored/read.ts';
 import { storedForm } from '../stored/form.ts';
 import { datacenter } from '../testing/datacenters.ts';
-import { referenceAt } from '../testing/reference.ts';
+import { referenceAt } from '../../testing/reference.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../testing/run.ts';
 import { clusterLoad } from '../validation/load.ts';
 import { ratings } from './ratings.ts';

@@ -46,6 +46,9 @@ const ofClusters = (engine: Engine): string[] =>
 const ofMachines = (engine: Engine): string[] => {
   const rested = fork(engine);
   rested.runUntil(rested.world.now + 25 * MINUTE);
+  // An update restarts hosts for hours, and each of them starts what is set to start with it.
+  while (Object.values(rested.world.clusters).some(({ updateRun }) => updateRun !== null))
+    rested.runUntil(rested.world.now + 25 * MINUTE);
   if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter')) return [];
   const after = later(rested, 10 * MINUTE);
   return diagnose(rested.world).machines.flatMap(({ vms, blocker }) =>

@@ -9,6 +9,7 @@ import { isActive, vmHost } from '../../domain/vm-status.ts';
 import { powerUp } from '../hyperv/boot.ts';
 import { beginShutdown } from '../hyperv/host-shutdown.ts';
 import { startShutdown } from '../hyperv/power.ts';
+import { canWork } from '../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import {
   beginUpdateMove,
@@ -146,7 +147,8 @@ const awaitBoot = (it: Updating): void => {
   // Before the node joins, because one of them may be the domain controller that it needs.
   for (const vm of run.stopped) {
     const machine = ctx.world.vms[vm] ?? null;
-    if (machine?.group === null && machine.lastHost === host) powerUp(ctx, vm, host, run.because);
+    if (machine?.group === null && machine.lastHost === host && canWork(ctx.world, vm, host))
+      powerUp(ctx, vm, host, run.because);
   }
   edit(it).stopped = [];
   enter(it, 'joining');

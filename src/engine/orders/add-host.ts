@@ -11,7 +11,7 @@ import { record } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import { completeStep } from '../vmm/job.ts';
 import { hasRoomFor, knownHostGroup } from './host-groups.ts';
-import { accept, knownHost, refuse, type Check, type CommandRule } from './order.ts';
+import { accept, inRange, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
 type Host = ReadWorld['hosts'][string];
 
@@ -74,16 +74,6 @@ const designOf = (world: ReadWorld, args: Args<'addHost'>, like: Host) => {
     power: 'on',
   } satisfies HostDesign;
 };
-
-const inRange = (
-  field: string,
-  what: string,
-  value: number,
-  [least, most]: readonly [number, number],
-): Check =>
-  Number.isInteger(value) && value >= least && value <= most
-    ? null
-    : refuse('amount-out-of-range', field, { what, value, least, most });
 
 const isSupported = ({ ramMB, logicalCpus, nics, os, edition }: ReturnType<typeof designOf>): Check =>
   inRange('ramMB', `The memory in MB with the ${edition} edition`, ramMB, [

@@ -27,6 +27,16 @@ export const firstOf = (...checks: (() => Check)[]): Check => {
   return null;
 };
 
+export const inRange = (
+  field: string,
+  what: string,
+  value: number,
+  [least, most]: readonly [number, number],
+): Check =>
+  Number.isInteger(value) && value >= least && value <= most
+    ? null
+    : refuse('amount-out-of-range', field, { what, value, least, most });
+
 export const knownHost = (world: ReadWorld, host: HostId, field: string): Check =>
   Object.hasOwn(world.hosts, host) ? null : refuse('unknown-host', field, { id: host });
 

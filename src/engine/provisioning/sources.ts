@@ -12,7 +12,7 @@ import { installedDisk } from '../build/library.ts';
 import { copy } from '../kernel/copy.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
-import { firstOf, refuse, type Check } from '../orders/order.ts';
+import { firstOf, inRange, refuse, type Check } from '../orders/order.ts';
 import { blueprintOf, type Blueprint } from './blueprint.ts';
 import { isCopy } from './copy.ts';
 import { filesObstacle } from './routes.ts';
@@ -62,16 +62,6 @@ export const isUnused = (world: ReadWorld, id: LibraryItemId): Check => {
   );
   return user ? refuse('library-item-in-use', 'libraryItem', { item, vm: user.name }) : null;
 };
-
-const inRange = (
-  field: string,
-  what: string,
-  value: number,
-  [least, most]: readonly [number, number],
-): Check =>
-  Number.isInteger(value) && value >= least && value <= most
-    ? null
-    : refuse('amount-out-of-range', field, { what, value, least, most });
 
 export const checkHardware = ({ ramMB, vcpus }: Blueprint['hardware'], guest?: keyof typeof GUESTS): Check =>
   inRange('ramMB', 'The memory in MB', ramMB, MEMORY_LIMITS.ramMB) ??

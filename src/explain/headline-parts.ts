@@ -62,8 +62,13 @@ export const plannedText = (down: readonly Vm[], isCounted: boolean, state: Data
       : isCounted
         ? `Of the ${formatCount(vms - serving)} unavailable virtual machines, ${formatCount(planned)}`
         : formatQuantity(planned, 'other virtual machine');
-  const stopped = state.diagnosis.machines.flatMap((it) => (it.blocker.kind === 'stopped' ? it.vms : []));
-  return `${who} ${verbsFor(planned, {}).is} ${stopped.length === planned ? 'down on purpose' : 'in planned downtime'}.`;
+  const states = state.diagnosis.machines.flatMap(({ vms: ids, blocker }) =>
+    blocker.kind === 'stopped' ? ids.map(() => blocker.state) : [],
+  );
+  const created = states.filter((it) => it === 'being created').length;
+  const why = states.length === planned ? 'down on purpose' : 'in planned downtime';
+  const what = created === planned ? 'being created' : created > 0 ? `${why} or being created` : why;
+  return `${who} ${verbsFor(planned, {}).is} ${what}.`;
 };
 
 const IN_ORDER: ReadonlySet<Absent['why']> = new Set(['paused', 'joining', 'leaving']);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../domain/faults.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
+import { giveOrder } from '../engine/orders/by-name.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../engine/testing/run.ts';
 import { openDatacenter, type Opened } from './testing/datacenter.ts';
 
@@ -12,6 +13,22 @@ const lines = (lab: Opened) => lab.troubles().map(({ name, text }) => `${name} $
 const told = (lab: Opened) => `${lab.headline().sentence} ${lab.headline().detail}`;
 
 describe('the headline', () => {
+  it('given a clone that is being made, when another node fails, then the clone is not called down', () => {
+    const lab = openDatacenter('reference');
+    const order = {
+      at: 0,
+      do: 'cloneVm',
+      vm: 'VM-WEB01',
+      name: 'NEW',
+      host: 'HVNODE03',
+      start: true,
+    } as const;
+    expect(giveOrder(lab.engine, order).ok).toBe(true);
+    killAll(lab, 'HVNODE02');
+    lab.after(30_000);
+    expect(told(lab)).toMatch(/ 1 other virtual machine is being created\.$/);
+  });
+
   it('given a failover that is over, when one of its machines is migrated, then nothing is under way again', () => {
     const lab = openDatacenter('reference');
     killAll(lab, 'HVNODE02');

@@ -1,8 +1,11 @@
-/** What must be true of a run, in datacenter files and stories. */
+/** What must be true of a run, in datacenter files, stories, lessons and drills. */
 import type { MemoryStatus } from './dynamic-memory.ts';
 import type { ValidationResult, ValidationTestName } from './validation.ts';
 
-/** An exact number, or a comparison as it was written: `<=3`, `>=1 <=3`. Times are text, too: `90s`, `<=2m`. */
+/**
+ * An exact number, or a comparison as it was written: `<=3`, `>=1 <=3`. Times are text, too: `90s`, `<=2m`.
+ * In a drill, `60s..2m` is met in full up to the first value, and in part up to the second.
+ */
 export type Amount = number | string;
 
 /** Fields that are left out are not checked. */
@@ -73,7 +76,8 @@ export type Condition =
       lostMemory?: Amount;
     }
   | { steps: true; count?: Amount }
-  | { used: string; times?: Amount }
+  /** `with`, in a drill: only the actions with these values. */
+  | { used: string; with?: Record<string, string | number | boolean>; times?: Amount }
   /** The action at the position `order` was refused for this reason, or actions with this name were refused. */
   | { refused: string; order?: number; times?: Amount }
   /** How often a fact was told so far; at least once where `count` is left out. */

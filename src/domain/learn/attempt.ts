@@ -1,0 +1,78 @@
+/** What a learner did in a drill, and what it is worth. */
+import type { SimMs } from '../units.ts';
+import type { Check } from './drill.ts';
+
+/** An action with ids, as in the journal. A refused one is listed, too. */
+export type TakenAction = { at: SimMs; name: string; args: object };
+
+/**
+ * Both lists are in the order of time. At one instant, hidden actions come first, then the repairs that end, then the
+ * actions of the learner.
+ */
+export type Attempt = {
+  variant: number;
+  actions: TakenAction[];
+  repairs: { at: SimMs; repair: string }[];
+  /** For each question, the position of the chosen answer. */
+  answers: (number | null)[];
+  /** How many were taken. */
+  hints: number;
+  finishedAt: SimMs | null;
+};
+
+export const newAttempt = (variant: number): Attempt => ({
+  variant,
+  actions: [],
+  repairs: [],
+  answers: [],
+  hints: 0,
+  finishedAt: null,
+});
+
+export type LiveCheck = Pick<Check, 'kind' | 'points' | 'text'> & {
+  /** `met`: it holds now. `open`: it does not, but still can. `reduced`, `broken`: some or all points are gone. */
+  state: 'met' | 'open' | 'reduced' | 'broken';
+  /** Such as "Longest so far: 52 s, VM-SQL01". It names no cause, and is empty if there is nothing to tell. */
+  progress: string;
+};
+
+/** `score` is what can still be reached. Answers count only in the verdict, so that the score does not reveal them. */
+export type LiveScore = { score: number; checks: LiveCheck[] };
+
+export type VerdictRow = {
+  kind: Check['kind'] | 'question' | 'hints';
+  text: string;
+  /** Whole numbers that add up to the score, unless that would be below 0. Negative for hints. */
+  points: number;
+  of: number;
+  reason: string;
+};
+
+/** The first cause of the downtime that the solution does not have. `event` is its number in the event log. */
+export type CostliestMoment = {
+  at: SimMs;
+  event: number;
+  /** The whole sentence, with the time of day and the cost. */
+  text: string;
+  costMs: SimMs;
+  /** Where another attempt can still avoid the cost. */
+  retryAt: SimMs;
+};
+
+export type Verdict = {
+  score: number;
+  passed: boolean;
+  /** The name of the variant; empty if the drill has only one. */
+  cause: string;
+  rows: VerdictRow[];
+  /** Two at most, with their figures filled in. */
+  mistakes: { title: string; feedback: string }[];
+  costliest: CostliestMoment | null;
+  /** Of all virtual machines together since the takeover, and the same for the solution. */
+  downtimeMs: SimMs;
+  parMs: SimMs;
+  /** The requested repairs, and whether each healed a fault. */
+  repairs: { text: string; outcome: 'helped' | 'useless' | 'late' }[];
+  /** The solution in words. */
+  solution: string[];
+};

@@ -1,0 +1,79 @@
+/**
+ * A drill as it is played: checked, with times in milliseconds from the start of its datacenter. Its texts are plain
+ * text, in which an empty line separates paragraphs and `*stars*` mark a label of the console.
+ */
+import type { Condition } from '../condition.ts';
+import type { Scenario, ScenarioOrder } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
+
+export const FULL_SCORE = 100;
+export const PASSING_SCORE = 70;
+export const HINT_PRICE = 10;
+
+/** Conditions that must all hold: at the end, at every or at some instant since the takeover, or at a time. */
+export type Criterion = { when: 'end' | 'always' | 'once' | SimMs; conditions: Condition[] };
+
+/** A goal is to be reached. A limit is not to be broken, and is worth only as much as was reached of the goals. */
+export type Check = Criterion & { kind: 'goal' | 'limit'; points: number; text: string };
+
+export type Question = { text: string; points: number; answers: { text: string; feedback: string }[] };
+
+export type HealOrder = Extract<ScenarioOrder, { fault: unknown }>;
+
+/** What a technician can be asked to do. `takes` after the request, the fault is healed if it is in effect. */
+export type Repair = { id: string; text: string; takes: SimMs; heals: Omit<HealOrder, 'at' | 'do'> };
+
+/** What a learner does, as an author writes it: an action, or the request for a repair. */
+export type Move = ScenarioOrder | { at: SimMs; repair: string };
+
+/** One hidden cause. `answers` has the position of the right answer to each question. */
+export type Variant = {
+  name: string;
+  /** Besides the actions of the datacenter, which all variants have. */
+  hidden: ScenarioOrder[];
+  answers: number[];
+  solution: Move[];
+  /** The solution in words. */
+  steps: string[];
+};
+
+export type Mistake = Criterion & { title: string; feedback: string };
+
+export type DrillCard = {
+  title: string;
+  level: 1 | 2 | 3;
+  /** How long it takes in real time, in words. */
+  takes: string;
+};
+
+export type Drill = DrillCard & {
+  /** A hash of its file. A result counts only for the drill with the same identity. */
+  identity: string;
+  story: string;
+  task: string;
+  debrief: string;
+  /** Its actions are hidden, and `untilMs` is the end of the drill. `scenarioOf` adds those of a variant. */
+  scenario: Scenario;
+  takeoverMs: SimMs;
+  questions: Question[];
+  checks: Check[];
+  repairs: Repair[];
+  hints: string[];
+  /** The most important one comes first. */
+  mistakes: Mistake[];
+  /** At least one. */
+  variants: Variant[];
+};
+
+/** The datacenter of an attempt, with all hidden actions as its timed actions. */
+export const scenarioOf = ({ scenario, variants }: Drill, variant: number): Scenario => ({
+  ...scenario,
+  orders: [...scenario.orders, ...variants[variant].hidden],
+});
+
+/** The timed action that ends a repair which was requested at `at`. It is refused if the repair is useless. */
+export const repairOrder = ({ heals, takes }: Repair, at: SimMs): HealOrder => ({
+  ...heals,
+  at: at + takes,
+  do: 'healFault',
+});

@@ -1,0 +1,11 @@
+import { formatCount } from '../../format/format.ts';
+
+/** `$1,200` or `CHF 1,200`, without cents. The space after letters does not break a line. */
+export const amountText = (amount: number, currency: string): string => {
+  const sign = /\p{L}$/u.test(currency) ? `${currency}\u00a0` : currency;
+  return `${amount <= -0.5 ? '−' : ''}${sign}${formatCount(Math.abs(amount))}`;
+};
+
+/** The same with three significant digits, for estimates. */
+export const roughText = (amount: number, currency: string): string =>
+  amountText(Number(amount.toPrecision(3)), currency);

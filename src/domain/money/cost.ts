@@ -1,0 +1,88 @@
+/** What downtime costs: lost work, the margin of lost sales, and fixed amounts per hour. See docs/cost.md. */
+import { CURVES, localMs } from '../load/curves.ts';
+import { HOUR, type SimMs } from '../units.ts';
+import { weeklyCurve } from './curve-hours.ts';
+import type { Money } from './money.ts';
+
+/** What depends on a service or a virtual machine: shares of all work and of all sales, and a fixed amount per hour. */
+export type Stake = { work: number; sales: number; perHour: number };
+
+/** A stretch of time in which a stake is lost. Losses with the same `name` do not overlap. */
+export type Loss = Stake & { name: string; from: SimMs; to: SimMs };
+
+/** `fixed`: penalties, and the amounts of virtual machines. */
+export type Cost = { total: number; work: number; sales: number; fixed: number };
+
+const OFFICE = weeklyCurve('office');
+const SHOP = weeklyCurve('shop');
+
+/** Hours on each curve. For a rate, they are the values of the curves. */
+type Hours = { office: number; shop: number; flat: number };
+
+/** Shares are combined as a product, so that no person loses the same hour twice. */
+const combined = (stakes: Iterable<Stake>): Stake => {
+  let [work, sales, perHour] = [1, 1, 0];
+  for (const stake of stakes) {
+    work *= 1 - stake.work;
+    sales *= 1 - stake.sales;
+    perHour += stake.perHour;
+  }
+  return { work: 1 - work, sales: 1 - sales, perHour };
+};
+
+const priced = (money: Money, stake: Stake, { office, shop, flat }: Hours): Cost => {
+  const work = (money.employees * money.hourOfWork * stake.work * office) / CURVES.office.peak;
+  const margin = (money.customersLostPercent / 100) * (money.marginPercent / 100);
+  const sales = (money.salesPerDay / 24) * margin * stake.sales * shop;
+  const fixed = (stake.perHour + money.penaltyPerHour * stake.sales) * flat;
+  return { total: work + sales + fixed, work, sales, fixed };
+};
+
+/** What an hour without these stakes costs at a time. `startsAt`: the local date and time at 0. */
+export const rateAt = (stakes: Iterable<Stake>, money: Money, startsAt: string, at: SimMs): number => {
+  const local = localMs(startsAt) + at;
+  return priced(money, combined(stakes), { office: OFFICE.at(local), shop: SHOP.at(local), flat: 1 }).total;
+};
+
+/** What an hour without these stakes costs, on average over a week. */
+export const averageRate = (stakes: Iterable<Stake>, money: Money): number =>
+  priced(money, combined(stakes), { office: OFFICE.average, shop: SHOP.average, flat: 1 }).total;
+
+/** The stretches between the instants at which a loss begins or ends, each with the losses that cover it. */
+function* segmentsOf(losses: readonly Loss[], startsAt: string) {
+  const start = localMs(startsAt);
+  const edges = losses
+    .filter(({ from, to, work, sales, perHour }) => to > from && work + sales + perHour > 0)
+    .flatMap((loss) => [loss.from, loss.to].map((at) => ({ at, loss })))
+    .sort((a, b) => a.at - b.at);
+  const open = new Set<Loss>();
+  for (const [i, { at, loss }] of edges.entries()) {
+    if (!open.delete(loss)) open.add(loss);
+    if (open.size === 0 || edges[i + 1].at === at) continue;
+    const [from, to] = [start + at, start + edges[i + 1].at];
+    const hours = { office: OFFICE.hours(from, to), shop: SHOP.hours(from, to), flat: (to - from) / HOUR };
+    yield { open, hours };
+  }
+}
+
+/** The cost of losses, which may overlap and come in any order. */
+export const costOf = (losses: readonly Loss[], money: Money, startsAt: string): Cost => {
+  const sum: Cost = { total: 0, work: 0, sales: 0, fixed: 0 };
+  for (const { open, hours } of segmentsOf(losses, startsAt)) {
+    const cost = priced(money, combined(open), hours);
+    for (const part of ['total', 'work', 'sales', 'fixed'] as const) sum[part] += cost[part];
+  }
+  return sum;
+};
+
+/** Splits the same total by the names of the losses, in proportion to what each would have cost alone. */
+export const costByName = (losses: readonly Loss[], money: Money, startsAt: string): Map<string, number> => {
+  const sums = new Map<string, number>();
+  for (const { open, hours } of segmentsOf(losses, startsAt)) {
+    const alone = Array.from(open, (loss) => ({ name: loss.name, cost: priced(money, loss, hours).total }));
+    const all = alone.reduce((sum, { cost }) => sum + cost, 0);
+    const share = all === 0 ? 0 : priced(money, combined(open), hours).total / all;
+    for (const { name, cost } of alone) sums.set(name, (sums.get(name) ?? 0) + cost * share);
+  }
+  return sums;
+};

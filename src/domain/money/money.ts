@@ -1,0 +1,56 @@
+/** The figures from which all amounts are calculated. `figures.ts` has their defaults, ranges and sources. */
+import type { SimMs } from '../units.ts';
+
+/** Amounts are in the currency of the datacenter. */
+export type Figures = {
+  employees: number;
+  hourOfWork: number;
+  salesPerDay: number;
+  customersLostPercent: number;
+  marginPercent: number;
+  penaltyPerHour: number;
+  restartsPerYear: number;
+  exchangeRate: number;
+  server: number;
+  host: number;
+  largeHost: number;
+  memoryPerGB: number;
+  localDisks: number;
+  array: number;
+  largeArray: number;
+  ethernetSwitch: number;
+  fibreSwitch: number;
+  fibreAdapter: number;
+  windowsStandard: number;
+  windowsEnterprise: number;
+  windowsDatacenter: number;
+  management: number;
+  kilowattHour: number;
+  coolingPercent: number;
+  rackUnit: number;
+  administrator: number;
+  serversPerAdministrator: number;
+  vmsPerAdministrator: number;
+  projectHour: number;
+  hoursPerVm: number;
+  hoursPerCluster: number;
+  hoursPerNode: number;
+};
+
+export type FigureName = keyof Figures;
+
+/** The figures that differ from the defaults. */
+export type OwnFigures = Partial<Figures> & { currency?: string };
+
+/**
+ * `perHour`: a fixed amount for each hour in which a virtual machine is unavailable, besides lost work and sales. Its keys
+ * are names in a file, and ids in a running datacenter.
+ */
+export type OwnMoney = OwnFigures & { perHour?: Record<string, number> };
+
+export type Money = Figures & { currency: string };
+
+/** `restoreDefaults` comes first, and keeps the amounts of virtual machines. `perHour` is the amount of `vm`. */
+export type MoneyChange<Vm> = OwnFigures & { restoreDefaults?: boolean; vm?: Vm; perHour?: number };
+
+export type MoneyOrder = { at: SimMs; do: 'configureMoney' } & MoneyChange<string>;

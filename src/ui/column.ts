@@ -9,3 +9,6 @@ export const ActionsSheetContext = createContext<{ isOpen: boolean; setOpen: (is
   isOpen: false,
   setOpen: () => {},
 });
+
+/** Whether a panel beside the console takes room from the views, and the function with which the panel says so. */
+export const CrowdedContext = createContext<[boolean, (isCrowded: boolean) => void]>([false, () => {}]);

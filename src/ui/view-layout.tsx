@@ -1,7 +1,7 @@
 import { use, useState, type MouseEvent, type ReactNode } from 'react';
 import type { ActionListProps } from './action-list.tsx';
 import { ActionsPane } from './actions-pane.tsx';
-import { ActionsSheetContext, useIsColumn } from './column.ts';
+import { ActionsSheetContext, CrowdedContext, useIsColumn } from './column.ts';
 import { EmptyState } from './empty-state.tsx';
 import { formatCount } from '../format/format.ts';
 import { later } from './later.tsx';
@@ -44,9 +44,10 @@ const isOnObject = ({ target }: MouseEvent): boolean =>
  */
 export function ViewLayout(props: ViewLayoutProps) {
   const { title, count, tools, band, main, details, rows, longDetails, sections, foldActions } = props;
+  const [isCrowded] = use(CrowdedContext);
   const [isFolded, toggle] = useFolded(
     foldActions ? `actions-${title}` : 'actions',
-    foldActions ? 1600 : 1100,
+    (foldActions ? 1600 : 1100) + (isCrowded ? 400 : 0),
   );
   const isColumn = useIsColumn();
   const tabs = use(ViewTabsContext);

@@ -1,0 +1,66 @@
+/** What a learner has achieved, as the browser stores it and as it is saved to a file. */
+import { FULL_SCORE } from './drill.ts';
+
+const FORMAT = 'failover-lab-progress/1';
+
+/** Ids that this version does not know are kept, because a newer one may have written them. */
+export type Progress = {
+  /** The ids of the completed lessons. */
+  lessons: readonly string[];
+  /** The best score, by the id of the drill. */
+  drills: Readonly<Record<string, number>>;
+};
+
+export const NO_PROGRESS: Progress = { lessons: [], drills: {} };
+
+export const isBlank = ({ lessons, drills }: Progress): boolean =>
+  lessons.length + Object.keys(drills).length === 0;
+
+export const bestScore = ({ drills }: Progress, id: string): number | null =>
+  Object.hasOwn(drills, id) ? drills[id] : null;
+
+export const withLesson = (progress: Progress, id: string): Progress => ({
+  ...progress,
+  lessons: [...new Set([...progress.lessons, id])],
+});
+
+export const withScore = (progress: Progress, id: string, score: number): Progress => ({
+  ...progress,
+  drills: { ...progress.drills, [id]: Math.max(score, bestScore(progress, id) ?? 0) },
+});
+
+export const progressText = ({ lessons, drills }: Progress): string =>
+  `${JSON.stringify({ format: FORMAT, lessons, drills }, null, 2)}\n`;
+
+export type ReadProgress = { ok: true; progress: Progress } | { ok: false; reason: string };
+
+const refused = (reason: string): ReadProgress => ({ ok: false, reason });
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w-]{1,80}$/.test(value);
+const isScore = (value: unknown): value is number =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= FULL_SCORE;
+
+const progressIn = (file: unknown): ReadProgress => {
+  const { format, lessons, drills } = isObject(file) ? file : ({} as Record<string, unknown>);
+  if (typeof format !== 'string' || !format.startsWith('failover-lab-progress/'))
+    return refused('The file does not contain the progress of a learner.');
+  if (format !== FORMAT) return refused('The file was saved by a newer version of Failover Lab.');
+  if (!Array.isArray(lessons) || !lessons.every(isId))
+    return refused('The file is damaged: "lessons" must be a list of lessons.');
+  if (!isObject(drills) || !Object.keys(drills).every(isId))
+    return refused('The file is damaged: "drills" must name drills with their scores.');
+  const wrong = Object.keys(drills).find((id) => !isScore(drills[id]));
+  if (wrong !== undefined)
+    return refused(`The file is damaged: "drills.${wrong}" must be a whole number from 0 to ${FULL_SCORE}.`);
+  return { ok: true, progress: { lessons: [...new Set(lessons)], drills: drills as Progress['drills'] } };
+};
+
+export const readProgress = (text: string): ReadProgress => {
+  try {
+    return progressIn(JSON.parse(text));
+  } catch {
+    return refused('The file is incomplete, or it is not a JSON file.');
+  }
+};

@@ -1,0 +1,59 @@
+import { use, useId, useLayoutEffect, useState, type ReactNode } from 'react';
+import { CrowdedContext } from '../../ui/column.ts';
+import { ToolButton } from '../../ui/tool-button.tsx';
+import { useMedia } from '../../ui/use-media.ts';
+import './panel.css';
+
+type LearnPanelProps = {
+  /** Above the title, such as "Lesson 2 of 12". */
+  kicker: string;
+  title: string;
+  /** Names the button in the corner, such as "Leave the lesson". */
+  leaveLabel: string;
+  onLeave: () => void;
+  /** Buttons that stay in sight while the content scrolls, the main one last. */
+  footer?: ReactNode;
+  children: ReactNode;
+};
+
+/** The frame of a lesson, a drill or the editor of a drill: beside the console, or below it in a narrow window. */
+export function LearnPanel({ kicker, title, leaveLabel, onLeave, footer, children }: LearnPanelProps) {
+  const titleId = useId();
+  const [, setCrowded] = use(CrowdedContext);
+  const isBelow = useMedia('(max-width: 899.98px)');
+  const [wantsFolded, setFolded] = useState(false);
+  const isFolded = isBelow && wantsFolded;
+  useLayoutEffect(() => {
+    setCrowded(!isBelow);
+    return () => setCrowded(false);
+  }, [setCrowded, isBelow]);
+  const fold = {
+    id: 'fold',
+    label: isFolded ? 'Expand the panel' : 'Collapse the panel',
+    icon: isFolded ? 'unfold' : 'fold',
+    run: () => setFolded(!isFolded),
+  } as const;
+  return (
+    <aside className="learn-panel" aria-labelledby={titleId} data-folded={isFolded || undefined}>
+      <header className="learn-panel-head">
+        <p className="ui-quiet">{kicker}</p>
+        <h2 id={titleId}>{title}</h2>
+        {isBelow && (
+          <span className="learn-panel-fold">
+            <ToolButton iconOnly action={fold} />
+          </span>
+        )}
+        <ToolButton iconOnly action={{ id: 'leave', label: leaveLabel, icon: 'close', run: onLeave }} />
+      </header>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keys must be able to scroll a long text */}
+      <div className="learn-panel-body" role="group" aria-labelledby={titleId} tabIndex={0} hidden={isFolded}>
+        {children}
+      </div>
+      {footer && (
+        <footer className="learn-panel-foot" hidden={isFolded}>
+          {footer}
+        </footer>
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,66 @@
+/** The learner's progress in this browser. All windows share it; without storage, it lasts as long as the page. */
+import { useSyncExternalStore } from 'react';
+import {
+  NO_PROGRESS,
+  progressText,
+  readProgress,
+  withLesson,
+  withScore,
+  type Progress,
+} from '../../domain/learn/progress.ts';
+
+/** `blocked`: the browser stores nothing. `damaged`: the stored progress could not be read. */
+type Held = { progress: Progress; trouble: 'blocked' | 'damaged' | null };
+
+/** Each copy of the app on a server has its own progress, as it has its own datacenters. */
+const key = () => `failover-lab progress ${new URL('.', document.baseURI).pathname}`;
+
+const listeners = new Set<() => void>();
+let held: Held = { progress: NO_PROGRESS, trouble: null };
+/** The stored text that `held` was read from. */
+let heldText: string | null = null;
+
+const heldIn = (text: string | null): Held => {
+  const read = text === null ? null : readProgress(text);
+  return read?.ok
+    ? { progress: read.progress, trouble: null }
+    : { progress: NO_PROGRESS, trouble: read && 'damaged' };
+};
+
+const current = (): Held => {
+  try {
+    const text = localStorage.getItem(key());
+    if (text !== heldText) [held, heldText] = [heldIn(text), text];
+  } catch {
+    if (held.trouble !== 'blocked') held = { ...held, trouble: 'blocked' };
+  }
+  return held;
+};
+
+export const setProgress = (progress: Progress): void => {
+  try {
+    const text = progressText(progress);
+    localStorage.setItem(key(), text);
+    [held, heldText] = [{ progress, trouble: null }, text];
+  } catch {
+    held = { progress, trouble: 'blocked' };
+  }
+  for (const listener of listeners) listener();
+};
+
+export const recordLesson = (id: string): void => setProgress(withLesson(current().progress, id));
+
+/** Keeps the score if it is the best one for this drill. */
+export const recordScore = (id: string, score: number): void =>
+  setProgress(withScore(current().progress, id, score));
+
+const subscribe = (changed: () => void) => {
+  listeners.add(changed);
+  addEventListener('storage', changed);
+  return () => {
+    listeners.delete(changed);
+    removeEventListener('storage', changed);
+  };
+};
+
+export const useProgress = (): Held => useSyncExternalStore(subscribe, current);

@@ -3,8 +3,10 @@
  * text, in which an empty line separates paragraphs and `*stars*` mark a label of the console.
  */
 import type { Condition } from '../condition.ts';
-import type { Scenario, ScenarioOrder } from '../scenario.ts';
+import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
+
+export const DRILL_FORMAT = 'failover-lab-drill/1';
 
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
@@ -35,9 +37,20 @@ export type Variant = {
   solution: Move[];
   /** The solution in words. */
   steps: string[];
+  /** What the texts claim about the solution. It is checked like the expectations of a datacenter file. */
+  expect: ScenarioExpectation[];
 };
 
-export type Mistake = Criterion & { title: string; feedback: string };
+/** A way to make a mistake, which proves its feedback. Without answers, all are right. */
+export type Example = Pick<Variant, 'expect'> & { variant: number; moves: Move[]; answers: number[] | null };
+
+export type Mistake = Criterion & {
+  title: string;
+  feedback: string;
+  /** The variants in which the feedback is true; null: all. */
+  variants: number[] | null;
+  example: Example | null;
+};
 
 export type DrillCard = {
   title: string;
@@ -77,3 +90,7 @@ export const repairOrder = ({ heals, takes }: Repair, at: SimMs): HealOrder => (
   at: at + takes,
   do: 'healFault',
 });
+
+/** The actions that a learner cannot use during a drill. */
+export const isForbidden = (action: string): boolean =>
+  action === 'injectFault' || action === 'healFault' || action === 'healEverything';

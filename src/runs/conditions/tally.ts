@@ -14,13 +14,15 @@ type Sums = { downtime: SimMs; longest: SimMs; lostMemory: number };
 const NONE: Sums = { downtime: 0, longest: 0, lostMemory: 0 };
 
 export type Tally = {
+  /** Outages count from this time. `lost` has the services whose outage had already cost their memory by then. */
+  since: { at: SimMs; lost: ReadonlySet<string> };
   facts: Map<string, number>;
   /** By the id of the host. */
   boots: Map<string, number>;
   /** The outages that ended up to `to`, by the id of their service. */
   ended: Map<string, Sums & { to: SimMs }>;
   /** By the position of the action in the file. `refused` is the reason. */
-  orders: Map<number, { name: string; refused: string | null }>;
+  orders: Map<number, { order: ScenarioOrder; refused: string | null }>;
 };
 
 const plus = (a: Sums, b: Sums): Sums => ({
@@ -29,16 +31,17 @@ const plus = (a: Sums, b: Sums): Sums => ({
   lostMemory: a.lostMemory + b.lostMemory,
 });
 
-const sumsUntil = ({ from, memory }: Outage, to: SimMs): Sums => ({
-  downtime: to - from,
-  longest: to - from,
-  lostMemory: Number(memory === 'lost'),
-});
+const sumsUntil = ({ since }: Tally, id: string, { from, memory }: Outage, to: SimMs): Sums => {
+  const ms = to - Math.max(from, since.at);
+  const wasLost = from <= since.at && since.lost.has(id);
+  return { downtime: ms, longest: ms, lostMemory: Number(memory === 'lost' && !wasLost) };
+};
 
-const noteOutage = ({ ended }: Tally, id: string, outage: Outage): void => {
-  const before = ended.get(id) ?? { ...NONE, to: 0 };
+const noteOutage = (tally: Tally, id: string, outage: Outage): void => {
+  const before = tally.ended.get(id) ?? { ...NONE, to: tally.since.at };
   const { to } = outage;
-  if (to !== null && to > before.to) ended.set(id, { ...plus(before, sumsUntil(outage, to)), to });
+  if (to !== null && to > before.to)
+    tally.ended.set(id, { ...plus(before, sumsUntil(tally, id, outage, to)), to });
 };
 
 const noteServices = (tally: Tally, services: readonly Service[] = []): void => {
@@ -46,9 +49,23 @@ const noteServices = (tally: Tally, services: readonly Service[] = []): void => 
     for (const outage of pastOutages.toReversed()) noteOutage(tally, id, outage);
 };
 
+const emptyTally = (since: Tally['since']): Tally => ({
+  since,
+  facts: new Map(),
+  boots: new Map(),
+  ended: new Map(),
+  orders: new Map(),
+});
+
+/** Leaves out everything that has happened so far. */
+export const tallyFromNow = ({ now, vms }: World): Tally => {
+  const lost = Object.values(vms).filter(({ outage }) => outage?.memory === 'lost');
+  return emptyTally({ at: now, lost: new Set(lost.map(({ id }) => id)) });
+};
+
 /** Begins with the outages that a saved datacenter remembers. */
 export const newTally = ({ outages, guestClusters }: World): Tally => {
-  const tally: Tally = { facts: new Map(), boots: new Map(), ended: new Map(), orders: new Map() };
+  const tally = emptyTally({ at: 0, lost: new Set() });
   for (const [id, dropped] of Object.entries(outages.dropped))
     tally.ended.set(id, { ...NONE, downtime: dropped?.ms ?? 0, to: 0 });
   for (const outage of outages.past) noteOutage(tally, outage.vm, outage);
@@ -76,12 +93,14 @@ export const noteOrder = (
   order: ScenarioOrder,
   place: number,
   outcome: { ok: true } | Refusal,
-): void => void tally.orders.set(place, { name: order.do, refused: outcome.ok ? null : outcome.because });
+): void => void tally.orders.set(place, { order, refused: outcome.ok ? null : outcome.because });
 
 /** The outages of services, including those in progress. */
-export const sumsOf = ({ now }: World, { ended }: Tally, services: readonly Service[]): Sums =>
+export const sumsOf = ({ now }: World, tally: Tally, services: readonly Service[]): Sums =>
   services
-    .map(({ id, outage }) => plus(ended.get(id) ?? NONE, outage ? sumsUntil(outage, now) : NONE))
+    .map(({ id, outage }) =>
+      plus(tally.ended.get(id) ?? NONE, outage ? sumsUntil(tally, id, outage, now) : NONE),
+    )
     .reduce(plus, NONE);
 
 export const lastOutageMs = ({ now }: World, { outage, pastOutages }: Service): SimMs => {

@@ -1,0 +1,61 @@
+/** The drills that come with the app. Each is the file `public/drills/ID.json`, and belongs to the lesson with a number. */
+import type { DrillCard } from './drill.ts';
+
+export const DRILLS: readonly (DrillCard & { id: string; lesson: number })[] = [
+  { id: 'empty-a-host', title: 'Empty a host for repair', level: 1, takes: '5 minutes', lesson: 7 },
+  {
+    id: 'restart-two-hosts',
+    title: 'Restart two hosts for updates',
+    level: 1,
+    takes: '8 minutes, most of them in fast forward',
+    lesson: 7,
+  },
+  {
+    id: 'sql-is-unreachable',
+    title: 'Users cannot reach SQL Server',
+    level: 2,
+    takes: '5 minutes',
+    lesson: 9,
+  },
+  {
+    id: 'the-file-server-froze',
+    title: 'The file server froze for a moment',
+    level: 2,
+    takes: '5 minutes',
+    lesson: 6,
+  },
+  {
+    id: 'the-file-server-is-paused',
+    title: 'The file server is paused',
+    level: 2,
+    takes: '6 minutes',
+    lesson: 5,
+  },
+  { id: 'the-electrician', title: 'The electrician is coming', level: 2, takes: '5 minutes', lesson: 4 },
+  { id: 'sql-does-not-start', title: 'SQL Server does not start', level: 2, takes: '5 minutes', lesson: 10 },
+  { id: 'two-interruptions', title: 'Two interruptions', level: 2, takes: '5 minutes', lesson: 5 },
+  {
+    id: 'before-the-weekend',
+    title: 'Before the weekend',
+    level: 2,
+    takes: '8 minutes; the weekend passes in fast forward',
+    lesson: 10,
+  },
+  { id: 'the-active-node', title: 'The active node', level: 2, takes: '5 minutes', lesson: 9 },
+  {
+    id: 'four-minutes-of-battery',
+    title: 'Four minutes of battery',
+    level: 3,
+    takes: '5 minutes',
+    lesson: 2,
+  },
+  { id: 'after-the-blackout', title: 'After the blackout', level: 3, takes: '6 minutes', lesson: 8 },
+  {
+    id: 'the-other-room-is-silent',
+    title: 'The other room is silent',
+    level: 3,
+    takes: '8 minutes',
+    lesson: 3,
+  },
+  { id: 'two-hosts-left', title: 'Two hosts left', level: 3, takes: '10 minutes', lesson: 4 },
+];

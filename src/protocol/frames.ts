@@ -1,5 +1,6 @@
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
+import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { NodeAndHost } from '../domain/removed.ts';
@@ -85,6 +86,8 @@ export type Frame = Partial<Viewpoint> & {
   diagnosis?: Diagnosis;
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
   planned?: PlanStep[];
+  /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */
+  exercise?: ShownExercise | null;
   /** In full frames only. */
   datacenter: DatacenterInfo | null;
   branches?: BranchInfo[];

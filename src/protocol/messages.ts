@@ -1,4 +1,5 @@
 /** All that crosses the thread boundary between a window and the simulation worker. */
+import type { Exercise } from '../domain/learn/exercise.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Args, CommandName, JournalEntry, Reply } from './commands.ts';
@@ -8,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 5;
+export const PROTOCOL_VERSION = 6;
 
 export type CommandMessage = {
   [N in CommandName]: {
@@ -34,6 +35,8 @@ export type Keeping = {
   keptAs?: number;
   /** The revision of the open datacenter that was kept. A later one is not replaced: the error is `storage-failed`. */
   replaces?: number;
+  /** The lesson or drill that the datacenter is opened for. */
+  exercise?: Exercise;
 };
 
 export type ToWorker =

@@ -1,4 +1,5 @@
 /** Requests that move a window in time, change names and branches, or schedule actions. None of them is itself an action. */
+import type { ExerciseOrder, ShownExercise } from '../domain/learn/exercise.ts';
 import type { ToldPlan } from '../domain/recovery-plan.ts';
 import type { BranchInfo } from '../domain/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -20,6 +21,8 @@ export type TimelineOrders = {
   /** Makes the recovery plan for this instant, takes its first steps, and schedules the others. */
   carryOutPlan: { args: { mayRiskData: boolean }; value: ToldPlan };
   stopPlan: { args: Record<string, never>; value: { dropped: number } };
+  /** A request to the open lesson or drill. `show` changes nothing. */
+  exercise: { args: ExerciseOrder | { kind: 'show' }; value: { exercise: ShownExercise | null } };
   /** Gives the datacenter with this number its entry in My datacenters, and perhaps another name. */
   label: { args: { run: number; keptAs: number; name?: string }; value: null };
 };

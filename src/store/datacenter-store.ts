@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
+import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import { KINDS } from '../domain/records.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
@@ -30,6 +31,8 @@ export type DatacenterState = Viewpoint & {
   diagnosis: Diagnosis;
   /** The steps of a recovery plan that are still to come. */
   planned: readonly PlanStep[];
+  /** The lesson or drill that is open, as it is in the present. */
+  exercise: ShownExercise | null;
   /** Newest last. */
   facts: readonly Fact[];
   /** Changed in place: thousands of keys are never copied. An entity that didn't change keeps its identity. */
@@ -62,6 +65,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     datacenter: null,
     diagnosis: HEALTHY,
     planned: [],
+    exercise: null,
     facts: [],
     // One Map per kind; `fromEntries` forgets which.
     tables: perKind(() => new Map()) as Tables,
@@ -154,6 +158,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     datacenter: frame.full ? frame.datacenter : state.datacenter,
     diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
+    exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),
     versions,
     changed: frame.full ? null : (ids as ChangedIds),

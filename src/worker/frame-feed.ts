@@ -1,4 +1,5 @@
 import { HEALTHY } from '../domain/diagnosis.ts';
+import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { Engine } from '../engine/core.ts';
@@ -19,6 +20,7 @@ type FrameSource = Omit<Viewpoint, 'branch'> & {
   transport: Transport;
   /** The steps of a recovery plan that are still to come. The past has none. */
   planned?: PlanStep[];
+  exercise: ShownExercise | null;
 };
 
 export type FrameFeed = {
@@ -49,17 +51,30 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
   let waiting = false;
   let patch = createPatcher();
   let diagnose = parts.createDiagnoser();
-  let sent: Pick<Required<Frame>, 'diagnosis' | 'planned'> = { diagnosis: HEALTHY, planned: [] };
+  let sent: Pick<Required<Frame>, 'diagnosis' | 'planned' | 'exercise'> = {
+    diagnosis: HEALTHY,
+    planned: [],
+    exercise: null,
+  };
 
-  const delta = ({ engine, transport, tree, epoch, past, planned = [] }: FrameSource): Frame | null => {
+  const delta = ({
+    engine,
+    transport,
+    tree,
+    epoch,
+    past,
+    planned = [],
+    exercise,
+  }: FrameSource): Frame | null => {
     const { changed, removed, facts } = engine.takeChanges();
     const at = engine.world.now;
     const diagnosis = diagnose(engine.world, changed);
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
       ...(!same(planned, sent.planned) && { planned }),
+      ...(!same(exercise, sent.exercise) && { exercise }),
     };
-    sent = { diagnosis, planned };
+    sent = { diagnosis, planned, exercise };
     const quiet =
       Object.keys(news).length === 0 &&
       posted !== null &&

@@ -111,7 +111,14 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     source: () => {
       const standing = session.current();
       return standing?.engine && gate.letsFrameOut()
-        ? { ...standing, engine: standing.engine, transport: playback.transport(), epoch, past: null }
+        ? {
+            ...standing,
+            engine: standing.engine,
+            transport: playback.transport(),
+            epoch,
+            past: null,
+            exercise: session.shown(),
+          }
         : null;
     },
   });

@@ -1,4 +1,5 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
+import type { Exercise, ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/core.ts';
@@ -77,6 +78,9 @@ export type Session = {
   /** Stores another name of the datacenter, or other branches. The current branch stays the same. */
   revise: (change: Revision) => Promise<void>;
   keepAs: (id: number) => Promise<void>;
+  /** The open lesson or drill, as far as the learner may know it. */
+  shown: () => ShownExercise | null;
+  setExercise: (exercise: Exercise) => Promise<void>;
   /** Continues the open datacenter at another position or on another branch. */
   continueWith: (next: Running, tempo: Tempo) => Promise<void>;
   checkpoint: () => Checkpoint | null;
@@ -243,7 +247,14 @@ export const createSession = ({
    * Opens a datacenter. `past` is what happened before it was saved: then it opens paused, while a new one starts to
    * run.
    */
-  const begin = async ({ scenario: given, seed, past, keptAs, replaces }: ToOpen): Promise<Opened> => {
+  const begin = async ({
+    scenario: given,
+    seed,
+    past,
+    keptAs,
+    replaces,
+    exercise,
+  }: ToOpen): Promise<Opened> => {
     const scenario = seed === null ? given : { ...given, seed };
     try {
       if (past !== null || hasScript(scenario) || beginsDown(scenario)) await parts.ready();
@@ -251,7 +262,15 @@ export const createSession = ({
       if (replaces !== undefined && replaces !== revision)
         return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
       const run = (current?.record.run ?? 0) + 1;
-      const record = { version: WORLD_VERSION, build, run, scenario, exact: true, keptAs: keptAs ?? null };
+      const record = {
+        version: WORLD_VERSION,
+        build,
+        run,
+        scenario,
+        exact: true,
+        keptAs: keptAs ?? null,
+        ...(exercise && { exercise }),
+      };
       const found = resume ? resume.reopened(parts, record, past) : anew(parts, record);
       // What it was begun with is said once.
       notices = current === null ? notices : [];
@@ -317,8 +336,10 @@ export const createSession = ({
     open: (what) => (current ? gate.during(() => begin(what)) : begin(what)),
     startAgain: async () => {
       if (!current) return linkError('no-datacenter', 'No datacenter is open.');
-      const { scenario, keptAs } = current.record;
-      return gate.during(() => begin({ scenario, seed: null, past: null, keptAs: keptAs ?? undefined }));
+      const { scenario, keptAs, exercise } = current.record;
+      return gate.during(() =>
+        begin({ scenario, seed: null, past: null, keptAs: keptAs ?? undefined, exercise }),
+      );
     },
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
     plan: (steps) => gate.during(() => setPlan(steps)),
@@ -330,6 +351,8 @@ export const createSession = ({
       return setRecord(({ scenario }) => ({ scenario: { ...scenario, name: change.name } }));
     },
     keepAs: (keptAs) => setRecord(() => ({ keptAs })),
+    shown: () => (current?.record.exercise?.kind === 'lesson' ? current.record.exercise : null),
+    setExercise: (exercise) => setRecord(() => ({ exercise })),
     continueWith: (next, itsTempo) =>
       gate.during(async () => {
         opened(adopt(next), itsTempo);

@@ -2,6 +2,7 @@
  * The history of a datacenter: the file that it started with, the accepted actions, and checkpoints in between.
  * Opening, reloading and restoring all ask for its state at a position of this history.
  */
+import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { PlanStep } from '../../domain/recovery-plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -29,6 +30,8 @@ export type RunRecord = {
   keptAs?: number | null;
   /** The steps of the recovery plan that is being carried out, including those that were taken. Before version 17: none. */
   planned?: PlanStep[];
+  /** The lesson or drill that it was opened for. */
+  exercise?: Exercise;
 };
 
 export type StoredEntry = {

@@ -166,6 +166,18 @@ export const ORDERS: {
     feed.flush();
     return { dropped };
   },
+  exercise: async ({ session, feed, visits }, order) => {
+    const { exercise } = session.current()!.record;
+    if (order.kind === 'place' && exercise?.kind === 'lesson')
+      await session.setExercise({ ...exercise, place: order.place });
+    else if (order.kind !== 'show')
+      throw new Refused({
+        error: 'branch-refused',
+        message: `No ${order.kind === 'place' ? 'lesson' : 'drill'} is open.`,
+      });
+    for (const one of [feed, ...visits.feeds()]) one.flush();
+    return { exercise: session.shown() };
+  },
   undo: async (asker) => {
     const line = presentOf(asker);
     const last = lastUserAction(line.entries);

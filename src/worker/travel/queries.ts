@@ -64,7 +64,17 @@ const saved = async (asker: Asker, view: View, args: QueryArgs<'saved'>): Promis
   if (args.withState && engine === presentOf(asker).engine)
     Object.assign(past, await savedBranches(asker, tree));
   const sum = args.withState ? workSum(scenario, past) : '';
-  return { scenario, past, open: { run: record.run, keptAs: record.keptAs, revision, sum } };
+  return {
+    scenario,
+    past,
+    open: {
+      run: record.run,
+      keptAs: record.keptAs,
+      revision,
+      sum,
+      ...(record.exercise && { isExercise: true }),
+    },
+  };
 };
 
 /** A parked branch does not change, and reading its state for each outline would take too long. */

@@ -102,7 +102,15 @@ export class Visits {
         if (this.of(port)?.cursor !== cursor) return null;
         const { info, tree, world } = presentOf(context);
         const past = { now: world.now, mayDiffer: seam !== null };
-        return { engine, info, tree, transport: playback.transport(), epoch, past };
+        return {
+          engine,
+          info,
+          tree,
+          transport: playback.transport(),
+          epoch,
+          past,
+          exercise: context.session.shown(),
+        };
       },
     });
     const playback = createPlayback({

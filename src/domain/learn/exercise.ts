@@ -1,0 +1,78 @@
+/** A lesson or a drill as the open datacenter: what is stored with it, what windows are shown, and what they can request. */
+import type { SimMs } from '../units.ts';
+import type { Attempt, LiveScore, Verdict } from './attempt.ts';
+import type { Drill, DrillCard } from './drill.ts';
+
+export type LessonPlace = { step: number; since: SimMs; guess: number | null; answers: number[] };
+export type OpenLesson = { kind: 'lesson'; id: string; place: LessonPlace };
+
+/** One attempt at a drill. The datacenter at any time follows from this alone. */
+export type Sitting = {
+  kind: 'drill';
+  /** The id of a bundled drill; null for any other. */
+  id: string | null;
+  drill: Drill;
+  /** Counts the attempts from 0, and so chooses the variant. */
+  turn: number;
+  attempt: Attempt;
+  isStarted: boolean;
+  /** Whether it continues an attempt whose debrief the learner has seen. Such a score is no result. */
+  isRetry: boolean;
+  /** Whether the datacenter shows the solution instead of the attempt, which is finished then. */
+  showsSolution: boolean;
+};
+
+export type Exercise = OpenLesson | Sitting;
+
+/** `finishing`: the rest of the time is passing. `solution`: the solution is being played, or has been. */
+export type DrillPhase = 'briefing' | 'running' | 'finishing' | 'debrief' | 'solution';
+
+/** Of the latest request: `endsAt` is null without one, and `outcome` until it has ended. */
+export type ShownRepair = {
+  id: string;
+  text: string;
+  takes: SimMs;
+  endsAt: SimMs | null;
+  outcome: 'helped' | 'useless' | null;
+};
+
+export type Debrief = { verdict: Verdict; attempt: Attempt; text: string };
+
+/** What the learner may know of a drill. */
+export type ShownDrill = DrillCard &
+  LiveScore &
+  Pick<Sitting, 'kind' | 'id' | 'turn' | 'isRetry'> &
+  Pick<Drill, 'identity' | 'story' | 'task' | 'takeoverMs'> & {
+    phase: DrillPhase;
+    endMs: SimMs;
+    /** The answers are in another order in each attempt. `answer` is the position in the drill. */
+    questions: {
+      text: string;
+      points: number;
+      answers: { answer: number; text: string }[];
+      chosen: number | null;
+    }[];
+    /** Those that were taken. */
+    hints: string[];
+    hintsLeft: number;
+    repairs: ShownRepair[];
+    /** null until the time is up. */
+    debrief: Debrief | null;
+  };
+
+export type ShownExercise = OpenLesson | ShownDrill;
+
+export type DrillOrder =
+  | { kind: 'start' }
+  | { kind: 'answer'; question: number; answer: number }
+  /** `hint` counts from 0, so that a repeated request costs nothing. */
+  | { kind: 'hint'; hint: number }
+  | { kind: 'repair'; repair: string }
+  | { kind: 'finish' }
+  /** Continues the finished attempt from just before this time. */
+  | { kind: 'retry'; at: SimMs }
+  | { kind: 'solution' }
+  /** Returns from the solution to the end of the attempt. */
+  | { kind: 'review' };
+
+export type ExerciseOrder = DrillOrder | { kind: 'place'; place: LessonPlace };

@@ -1,6 +1,8 @@
 import { arrayRates } from '../../domain/array-rates.ts';
 import type { ArrayId, HostId, NetworkId } from '../../domain/ids.ts';
 import { carried } from '../../domain/fabrics.ts';
+import { SECOND } from '../../domain/units.ts';
+import { noteCapacity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { setCapacity } from '../kernel/flows.ts';
 import { memoizeById } from '../kernel/memoize-by-id.ts';
@@ -76,6 +78,7 @@ export const networkPath = (from: HostId, to: HostId, network: NetworkId | null)
 export const rerateArray = (ctx: Ctx, id: ArrayId): void => {
   const rates = arrayRates(ctx.world.arrays[id]);
   for (const what of ['write', 'read', 'iops'] as const) setCapacity(ctx, arrayLink(id, what), rates[what]);
+  noteCapacity(ctx.world as World, id, Math.round(rates.iops * SECOND));
 };
 
 /** What a transfer between a host's memory and a LUN crosses; one that is redirected takes the way of its coordinator. */

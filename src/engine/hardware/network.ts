@@ -5,7 +5,9 @@ import { listed } from '../../domain/listed.ts';
 import type { Cut } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { adapterObstacle } from '../../domain/vm-devices.ts';
+import { noteCapacity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import type { World } from '../kernel/world.ts';
 
 export const isPlugged = (world: ReadWorld, host: HostId, network: NetworkId): boolean =>
   world.hosts[host].nics.some((nic) => nic.network === network);
@@ -72,7 +74,9 @@ const follow = (ctx: Ctx, host: HostId, network: NetworkId): void => {
     nic.since = ctx.world.now;
   }
   const ports = edited.nics.filter(({ purpose }) => purpose === 'guest');
-  edited.guestLink = ports.length === 0 || ports.some(({ link }) => link === 'up');
+  const linked = ports.filter(({ link }) => link === 'up').length;
+  edited.guestLink = ports.length === 0 || linked > 0;
+  if (ports.some((port) => port.network === network)) noteCapacity(ctx.world as World, host, linked);
 };
 
 /** The ports of a host on a network, which are a team if there are several. */

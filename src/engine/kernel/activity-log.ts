@@ -2,7 +2,7 @@
  * What charts of load need to know of the past. Each log is a list of pairs: an instant, and what applied until then. What
  * applies now is in the records, so nothing is written while nothing changes. No rule reads these logs.
  */
-import type { HostId, VmId } from '../../domain/ids.ts';
+import type { ArrayId, HostId, VmId } from '../../domain/ids.ts';
 import type { Surge } from '../../domain/load/profiles.ts';
 import type { CpuActivity } from '../../domain/load/activity.ts';
 import { memoizeById } from './memoize-by-id.ts';
@@ -32,3 +32,9 @@ export const noteActivity = (world: World, host: HostId, vm: VmId | null, until:
     activityKey(host),
     (vm === null ? 0 : numberOf(vm)) * ACTIVITY_CODES.length + ACTIVITY_CODES.indexOf(until),
   );
+
+export const capacityKey = (of: ArrayId | HostId): string => `capacity|${of}`;
+
+/** Unlike the other logs, this one has what applies from its instant on: I/Os per second, or guest ports with a link. */
+export const noteCapacity = (world: World, of: ArrayId | HostId, value: number): void =>
+  noteUntilNow(world, capacityKey(of), value);

@@ -6,7 +6,7 @@ import { listed } from '../../domain/listed.ts';
 import type { Reply } from '../../protocol/commands.ts';
 import { heal } from '../faults/orders.ts';
 import { letGoOf } from '../hardware/lun.ts';
-import { activityKey } from '../kernel/activity-log.ts';
+import { activityKey, capacityKey } from '../kernel/activity-log.ts';
 import type { Ctx, DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { erase } from '../kernel/erase.ts';
 import type { World } from '../kernel/world.ts';
@@ -83,6 +83,7 @@ const dropMeasurements = ({ links, series }: World, id: HostId): void => {
   for (const key of Object.keys(links)) if (key.startsWith(`${id}|`)) delete links[key];
   delete series[`memory|${id}`];
   delete series[activityKey(id)];
+  delete series[capacityKey(id)];
 };
 
 export const removeHost: CommandRule<'removeHost'> = (ctx, { host }) => {

@@ -1,0 +1,98 @@
+/**
+ * How much slower an application responds when processors, an array or network ports are busy (rule R-887). The factors
+ * are queueing formulas, and the weights are our own model: little happens below 70 %, and a lot above 95 %.
+ */
+import type { AppKey } from '../guests.ts';
+import type { ArrayId, HostId } from '../ids.ts';
+
+/** A service that responds more than this many times slower than at rest is Degraded. */
+export const DEGRADED_ABOVE = 3;
+
+/** What a gigabit port carries after the headers. */
+export const PORT_PAYLOAD_MBPS = 940;
+
+/** The resource that adds most to the response time. `percent`: the demand, which can exceed the capacity. */
+export type Bottleneck =
+  | { kind: 'processors' | 'network'; host: HostId; percent: number }
+  | { kind: 'storage'; array: ArrayId; percent: number };
+
+/** `factor`: the response time as a multiple of that at rest. */
+export type Slowdown = { factor: number; by: Bottleneck | null };
+export const AT_REST: Slowdown = { factor: 1, by: null };
+
+/** How many times longer a request takes at one resource. */
+export type Wait = { factor: number; by: Bottleneck };
+
+/** The queue stops growing here; demand beyond the capacity then adds in proportion. */
+const FULL = 0.95;
+
+/** base^exponent by square roots, because Math.pow may differ between browsers in the last bit. */
+const power = (base: number, exponent: number): number => {
+  let result = 1;
+  for (let i = 1; i <= exponent; i += 1) result *= base;
+  for (let [rest, root, bit] = [exponent % 1, base, 0]; bit < 20; bit += 1) {
+    root = Math.sqrt(root);
+    if (rest >= 0.5) result *= root;
+    rest = (2 * rest) % 1;
+  }
+  return result;
+};
+
+/** One queue, as at an array or a port. `use`: demand divided by capacity. */
+export const queueFactor = (use: number): number => Math.max(1, use) / (1 - Math.min(use, FULL));
+
+/** Several processors serve one queue, in the approximation of Sakasegawa (1977). */
+export const processorFactor = (use: number, processors: number): number => {
+  const busy = Math.min(use, FULL);
+  const waiting = power(busy, Math.sqrt(2 * (processors + 1)) - 1) / (processors * (1 - busy));
+  return (1 + waiting) * Math.max(1, use);
+};
+
+const parts = (processors: number, storage: number, network: number) => ({ processors, storage, network });
+
+/** The parts of the response time at rest that each application spends at each resource. */
+const PARTS: Record<AppKey, Record<Bottleneck['kind'], number>> = {
+  none: parts(0.3, 0.3, 0.1),
+  'domain-controller': parts(0.3, 0.4, 0.1),
+  dns: parts(0.3, 0.1, 0.3),
+  exchange: parts(0.2, 0.6, 0.1),
+  'sql-server': parts(0.3, 0.5, 0.1),
+  'web-aspnet': parts(0.6, 0.1, 0.2),
+  'web-static': parts(0.1, 0.3, 0.5),
+  sharepoint: parts(0.5, 0.2, 0.1),
+  'file-server': parts(0.1, 0.6, 0.3),
+  print: parts(0.2, 0.3, 0.3),
+  'line-of-business': parts(0.5, 0.2, 0.1),
+  'terminal-server': parts(0.7, 0.2, 0.1),
+  proxy: parts(0.2, 0.2, 0.5),
+  scvmm: parts(0.4, 0.5, 0.1),
+  desktop: parts(0.6, 0.3, 0.1),
+};
+
+/** The slowdown of an application, from at most one wait of each kind. */
+export const slowdownOf = (app: AppKey, waits: readonly Wait[]): Slowdown => {
+  const slowdown = { ...AT_REST };
+  let most = 0;
+  for (const { factor, by } of waits) {
+    const added = PARTS[app][by.kind] * (factor - 1);
+    slowdown.factor += added;
+    if (added > most) [most, slowdown.by] = [added, by];
+  }
+  return slowdown;
+};
+
+/** The part of its database's delay that a service feels. */
+const DATABASE_PART = 0.4;
+
+export const serviceSlowdown = (own: Slowdown, database: Slowdown): Slowdown => {
+  const added = DATABASE_PART * (database.factor - 1);
+  return { factor: own.factor + added, by: added > own.factor - 1 ? database.by : own.by };
+};
+
+/** A clause that can follow "because". */
+export const bottleneckText = (by: Bottleneck, nameOf: (id: HostId | ArrayId) => string): string => {
+  const level = `${Math.round(by.percent)}%`;
+  if (by.kind === 'storage') return `${nameOf(by.array)} is at ${level} of its I/O limit`;
+  const what = by.kind === 'network' ? 'guest network ports' : 'processors';
+  return `the ${what} of ${nameOf(by.host)} are at ${level} of their capacity`;
+};

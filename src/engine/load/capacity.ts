@@ -1,0 +1,35 @@
+/** What arrays and the guest ports of hosts could carry at an instant, read from the logs of their changes. */
+import { arrayRates } from '../../domain/array-rates.ts';
+import type { ArrayId, HostId } from '../../domain/ids.ts';
+import { PORT_PAYLOAD_MBPS } from '../../domain/load/contention.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
+import { capacityKey, FORGOTTEN } from '../kernel/activity-log.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+/** `changes`: the instants at which it changed. */
+export type Capacity = { at: (at: SimMs) => number; changes: SimMs[] };
+
+/** `whole` applies before the first entry of the log, and `present` where there is no log. */
+const logged = (log: readonly number[] | undefined, whole: number, present: number): Capacity => ({
+  changes: log?.filter((_, i) => i % 2 === 0) ?? [],
+  at: (at) => {
+    if (log === undefined) return present;
+    let i = log.length - 2;
+    while (i >= 0 && log[i] > at) i -= 2;
+    return i < 0 || log[i + 1] === FORGOTTEN ? whole : log[i + 1];
+  },
+});
+
+/** I/Os per second. */
+export const capacityOfArray = (world: ReadWorld, id: ArrayId): Capacity => {
+  const array = world.arrays[id];
+  return logged(world.series[capacityKey(id)], array.iops, Math.round(arrayRates(array).iops * SECOND));
+};
+
+/** Mbit/s. A host whose file names no guest port has one; without any link, its guests are unavailable, not slow. */
+export const capacityOfPorts = (world: ReadWorld, id: HostId): Capacity => {
+  const ports = world.hosts[id].nics.filter(({ purpose }) => purpose === 'guest');
+  const linked = ports.filter(({ link }) => link === 'up');
+  const { at, changes } = logged(world.series[capacityKey(id)], ports.length, linked.length);
+  return { at: (instant) => PORT_PAYLOAD_MBPS * Math.max(1, at(instant)), changes };
+};

@@ -1,0 +1,108 @@
+/** How much slower each virtual machine responds, now or in the past, and why. No rule waits for it. */
+import type { ArrayId, HostId, VmId } from '../../domain/ids.ts';
+import { AT_REST, processorFactor, queueFactor, slowdownOf } from '../../domain/load/contention.ts';
+import type { Slowdown, Wait } from '../../domain/load/contention.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { PARENT_LOAD } from '../../domain/utilisation.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';
+import { covers, demandAt, loadsAt, peakDemand, type Demand, type User } from './demand.ts';
+import { spellsOn, surgeChanges } from './past.ts';
+import { momentsIn } from './present.ts';
+
+export type Contention = {
+  /** The slowdowns at an instant of the period. Only the hosts and arrays that are asked for are calculated. */
+  at: (at: SimMs) => (vm: VmId) => Slowdown;
+  /** The instants of the period at which a machine, a surge or a capacity changed. Between them, only the curves move. */
+  changes: SimMs[];
+  /** False only if the machine stays at or below this factor during the whole period, whatever the time of day. */
+  canSlow: (vm: VmId, factor: number) => boolean;
+};
+
+/** A host or an array. */
+type Resource = { users: User[]; capacity: Capacity; waits: (demand: Demand, capacity: number) => Wait[] };
+/** A spell, with what the machine waits for during it. */
+type Stay = { spell: User['spell']; host: Resource; arrays: Resource[] };
+
+const hostResource = (world: ReadWorld, host: HostId): Resource => ({
+  users: [],
+  capacity: capacityOfPorts(world, host),
+  waits: ({ processors, networkMbps }, mbps) => {
+    const { logicalCpus } = world.hosts[host];
+    const [busy, sent] = [(processors + PARENT_LOAD.processors) / logicalCpus, networkMbps / mbps];
+    return [
+      { factor: processorFactor(busy, logicalCpus), by: { kind: 'processors', host, percent: 100 * busy } },
+      { factor: queueFactor(sent), by: { kind: 'network', host, percent: 100 * sent } },
+    ];
+  },
+});
+
+const arrayResource = (world: ReadWorld, array: ArrayId): Resource => ({
+  users: [],
+  capacity: capacityOfArray(world, array),
+  waits: ({ iops, bootIops }, limit) => {
+    const use = Math.max(iops, Math.min(limit, iops + bootIops)) / limit;
+    return [{ factor: queueFactor(use), by: { kind: 'storage', array, percent: 100 * use } }];
+  },
+});
+
+const cached = <K, V>(make: (key: K) => V, known = new Map<K, V>()) => {
+  return (key: K): V => known.get(key) ?? known.set(key, make(key)).get(key)!;
+};
+
+/** The I/O of a virtual machine is divided evenly among its disks. */
+const staysSince = (world: ReadWorld, since: SimMs) => {
+  const stays = new Map<VmId, Stay[]>();
+  const staysOf = cached((): Stay[] => [], stays);
+  const arrayOf = cached((id: ArrayId) => arrayResource(world, id));
+  for (const { id } of Object.values(world.hosts)) {
+    const host = hostResource(world, id);
+    for (const spell of spellsOn(world, id, since, (vm) => vm !== null) as User['spell'][]) {
+      if (spell.from === spell.to) continue;
+      const luns = world.vms[spell.vm].disks.flatMap(({ lun }) => (lun === null ? [] : [lun]));
+      const arrays = luns.map((lun) => arrayOf(world.luns[lun].array));
+      host.users.push({ spell, share: 0 });
+      for (const { users } of arrays) users.push({ spell, share: 1 / arrays.length });
+      staysOf(spell.vm).push({ spell, host, arrays });
+    }
+  }
+  return stays;
+};
+
+const changesOf = (world: ReadWorld, stays: readonly Stay[], since: SimMs): SimMs[] => {
+  const resources = new Set(stays.flatMap(({ host, arrays }) => [host, ...arrays]));
+  const instants = [
+    ...stays.flatMap(({ spell }) => [spell.from, spell.to, ...surgeChanges(world, spell.vm)]),
+    ...[...resources].flatMap(({ capacity }) => capacity.changes),
+  ];
+  return [...new Set(instants.filter((at) => at > since && at <= world.now))].sort((a, b) => a - b);
+};
+
+/** The contention from an instant until now. A machine on several arrays waits for the slowest. */
+export const contentionIn = (world: ReadWorld, since: SimMs = world.now): Contention => {
+  const stays = staysSince(world, since);
+  const momentAt = momentsIn(world);
+  const slowdown = ({ spell, host, arrays }: Stay, waitsAt: (resource: Resource) => Wait[]): Slowdown => {
+    const slowest = arrays.flatMap(waitsAt).sort((a, b) => b.factor - a.factor);
+    return slowdownOf(world.vms[spell.vm].app, [...waitsAt(host), ...slowest.slice(0, 1)]);
+  };
+  const worstWaits = cached(({ users, capacity, waits }: Resource) => {
+    const least = Math.min(...[since, ...capacity.changes.filter((at) => at > since)].map(capacity.at));
+    return waits(peakDemand(world, users, since), least);
+  });
+  return {
+    changes: since < world.now ? changesOf(world, [...stays.values()].flat(), since) : [],
+    canSlow: (vm, factor) =>
+      stays.get(vm)?.some((stay) => slowdown(stay, worstWaits).factor > factor) ?? false,
+    at: (at) => {
+      const loadOf = loadsAt(world, at, momentAt(at));
+      const waitsAt = cached(({ users, capacity, waits }: Resource) =>
+        waits(demandAt(users, at, loadOf), capacity.at(at)),
+      );
+      return (vm) => {
+        const stay = stays.get(vm)?.find(({ spell }) => covers(spell, at));
+        return stay ? slowdown(stay, waitsAt) : AT_REST;
+      };
+    },
+  };
+};

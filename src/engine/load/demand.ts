@@ -1,0 +1,82 @@
+/** What virtual machines ask of a host or an array: at an instant, and at most. */
+import { CURVE_KEYS, CURVES } from '../../domain/load/curves.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { loadDuring, type Load, type Moment } from '../../domain/utilisation.ts';
+import type { VmId } from '../../domain/ids.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { surgeAt, surgeChanges, type Spell } from './past.ts';
+
+/** A spell of a virtual machine, and the share of its load that reaches the resource. */
+export type User = { spell: Spell & { vm: VmId }; share: number };
+
+/** `bootIops`: of guests that boot or shut down. They take only what the others leave. */
+export type Demand = { processors: number; networkMbps: number; iops: number; bootIops: number };
+
+const none = (): Demand => ({ processors: 0, networkMbps: 0, iops: 0, bootIops: 0 });
+
+const add = (demand: Demand, { spell, share }: User, load: Load, sign = 1): void => {
+  demand.processors += sign * load.processors;
+  demand.networkMbps += sign * load.networkMbps;
+  demand[spell.activity === 'starting' ? 'bootIops' : 'iops'] += sign * share * load.iops;
+};
+
+export const covers = ({ from, to }: Spell, at: SimMs): boolean => from <= at && at < to;
+
+/** Returns the load of each spell at an instant, calculated once. */
+export const loadsAt = (world: ReadWorld, at: SimMs, moment: Moment) => {
+  const known = new Map<Spell, Load>();
+  return (spell: User['spell']): Load => {
+    if (known.has(spell)) return known.get(spell)!;
+    const vm = world.vms[spell.vm];
+    const { id, app, vcpus, ramMB, load } = vm;
+    const then = at >= world.now ? vm : { id, app, vcpus, ramMB, load, surge: surgeAt(world, id, at) };
+    return known.set(spell, loadDuring(spell.activity, then, moment)).get(spell)!;
+  };
+};
+
+export const demandAt = (users: readonly User[], at: SimMs, loadOf: ReturnType<typeof loadsAt>): Demand => {
+  const demand = none();
+  for (const user of users) if (covers(user.spell, at)) add(demand, user, loadOf(user.spell));
+  return demand;
+};
+
+/** Covers the noise of 10 %, and the 15 % of Monday morning in offices. */
+const HEADROOM = { office: 1.1 * 1.15, others: 1.1 };
+
+/** Every curve is above anything that it ever reaches. */
+const PEAK: Moment = {
+  levels: Object.fromEntries(
+    CURVE_KEYS.map((key) => {
+      const ofPeak = Math.max(1, CURVES[key].weekend) * HEADROOM[key === 'office' ? key : 'others'];
+      return [key, { ofPeak, ofAverage: ofPeak * CURVES[key].peak }];
+    }),
+  ) as Moment['levels'],
+  isMonthEnd: true,
+  noise: null,
+};
+
+const peakLoad = (world: ReadWorld, { vm: id, activity, from }: User['spell'], since: SimMs): Load => {
+  const vm = world.vms[id];
+  const load = loadDuring(activity, vm, PEAK);
+  const surged = surgeChanges(world, id).some((at) => at > Math.max(from, since));
+  return surged ? { ...load, processors: vm.vcpus } : load;
+};
+
+/** An upper bound of each part of the demand since an instant, whatever the time of day. */
+export const peakDemand = (world: ReadWorld, users: readonly User[], since: SimMs): Demand => {
+  const demand = none();
+  const edges: { at: SimMs; sign: number; user: User; load: Load }[] = [];
+  for (const user of users) {
+    const { from, to } = user.spell;
+    const load = peakLoad(world, user.spell, since);
+    if (from <= since) add(demand, user, load);
+    else edges.push({ at: from, sign: 1, user, load });
+    if (to !== Infinity) edges.push({ at: to, sign: -1, user, load });
+  }
+  const peak = { ...demand };
+  for (const { user, load, sign } of edges.sort((a, b) => a.at - b.at || a.sign - b.sign)) {
+    add(demand, user, load, sign);
+    for (const part of Object.keys(peak) as (keyof Demand)[]) peak[part] = Math.max(peak[part], demand[part]);
+  }
+  return peak;
+};

@@ -45,6 +45,11 @@ const commands = {
     does: 'Plays a story, prints its sentences and checks what it expects.',
     start: runHeadless,
   },
+  drill: {
+    takes: 'FILE [--format text|ndjson] [--seed TEXT] [--set path=value …]',
+    does: 'Plays the solution of a drill and doing nothing, and prints both scores.',
+    start: runHeadless,
+  },
 };
 
 function help() {

@@ -24,12 +24,17 @@ const layers: Record<string, Layer> = {
     folders: ['runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
     packages: ['zod'],
   },
+  'runs/drill': {
+    folders: ['runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
+    packages: ['zod'],
+  },
   'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/files': { folders: ['runs/timeline', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   lab: {
     folders: [
       'runs/story',
+      'runs/drill',
       'runs/conditions',
       'runs/files',
       'runs/timeline',
@@ -40,7 +45,10 @@ const layers: Record<string, Layer> = {
     ],
     packages: ['node:'],
   },
-  worker: { folders: ['runs/timeline', 'runs/play', 'engine', 'protocol', 'domain'], packages: [] },
+  worker: {
+    folders: ['runs/drill', 'runs/timeline', 'runs/play', 'engine', 'protocol', 'domain'],
+    packages: [],
+  },
   link: { folders: ['protocol', 'domain'], packages: [] },
   api: { folders: ['domain'], packages: ['zod'] },
   mocks: {
@@ -58,6 +66,7 @@ const layers: Record<string, Layer> = {
       'protocol',
       'scenario',
       'runs/story',
+      'runs/drill',
       'runs/files',
       'runs/what-if',
       'worker',

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { datacenterFile } from '../../src/scenario/file-schema.ts';
+import { drillFile } from '../../src/runs/drill/schema.ts';
 import { storyFile } from '../../src/runs/story/schema.ts';
 import { openApiDocument } from './openapi.ts';
 import { questionsPage } from './questions-page.ts';
@@ -18,7 +19,7 @@ const schemaOf = (name: string, title: string, file: z.ZodType, reused: 'inline'
 
 const written = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
-/** The OpenAPI document and the schemas of datacenter and story files, which every later version must keep to. */
+/** The OpenAPI document and the schemas of datacenter, story and drill files, which every later version must keep to. */
 export const promisedDocuments = () =>
   publishedDocuments()
     .filter(({ path }) => /\/(openapi|\w+\.schema)\.json$/.test(path))
@@ -35,4 +36,5 @@ export const publishedDocuments = (): PublishedDocument[] =>
       text: written(schemaOf('scenario', 'datacenter file', datacenterFile)),
     },
     { path: 'public/schema/story.schema.json', text: written(schemaOf('story', 'story', storyFile, 'ref')) },
+    { path: 'public/schema/drill.schema.json', text: written(schemaOf('drill', 'drill', drillFile, 'ref')) },
   ].map((document) => ({ ...document, file: new URL(`../../${document.path}`, import.meta.url) }));

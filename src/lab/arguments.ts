@@ -3,11 +3,11 @@ import { parseArgs } from 'node:util';
 
 type Format = 'text' | 'ndjson';
 
-const COMMANDS = ['run', 'resume', 'validate', 'diagnose', 'story'] as const;
+const COMMANDS = ['run', 'resume', 'validate', 'diagnose', 'story', 'drill'] as const;
 type Command = (typeof COMMANDS)[number];
 
 export type RunArguments = {
-  /** `run` runs a datacenter file, `resume` continues a saved datacenter, `validate` validates each cluster, `diagnose` says what is down, `story` plays a story. */
+  /** `run` runs a datacenter file, `resume` continues a saved datacenter, `validate` validates each cluster, `diagnose` says what is down, `story` plays a story, `drill` tries a drill out. */
   command: Command;
   file: string;
   seed: string | null;
@@ -22,7 +22,8 @@ export type RunArguments = {
 export const USAGE = `usage: npm run lab -- run|resume|validate|diagnose FILE [--seed TEXT] [--until 30m] [--format text|ndjson] [--state FILE] [--set path=value …]
 run prints the events of a datacenter file; resume continues a saved datacenter; validate prints the validation report of each cluster at the start, or at the time given with --until.
 diagnose prints why virtual machines are down at the end of a run, and the recovery plan.
-story FILE plays a story and checks it; --seed and --set change its datacenter.`;
+story FILE plays a story and checks it; --seed and --set change its datacenter.
+drill FILE plays the solution of a drill and doing nothing, and prints both scores.`;
 
 export type Read = { ok: true; value: RunArguments } | { ok: false; reason: string };
 
@@ -48,12 +49,14 @@ export const readArguments = (args: readonly string[]): Read => {
     return {
       ok: false,
       reason:
-        'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE or story FILE.',
+        'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE, story FILE or drill FILE.',
     };
   if (more.length > 0) return { ok: false, reason: `Only one file can be given. Remove ${more.join(' ')}.` };
   if (format !== 'text' && format !== 'ndjson')
     return { ok: false, reason: `--format is ${format}. Choose text or ndjson.` };
   if (known === 'story' && (until !== null || state !== null))
     return { ok: false, reason: 'A story ends with its last beat. Remove --until and --state.' };
+  if (known === 'drill' && (until !== null || state !== null))
+    return { ok: false, reason: 'A drill is played to its end, several times. Remove --until and --state.' };
   return { ok: true, value: { command: known, file, seed, until, format, state, set } };
 };

@@ -14,6 +14,7 @@ import { diagnosisOf } from './diagnose-case.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
+import { runDrill } from './run-drill.ts';
 import { runStory } from './run-story.ts';
 import { reportsOn } from './validate-case.ts';
 
@@ -81,12 +82,17 @@ const run = (args: RunArguments, outside: Outside): number => {
   return wrong.length === 0 ? 0 : 1;
 };
 
+const OTHER_FILES: Partial<Record<RunArguments['command'], typeof run>> = {
+  story: runStory,
+  drill: runDrill,
+};
+
 /** Runs a command line and returns the exit code. */
 export const lab = (args: readonly string[], outside: Outside): number => {
   const read = readArguments(args);
   try {
     if (!read.ok) throw new BadInput(read.reason, USAGE);
-    return (read.value.command === 'story' ? runStory : run)(read.value, outside);
+    return (OTHER_FILES[read.value.command] ?? run)(read.value, outside);
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
     for (const line of error.lines) outside.err(line);

@@ -1,5 +1,6 @@
 /** Reads a datacenter file and returns a scenario that the engine can run, or the problems of the file. */
 import type { Condition } from '../domain/condition.ts';
+import { DRILL_FORMAT } from '../domain/learn/drill.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/shown.ts';
 import { asMeant } from './as-meant.ts';
@@ -32,6 +33,11 @@ const otherFile = (file: object): ScenarioProblem | null => {
     return kindProblem({
       is: 'a story, not a datacenter',
       next: 'Open it with Present, or play it with the command "story".',
+    });
+  if (format === DRILL_FORMAT)
+    return kindProblem({
+      is: 'a drill, not a datacenter',
+      next: 'Open it with Learn, or try it out with the command "drill".',
     });
   if (typeof format !== 'string' || !/^failover-lab\/([2-9]|[1-9]\d+)$/.test(format)) return null;
   return {

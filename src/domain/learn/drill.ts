@@ -16,7 +16,13 @@ export const HINT_PRICE = 10;
 export type Criterion = { when: 'end' | 'always' | 'once' | SimMs; conditions: Condition[] };
 
 /** A goal is to be reached. A limit is not to be broken, and is worth only as much as was reached of the goals. */
-export type Check = Criterion & { kind: 'goal' | 'limit'; points: number; text: string };
+export type Check = Criterion & {
+  kind: 'goal' | 'limit';
+  points: number;
+  text: string;
+  /** Its figures would give the cause away, so they are shown only in the debrief. */
+  quiet: boolean;
+};
 
 export type Question = { text: string; points: number; answers: { text: string; feedback: string }[] };
 

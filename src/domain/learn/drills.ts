@@ -5,7 +5,7 @@ export const DRILLS: readonly (DrillCard & { id: string; lesson: number })[] = [
   { id: 'empty-a-host', title: 'Empty a host for repair', level: 1, takes: '5 minutes', lesson: 7 },
   {
     id: 'restart-two-hosts',
-    title: 'Restart two hosts for updates',
+    title: 'Restart two hosts',
     level: 1,
     takes: '8 minutes, most of them in fast forward',
     lesson: 7,
@@ -58,4 +58,6 @@ export const DRILLS: readonly (DrillCard & { id: string; lesson: number })[] = [
     lesson: 3,
   },
   { id: 'two-hosts-left', title: 'Two hosts left', level: 3, takes: '10 minutes', lesson: 4 },
+  { id: 'place-a-new-server', title: 'Place a new server', level: 1, takes: '5 minutes', lesson: 11 },
+  { id: 'build-a-cluster', title: 'Build a cluster', level: 2, takes: '8 minutes', lesson: 12 },
 ];

@@ -54,13 +54,15 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
 };
 
 export const ofHost = (world: World, tally: Tally, name: string): Readings<'host'> => {
-  const { id, power, node, vms } = named(world, 'hosts', name)!;
+  const { id, power, node, vms, maintenance } = named(world, 'hosts', name)!;
   return {
     power: () => power.kind,
     node: () => (node === null ? 'none' : shownState(world, node)),
     parked: () => drawOf(world, id).parked,
     watts: () => drawOf(world, id).watts,
     machines: () => vms.filter((vm) => isActive(world.vms[vm].phase)).length,
+    inService: () =>
+      power.kind === 'on' && !maintenance && (node === null || shownState(world, node) === 'Up'),
     restarted: () => tally.boots.get(id) ?? 0,
   };
 };

@@ -1,0 +1,45 @@
+/** The command `drill`: plays the solution of a drill and doing nothing, and prints both scores. */
+import type { Verdict } from '../domain/learn/attempt.ts';
+import type { Drill } from '../domain/learn/drill.ts';
+import { counted } from '../domain/listed.ts';
+import { formatDuration } from '../format/format.ts';
+import { prove, type Proof } from '../runs/drill/prove.ts';
+import { readDrill } from '../runs/drill/read.ts';
+import type { RunArguments } from './arguments.ts';
+import { contentOf, refusedFile, type Outside } from './input.ts';
+
+const scoreLine = (label: string, { score, passed, downtimeMs }: Verdict): string =>
+  `  ${label}: ${counted(score, 'point')}, ${passed ? 'passed' : 'failed'}, downtime ${formatDuration(downtimeMs)}`;
+
+const textLines = ({ title, variants }: Drill, { trials, examples }: Proof): string[] => [
+  title,
+  ...trials.flatMap(({ variant, solution, idle }) => [
+    ...(variants.length > 1 ? [`Variant ${variant + 1}: ${solution.cause}`] : []),
+    scoreLine('Solution', solution),
+    scoreLine('Doing nothing', idle),
+  ]),
+  ...(examples.length > 0 ? ['Mistakes'] : []),
+  ...examples.map((example) => scoreLine(example.title, example.verdict)),
+];
+
+const jsonLines = ({ trials, examples }: Proof): string[] =>
+  [
+    ...trials.flatMap(({ variant, solution, idle }) => [
+      { played: 'solution', variant, ...solution },
+      { played: 'nothing', variant, ...idle },
+    ]),
+    ...examples.map(({ title, verdict }) => ({ played: 'mistake', title, ...verdict })),
+  ].map((line) => JSON.stringify(line));
+
+export const runDrill = (args: RunArguments, outside: Outside): number => {
+  const seed = args.seed === null ? [] : [`datacenter.seed=${JSON.stringify(args.seed)}`];
+  const read = readDrill(contentOf({ ...args, seed: null, set: [...args.set, ...seed] }, outside));
+  if (!read.ok) throw refusedFile(args.file, read.problems);
+  const proof = prove(read.drill);
+  for (const line of args.format === 'text' ? textLines(read.drill, proof) : jsonLines(proof))
+    outside.out(line);
+  const wrong = refusedFile(args.file, proof.untrue).lines;
+  for (const line of wrong) outside.err(line);
+  outside.err(`${counted(proof.trials.length, 'variant')}, ${wrong.length} not as expected`);
+  return wrong.length === 0 ? 0 : 1;
+};

@@ -1,0 +1,75 @@
+/** Finds the moment that cost most: the first cause of the downtime that the solution does not have. */
+import { causeOf } from '../../domain/causes.ts';
+import { timeText } from '../../domain/clock-text.ts';
+import { factSentence } from '../../domain/fact-text.ts';
+import { FACTS, type Fact } from '../../domain/facts.ts';
+import type { CostliestMoment } from '../../domain/learn/attempt.ts';
+import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
+import { nameIn } from '../../engine/names.ts';
+import { formatDuration } from '../../format/format.ts';
+import { totalOf } from './figures.ts';
+import type { Run } from './run.ts';
+
+type Cost = { root: Fact; sentence: string; ms: SimMs };
+
+const isAction = ({ kind }: Fact): boolean => kind !== 'faultInjected' && FACTS[kind].area === 'order';
+
+/** The downtime since the takeover, by the event that it began with. */
+const costsOf = ({ world, tally }: Run): Cost[] => {
+  const { history, now } = world;
+  const nameOf = nameIn(world);
+  const outages = [
+    ...world.outages.past.map(({ from, to, reasons }) => ({ from, to, root: factOf(history, reasons[0]) })),
+    ...Object.values(world.vms).flatMap(({ outage }) =>
+      outage ? { from: outage.from, to: now, root: chainOf(history, outage.because).at(0) } : [],
+    ),
+  ];
+  const costs = new Map<number, Cost>();
+  for (const { from, to, root } of outages) {
+    const ms = to - Math.max(from, tally.since.at);
+    if (!root || ms <= 0) continue;
+    const cost = costs.get(root.id) ?? {
+      root,
+      sentence: isAction(root) ? factSentence(root, nameOf) : causeOf([root], nameOf)!.text,
+      ms: 0,
+    };
+    costs.set(root.id, { ...cost, ms: cost.ms + ms });
+  }
+  return [...costs.values()];
+};
+
+/** A hidden event has the same time in both runs. The same action of the learner can have another. */
+const keyOf = ({ taken }: Run, { root, sentence }: Cost): string =>
+  taken.some(({ at }) => at === root.at) && isAction(root) ? sentence : `${root.at} ${sentence}`;
+
+const whenText = ({ world }: Run, at: SimMs): string => {
+  const { startsAt } = world.datacenter;
+  const day = new Date(Date.parse(`${startsAt}Z`) + at).toLocaleDateString('en', {
+    weekday: 'long',
+    timeZone: 'UTC',
+  });
+  return `${world.now > DAY ? `On ${day} at` : 'At'} ${timeText(startsAt, at)}`;
+};
+
+export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => {
+  const extra = totalOf(run, 'downtime') - totalOf(solution, 'downtime');
+  const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost.ms]));
+  const [worst] = costsOf(run)
+    .map((cost) => ({ ...cost, ms: cost.ms - (needed.get(keyOf(run, cost)) ?? 0) }))
+    .toSorted((a, b) => b.ms - a.ms);
+  const costMs = Math.min(extra, worst?.ms ?? 0);
+  if (costMs < SECOND) return null;
+  const { root, sentence } = worst;
+  const takeover = run.tally.since.at;
+  const isOwn = keyOf(run, worst) === sentence;
+  const what = !isAction(root) ? sentence : `${isOwn ? 'you' : 'an administrator'} chose "${sentence}"`;
+  return {
+    at: root.at,
+    event: root.id,
+    text: `${whenText(run, root.at)}, ${what}. What followed cost ${formatDuration(costMs)} more downtime than the solution.`,
+    costMs,
+    // A fault may have needed precautions long before it came.
+    retryAt: isOwn ? Math.max(takeover, root.at - SECOND) : takeover,
+  };
+};

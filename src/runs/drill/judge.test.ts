@@ -1,0 +1,167 @@
+import { describe, expect, it } from 'vitest';
+import { newAttempt, type Attempt } from '../../domain/learn/attempt.ts';
+import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { changed } from '../../scenario/testing/small-file.ts';
+import { attemptOf, createJudge, judge, solutionOf } from './judge.ts';
+import { bundledDrill, drillFrom, drillJson } from './testing/drills.ts';
+
+const emptyAHost = bundledDrill('empty-a-host');
+const unreachable = bundledDrill('sql-is-unreachable');
+const SERVICE_STOPPED = 1;
+
+const verdictOn = (drill: Drill, moves: Move[], variant = 0) =>
+  judge(drill, attemptOf(drill, variant, moves, drill.variants[variant].answers));
+const pointsOf = (drill: Drill, moves: Move[], variant = 0) =>
+  verdictOn(drill, moves, variant).rows.map(({ points }) => points);
+
+describe('given a host that is to be emptied', () => {
+  const evacuate: Move = { at: 30 * SECOND, do: 'evacuateNode', host: 'HVNODE02' };
+
+  it('when the node is only paused, then 20 of 50 points of the goals are reached, and the limits count 40 %', () => {
+    expect(pointsOf(emptyAHost, [{ ...evacuate, do: 'pauseNode' }])).toEqual([20, 0, 10, 6, 4]);
+  });
+
+  it('when it is evacuated and then shut down, then that way scores 100 too, without feedback', () => {
+    const moves: Move[] = [evacuate, { ...evacuate, at: 4 * MINUTE, do: 'shutDownHost' }];
+    expect(verdictOn(emptyAHost, moves)).toMatchObject({ score: 100, mistakes: [] });
+  });
+
+  it('when nine actions meet a limit of 6..12, then half of its points remain, and refused actions are not counted', () => {
+    const again = Array.from({ length: 8 }, (_, i): Move => ({
+      at: 4 * MINUTE + i * SECOND,
+      do: i % 2 === 0 ? 'resumeNode' : 'pauseNode',
+      host: 'HVNODE02',
+    }));
+    const refused: Move = { at: 5 * MINUTE, do: 'startHost', host: 'HVNODE01' };
+    expect(verdictOn(emptyAHost, [evacuate, ...again, refused]).rows[4]).toMatchObject({
+      points: 5,
+      reason: 'Exceeded. 9 actions.',
+    });
+  });
+
+  it('when it is shut down instead, then that action is the moment that cost most, and can be tried again', () => {
+    const verdict = verdictOn(emptyAHost, [{ at: MINUTE, do: 'shutDownHost', host: 'HVNODE02' }]);
+    expect(verdict.costliest).toMatchObject({
+      at: MINUTE,
+      retryAt: MINUTE - SECOND,
+      costMs: verdict.downtimeMs - verdict.parMs,
+      text: expect.stringContaining('At 08:01:00, you chose "Shut down host: HVNODE02".'),
+    });
+    expect(verdict.mistakes[0].feedback).toMatch(/VM-SQL01 was unavailable for 1 min \d+ s\./);
+  });
+
+  it('when the evacuation runs, then the live checks follow it, and a hint lowers the score', () => {
+    const { live } = createJudge(emptyAHost);
+    const attempt = solutionOf(emptyAHost, 0);
+    expect(live(attempt, 0)).toMatchObject({
+      score: 100,
+      checks: { 1: { state: 'open', progress: '4 virtual machines run on HVNODE02' } },
+    });
+    expect(live({ ...attempt, hints: 1 }, 5 * MINUTE)).toMatchObject({
+      score: 90,
+      checks: { 1: { state: 'met' }, 2: { state: 'met', progress: 'Longest so far: 52 s, VM-SQL01' } },
+    });
+  });
+
+  it('when a virtual machine stays saved, then the live score loses the limit bit by bit, and for good', () => {
+    const { live } = createJudge(emptyAHost);
+    const attempt = attemptOf(emptyAHost, 0, [{ at: 0, do: 'saveVm', vm: 'VM-WEB01' }], []);
+    const seen = [60, 84, 120].map((seconds) => live(attempt, seconds * SECOND));
+    expect(seen.map(({ score, checks }) => [score, checks[2].state])).toEqual([
+      [100, 'met'],
+      [90, 'reduced'],
+      [75, 'broken'],
+    ]);
+  });
+});
+
+describe('given a service that stopped two minutes before the takeover', () => {
+  const request = (repair: string, at = 4 * MINUTE): Move => ({ at, repair });
+
+  it('when its repair of 1 min is requested after 1 min, then these 2 min and the 20 s of its start count', () => {
+    expect(verdictOn(unreachable, [request('service')], SERVICE_STOPPED).downtimeMs).toBe(
+      2 * MINUTE + 20 * SECOND,
+    );
+  });
+
+  it('when other repairs are requested too, then each is a step, and the verdict tells which one helped', () => {
+    const moves = ['space', 'ports', 'virtual-network', 'service'].map((id) => request(id));
+    const { repairs, score } = verdictOn(unreachable, moves, SERVICE_STOPPED);
+    expect(repairs.map(({ outcome }) => outcome)).toEqual(['useless', 'late', 'useless', 'helped']);
+    expect(score).toBe(99);
+  });
+
+  it('when the answers are wrong, then only the verdict shows it', () => {
+    const attempt = { ...solutionOf(unreachable, SERVICE_STOPPED), answers: [0, null] };
+    expect(createJudge(unreachable).live(attempt, 10 * MINUTE).score).toBe(100);
+    // 30 of 70 points for goals and questions, and that share of the 30 points for limits.
+    expect(judge(unreachable, attempt).score).toBe(Math.round(30 + (30 * 30) / 70));
+  });
+
+  it('when an edited attempt heals the fault, acts early or late, or names unknown things, then none of it counts', () => {
+    const edited: Attempt = {
+      ...newAttempt(SERVICE_STOPPED),
+      actions: ['healEverything', 'constructor'].map((name) => ({ at: 4 * MINUTE, name, args: {} })),
+      repairs: [
+        { at: MINUTE, repair: 'service' },
+        { at: 4 * MINUTE, repair: 'magic' },
+        { at: 6 * MINUTE, repair: 'service' },
+      ],
+      finishedAt: 5 * MINUTE,
+    };
+    expect(judge(unreachable, edited)).toMatchObject({ score: 0, repairs: [] });
+  });
+
+  it('when the checks are read at the takeover, then they are the same for a stopped service and a guest that hangs', () => {
+    const { live } = createJudge(unreachable);
+    expect(live(newAttempt(SERVICE_STOPPED), 0)).toEqual(live(newAttempt(0), 0));
+  });
+});
+
+describe('given an attempt with actions and repairs', () => {
+  const LUN_FULL = 3;
+  const whole = solutionOf(unreachable, LUN_FULL);
+  const upTo = (now: number): Attempt => ({
+    ...whole,
+    actions: whole.actions.filter(({ at }) => at <= now),
+    repairs: whole.repairs.filter(({ at }) => at <= now),
+  });
+
+  it('when it grows, goes back and is replaced, then one judge always agrees with a new one', () => {
+    const { live } = createJudge(unreachable);
+    const moments: [Attempt, number][] = [
+      ...[200, 300, 300, 360, 389, 390, 600, 320].map((s): [Attempt, number] => [
+        upTo(s * SECOND),
+        s * SECOND,
+      ]),
+      [newAttempt(LUN_FULL), 11 * MINUTE],
+      [whole, 12 * MINUTE],
+    ];
+    for (const [attempt, now] of moments)
+      expect(live(attempt, now)).toEqual(createJudge(unreachable).live(attempt, now));
+  });
+});
+
+describe('given a check on the values of an action', () => {
+  const conditions = [{ used: 'quickMigrate', with: { vm: 'VM-SQL01', to: 'HVNODE03' } }];
+  const drill = drillFrom(changed(drillJson('empty-a-host'), ['checks[0].conditions', conditions]));
+  const { vms, hosts } = createEngine(drill.scenario).world;
+  const idOf = (table: typeof vms | typeof hosts, name: string) =>
+    Object.values(table).find((it) => it.name === name).id;
+
+  it.each([
+    ['HVNODE03', 20],
+    ['HVNODE04', 0],
+  ])('when the learner migrates to %s by ids, then it gives %i points', (to, points) => {
+    const args = { vm: idOf(vms, 'VM-SQL01'), to: idOf(hosts, to) };
+    const attempt = { ...newAttempt(0), actions: [{ at: MINUTE, name: 'quickMigrate', args }] };
+    expect(judge(drill, attempt).rows[0].points).toBe(points);
+  });
+});
+
+it('given memory that was lost before the takeover, when nothing more is lost, then the limit is kept', () => {
+  const drill = bundledDrill('sql-does-not-start');
+  expect(createJudge(drill).live(newAttempt(0), 5 * MINUTE).checks[4].state).toBe('met');
+});

@@ -1,0 +1,83 @@
+/** Scores an attempt by playing it again: as a whole for the verdict, and bit by bit while the drill runs. */
+import type { Attempt, LiveCheck, LiveScore, Verdict } from '../../domain/learn/attempt.ts';
+import type { Drill, Move } from '../../domain/learn/drill.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { deedsOf, playMoves, playSolution, runOf } from './play.ts';
+import { progressOf } from './progress.ts';
+import type { Deeds, Run } from './run.ts';
+import { rowsOf, scoreOf, type Part } from './score.ts';
+import type { Standing } from './standing.ts';
+import { verdictOf } from './verdict.ts';
+
+/** After the learner has finished, the rest of the time passes, with its hidden faults and repairs. */
+export const judge = (drill: Drill, attempt: Attempt): Verdict => {
+  const run = runOf(drill, attempt.variant);
+  run.catchUp(deedsOf(drill, attempt), drill.scenario.untilMs);
+  return verdictOf(drill, { attempt, run });
+};
+
+export const attemptOf = (
+  drill: Drill,
+  variant: number,
+  moves: readonly Move[],
+  answers: Attempt['answers'],
+): Attempt => playMoves(drill, variant, moves, answers).attempt;
+
+export const solutionOf = (drill: Drill, variant: number): Attempt => playSolution(drill, variant).attempt;
+
+const stateOf = ({ share, ceiling }: Standing): LiveCheck['state'] => {
+  if (ceiling < 1) return ceiling === 0 ? 'broken' : 'reduced';
+  return share === 1 ? 'met' : 'open';
+};
+
+const liveScoreOf = (drill: Drill, run: Run, hints: number): LiveScore => {
+  const standings = drill.checks.map((check) => ({ check, standing: run.standing(check) }));
+  const parts: Part[] = [
+    ...drill.questions.map(({ points }) => ({ kind: 'question' as const, of: points, share: 1 })),
+    ...standings.map(({ check, standing }) => ({
+      kind: check.kind,
+      of: check.points,
+      share: standing.ceiling,
+    })),
+  ].map((part) => ({ ...part, text: '', reason: '' }));
+  return {
+    score: scoreOf(rowsOf(parts, hints)),
+    checks: standings.map(({ check, standing }) => ({
+      kind: check.kind,
+      points: check.points,
+      text: check.text,
+      state: stateOf(standing),
+      progress: check.quiet ? '' : progressOf(run, check, standing, false),
+    })),
+  };
+};
+
+/** Whether `later` only adds to `earlier`, and nothing before the time `from`. */
+const continues = (earlier: readonly object[], later: readonly { at: SimMs }[], from: SimMs): boolean =>
+  JSON.stringify(earlier) === JSON.stringify(later.slice(0, earlier.length)) &&
+  (later[earlier.length]?.at ?? from) >= from;
+
+export type Judge = { live: (attempt: Attempt, now: SimMs) => LiveScore };
+
+/** Plays only what is new since the last call. If the attempt or the time went back, it starts again. */
+export const createJudge = (drill: Drill): Judge => {
+  let last: { variant: number; deeds: Deeds; run: Run } | null = null;
+  const runFor = (variant: number, { actions, repairs }: Deeds, now: SimMs): Run => {
+    if (last?.variant !== variant) return runOf(drill, variant);
+    const { deeds, run } = last;
+    const from = run.world.now;
+    const goesOn =
+      from <= now && continues(deeds.actions, actions, from) && continues(deeds.repairs, repairs, from);
+    return goesOn ? run : runOf(drill, variant);
+  };
+  return {
+    live: (attempt, at) => {
+      const now = Math.min(Math.max(at, drill.takeoverMs), drill.scenario.untilMs);
+      const deeds = deedsOf(drill, attempt);
+      const run = runFor(attempt.variant, deeds, now);
+      run.catchUp(deeds, now);
+      last = { variant: attempt.variant, deeds, run };
+      return liveScoreOf(drill, run, attempt.hints);
+    },
+  };
+};

@@ -1,0 +1,43 @@
+/** An action with ids as a datacenter file writes it, with names. */
+import { actionOf, namingFields, type ActionName } from '../../domain/actions.ts';
+import { faultValues, isTarget, type Fault } from '../../domain/faults.ts';
+import type { AnyId, FaultId } from '../../domain/ids.ts';
+import type { TakenAction } from '../../domain/learn/attempt.ts';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { nameIn } from '../../engine/names.ts';
+
+const namesOf = (world: World, ids: unknown): string | string[] => {
+  const nameOf = (id: unknown) => nameIn(world)(String(id) as AnyId);
+  return Array.isArray(ids) ? ids.map(nameOf) : nameOf(ids);
+};
+
+const faultFieldsOf = (world: World, fault: Fault | undefined): object =>
+  fault === undefined
+    ? {}
+    : {
+        fault: fault.kind,
+        ...Object.fromEntries(
+          faultValues(fault).map(([name, field, value]) => [
+            name,
+            isTarget(field) ? namesOf(world, value) : value,
+          ]),
+        ),
+      };
+
+const fieldsOf = (world: World, name: ActionName, args: Record<string, unknown>): object => {
+  if (name === 'injectFault') return faultFieldsOf(world, args.fault as Fault);
+  if (name === 'healFault') return faultFieldsOf(world, world.faults[args.fault as FaultId]?.fault);
+  const fields = { ...args };
+  for (const field of actionOf(name).orNull ?? []) if (fields[field] === null) delete fields[field];
+  for (const [field, kind] of namingFields(name)) {
+    const id = fields[field];
+    if (id === undefined || id === null) continue;
+    fields[field] = kind === 'job' ? Number((id as string).slice('job:'.length)) : namesOf(world, id);
+  }
+  return fields;
+};
+
+/** Call it before the action is carried out, which may rename or remove its objects. */
+export const namedOrder = (world: World, { at, name, args }: TakenAction): ScenarioOrder =>
+  ({ at, do: name, ...fieldsOf(world, name as ActionName, { ...args }) }) as ScenarioOrder;

@@ -1,0 +1,40 @@
+/** Draws the faults of a night, and the repairs that are on offer. */
+import { sameFault } from '../../../domain/faults.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { vmHost } from '../../../domain/vm-status.ts';
+import { accepts } from '../../../engine/diagnosis/accepts.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { faultsAround, type NightFault } from './troubles.ts';
+
+/** Returns a number from 0 to below 1. */
+export type Roll = () => number;
+
+/** `possible` depends only on two virtual machines, not on the faults, so the list of repairs gives nothing away. */
+export type Draw = { possible: NightFault[]; faults: NightFault[] };
+
+const COUNTS = [1, 1, 2, 2, 3];
+/** How often the same fault hits twice. That is what costs a cluster its quorum. */
+const AGAIN = 0.3;
+
+const pick = <T>(things: readonly T[], roll: Roll): T => things[Math.floor(roll() * things.length)];
+
+const suspectsOf = (running: readonly Vm[], roll: Roll): Vm[] => {
+  const first = pick(running, roll);
+  const elsewhere = running.filter(({ phase }) => vmHost(phase) !== vmHost(first.phase));
+  return [first, pick(elsewhere.length > 0 ? elsewhere : running, roll)];
+};
+
+/** With `isSmall`, one fault of a single virtual machine: that can be solved in any datacenter. */
+export const drawFaults = (world: World, running: readonly Vm[], roll: Roll, isSmall: boolean): Draw => {
+  const possible = suspectsOf(running, roll)
+    .flatMap((vm) => faultsAround(world, vm))
+    .filter((fault, i, all) => all.findIndex((other) => sameFault(fault, other)) === i)
+    .filter((fault) => accepts(world, 'injectFault', { fault }));
+  const faults: NightFault[] = [];
+  for (let count = isSmall ? 1 : pick(COUNTS, roll); count > 0; count -= 1) {
+    const left = possible.filter((fault) => !faults.includes(fault) && (!isSmall || 'vm' in fault));
+    const alike = left.filter(({ kind }) => kind === faults.at(-1)?.kind);
+    if (left.length > 0) faults.push(pick(alike.length > 0 && roll() < AGAIN ? alike : left, roll));
+  }
+  return { possible, faults };
+};

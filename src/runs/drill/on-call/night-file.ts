@@ -1,0 +1,163 @@
+/** Writes a night on call as a drill file. */
+import type { Cause } from '../../../domain/causes.ts';
+import { timeText } from '../../../domain/clock-text.ts';
+import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
+import { faultFields } from '../../../domain/faults.ts';
+import { DRILL_FORMAT } from '../../../domain/learn/drill.ts';
+import { listed } from '../../../domain/listed.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { nameIn } from '../../../engine/names.ts';
+import { formatDuration } from '../../../scenario/duration.ts';
+import { toFile } from '../../../scenario/to-file.ts';
+import { namedOrder } from '../named-order.ts';
+import type { DrillFile } from '../schema.ts';
+import type { Par } from './par.ts';
+import { repairMsOf, signOf, type NightFault } from './troubles.ts';
+
+export type Night = {
+  /** Before the first fault. */
+  world: World;
+  takeoverMs: SimMs;
+  possible: NightFault[];
+  faults: { fault: NightFault; at: SimMs; cause: Cause }[];
+  /** At the takeover. `keptDown` others are down in the morning even without a fault. */
+  down: Vm[];
+  keptDown: number;
+  par: Par;
+  parMs: SimMs;
+};
+
+type Variant = DrillFile['variants'][number];
+type Repair = NonNullable<DrillFile['repairs']>[number];
+
+const MOST_NAMED = 10;
+const MOST_REPAIRS = 3;
+
+/** The actions of a plan and faults have no times besides `at`. */
+const written = (world: World, at: SimMs, name: string, args: object) => ({
+  ...namedOrder(world, { at, name, args }),
+  at: formatDuration(at),
+});
+
+const repairText = (world: World, fault: NightFault): string =>
+  stagesOf([{ at: 0, name: 'healFault', args: { fault: 'fault:0' }, fault }], { nameOf: nameIn(world) })[0]
+    .text;
+
+const repairsOf = ({ world, possible }: Night): Repair[] =>
+  possible
+    .filter((fault) => repairMsOf(fault) !== null)
+    .map((fault) => {
+      const { at: _, do: __, ...heals } = written(world, 0, 'injectFault', { fault });
+      const takes = formatDuration(repairMsOf(fault)!);
+      return { id: String(possible.indexOf(fault)), text: repairText(world, fault), takes, heals } as Repair;
+    })
+    .toSorted((a, b) => (a.text < b.text ? -1 : 1));
+
+const stepsOf = ({ world, takeoverMs, par }: Night): { at: SimMs; text: string }[] => [
+  ...par.repairs.map((fault) => ({
+    at: takeoverMs,
+    text: `Request the repair "${repairText(world, fault)}"`,
+  })),
+  ...stagesOf(par.actions, { nameOf: nameIn(world) }).map(({ steps, text }) => ({ at: steps[0].at, text })),
+];
+
+const variantOf = (night: Night): Variant => {
+  const { world, takeoverMs, possible, faults, par } = night;
+  return {
+    name: faults.map(({ cause }) => cause.sentence).join('. '),
+    hidden: faults.map(({ fault, at }) => written(world, at, 'injectFault', { fault })),
+    solution: [
+      ...par.repairs.map((fault) => ({
+        at: formatDuration(takeoverMs),
+        repair: String(possible.indexOf(fault)),
+      })),
+      ...par.actions.map(({ at, name, args }) => written(world, at, name, args)),
+    ],
+    steps: stepsOf(night).map(({ at, text }) => `${timeText(world.datacenter.startsAt, at)}: ${text}.`),
+  } as Variant;
+};
+
+/** The texts name neither the par nor the number of faults, which would point to the cause. */
+const checksOf = ({ down, keptDown, parMs }: Night): DrillFile['checks'] => {
+  // A person needs some time for each action, and the plan does not.
+  const fullMs = Math.ceil((1.25 * parMs + down.length * 2 * MINUTE) / SECOND) * SECOND;
+  return [
+    {
+      kind: 'goal',
+      points: 35,
+      text: 'All virtual machines that were running are available at 06:00',
+      conditions: [
+        { all: true, unavailable: `<=${keptDown}` },
+        ...down.slice(0, MOST_NAMED).map(({ name }) => ({ vm: name, available: true })),
+      ],
+    },
+    {
+      kind: 'limit',
+      points: 33,
+      text: 'Downtime stays close to the par',
+      conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
+    },
+    {
+      kind: 'limit',
+      points: 32,
+      text: 'No more than three repairs: look first, then request',
+      conditions: [{ used: 'healFault', times: `${MOST_REPAIRS}..6` }],
+    },
+  ];
+};
+
+const hintsOf = (night: Night): string[] => {
+  const { world, faults } = night;
+  const targets = faults.map(({ fault }) => nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0])));
+  const steps = stepsOf(night).map(({ text }) => `${text}.`);
+  return [
+    'Find out what the unavailable virtual machines have in common: a host, a LUN, a network, or nothing. Then read the events since 02:00.',
+    `Look at ${listed([...new Set(targets)])}. ${[...new Set(faults.map(({ fault }) => signOf(fault)))].join(' ')}`,
+    `${steps.slice(0, MOST_REPAIRS).join(' ')} Afterward, start or resume any virtual machine that is still down.`,
+  ];
+};
+
+const MISTAKES: DrillFile['mistakes'] = [
+  {
+    title: 'Repairs were requested by guessing',
+    feedback:
+      'A night has three faults at most. Compare heartbeats, links, paths and free space before you wake a technician.',
+    conditions: [{ used: 'healFault', times: `>=${MOST_REPAIRS + 1}` }],
+  },
+];
+
+const leftDown = ({ keptDown }: Night): NonNullable<DrillFile['mistakes']>[number] => ({
+  title: 'Not everything came back',
+  feedback:
+    'At 06:00 users still could not reach every virtual machine. One fault can hide another, and a repair does not always start what has stopped. Check the list of virtual machines before you finish.',
+  conditions: [{ all: true, unavailable: `>=${keptDown + 1}` }],
+});
+
+const debriefOf = ({ world, faults }: Night): string =>
+  [
+    ...faults.map(
+      ({ fault, at, cause }) =>
+        `At ${timeText(world.datacenter.startsAt, at)}, ${cause.text}. ${signOf(fault)}`,
+    ),
+    'The par is the downtime of the recovery plan, with the same repair times. The plan prefers repairs, so you can beat it where a migration is faster.',
+  ].join('\n\n');
+
+export const fileOf = (scenario: Scenario, number: number, night: Night): DrillFile => ({
+  format: DRILL_FORMAT,
+  title: `On call, night ${number}`,
+  level: 2,
+  takes: '5 to 10 minutes',
+  story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. A technician can make repairs, but you must say which.`,
+  task: 'Find the causes, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair.',
+  takeover: formatDuration(night.takeoverMs),
+  checks: checksOf(night),
+  repairs: repairsOf(night),
+  hints: hintsOf(night),
+  mistakes: [leftDown(night), ...MISTAKES],
+  variants: [variantOf(night)],
+  debrief: debriefOf(night),
+  datacenter: toFile(scenario),
+});

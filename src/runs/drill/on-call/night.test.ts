@@ -1,0 +1,108 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { newAttempt } from '../../../domain/learn/attempt.ts';
+import type { Drill } from '../../../domain/learn/drill.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { randomScenario } from '../../../engine/testing/random-scenario.ts';
+import { parseScenarioText } from '../../../scenario/parse.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
+import { drillFrom } from '../testing/drills.ts';
+import { nightFile } from './night.ts';
+
+const FOLDER = `${import.meta.dirname}/../../../../public/datacenters`;
+const DATACENTERS = readdirSync(FOLDER)
+  .toSorted()
+  .map((file) => parseScenarioText(readFileSync(`${FOLDER}/${file}`, 'utf8')))
+  .flatMap((read) => (read.ok ? read.scenario : []));
+const [SMALLEST] = DATACENTERS.toSorted((a, b) => a.vms.length - b.vms.length);
+
+const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+
+/** As it arrives in a link. */
+const nightIn = (datacenter: Scenario, number: number): Drill => {
+  const night = nightFile(datacenter, number);
+  if (!night.ok) throw new Error(night.reason);
+  return drillFrom(JSON.parse(JSON.stringify(night.file)));
+};
+
+const outcomeOf = (drill: Drill) => {
+  const [solved, idle] = [judge(drill, solutionOf(drill, 0)), judge(drill, newAttempt(0))];
+  return {
+    hasOneToThreeFaults: [1, 2, 3].includes(drill.variants[0].hidden.length),
+    goalAtTakeover: createJudge(drill).live(newAttempt(0), drill.takeoverMs).checks[0].state,
+    scores: [solved.score, idle.score],
+    uselessRepairs: solved.repairs.filter(({ outcome }) => outcome !== 'helped'),
+    isParBetter: idle.downtimeMs > solved.downtimeMs,
+  };
+};
+
+const SOLVABLE = {
+  hasOneToThreeFaults: true,
+  goalAtTakeover: 'open',
+  scores: [100, 0],
+  uselessRepairs: [],
+  isParBetter: true,
+};
+
+const RANDOM = numbers(sampleSize(6, 200))
+  .map((number) => ({ number, datacenter: randomScenario(`on-call/${number}`) }))
+  .filter(({ datacenter }) => datacenter.vms.some(({ state }) => state === 'running'));
+
+describe('given a night on call', () => {
+  it.each(numbers(sampleSize(16, 200)))(
+    'when it is night %i in a sample datacenter, then it has an outage and can be solved',
+    (n) => {
+      expect(outcomeOf(nightIn(DATACENTERS[n % DATACENTERS.length], n))).toEqual(SOLVABLE);
+    },
+  );
+
+  it.each(RANDOM)(
+    'when it is in random datacenter $number, then it can be solved',
+    ({ datacenter, number }) => {
+      expect(outcomeOf(nightIn(datacenter, number))).toEqual(SOLVABLE);
+    },
+  );
+
+  it.each(numbers(4))(
+    'when it is night %i on a single host with one virtual machine, then it can be solved',
+    (n) => {
+      const [vm] = SMALLEST.vms;
+      const hosts = SMALLEST.hosts.filter(({ name }) => name === vm.on);
+      expect(outcomeOf(nightIn({ ...SMALLEST, hosts, clusters: [], vms: [vm] }, n))).toEqual(SOLVABLE);
+    },
+  );
+
+  it('when no virtual machine runs, then it is refused with the reason', () => {
+    const vms = SMALLEST.vms.map((vm) => ({ ...vm, state: 'off' as const }));
+    expect(nightFile({ ...SMALLEST, vms }, 1)).toMatchObject({
+      ok: false,
+      reason: expect.stringContaining('runs through a night'),
+    });
+  });
+
+  it('when it is drawn again, then the same number gives the same drill, and other numbers give other causes', () => {
+    const { identity, scenario } = nightIn(SMALLEST, 7);
+    expect([nightIn(SMALLEST, 7).identity, nightIn(scenario, 7).identity]).toEqual([identity, identity]);
+    expect(new Set(numbers(8).map((n) => nightIn(SMALLEST, n).variants[0].name)).size).toBeGreaterThan(5);
+  });
+
+  it('when every repair is requested, then it does not pass', () => {
+    const drill = nightIn(SMALLEST, 7);
+    const all = drill.repairs.map(({ id }) => ({ at: drill.takeoverMs, repair: id }));
+    const verdict = judge(drill, attemptOf(drill, 0, [...all, ...drill.variants[0].solution], []));
+    expect(verdict).toMatchObject({
+      passed: false,
+      mistakes: [{ title: 'Repairs were requested by guessing' }],
+    });
+  });
+
+  it('when nights have different causes, then their tasks, checks and kinds of repairs are the same', () => {
+    const shown = numbers(6).map((n) => {
+      const { story, task, checks, repairs, takeoverMs, scenario } = nightIn(SMALLEST, n);
+      const kinds = repairs.map(({ heals }) => heals.fault).toSorted();
+      return JSON.stringify([story, task, checks.map(({ text }) => text), kinds, takeoverMs, scenario]);
+    });
+    expect(new Set(shown).size).toBe(1);
+  });
+});

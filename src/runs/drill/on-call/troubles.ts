@@ -1,0 +1,96 @@
+/** What can go wrong during a night on call, around one virtual machine. All repair times are our own assumptions. */
+import type { Fault, FaultKind } from '../../../domain/faults.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { vmHost } from '../../../domain/vm-status.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+
+/** `minutes` is the time of the repair; null: an action of the console helps. `sign` is what the console shows of it. */
+type Trouble = { minutes: number | null; sign: string };
+
+/** Each leaves a sign that Windows would show. */
+const TROUBLES = {
+  guestHang: { minutes: null, sign: 'A guest that hangs is still Running, but its heartbeat is missing.' },
+  appCrash: {
+    minutes: 5,
+    sign: 'If only an application has stopped, the guest still sends its heartbeat, and other virtual machines on its host are available.',
+  },
+  lunFill: {
+    minutes: 10,
+    sign: 'A full LUN has almost no free space, and its virtual machines are Paused-Critical.',
+  },
+  lunLost: {
+    minutes: 15,
+    sign: 'If one LUN is lost, its disk fails on every node, while the other LUNs stay online.',
+  },
+  virtualNetworkMissing: {
+    minutes: 10,
+    sign: 'Without its virtual network, a host cuts off all its virtual machines, although its adapters have a link.',
+  },
+  nicFailure: {
+    minutes: 60,
+    sign: 'Failed adapters have no link on one host, while those of other hosts have one.',
+  },
+  hostStorageLoss: { minutes: 20, sign: 'A host that has lost its storage shows no working path.' },
+  nodePowerLoss: {
+    minutes: 30,
+    sign: 'A host without power is Not Responding, and its details show that it is off.',
+  },
+  networkDown: {
+    minutes: 45,
+    sign: 'If a switch has failed, the adapters on its network have no link on any host.',
+  },
+  arrayDown: { minutes: 20, sign: 'If an array is down, all its LUNs fail at the same time.' },
+  witnessDiskFail: { minutes: 60, sign: 'A failed witness disk costs the cluster one vote.' },
+} satisfies Partial<Record<FaultKind, Trouble>>;
+
+export type NightFault = Extract<Fault, { kind: keyof typeof TROUBLES }>;
+
+export const signOf = ({ kind }: NightFault): string => TROUBLES[kind].sign;
+
+export const repairMsOf = ({ kind }: NightFault): SimMs | null => {
+  const { minutes } = TROUBLES[kind];
+  return minutes === null ? null : minutes * MINUTE;
+};
+
+const ofNetwork = (world: World, host: HostId): NightFault[] => {
+  const network = world.hosts[host].nics.find(({ purpose }) => purpose === 'guest')?.network;
+  return network
+    ? [
+        { kind: 'nicFailure', host, network, adapter: 'all' },
+        { kind: 'networkDown', network },
+      ]
+    : [];
+};
+
+const ofStorage = (world: World, host: HostId, [lun]: Vm['luns']): NightFault[] =>
+  lun
+    ? [
+        { kind: 'lunFill', lun, freeMB: 100 },
+        { kind: 'lunLost', lun },
+        { kind: 'hostStorageLoss', host },
+        { kind: 'arrayDown', array: world.luns[lun].array },
+      ]
+    : [];
+
+const ofWitness = (world: World, host: HostId): NightFault[] => {
+  const { cluster } = world.hosts[host];
+  return cluster && world.clusters[cluster].quorumModel === 'NDM'
+    ? [{ kind: 'witnessDiskFail', cluster }]
+    : [];
+};
+
+/** The faults of a running virtual machine and of everything that it depends on. */
+export const faultsAround = (world: World, vm: Vm): NightFault[] => {
+  const host = vmHost(vm.phase)!;
+  return [
+    { kind: 'guestHang', vm: vm.id },
+    { kind: 'appCrash', vm: vm.id },
+    { kind: 'nodePowerLoss', host },
+    { kind: 'virtualNetworkMissing', host },
+    ...ofNetwork(world, host),
+    ...ofStorage(world, host, vm.luns),
+    ...ofWitness(world, host),
+  ];
+};

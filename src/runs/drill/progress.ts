@@ -1,0 +1,72 @@
+/** The state of a check in words: during a drill, and as the reason for its points. */
+import { timeText } from '../../domain/clock-text.ts';
+import type { Criterion } from '../../domain/learn/drill.ts';
+import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
+import { shareOf, type Finding } from '../conditions/unmet.ts';
+import { machineWith } from './figures.ts';
+import type { Run } from './run.ts';
+import type { Standing } from './standing.ts';
+
+type Words = (finding: Finding, run: Run, soFar: string) => string;
+
+const machines = (count: unknown): string =>
+  count === 0 ? 'No virtual machine' : formatQuantity(Number(count), 'virtual machine');
+
+const verb = (count: unknown, one: string, many: string): string => (Number(count) <= 1 ? one : many);
+
+const timesText = (count: unknown): string => (count === 1 ? 'once' : `${formatCount(Number(count))} times`);
+
+const ofSubject = (subject: string): string => (subject === 'all' ? '' : ` of ${subject}`);
+
+/** Only values that the console shows during a drill. The others would give a cause away, or mean nothing to a learner. */
+const WORDS: Partial<Record<string, Words>> = {
+  longest: ({ subject, found }, run, soFar) => {
+    const name = subject === 'all' ? machineWith(run, Number(found)) : subject;
+    return found === 0
+      ? `No downtime${ofSubject(subject)}${soFar}`
+      : `Longest${soFar}: ${formatDuration(Number(found))}${name ? `, ${name}` : ''}`;
+  },
+  downtime: ({ subject, found }, _, soFar) =>
+    found === 0
+      ? `No downtime${ofSubject(subject)}${soFar}`
+      : `Downtime${ofSubject(subject)}${soFar}: ${formatDuration(Number(found))}`,
+  lostMemory: ({ subject, found }) =>
+    found === 0
+      ? ''
+      : `${subject === 'all' ? 'Memory was lost' : `${subject} lost its memory`} ${timesText(found)}`,
+  unavailable: ({ found }) => `${machines(found)} ${verb(found, 'is', 'are')} unavailable`,
+  available: ({ subject, found }) => (found ? '' : `${subject} is unavailable`),
+  exists: ({ subject, found }) => (found ? '' : `${subject} does not exist`),
+  machines: ({ subject, found }) => `${machines(found)} ${verb(found, 'runs', 'run')} on ${subject}`,
+  on: ({ subject, found }) => (found === null ? `${subject} is not running` : `${subject} runs on ${found}`),
+  state: ({ subject, found }) => `Status of ${subject}: ${found}`,
+  node: ({ subject, found }) =>
+    found === 'none' ? `${subject} is not in a cluster` : `${subject} is ${found}`,
+  inService: ({ subject, found }) => `${subject} ${found ? 'can' : 'cannot'} receive virtual machines`,
+  restarted: ({ subject, found }) => (found === 0 ? `${subject} has not restarted` : ''),
+  apartFrom: ({ subject, found, expected }) =>
+    found === expected ? '' : `${subject} is not running apart from ${expected}`,
+  assignedMB: ({ subject, found }) => `${subject} has ${formatMB(Number(found))} of memory`,
+  hostsOn: ({ found }) => `${formatQuantity(Number(found), 'host')} running`,
+  up: ({ subject, found }) => (found ? '' : `${subject} is down`),
+  nodes: ({ subject, found }) => `${subject} has ${formatQuantity(Number(found), 'node')}`,
+  spareVotes: ({ subject, found }) =>
+    Number(found) > 0
+      ? `${subject} can lose ${formatQuantity(Number(found), 'vote')}`
+      : `${subject} has no vote to spare`,
+  result: ({ found }) => `Result of the validation: ${found}`,
+  count: ({ subject, found }, _, soFar) =>
+    subject === 'steps' ? `${formatQuantity(Number(found), 'action')}${soFar}` : '',
+  times: ({ subject, found }, _, soFar) =>
+    subject === 'used healFault' ? `${formatQuantity(Number(found), 'repair')} requested${soFar}` : '',
+};
+
+/** Tells the value that is met least. If all are met, it tells the first. */
+export const progressOf = (run: Run, { when }: Criterion, standing: Standing, isOver: boolean): string => {
+  const { findings, share, at } = standing;
+  const worst = findings.find((finding) => shareOf(finding) === share);
+  const isPast = typeof when === 'number' ? at === when : when === 'always' && share < 1;
+  const text = worst && WORDS[worst.field]?.(worst, run, isOver || isPast ? '' : ' so far');
+  if (!text || (when === 'always' && share === 1)) return '';
+  return isPast ? `${text} (at ${timeText(run.world.datacenter.startsAt, at)})` : text;
+};

@@ -1,0 +1,122 @@
+/** Reads a drill file, and returns the drill or the problems of the file. */
+import type { z } from 'zod';
+import { DRILL_FORMAT, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
+import { FNV_START, fold, mix } from '../../domain/text-hash.ts';
+import { asMeant } from '../../scenario/as-meant.ts';
+import { kindProblem } from '../../scenario/file-kind.ts';
+import { MOST_PROBLEMS } from '../../scenario/limits.ts';
+import { parseNewScenario, toCondition, toOrder } from '../../scenario/parse.ts';
+import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
+import { checkDrill } from './check.ts';
+import { drillFile, type criterion, type ReadFile } from './schema.ts';
+
+export type ReadDrill = { ok: true; drill: Drill } | { ok: false; problems: ScenarioProblem[] };
+
+const refused = (problems: ScenarioProblem[]): ReadDrill => ({
+  ok: false,
+  problems: problems.slice(0, MOST_PROBLEMS),
+});
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Whether JSON is meant as a drill, even if it has mistakes. */
+export const isDrill = (file: unknown): boolean =>
+  isRecord(file) &&
+  ('checks' in file || (typeof file.format === 'string' && file.format.startsWith('failover-lab-drill/')));
+
+/** The layout of a file and the order of its fields make no difference. */
+const identityOf = (file: Record<string, unknown>): string => {
+  const text = JSON.stringify({ ...file, $schema: undefined }, (_key, value: unknown) =>
+    isRecord(value)
+      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  );
+  return [FNV_START, mix(text.length)]
+    .map((start) => mix(fold(text, start)).toString(16).padStart(8, '0'))
+    .join('');
+};
+
+/** A move is an action or a request for a repair. Only the problems of the one that was meant are of use. */
+const meantIssues = (issue: z.core.$ZodIssue): z.core.$ZodIssue[] => {
+  const isMove = ['solution', 'moves'].includes(String(issue.path.at(-2)));
+  if (issue.code !== 'invalid_union' || !isMove) return [issue];
+  const [ofAction, ofRequest] = issue.errors;
+  const isRequest = ofRequest.every((one) => one.code !== 'unrecognized_keys' || !one.keys.includes('do'));
+  return (isRequest ? ofRequest : ofAction).map((one) => ({ ...one, path: [...issue.path, ...one.path] }));
+};
+
+export const toCriterion = ({ when, conditions }: z.output<typeof criterion>): Criterion => ({
+  when,
+  conditions: conditions.map(toCondition),
+});
+
+const toMove = (move: ReadFile['variants'][number]['solution'][number]): Move =>
+  'do' in move ? toOrder(move) : move;
+
+const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' | 'identity'>): Drill => {
+  const { title, level, takes, story, task, debrief, takeover, questions, repairs, hints } = file;
+  const toClaims = (claims: ReadFile['variants'][number]['expect']) =>
+    claims.map((claim) => ({ ...toCondition(claim), at: claim.at ?? scenario.untilMs }));
+  return {
+    identity,
+    title,
+    level,
+    takes,
+    story,
+    task,
+    debrief,
+    scenario,
+    takeoverMs: takeover,
+    questions,
+    checks: file.checks.map((check) => ({ ...check, ...toCriterion(check) })),
+    repairs: repairs as Drill['repairs'],
+    hints,
+    mistakes: file.mistakes.map(({ variants = null, example, ...mistake }) => ({
+      ...mistake,
+      ...toCriterion(mistake),
+      variants,
+      example: example
+        ? {
+            variant: example.variant,
+            moves: example.moves.map(toMove),
+            answers: example.answers ?? null,
+            expect: toClaims(example.expect),
+          }
+        : null,
+    })),
+    variants: file.variants.map(({ hidden, solution, expect, ...variant }) => ({
+      ...variant,
+      hidden: hidden.map(toOrder),
+      solution: solution.map(toMove),
+      expect: toClaims(expect),
+    })),
+  };
+};
+
+export const readDrill = (typed: unknown): ReadDrill => {
+  if (!isDrill(typed))
+    return refused([
+      kindProblem({ is: 'not a drill', next: `Choose a JSON file whose "format" is "${DRILL_FORMAT}".` }),
+    ]);
+  const file = asMeant(drillFile, typed) as Record<string, unknown>;
+  const read = drillFile.safeParse(file, { error: needed });
+  if (!read.success)
+    return refused(
+      read.error.issues
+        .slice(0, MOST_PROBLEMS)
+        .flatMap(meantIssues)
+        .flatMap((issue) => problemsOf(issue, file)),
+    );
+  const datacenter = parseNewScenario(file.datacenter);
+  if (!datacenter.ok)
+    return refused(
+      datacenter.problems.map((one) => ({ ...one, field: `datacenter${one.field && '.'}${one.field}` })),
+    );
+  const problems = checkDrill(read.data);
+  if (problems.length > 0) return refused(problems);
+  return {
+    ok: true,
+    drill: toDrill(read.data, { scenario: datacenter.scenario, identity: identityOf(file) }),
+  };
+};

@@ -1,0 +1,132 @@
+/** Plays what a learner did on an engine of its own, and follows criteria on the way. Drills and lessons use it. */
+import type { Condition } from '../../domain/condition.ts';
+import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
+import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
+import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { giveOrder } from '../../engine/orders/by-name.ts';
+import { ordersOf } from '../../engine/random-faults.ts';
+import type { Args, CommandName } from '../../protocol/commands.ts';
+import { newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
+import { createPlayer, type Step } from '../play/player.ts';
+import { namedOrder } from './named-order.ts';
+import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
+
+export type Setting = { scenario: Scenario; takeoverMs: SimMs; repairs: readonly Repair[] };
+
+/** An action has ids if a learner took it, and names if an author wrote it. */
+export type Deeds = { actions: readonly (TakenAction | ScenarioOrder)[]; repairs: Attempt['repairs'] };
+
+export type Run = {
+  readonly world: World;
+  /** Counts from the takeover, and only the actions of the learner. */
+  readonly tally: Tally;
+  /** The actions of the learner so far, with ids. */
+  readonly taken: readonly TakenAction[];
+  /** Whether a repair healed a fault, by the position of its request. It is missing until the repair ends. */
+  readonly repaired: ReadonlyMap<number, boolean>;
+  /** Plays up to and including `now`. From one call to the next, deeds may only be appended. */
+  catchUp(deeds: Deeds, now: SimMs): void;
+  /** For one of the criteria that the run was opened with. */
+  standing(criterion: Criterion): Standing;
+  met(criterion: Criterion): number;
+  shareNow(conditions: readonly Condition[]): number;
+};
+
+export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: readonly Criterion[]): Run => {
+  const engine = createEngine(scenario);
+  const { world } = engine;
+  const taken: TakenAction[] = [];
+  const repaired = new Map<number, boolean>();
+  const decided = new Map<Criterion, Look | undefined>();
+  let tally = newTally(world);
+  let hasBegun = false;
+  let requests = 0;
+  let acts = 0;
+
+  const lookFor = ({ conditions }: Criterion) => lookAt(world, tally, conditions);
+  const look = () => {
+    takeIn(tally, engine);
+    if (!hasBegun) return;
+    for (const one of criteria)
+      decided.set(
+        one,
+        deciding(one, decided.get(one), world.now, () => lookFor(one)),
+      );
+  };
+  const takeOver = () => {
+    tally = tallyFromNow(world);
+    hasBegun = true;
+  };
+
+  const recording: Pick<Engine, 'world' | 'order'> = {
+    world,
+    order: (name, args) => {
+      taken.push({ at: world.now, name, args });
+      return engine.order(name, args);
+    },
+  };
+  const act = (action: Deeds['actions'][number]) => {
+    acts += 1;
+    const order = 'do' in action ? action : namedOrder(world, action);
+    const outcome =
+      'do' in action
+        ? giveOrder(recording, action)
+        : recording.order(action.name as CommandName, action.args as Args<CommandName>);
+    noteOrder(tally, order, tally.orders.size, outcome);
+  };
+
+  const stepAt = (at: SimMs, take: () => unknown): Step => ({
+    at,
+    take: () => {
+      // A condition can hold, or be broken, only between two steps of one instant.
+      look();
+      take();
+    },
+  });
+  const requestSteps = ({ at, repair }: Attempt['repairs'][number]): Step[] => {
+    const order = repairOrder(
+      repairs.find(({ id }) => id === repair)!,
+      at,
+    );
+    const place = requests++;
+    return [
+      stepAt(at, () => noteOrder(tally, order, tally.orders.size, { ok: true })),
+      stepAt(order.at, () => repaired.set(place, giveOrder(engine, order).ok)),
+    ];
+  };
+
+  // The player gets a step only once it is due, because the learner can still act before it.
+  let waiting: Step[] = [
+    ...ordersOf(scenario).map((order) => stepAt(order.at, () => giveOrder(engine, order))),
+    stepAt(takeoverMs, takeOver),
+    ...criteria.flatMap(({ when }) => (typeof when === 'number' ? stepAt(when, () => null) : [])),
+  ];
+  const steps: Step[] = [];
+  const player = createPlayer(engine, steps, { afterInstant: look });
+
+  const standing = (criterion: Criterion) =>
+    standingOf(criterion, decided.get(criterion), () => lookFor(criterion));
+  return {
+    world,
+    get tally() {
+      return tally;
+    },
+    taken,
+    repaired,
+    catchUp: (deeds, now) => {
+      const isDue = ({ at }: { at: SimMs }) => at <= now;
+      waiting.push(...deeds.repairs.slice(requests).filter(isDue).flatMap(requestSteps));
+      const actions = deeds.actions.slice(acts).map((action) => stepAt(action.at, () => act(action)));
+      steps.push(...[...waiting, ...actions].filter(isDue).toSorted((a, b) => a.at - b.at));
+      waiting = waiting.filter((step) => !isDue(step));
+      player.runUntil(now);
+      look();
+    },
+    standing,
+    met: (criterion) => standing(criterion).share,
+    shareNow: (conditions) => lookAt(world, tally, conditions).share,
+  };
+};

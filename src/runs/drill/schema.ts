@@ -1,0 +1,148 @@
+/** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
+import { z } from 'zod';
+import { DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { slidingAmount, slidingTime } from '../../scenario/comparison.ts';
+import { condition, expectation } from '../../scenario/condition-schema.ts';
+import { duration, list, oneOf, text, whole } from '../../scenario/fields.ts';
+import { datacenterFile } from '../../scenario/file-schema.ts';
+import { order, randomFault } from '../../scenario/order-schema.ts';
+
+const MOST_ANSWERS = 12;
+const MOST_VARIANTS = 12;
+const MOST_QUESTIONS = 10;
+const MOST_MOVES = 2_000;
+
+const oneLine = (most: number, description: string) =>
+  text(most)
+    .regex(/^(?=.*\S)\P{Cc}*$/u, { error: 'text on one line is needed' })
+    .meta({ description });
+
+const prose = (most: number, description: string) =>
+  text(most).regex(/\S/, { error: 'some text is needed' }).meta({ description });
+
+const drillCondition = condition.omit({ order: true }).extend({
+  downtime: slidingTime.optional(),
+  longest: slidingTime.optional(),
+  lostMemory: slidingAmount.optional(),
+  unavailable: slidingAmount.optional(),
+  machines: slidingAmount.optional(),
+  count: slidingAmount.optional(),
+  times: slidingAmount.optional(),
+  inService: z
+    .boolean()
+    .optional()
+    .meta({ description: 'For a host: whether it can receive virtual machines' }),
+  with: z
+    .record(
+      text(40),
+      z.union([text(100), z.number(), z.boolean()], { error: 'text, a number, true or false is needed' }),
+    )
+    .optional()
+    .meta({ description: 'For used: only the actions with these values, such as { "model": "DO" }' }),
+});
+
+export const criterion = z.strictObject({
+  when: z
+    .union([z.enum(['end', 'always', 'once']), duration], {
+      error: '"end", "always", "once" or a time such as "10m" is needed',
+    })
+    .default('end')
+    .meta({ description: 'At the end, at every or at some instant since the takeover, or at this time' }),
+  conditions: list(drillCondition, 50, 1).meta({
+    description: 'All must hold. Figures count from the takeover',
+  }),
+});
+
+const points = whole(1, FULL_SCORE, 'points');
+
+const check = z.strictObject({
+  kind: oneOf(['goal', 'limit']).meta({ description: 'A limit counts only as far as the goals are reached' }),
+  points,
+  text: oneLine(200, 'What the learner reads'),
+  quiet: z.boolean().default(false).meta({ description: 'Shows its figures only in the debrief' }),
+  ...criterion.shape,
+});
+
+const answer = z.strictObject({
+  text: oneLine(300, 'The answer'),
+  feedback: text(1_000).default('').meta({ description: 'Shown in the debrief' }),
+});
+
+const question = z.strictObject({
+  text: oneLine(300, 'The question'),
+  points,
+  answers: list(answer, MOST_ANSWERS, 2),
+});
+
+const repairId = oneLine(100, 'The name by which a solution requests the repair');
+
+const repair = z.strictObject({
+  id: repairId,
+  text: oneLine(300, 'What a technician is asked to do'),
+  takes: duration.refine((ms) => ms > 0, { error: 'a time longer than "0s" is needed' }),
+  heals: randomFault
+    .omit({ on: true, perYear: true, repair: true, spread: true, from: true })
+    .meta({ description: 'The fault that it heals, as in "healFault". The fault need not exist' }),
+});
+
+const moves = list(z.union([order, z.strictObject({ at: duration, repair: repairId })]), MOST_MOVES).meta({
+  description: 'Actions of the learner, and requests for repairs',
+});
+
+const answers = list(whole(0, MOST_ANSWERS - 1), MOST_QUESTIONS).meta({
+  description: 'For each question, the position of the answer, counted from 0',
+});
+
+const claims = list(expectation, 100)
+  .default([])
+  .meta({ description: 'What the texts claim, as in a datacenter file; the command "drill" checks it' });
+
+const variantPlace = whole(0, MOST_VARIANTS - 1).meta({
+  description: 'Position of a variant, counted from 0',
+});
+
+const variant = z.strictObject({
+  name: text(500).default('').meta({ description: 'The cause, shown in the debrief' }),
+  hidden: list(order, 1_000).default([]).meta({ description: 'Besides the "orders" of the datacenter' }),
+  answers: answers.default([]),
+  solution: moves,
+  steps: list(prose(500, 'A step of the solution in words'), MOST_MOVES).default([]),
+  expect: claims,
+});
+
+const mistake = z.strictObject({
+  title: oneLine(200, 'What went wrong'),
+  feedback: prose(
+    2_000,
+    'With the figures {longest}, {longest of}, {best}, {downtime}, {downtime of NAME} and {lost}',
+  ),
+  ...criterion.shape,
+  variants: list(variantPlace, MOST_VARIANTS, 1).optional().meta({ description: 'Default: all' }),
+  example: z
+    .strictObject({ variant: variantPlace.default(0), moves, answers: answers.optional(), expect: claims })
+    .optional()
+    .meta({ description: 'A way to make the mistake; the command "drill" plays it' }),
+});
+
+export const drillFile = z.strictObject({
+  $schema: text(500).optional(),
+  format: z.literal(DRILL_FORMAT, { error: `it must be "${DRILL_FORMAT}"` }),
+  title: oneLine(100, 'The name of the drill'),
+  level: z.literal([1, 2, 3], { error: '1, 2 or 3 is needed' }).default(1),
+  takes: oneLine(80, 'How long it takes in real time').default('5 minutes'),
+  story: prose(4_000, 'Read before the clock starts'),
+  task: prose(2_000, 'Stays in the panel'),
+  takeover: duration.prefault('0s').meta({ description: 'When the learner takes over' }),
+  questions: list(question, MOST_QUESTIONS).default([]),
+  checks: list(check, 30, 1).meta({ description: 'With the questions, their points add up to 100' }),
+  repairs: list(repair, 60).default([]),
+  hints: list(prose(1_000, 'Each costs 10 points'), 3).default([]),
+  mistakes: list(mistake, 20).default([]).meta({ description: 'The most important one comes first' }),
+  variants: list(variant, MOST_VARIANTS, 1),
+  debrief: text(4_000).default('').meta({ description: 'What to remember' }),
+  datacenter: datacenterFile.meta({ description: 'Its "orders" are hidden, and its "until" ends the drill' }),
+});
+
+/** A drill as it is written. */
+export type DrillFile = Omit<z.input<typeof drillFile>, 'datacenter'> & { datacenter: object };
+export type ReadFile = z.output<typeof drillFile>;

@@ -80,6 +80,7 @@ const OTHERS: Record<RequestProblemCode, { status: number; title: string; next: 
     title: 'Not loaded yet',
     next: 'Check the connection to the web server, then try again.',
   },
+  hidden: { status: 403, title: 'Hidden during a drill', next: '' },
   'internal-error': {
     status: 500,
     title: 'Internal error',

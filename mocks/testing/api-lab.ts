@@ -25,7 +25,7 @@ const openApi = async () =>
   >;
 
 /** A window's API: `request` is method and path below the API's root. */
-const apiOver = (link: Link) => {
+export const apiOver = (link: Link) => {
   const surroundings: Surroundings = {
     link,
     base: BASE,

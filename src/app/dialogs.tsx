@@ -11,6 +11,8 @@ import { ContinueDialog } from './connected.tsx';
 import type { Incoming } from './datacenters/datacenter-files.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.tsx';
+import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
+import { useDatacenter } from '../store/hooks.tsx';
 import { DialogPart } from '../ui/part.tsx';
 
 const FaultsPanel = later(async () => (await import('../features/faults/faults-panel.tsx')).FaultsPanel);
@@ -48,6 +50,8 @@ export type Opened =
   | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
   | { kind: 'faults' }
+  /** Says why the stage does not open during a drill. */
+  | { kind: 'present' }
   | ({ kind: 'compare' } & CompareRequest)
   | { kind: 'help'; about: 'keys' | 'about' }
   | { kind: 'continue' }
@@ -68,6 +72,7 @@ const TITLES: Record<Opened['kind'], string> = {
   kill: 'Kill a node',
   orders: 'Commands and faults',
   faults: 'Active faults',
+  present: 'Present',
   migrate: 'Migrate virtual machines',
   compare: 'Compare',
   help: 'Help',
@@ -117,7 +122,11 @@ export function Dialogs({ opened, ...props }: DialogsProps) {
 function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsProps) {
   const onClose = () => onOpen(null);
   const showMap = () => goTo('map');
+  const why = useDatacenter(({ veiled }) => veiled && whyHidden(opened));
+  if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
+    case 'present':
+      return null;
     case 'kill':
       return <FaultDialog host={opened.host} open onClose={onClose} />;
     case 'migrate':

@@ -1,4 +1,5 @@
 import { useReproduction, useSavedActions } from '../client/queries.ts';
+import { HIDDEN } from '../domain/hidden.ts';
 import { Button } from '../ui/button.tsx';
 import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -42,7 +43,8 @@ function Keys({ text }: { text: string }) {
 
 function AboutDialog({ apiMode, onClose }: Omit<HelpDialogProps, 'open'>) {
   const reproduction = useReproduction();
-  const data = reproduction.data;
+  const { data } = reproduction;
+  const missing = reproduction.error?.status === 403 ? HIDDEN.short : '…';
   const saved = useSavedActions().data;
   return (
     <Dialog
@@ -63,15 +65,15 @@ function AboutDialog({ apiMode, onClose }: Omit<HelpDialogProps, 'open'>) {
     >
       <PropertyList
         properties={[
-          { name: 'Datacenter', value: data?.datacenter.name ?? '…' },
-          { name: 'Seed', value: data?.datacenter.seed ?? '…' },
+          { name: 'Datacenter', value: data?.datacenter.name ?? missing },
+          { name: 'Seed', value: data?.datacenter.seed ?? missing },
           {
             name: 'Timing',
             value: data
               ? `${data.datacenter.timing.profile}, jitter ${data.datacenter.timing.jitter ? 'on' : 'off'}`
-              : '…',
+              : missing,
           },
-          { name: 'State hash', value: <code>{data?.hash ?? '…'}</code> },
+          { name: 'State hash', value: data ? <code>{data.hash}</code> : missing },
           {
             name: 'API provided by',
             value: apiMode() === 'service-worker' ? 'Mock service worker' : 'This page',

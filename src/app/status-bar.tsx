@@ -78,6 +78,7 @@ export function StatusBar({ onOpen }: { onOpen: (dialog: Opened) => void }) {
 
 function Summary({ onFaults }: { onFaults: () => void }) {
   const faults = useAll('faults').length;
+  const veiled = useDatacenter((state) => state.veiled);
   const clusters = useClusterHealth();
   return (
     <div className="app-summary">
@@ -89,7 +90,11 @@ function Summary({ onFaults }: { onFaults: () => void }) {
         ))}
       </div>
       <LinkButton onClick={onFaults}>
-        {faults === 0 ? 'No active faults' : formatQuantity(faults, 'active fault')}
+        {veiled
+          ? 'Faults are hidden'
+          : faults === 0
+            ? 'No active faults'
+            : formatQuantity(faults, 'active fault')}
       </LinkButton>
       <StatusBadge {...useDerived(machinesNote)} />
     </div>

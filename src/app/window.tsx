@@ -111,7 +111,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const [isPresenting, setPresenting] = useState(false);
   const present = {
     checked: isPresenting,
-    run: () => setPresenting(!isPresenting),
+    run: () =>
+      store.getState().veiled && !isPresenting ? open({ kind: 'present' }) : setPresenting(!isPresenting),
   };
   const menus = useMenus({
     present,

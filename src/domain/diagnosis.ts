@@ -147,6 +147,8 @@ export type Blocker =
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
   | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null }
   | { kind: 'applicationStopped' }
+  /** Stands for any other blocker while a drill is unfinished. */
+  | { kind: 'hidden' }
   /** `homes` are the nodes on its own subnet that could take it now. `isInMaintenance`: all of them are in maintenance mode. */
   | {
       kind: 'otherSubnet';

@@ -94,6 +94,10 @@ const facts = {
 };
 
 export type FactName = keyof typeof facts;
+/** The kinds that Windows writes into no log. */
+export type UnloggedFact = {
+  [N in FactName]: (typeof facts)[N] extends { event: object } | { resourceEvent: number } ? never : N;
+}[FactName];
 export const FACTS: Record<FactName, FactInfo> = facts;
 
 /** What the logs of the real product have of a fact; the last is that of a highly available virtual machine alone. */

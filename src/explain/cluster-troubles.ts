@@ -14,35 +14,38 @@ export const clusterTroubles = (state: DatacenterState, explained: ReadonlySet<A
     const array = (lun && luns.get(lun)?.array) ?? null;
     return (lun !== null && explained.has(lun)) || (array !== null && explained.has(array));
   };
-  return [...clusters.values()].flatMap(({ id, name, downSince, witness, quorumModel }): Trouble[] => {
-    const diagnosis = clusterDiagnosisIn(state, id);
-    if (diagnosis && isStopped(diagnosis)) {
-      const { reason } = explainCluster(diagnosis, wordsOf(state));
+  return [...clusters.values()].flatMap(
+    ({ id, name, component, downSince, witness, quorumModel }): Trouble[] => {
+      const diagnosis = clusterDiagnosisIn(state, id);
+      const stopped = diagnosis && isStopped(diagnosis) && diagnosis;
+      if (stopped || (state.veiled && component === null)) {
+        const reason = stopped ? explainCluster(stopped, wordsOf(state)).reason : undefined;
+        return [
+          {
+            id,
+            severity: 'serious',
+            since: downSince ?? 0,
+            on: id,
+            name,
+            text: 'is stopped',
+            reason,
+            remedy: null,
+          },
+        ];
+      }
+      const voter = witness === null ? undefined : resources.get(witness);
+      if (!voter || voter.state === 'Online' || explained.has(id) || isExplained(voter.lun)) return [];
       return [
         {
-          id,
-          severity: 'serious',
-          since: downSince ?? 0,
-          on: id,
+          id: voter.id,
+          severity: 'warning',
+          since: voter.since,
+          on: voter.lun ?? id,
           name,
-          text: 'is stopped',
-          reason,
-          remedy: null,
+          text: `has a ${witnessName(quorumModel)} that has no vote at the moment`,
+          remedy: diagnosis?.canRetryWitness ? { name: 'bringWitnessOnline', args: { cluster: id } } : null,
         },
       ];
-    }
-    const voter = witness === null ? undefined : resources.get(witness);
-    if (!voter || voter.state === 'Online' || explained.has(id) || isExplained(voter.lun)) return [];
-    return [
-      {
-        id: voter.id,
-        severity: 'warning',
-        since: voter.since,
-        on: voter.lun ?? id,
-        name,
-        text: `has a ${witnessName(quorumModel)} that has no vote at the moment`,
-        remedy: diagnosis?.canRetryWitness ? { name: 'bringWitnessOnline', args: { cluster: id } } : null,
-      },
-    ];
-  });
+    },
+  );
 };

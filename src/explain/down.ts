@@ -29,7 +29,9 @@ export const isLasting = (blocked: Blocked): boolean =>
 
 /** Whether something does not simply fail over, so that a recovery plan has something to say. */
 export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
-  stalled.length > 0 || clusters.some(isStopped) || machines.some(isLasting);
+  stalled.length > 0 ||
+  clusters.some(isStopped) ||
+  machines.some((it) => isLasting(it) && it.blocker.kind !== 'hidden');
 
 /** The seconds in which a cluster decides count only if nothing lasts. */
 export const shownIn = ({ machines }: Diagnosis): Blocked[] =>

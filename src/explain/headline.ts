@@ -102,7 +102,7 @@ const availability = (state: DatacenterState): string => {
 const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
   const [{ text, severity }] = problems;
   const [what, why] = text.split(': ');
-  const isShared = why === undefined && /^(has no power|is shut down|is starting)$/.test(what);
+  const isShared = why === undefined && /^(has no power|is off|is shut down|is starting)$/.test(what);
   const names = (isShared ? problems.filter((one) => one.text === text) : problems.slice(0, 1)).map(
     ({ name }) => name,
   );
@@ -144,6 +144,12 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
       tone: 'busy',
       sentence: `${formatQuantity(vms - serving, 'virtual machine is', 'virtual machines are')} temporarily unavailable.`,
       detail: `This downtime is planned. ${detail}`,
+    };
+  if (state.veiled)
+    return {
+      tone: 'info',
+      sentence: 'No problem is reported.',
+      detail: `${detail} A drill hides its faults.`,
     };
   return { tone: 'calm', sentence: 'All is well.', detail };
 };

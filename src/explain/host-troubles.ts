@@ -9,13 +9,14 @@ import type { Around, Trouble } from './trouble.ts';
 
 type Told = Pick<Trouble, 'severity' | 'text' | 'since'> & { remedy?: Trouble['remedy'] };
 
-const ofPower = ({ id, power }: Host): Told | null => {
+/** `isCauseHidden`: a host that is off may have lost its power. */
+const ofPower = ({ id, power }: Host, isCauseHidden: boolean): Told | null => {
   const { since } = power;
   if (power.kind === 'off')
     return {
-      severity: 'note',
+      severity: isCauseHidden ? 'warning' : 'note',
       since,
-      text: 'is shut down',
+      text: isCauseHidden ? 'is off' : 'is shut down',
       remedy: { name: 'startHost', args: { host: id } },
     };
   if (power.kind !== 'booting') return null;
@@ -71,7 +72,7 @@ const ofMaintenance = ({ maintenance }: Host): Told | null =>
     text: maintenance.starting ? 'is being evacuated for maintenance mode' : 'is in maintenance mode',
   };
 
-export const hostTroubles = (around: Around, explained: ReadonlySet<AnyId>): Trouble[] =>
+export const hostTroubles = (around: Around, explained: ReadonlySet<AnyId>, veiled = false): Trouble[] =>
   [...around.tables.hosts.values()].flatMap((host): Trouble[] => {
     const { id, name, power } = host;
     const node = host.node === null ? undefined : around.tables.nodes.get(host.node);
@@ -83,7 +84,7 @@ export const hostTroubles = (around: Around, explained: ReadonlySet<AnyId>): Tro
     const down = explained.has(id)
       ? null
       : power.kind !== 'on'
-        ? ofPower(host)
+        ? ofPower(host, veiled)
         : node && ofNode(node, around);
     return [down, ofMaintenance(host)].flatMap((told, i) =>
       told ? [{ remedy: null, ...told, id: `${id} ${i}`, on: id, name }] : [],

@@ -2,6 +2,7 @@
 import type { AnyId } from '../domain/ids.ts';
 import { listed } from '../domain/listed.ts';
 import type { Lun } from '../domain/records/hardware.ts';
+import { arrayFailure } from '../store/array-health.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { lunRowsIn } from '../store/lun-rows.ts';
 import { spaceEffect } from './storage-effects.ts';
@@ -26,6 +27,7 @@ const textOf = (lun: Lun, tables: Tables): Told => {
   if (hit.some(({ how }) => how !== 'redirected'))
     return serious(`cannot be reached from ${name(hit[0].host)}`);
   if (hit.length > 0) return warning(`can be reached from ${name(hit[0].host)} only over the network`);
+  if (lun.lost || arrayFailure(tables.arrays.get(lun.array)!)) return serious('cannot be reached');
   if (stolen) return serious('was reserved by a host outside the cluster');
   return space === 'enough' ? warning('is failing over to another path') : spaceEffect(lun, tables);
 };

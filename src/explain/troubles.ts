@@ -59,7 +59,7 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
   return [
     ...clusterTroubles(state, explained),
     ...ofFaults,
-    ...hostTroubles(around, explained),
+    ...hostTroubles(around, explained, state.veiled),
     ...lunTroubles(state, explained),
     ...memoryTroubles(state),
     ...machineTroubles(state, explained),

@@ -88,6 +88,8 @@ export type Frame = Partial<Viewpoint> & {
   planned?: PlanStep[];
   /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */
   exercise?: ShownExercise | null;
+  /** An unfinished drill hides its faults and their traces. */
+  veiled?: true;
   /** In full frames only. */
   datacenter: DatacenterInfo | null;
   branches?: BranchInfo[];

@@ -67,6 +67,7 @@ export type LinkError = {
     | 'crashed'
     | 'storage-failed'
     | 'not-loaded'
+    | 'hidden'
     | 'branch-refused'
     | 'plan-refused';
   message: string;
@@ -109,7 +110,7 @@ export type FromWorker =
   | { type: 'frame'; frame: Frame }
   | ReplyMessage
   /** An invariant is false: the simulation stopped. What is needed to run it again comes along. */
-  | { type: 'crashed'; message: string; at: SimMs; reproduction: Reproduction }
+  | { type: 'crashed'; message: string; at: SimMs; reproduction: Reproduction | null }
   /** A large datacenter is opened: nothing is heard of the worker until that is done. */
   | { type: 'busy' }
   | { type: 'ping' };

@@ -39,6 +39,7 @@ const sentenceOf = (
 ): string => {
   const lacks = diagnosis?.stop?.lacks;
   if (lacks === 'time') return `${health.name} is down, and will start automatically`;
+  if (health.stop === 'Stopped') return `${health.name} is down`;
   if (!health.up)
     return `${health.name} is down: ${health.stop === 'No quorum' ? countText(health) : health.stop?.toLowerCase()}`;
   if (diagnosis?.isAboutToStop && !health.deciding) return `${health.name} is about to stop`;
@@ -73,7 +74,13 @@ const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
     name: cluster.name,
     model: cluster.quorumModel,
     up: component !== undefined,
-    stop: component ? null : diagnosis && isStopped(diagnosis) ? stopLabel(diagnosis) : 'No quorum',
+    stop: component
+      ? null
+      : diagnosis && isStopped(diagnosis)
+        ? stopLabel(diagnosis)
+        : state.veiled
+          ? 'Stopped'
+          : 'No quorum',
     forced: component !== undefined && cluster.forced === component.id,
     deciding: phase === 'regrouping' ? 'regroup' : phase === 'arbitrating' ? 'arbitration' : null,
     nodes: cluster.nodes.length,

@@ -33,6 +33,8 @@ export type DatacenterState = Viewpoint & {
   planned: readonly PlanStep[];
   /** The lesson or drill that is open, as it is in the present. */
   exercise: ShownExercise | null;
+  /** Whether an unfinished drill hides its faults and their traces. */
+  veiled: boolean;
   /** Newest last. */
   facts: readonly Fact[];
   /** Changed in place: thousands of keys are never copied. An entity that didn't change keeps its identity. */
@@ -67,6 +69,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     planned: [],
     exercise: null,
     facts: [],
+    veiled: false,
     // One Map per kind; `fromEntries` forgets which.
     tables: perKind(() => new Map()) as Tables,
     versions: perKind(() => 0) as Record<Kind, number>,
@@ -160,6 +163,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),
+    veiled: frame.veiled === true,
     versions,
     changed: frame.full ? null : (ids as ChangedIds),
     names: state.names + (names ? 1 : 0),

@@ -44,7 +44,11 @@ const statusOf = (host: Host, { node, isHit, isUpdating }: Around): HostStatus =
   if (maintenanceOf(host) === 'on') return 'In Maintenance Mode';
   if (host.power.kind !== 'on') return 'Not Responding';
   const isWell =
-    !isHit && node !== 'Down' && node !== 'Joining' && host.nics.every(({ link }) => link === 'up');
+    !isHit &&
+    host.vmms === 'running' &&
+    node !== 'Down' &&
+    node !== 'Joining' &&
+    host.nics.every(({ link }) => link === 'up');
   return isWell ? 'OK' : 'Needs Attention';
 };
 

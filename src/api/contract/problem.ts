@@ -24,6 +24,7 @@ export type RequestProblemCode =
   | 'crashed'
   | 'storage-failed'
   | 'not-loaded'
+  | 'hidden'
   | 'internal-error';
 
 export type ProblemCode = RefusalCode | RequestProblemCode;

@@ -174,6 +174,8 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
         reason: `${who} ${v.is} running, but ${v.it === 'it' ? 'the application' : 'the applications'} inside ${v.has} stopped. A host cluster does not notice that.`,
         next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
+    case 'hidden':
+      return only('The cause is hidden until the drill is finished.');
     case 'otherSubnet':
       return ofSubnet(blocker, context);
     case 'adapter':

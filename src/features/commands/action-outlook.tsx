@@ -9,7 +9,8 @@ import {
   quorumOutlookText,
 } from '../../explain/action-forecast-text.ts';
 import { formatDuration } from '../../format/format.ts';
-import { useNameOf } from '../../store/hooks.tsx';
+import { HIDDEN } from '../../domain/hidden.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
@@ -19,6 +20,7 @@ const MOST_NAMES = 8;
 
 /** `query`: null while the form has nothing to send. */
 export function ActionOutlook({ query }: { query: ForecastQuery | null }) {
+  if (useDatacenter(({ veiled }) => veiled)) return <p className="ui-muted">{HIDDEN.forecast}</p>;
   return (
     <section className="orders-forecast" aria-label="Forecast" aria-live="polite">
       {query ? (

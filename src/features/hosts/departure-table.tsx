@@ -43,6 +43,7 @@ type DepartureTableProps = {
 export function DepartureTable({ host, emptying, afterwards, otherwise }: DepartureTableProps) {
   const nameOf = useNameOf();
   const { items, error, forecast } = emptying;
+  if (error?.type === '/problems/hidden') return <p className="ui-muted">{error.detail}</p>;
   if (error) return <EmptyState title="The forecast could not be loaded">{error.detail}</EmptyState>;
   if (!items) return <EmptyState title="Calculating the forecast…" />;
   const stays = items.some(isStaying);

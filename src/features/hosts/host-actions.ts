@@ -111,7 +111,10 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       ],
     },
     entry('kill', () => onKill(id)),
-    entry('heal', () => onHeal(id)),
+    {
+      ...entry('heal', () => onHeal(id)),
+      ...(state().veiled && { disabled: 'During a drill, order a repair in its panel.' }),
+    },
     {
       id: 'inject',
       label: 'Inject a fault…',

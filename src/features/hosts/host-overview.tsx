@@ -38,6 +38,21 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
               },
               { name: 'Maintenance mode', word: 'maintenanceMode', value: maintenanceText(host, clock) },
               { name: 'Power', value: powerText(host, now, clock) },
+              {
+                name: 'Virtual network',
+                value: host.guestNetwork ? 'Present' : <StatusBadge status="error" text="Missing" />,
+              },
+              {
+                name: 'Management service',
+                value:
+                  host.power.kind !== 'on' ? (
+                    'Unknown'
+                  ) : host.vmms === 'running' ? (
+                    'Running'
+                  ) : (
+                    <StatusBadge status="error" text="Stopped" />
+                  ),
+              },
               { name: 'Memory', value: <Memory row={row} /> },
               { name: 'Processor', value: processorText(host) },
               {

@@ -8,6 +8,7 @@ import { refusalText } from '../../domain/refusals.ts';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import { AFTER_UPDATE_WORDS, UPDATE_WORDS, USUAL_UPDATE, type UpdateForecast } from '../../domain/updates.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { HIDDEN } from '../../domain/hidden.ts';
 import { useEntity, useNameOf, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
@@ -59,7 +60,9 @@ export function UpdateDialog({ cluster, onClose }: { cluster: ClusterId; onClose
         <Choice legend="Afterward" words={AFTER_UPDATE_WORDS} chosen={afterward} onChoose={setAfterward} />
       </div>
       {told === undefined && <EmptyState title="Calculating the forecast…" />}
-      {told === null && <EmptyState title="The forecast could not be loaded" />}
+      {told === null && (
+        <EmptyState title={store.getState().veiled ? HIDDEN.forecast : 'The forecast could not be loaded'} />
+      )}
       {told?.refusal === null && busy === undefined && <Forecast name={name} told={told} />}
       <ViewScript orders={() => [{ name: 'updateCluster', args }]} />
     </Dialog>

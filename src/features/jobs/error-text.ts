@@ -1,7 +1,8 @@
 /** Why a job failed, as text. The texts of facts are loaded only when they are needed. */
 import { useCallback } from 'react';
 import type { JobRow } from '../../store/job-rows.ts';
-import { useNameOf } from '../../store/hooks.tsx';
+import { HIDDEN } from '../../domain/hidden.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { laterValue } from '../../ui/later.tsx';
 
 export type ErrorText = (error: JobRow['error']) => string | null;
@@ -11,16 +12,18 @@ const [useFactTexts] = laterValue(() => import('../../domain/fact-text.ts'));
 export const useErrorText = (): ErrorText => {
   const texts = useFactTexts();
   const nameOf = useNameOf();
+  const veiled = useDatacenter((state) => state.veiled);
   return useCallback(
     (error) => {
       if (error === null) return null;
-      if (error.fact === null) return 'The event that ended this job is no longer stored.';
+      if (error.fact === null)
+        return veiled ? HIDDEN.cause : 'The event that ended this job is no longer stored.';
       if (texts === null) return '…';
       // The cause names the host and what happened to it, which the failure alone often does not.
       return [error.fact, error.cause]
         .flatMap((fact) => (fact === null ? [] : `${texts.factSentence(fact, nameOf)}.`))
         .join(' ');
     },
-    [texts, nameOf],
+    [texts, nameOf, veiled],
   );
 };

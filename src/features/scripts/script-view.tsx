@@ -86,7 +86,8 @@ function Update({ orders, args }: { orders: readonly ScriptOrder[]; args: Update
 
 /** The datacenter decides where each virtual machine moves. */
 function Evacuation({ orders, host }: { orders: readonly ScriptOrder[]; host: HostId }) {
-  const { data } = useDepartures(host, 'move', useDatacenter(leavingFrom(host)));
+  const { data, error } = useDepartures(host, 'move', useDatacenter(leavingFrom(host)));
+  if (error) return <p>The script needs the target node of each virtual machine. {error.detail}</p>;
   if (!data) return <p>Loading the target node of each virtual machine…</p>;
   const destinations = data.items.map(({ vm, to, why }) => ({ vm, to, stays: why !== null }));
   return <Lines orders={orders} destinations={destinations} />;

@@ -1,6 +1,7 @@
 import type { MigrationForecast } from '../../client/queries.ts';
 import { spanText, type MigrationParts } from '../../domain/forecast.ts';
-import { useNameOf } from '../../store/hooks.tsx';
+import { HIDDEN } from '../../domain/hidden.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PhaseBar, type Phase } from '../../ui/phase-bar.tsx';
@@ -17,8 +18,10 @@ type GapNoteProps = {
 /** The downtime in a sentence, and what speaks against the choice. */
 export function GapNote({ parts, kind, forecast }: GapNoteProps) {
   const several = parts.reduce((count, { able }) => count + able.length, 0) > 1;
+  const veiled = useDatacenter((state) => state.veiled);
   return (
     <div role="status" className="vm-notes">
+      {veiled && <p className="ui-muted">{HIDDEN.forecast}</p>}
       {forecast && <Outcome forecast={forecast} several={several} kind={kind} />}
       {parts.map((choice) => (
         <Warnings key={choice.host} choice={choice} several={several} kind={kind} />

@@ -4,6 +4,7 @@ import { useHostLoss } from '../../explain/host-loss.ts';
 import { killForecast } from '../../explain/kill-forecast.ts';
 import { nextStep } from '../../explain/next-step.ts';
 import { useRestarts } from '../../client/restarts.ts';
+import { HIDDEN } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isActive } from '../../domain/vm-status.ts';
@@ -29,6 +30,7 @@ type IfHostFailsProps = { vm: Vm; host: HostId } & Pick<ViewProps, 'goTo'>;
 
 export function IfHostFails({ vm, host, goTo }: IfHostFailsProps) {
   const nameOf = useNameOf();
+  const veiled = useDatacenter((state) => state.veiled);
   if (!isActive(vm.phase) && vm.outage?.planned === false) return <NextStep vm={vm} />;
   return (
     <div className="vm-answer vm-fate">
@@ -37,6 +39,8 @@ export function IfHostFails({ vm, host, goTo }: IfHostFailsProps) {
         <p className="ui-muted">{vm.name} is not running, so it has no memory to lose.</p>
       ) : vm.group === null ? (
         <StaysDown vm={vm} host={host} />
+      ) : veiled ? (
+        <p className="ui-muted">{HIDDEN.forecast}</p>
       ) : (
         <Fate vm={vm} host={host} goTo={goTo} />
       )}

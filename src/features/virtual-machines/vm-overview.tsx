@@ -15,6 +15,7 @@ import { formatDuration, formatMB } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ActivityLine } from './activity-line.tsx';
+import { heartbeatText } from './guest-heartbeat.ts';
 import { IfHostFails } from './if-host-fails.tsx';
 import { LastMigration } from './last-migration.tsx';
 import { LastOutage } from './last-outage.tsx';
@@ -25,15 +26,6 @@ import { VmMemory } from './vm-memory.tsx';
 import { VmService } from './vm-service.tsx';
 
 type VmOverviewProps = Pick<ViewProps, 'goTo'> & { vm: Vm };
-
-/** What the host knows of the inside: nothing without the heartbeat component. */
-const heartbeatText = ({ phase, integration, integrationServices }: Vm): string => {
-  if (phase.kind !== 'running') return 'None: the virtual machine is not running';
-  if (!integrationServices) return 'Unknown: integration components are not installed';
-  if (!integration.heartbeat) return 'Unknown: the heartbeat component is off';
-  const silent = phase.guest.kind === 'hung' || phase.guest.kind === 'booting';
-  return silent ? 'No contact' : 'OK';
-};
 
 /** The first three blocks are in sight without scrolling. They answer what an administrator asks next. */
 export function VmOverview({ vm, goTo, onTab }: VmOverviewProps & Pick<ViewProps, 'onTab'>) {

@@ -7,6 +7,7 @@ import { nextStep } from '../../explain/next-step.ts';
 import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/changes.ts';
 import type { Incident } from '../../domain/comparison.ts';
+import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
@@ -39,7 +40,16 @@ const badgeOf = ({ planned, to }: Outage, endsDeleted: boolean) => {
     : ({ status: 'ok', text: 'Available again' } as const);
 };
 
-export function WhyPane({ vm: id, from, goTo, proofs }: WhyPaneProps) {
+export function WhyPane(props: WhyPaneProps) {
+  if (!useDatacenter(({ veiled }) => veiled)) return <Causes {...props} />;
+  return (
+    <EmptyState title={HIDDEN.cause}>
+      Look at the heartbeat of the virtual machine, at its host and its storage, and at the events.
+    </EmptyState>
+  );
+}
+
+function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
   const vm = useEntity('vms', id);
   const { data, error, refetch } = useWhy(id, vm?.lastFact ?? 0, from);
   const nameOf = useNameOf();

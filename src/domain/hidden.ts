@@ -1,0 +1,8 @@
+/** What the console and the API say in place of something that an unfinished drill hides. */
+export const HIDDEN = {
+  short: 'Hidden until the drill is finished',
+  anything: 'This is hidden until the drill is finished.',
+  cause: 'The cause is hidden until the drill is finished.',
+  forecast: 'Forecasts are hidden until the drill is finished.',
+  history: 'The history contains the faults of the drill, so it is hidden until the drill is finished.',
+};

@@ -1,0 +1,196 @@
+/** For every fault of the catalogue: a drill hides it, and hides nothing that Windows would show. */
+import { describe, expect, it } from 'vitest';
+import { OPERATIONS } from '../api/contract/operations.ts';
+import { eventsOf } from '../domain/facts.ts';
+import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../domain/faults.ts';
+import { KINDS, type Kind } from '../domain/records.ts';
+import { same } from '../domain/same.ts';
+import { MINUTE, SECOND } from '../domain/units.ts';
+import { giveOrder } from '../engine/orders/by-name.ts';
+import { answer } from '../engine/queries.ts';
+import { headlineOf } from '../explain/headline.ts';
+import { currentOutage } from '../explain/outage.ts';
+import { troubles } from '../explain/troubles.ts';
+import { heartbeatText } from '../features/virtual-machines/guest-heartbeat.ts';
+import { applyFrames, createDatacenterStore, type DatacenterState } from '../store/datacenter-store.ts';
+import { freeMemory } from '../store/host-memory.ts';
+import { hostRowsIn } from '../store/host-rows.ts';
+import { lunRowsIn } from '../store/lun-rows.ts';
+import { vmRowIn } from '../store/vm-rows.ts';
+import { veiledRecords } from '../worker/veil/records.ts';
+import { openVeiledLab, scenarioWith, stateOf } from './veiled-lab.ts';
+
+/** What an administrator reads in Windows and Virtual Machine Manager. */
+const visibleIn = (state: DatacenterState) => {
+  const { tables, facts } = state;
+  return {
+    events: facts.filter((fact) => eventsOf(fact).length > 0).map((fact) => ({ ...fact, cause: 0 })),
+    machines: [...tables.vms.values()].map((vm) => {
+      const { status, serving, hostName, ownerName, downSince } = vmRowIn(state, vm.id)!;
+      return [status, serving, hostName, ownerName, downSince, heartbeatText(vm)];
+    }),
+    hosts: hostRowsIn(state).map(({ id, power, node, paths }) => {
+      const host = tables.hosts.get(id)!;
+      const links = host.nics.map(({ link }) => link);
+      return [power, node, paths, links, host.guestNetwork, host.vmms, freeMemory(host, tables)];
+    }),
+    luns: lunRowsIn(state).map(({ state: disk, ownerName, freeMB, paths }) => [
+      disk,
+      ownerName,
+      freeMB,
+      paths,
+    ]),
+    resources: [...tables.resources.values()].map((resource) => resource.state),
+    jobs: [...tables.jobs.values()],
+  };
+};
+
+/** The fields that a fault may change for a learner at the instant at which it happens. */
+const OBSERVABLE: Partial<Record<Kind, string>> = {
+  hosts: 'power vms mounted nics guestLink guestNetwork pathsLost pressureMB vmms otherOs otherUpdates',
+  nodes: 'phase',
+  components: 'silences',
+  vms: 'phase connected silentSince outage lastFact memoryLost coldBootAt surge',
+  luns: 'usedMB mountedOn reservedBy lost unreachableFrom frozen',
+  arrays: 'down controllersOut stallUntil rebuildUntil dataLost',
+  flows: 'stalled done rate since',
+};
+
+const changedByInjecting = (kind: FaultKind): string[] => {
+  const { engine, order } = scenarioWith(kind);
+  const seen = () =>
+    new Map(
+      KINDS.flatMap((table) =>
+        veiledRecords(table, structuredClone(answer(engine, 'entities', { kind: table }))).map(
+          (record) => [record.id, { table, fields: record as Record<string, unknown> }] as const,
+        ),
+      ),
+    );
+  const before = seen();
+  giveOrder(engine, order);
+  return [...seen()].flatMap(([id, { table, fields }]) =>
+    Object.keys(fields)
+      .filter((field) => !same(fields[field], before.get(id)?.fields[field]))
+      .filter((field) => field !== 'timer' && !OBSERVABLE[table]?.split(' ').includes(field))
+      .map((field) => `${table}.${field}`),
+  );
+};
+
+const QUERIES: Partial<Record<string, string>> = {
+  deletion: 'vms=vm:1',
+  migrationForecast: 'move=vm:1>host:2',
+  clusterProposal: 'node=host:1',
+  actionForecast: 'action=shutDownHost&host=host:1',
+  deploymentForecast: 'action=cloneVm&vm=vm:1&name=COPY&host=host:1',
+  performance: 'key=vms|running',
+  ratings: 'vms=vm:1',
+  plannedRatings: 'ramMB=1024',
+};
+
+const READS = Object.entries(OPERATIONS)
+  .filter(([name, { method }]) => method === 'GET' && name !== 'openapi')
+  .map(([name, { path }]) => `GET ${path.replaceAll(/\{(\w+)\}/g, '$1:1')}?${QUERIES[name] ?? ''}`);
+
+/** Whatever names a fault, or is known only to the diagnosis and to the simulation. */
+const giveaways = (kind: FaultKind): RegExp => {
+  const { label, inject } = FAULT_CATALOGUE[kind];
+  const texts = [`"${kind}"`, `"${label}`, inject].map((text) => text.replaceAll(/[()]/g, '\\$&'));
+  const general = [
+    'injectFault',
+    'faultInjected',
+    'was injected',
+    '"fault:\\d',
+    '"kind":"hung"',
+    '"cause":"(?!Hidden)',
+  ];
+  return new RegExp([...texts, ...general].join('|'));
+};
+
+const ORDERLY = ['hidden', 'deciding', 'stopped', 'sharedLun'];
+
+describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
+  it('when it happens, then only what Windows can observe changes in the records', () => {
+    expect([...new Set(changedByInjecting(kind))]).toEqual([]);
+  });
+
+  it('when it takes its course, then no frame and no route names it, and all that Windows shows is there', async () => {
+    const { scenario, order } = scenarioWith(kind);
+    const { plain, veiled, api, reach, late, turn } = await openVeiledLab(scenario);
+    const { at } = order;
+    for (const after of [SECOND, 20 * SECOND, 3 * MINUTE]) {
+      await reach(at + after);
+      const [truth, seen] = [stateOf(plain), stateOf(veiled)];
+      expect(truth.facts.some((fact) => fact.data?.kind === kind)).toBe(true);
+      expect(visibleIn(seen)).toEqual(visibleIn(truth));
+      expect(seen.facts.filter(({ cause }) => cause !== 0)).toEqual([]);
+      expect(seen.diagnosis.machines.filter(({ blocker }) => !ORDERLY.includes(blocker.kind))).toEqual([]);
+
+      const store = createDatacenterStore();
+      applyFrames(store, veiled.frames());
+      const { tone } = headlineOf(store.getState(), currentOutage(store), troubles(store));
+      const isDown = [...truth.tables.vms.values()].some(({ outage }) => outage?.planned === false);
+      expect(isDown ? ['error'] : ['error', 'warning', 'busy', 'good', 'info']).toContain(tone);
+      if (after !== 20 * SECOND) continue;
+
+      for (const request of [
+        ...READS,
+        `GET /events?asOf=${at + SECOND}`,
+        `GET /faults?asOf=${at + SECOND}`,
+      ]) {
+        const response = await api.send(request);
+        // The answer 404 repeats the id that was asked for.
+        const text = response.status === 404 ? '' : await response.text();
+        const isAnswered = [200, 403, 404, 409].includes(response.status);
+        expect([request, isAnswered, giveaways(kind).exec(text)?.[0]]).toEqual([request, true, undefined]);
+      }
+      const logged = await api.json<{ items: { id: number }[] }>('GET /events?limit=500');
+      expect(logged.items.map(({ id }) => id)).toEqual(
+        expect.arrayContaining(visibleIn(truth).events.map(({ id }) => id)),
+      );
+      const cluster = { cluster: 'cluster:1' } as const;
+      expect(await veiled.query('validation', cluster)).toEqual(await plain.query('validation', cluster));
+    }
+    const reloaded = late();
+    await turn();
+    expect(stateOf(reloaded).tables).toEqual(stateOf(veiled).tables);
+    expect(JSON.stringify([veiled.frames(), reloaded.frames()])).not.toMatch(giveaways(kind));
+    expect(JSON.stringify(plain.frames())).toMatch(giveaways(kind));
+  });
+});
+
+describe('given a host that lost power in a drill', () => {
+  const opened = async () => {
+    const { scenario, order } = scenarioWith('nodePowerLoss');
+    const lab = await openVeiledLab(scenario);
+    await lab.reach(order.at + SECOND);
+    return lab;
+  };
+
+  it.each([
+    '/diagnosis',
+    '/recovery-plan',
+    '/virtual-machines/vm:1/why',
+    '/hosts/host:1/restart-forecast',
+    '/datacenter/saved',
+    '/datacenter/reproduction',
+  ])('when a program reads %s, then it is told that this is hidden', async (path) => {
+    expect(await (await opened()).api.problem(`GET ${path}`)).toMatchObject({
+      status: 403,
+      type: '/problems/hidden',
+      detail: expect.stringContaining('hidden until the drill is finished'),
+    });
+  });
+
+  it('when the learner starts the host, then the refusal does not name the fault', async () => {
+    const { plain, veiled } = await opened();
+    const host = [...stateOf(veiled).tables.hosts.values()].find(({ power }) => power.kind === 'off')!;
+    expect(await plain.order('startHost', { host: host.id })).toMatchObject({
+      facts: { fault: 'Node power loss' },
+    });
+    expect(await veiled.order('startHost', { host: host.id })).toEqual({
+      ok: false,
+      error: 'hidden',
+      message: `${host.name} cannot be started because it has no power.`,
+    });
+  });
+});

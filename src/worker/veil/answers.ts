@@ -1,0 +1,89 @@
+/** The answers to a learner's queries. */
+import { HIDDEN } from '../../domain/hidden.ts';
+import type { LinkError, QueryMessage } from '../../protocol/messages.ts';
+import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
+import { veiledEvents } from './events.ts';
+import { veiledRecords } from './records.ts';
+import { hiddenError, withoutDiagnosis } from './refusals.ts';
+
+/** `hidden` is the text of the error that replaces the answer. */
+type Rule<N extends QueryName> =
+  | 'shown'
+  | { hidden: string }
+  | ((answer: Answer<N>, args: QueryArgs<N>) => Answer<N>);
+
+const CAUSE = { hidden: HIDDEN.cause };
+/** A forecast plays the real datacenter, with its faults. */
+const FORECAST = { hidden: HIDDEN.forecast };
+/** The file and the journal contain the actions that inject the faults. */
+const HISTORY = { hidden: HIDDEN.history };
+
+const ANSWERS: { [N in QueryName]: Rule<N> } = {
+  why: CAUSE,
+  diagnosis: CAUSE,
+  recoveryPlan: CAUSE,
+  actionForecast: FORECAST,
+  departures: FORECAST,
+  migrationForecast: FORECAST,
+  restartForecast: FORECAST,
+  updateForecast: FORECAST,
+  saved: HISTORY,
+  state: HISTORY,
+
+  entities: (records, { kind }) => veiledRecords(kind, records),
+  facts: (page) => ({ ...page, facts: veiledEvents(page.facts) }),
+  outages: (all) => ({ ...all, outages: all.outages.map((one) => ({ ...one, cause: HIDDEN.short })) }),
+  outline: (all) => ({ ...all, marks: all.marks.filter(({ kind }) => kind !== 'fault') }),
+  migrationTargets: (targets) =>
+    targets?.map(({ refusal, live, ...target }) => ({
+      ...target,
+      refusal: withoutDiagnosis(refusal),
+      live: { ...live, refusal: withoutDiagnosis(live.refusal) },
+      unfit: null,
+    })) ?? null,
+  // The wizards of VMM check their choices. They do not know how the job will go.
+  moveForecast: (told) =>
+    'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },
+  deploymentForecast: (told) => ({ ...told, refusal: withoutDiagnosis(told.refusal) }),
+
+  // Measurements, and the checks that Windows and VMM make themselves.
+  series: 'shown',
+  loadHistory: 'shown',
+  memory: 'shown',
+  power: 'shown',
+  validation: 'shown',
+  clusterProposal: 'shown',
+  clusterSlots: 'shown',
+  clusterUpdates: 'shown',
+  ratings: 'shown',
+  proTips: 'shown',
+  deletion: 'shown',
+
+  // Settings.
+  summary: 'shown',
+  branches: 'shown',
+  groupSettings: 'shown',
+  resourceSettings: 'shown',
+  memorySettings: 'shown',
+  quorum: 'shown',
+  powerPlan: 'shown',
+  driveLetter: 'shown',
+  proSettings: 'shown',
+  vmProperties: 'shown',
+  vmOptions: 'shown',
+  heartbeat: 'shown',
+  networkRole: 'shown',
+  placementSettings: 'shown',
+  hostReserves: 'shown',
+  clusterReserve: 'shown',
+};
+
+export const veiledAnswer = (
+  { name, args }: QueryMessage,
+  value: Answer<QueryName>,
+): { ok: true; value: Answer<QueryName> } | LinkError => {
+  // Name, arguments and answer belong together, which the compiler cannot follow through a union.
+  const rule = ANSWERS[name] as Rule<QueryName>;
+  if (typeof rule === 'object') return hiddenError(rule.hidden);
+  return { ok: true, value: rule === 'shown' ? value : rule(value, args) };
+};

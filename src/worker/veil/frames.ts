@@ -1,0 +1,76 @@
+/** The frames that a learner's window gets. */
+import { isTrouble, type Blocked, type Diagnosis } from '../../domain/diagnosis.ts';
+import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
+import type { Frame } from '../../protocol/frames.ts';
+import { veiledEvents } from './events.ts';
+import { isShownWhole, veiledRecords } from './records.ts';
+
+/** The records of one window as they really are. A mask reads several fields, and a patch may have only one of them. */
+export type Known = Map<string, EntityOf<Kind>>;
+
+const recordsOf = (frame: Frame, known: Known): Pick<Frame, 'changed' | 'patched'> => {
+  if (frame.full) known.clear();
+  for (const id of Object.values(frame.removed).flat()) known.delete(id);
+  const changed: Record<string, unknown> = {};
+  const patched: Record<string, unknown> = {};
+  for (const kind of KINDS) {
+    const [whole = [], patches = []] = [frame.changed[kind], frame.patched?.[kind]];
+    if (isShownWhole(kind)) {
+      [changed[kind], patched[kind]] = [whole, patches];
+      continue;
+    }
+    const records = [...whole, ...patches].map((one) => ({ ...known.get(one.id), ...one }) as EntityOf<Kind>);
+    for (const record of records) known.set(record.id, record);
+    changed[kind] = veiledRecords(kind, records);
+  }
+  return frame.full ? { changed } : { changed, patched };
+};
+
+/** The nodes themselves show that they miss heartbeats and regroup. */
+const isVisible = (blocked: Blocked): boolean => !isTrouble(blocked) || blocked.blocker.kind === 'deciding';
+
+/** Says which virtual machines are stuck, as one group: even their grouping would point to a cause. */
+const symptomsOf = ({ machines }: Diagnosis): Diagnosis => {
+  const vms = machines.flatMap((blocked) => (isVisible(blocked) ? [] : blocked.vms));
+  const stuck: Blocked = {
+    vms: vms.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+    blocker: { kind: 'hidden' },
+    retryAt: null,
+    remedy: null,
+  };
+  const visible = machines.filter(isVisible).map((blocked) => ({ ...blocked, behind: undefined }));
+  return { clusters: [], machines: vms.length > 0 ? [stuck, ...visible] : visible, stalled: [] };
+};
+
+type Field<F extends keyof Frame> = 'shown' | 'records' | ((value: NonNullable<Frame[F]>) => Frame[F]);
+
+const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
+  changed: 'records',
+  patched: 'records',
+  removed: (removed) => ({ ...removed, faults: [] }),
+  facts: veiledEvents,
+  diagnosis: symptomsOf,
+  planned: () => [],
+  veiled: 'shown',
+  exercise: 'shown',
+  branch: 'shown',
+  branches: 'shown',
+  epoch: 'shown',
+  past: 'shown',
+  seq: 'shown',
+  full: 'shown',
+  at: 'shown',
+  transport: 'shown',
+  evicted: 'shown',
+  names: 'shown',
+  datacenter: 'shown',
+};
+
+export const veiledFrame = (frame: Frame, known: Known): Frame => {
+  const fields = Object.entries(frame).flatMap(([name, value]) => {
+    const field = FIELDS[name as keyof Frame] as Field<'at'>;
+    if (field === 'records' || value === undefined) return [];
+    return [[name, field === 'shown' ? value : field(value as never)]];
+  });
+  return { ...(Object.fromEntries(fields) as Frame), ...recordsOf(frame, known), veiled: true };
+};

@@ -1,0 +1,71 @@
+/** The records that a learner sees. A field that Windows cannot know has the value that it has without a fault. */
+import type { GuestCluster } from '../../domain/guest-clusters.ts';
+import type { EntityOf, Kind } from '../../domain/records.ts';
+import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
+
+const withoutCause = (outage: Outage): Outage => (outage.planned ? outage : { ...outage, because: 0 });
+
+const outagesOf = ({ outage, pastOutages }: Vm | GuestCluster) => ({
+  outage: outage && withoutCause(outage),
+  pastOutages: pastOutages.map(withoutCause),
+});
+
+/** From outside, a guest that hangs or has lost its application runs and cannot be reached. Only the heartbeat differs. */
+const fromOutside = ({ phase, integration, integrationServices, silentSince }: Vm): Partial<Vm> => {
+  if (!('guest' in phase) || (phase.guest.kind !== 'hung' && phase.guest.kind !== 'applicationFailed'))
+    return {};
+  const { kind, since } = phase.guest;
+  const isSilent = kind === 'hung' && integrationServices && integration.heartbeat;
+  return {
+    phase: { ...phase, guest: { kind: 'ready', since } },
+    connected: false,
+    silentSince: silentSince ?? (isSilent ? since : null),
+  };
+};
+
+const untilNoticed = ({ application }: GuestCluster): Partial<GuestCluster> =>
+  application.kind === 'crashed'
+    ? { application: { kind: 'online', on: application.on, since: application.since, because: 0 } }
+    : {};
+
+/** A function returns the fields that differ. */
+type Mask<K extends Kind> = 'shown' | 'hidden' | ((record: EntityOf<K>) => Partial<EntityOf<K>>);
+
+const MASKS: { [K in Kind]: Mask<K> } = {
+  faults: 'hidden',
+  clusters: ({ share, networkTroubles }) => ({
+    share: share && { ...share, up: true },
+    witnessAnswerMs: 0,
+    networkTroubles: networkTroubles.filter(({ reported }) => reported),
+  }),
+  networks: () => ({ down: false }),
+  hosts: ({ nics }) => ({
+    nics: nics.map((nic) => ({ ...nic, failed: false })),
+    cuts: [],
+    jitters: [],
+    cpuLacks: false,
+    pathStallUntil: null,
+  }),
+  nodes: () => ({ hungUntil: null }),
+  arrays: () => ({ persistentReservations: true }),
+  luns: () => ({ broken: false, stolen: false, checkMs: 0, fillMB: 0 }),
+  resources: () => ({ hungUntil: null }),
+  vms: (vm) => ({ ...outagesOf(vm), ...fromOutside(vm) }),
+  guestClusters: (cluster) => ({ ...outagesOf(cluster), ...untilNoticed(cluster) }),
+  servers: () => ({ stopped: [] }),
+  hostGroups: 'shown',
+  components: 'shown',
+  groups: 'shown',
+  flows: 'shown',
+  migrations: 'shown',
+  jobs: 'shown',
+  library: 'shown',
+};
+
+export const isShownWhole = (kind: Kind): boolean => MASKS[kind] === 'shown';
+
+export const veiledRecords = <K extends Kind>(kind: K, records: readonly EntityOf<K>[]): EntityOf<K>[] => {
+  const mask: Mask<K> = MASKS[kind];
+  if (mask === 'hidden') return [];
+  return records.map((record) => (mask === 'shown' ? record : { ...record, ...mask(record) }));
+};

@@ -1,0 +1,24 @@
+/** What a learner is told instead of something that would give the cause away. */
+import { HIDDEN } from '../../domain/hidden.ts';
+import type { Refusal } from '../../domain/refusals.ts';
+import type { LinkError } from '../../protocol/messages.ts';
+
+export const hiddenError = (message = HIDDEN.anything): LinkError => ({
+  ok: false,
+  error: 'hidden',
+  message,
+});
+
+/** A cluster that is down does not say whether it lacks votes or a domain controller. */
+export const withoutDiagnosis = <T extends Refusal | null>(refusal: T): T | Refusal =>
+  refusal?.because === 'no-quorum' || refusal?.because === 'no-directory-to-form'
+    ? { ...refusal, because: 'no-quorum', facts: { cluster: refusal.facts.cluster, why: 'is not running' } }
+    : refusal;
+
+export const veiledRefusal = (refusal: Refusal): Refusal | LinkError => {
+  if (refusal.because === 'host-has-no-power')
+    return hiddenError(`${refusal.facts.host} cannot be started because it has no power.`);
+  return 'fault' in refusal.facts
+    ? hiddenError(`The action failed. ${HIDDEN.cause}`)
+    : withoutDiagnosis(refusal);
+};

@@ -1,9 +1,15 @@
 /** Names for objects that were removed while events, outages and jobs still refer to them. */
 import type { Fact, FactName } from './facts.ts';
+import type { AppKey, GuestKey } from './guests.ts';
 import type { AnyId, ClusterId, HostId, NodeId } from './ids.ts';
+import type { CurveKey } from './load/curves.ts';
+import type { SimMs } from './units.ts';
+
+/** From when a virtual machine was first available until it was deleted, and what decides its service. */
+type Served = { from: SimMs; to: SimMs; app: AppKey; guest: GuestKey; curve?: CurveKey };
 
 /** What is remembered of an object that was deleted. `cluster`: that of a highly available virtual machine. */
-export type RemovedObject = { name: string; cluster?: ClusterId };
+export type RemovedObject = { name: string; cluster?: ClusterId; served?: Served };
 
 /** An evicted node has the name of its host. */
 export type NodeAndHost = [NodeId, HostId];

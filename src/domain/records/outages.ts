@@ -1,7 +1,8 @@
 /** Outages of virtual machines that are over, as the datacenter remembers them beside the machines. */
 import type { Fact } from '../facts.ts';
-import type { FactId, VmId } from '../ids.ts';
+import type { FactId, GuestClusterId, ServerId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
+import type { ServerRole } from './hardware.ts';
 import type { Outage } from './virtual-machines.ts';
 
 export type PastOutage = Outage & {
@@ -40,9 +41,16 @@ export type ListedOutage = {
 /** How many outages there were, and how long they lasted together; `planned` of them were asked for. */
 export type Downtime = { outages: number; ms: SimMs; planned: number; plannedMs: SimMs };
 
+/** An outage of the application of a guest cluster, or of one role of a server. */
+export type OtherOutage = Outage & { of: GuestClusterId | ServerId | VmId; to: SimMs; role?: ServerRole };
+
 export type OutageLog = {
   /** In the order in which they ended. */
   past: PastOutage[];
   /** What those add up to that are no longer in the list, for each machine. */
   dropped: Partial<Record<VmId, Downtime>>;
+  /** In the order in which they ended. */
+  others?: OtherOutage[];
+  /** Of the virtual machines that were not available at the start. */
+  firstAvailable?: Partial<Record<VmId, SimMs>>;
 };

@@ -7,6 +7,7 @@ import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { answers } from '../hardware/directory.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { listOtherOutage } from '../kernel/outages.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { newOutage } from '../records/virtual-machines.ts';
 import { memberOf, nextNode, type ReadGuestCluster } from './member.ts';
@@ -46,6 +47,8 @@ export const noteService = (ctx: Ctx, cluster: GuestCluster, because: CauseId, p
     const ended = { ...outage, to: ctx.world.now, endedBy: because };
     cluster.pastOutages = [ended, ...cluster.pastOutages].slice(0, OUTAGES_KEPT);
     cluster.outage = null;
+    const restarted = cluster.application.since > outage.from;
+    listOtherOutage(ctx.world, { ...ended, of: cluster.id, ...(restarted && { memory: 'lost' }) });
   }
 };
 

@@ -289,7 +289,8 @@ const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned
       OUTAGES_KEPT,
     );
     vm.outage = null;
-  } else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {
+  } else if (!served && serves) (ctx.world.outages.firstAvailable ??= {})[vm.id] = ctx.world.now;
+  else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {
     vm.outage = { ...vm.outage, planned: false, because: planned ? tellStranded(ctx, vm, because) : because };
   }
   const { outage, phase } = vm;

@@ -1,7 +1,7 @@
 /** The datacenter's list of outages. It stands beside the machines, so that frames carry none of it. */
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
-import type { Downtime, PastOutage } from '../../domain/records/outages.ts';
+import type { Downtime, OtherOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { chainOf, factOf, type History } from './history.ts';
 import type { World } from './world.ts';
@@ -49,4 +49,8 @@ export const listOutage = (
   past.push({ ...outage, to, vm, reasons: reasons.map(({ id }) => id) });
   if (past.length < Math.max(OUTAGES_LISTED, world.nextId.vm ?? 0) + AT_ONCE) return;
   for (const old of past.splice(0, AT_ONCE)) dropped[old.vm] = addDowntime(dropped[old.vm], old);
+};
+
+export const listOtherOutage = ({ outages }: Pick<World, 'outages'>, outage: OtherOutage): void => {
+  if ((outages.others ??= []).push(outage) > OUTAGES_LISTED) outages.others.shift();
 };

@@ -4,6 +4,7 @@ import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
 import type { RemovedObject } from '../../domain/removed.ts';
 import type { TimingProfileName } from '../../domain/scenario.ts';
+import type { Service } from '../../domain/services/service.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { History } from './history.ts';
 import type { Queue } from './queue.ts';
@@ -83,6 +84,8 @@ export type World = Tables & {
   datacenter: { name: string; description: string; startsAt: string };
   /** Left out: the defaults of VMM. */
   placement?: PlacementSettings;
+  /** Left out: they follow from the roles of the virtual machines. */
+  services?: Service[];
   nextSeq: number;
   nextFact: FactId;
   nextId: Record<string, number>;

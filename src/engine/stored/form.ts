@@ -5,6 +5,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import type { ClusterId, FactId, FlowId, JobId, MigrationId } from '../../domain/ids.ts';
 import type { PlacementSettings } from '../../domain/placement.ts';
+import type { Service } from '../../domain/services/service.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
 import type { RemovedObject } from '../../domain/removed.ts';
@@ -30,6 +31,7 @@ export type StoredWorld = {
   timing: { profile: TimingProfileName; jitter: boolean };
   datacenter: { name: string; description: string; startsAt: string };
   placement?: PlacementSettings;
+  services?: Service[];
   nextSeq: number;
   nextFact: FactId;
   nextId: Record<string, number>;
@@ -59,6 +61,7 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   timing: world.timing,
   datacenter: world.datacenter,
   ...(world.placement && { placement: world.placement }),
+  ...(world.services && { services: world.services }),
   nextSeq: world.nextSeq,
   nextFact: world.nextFact,
   nextId: world.nextId,

@@ -1,0 +1,24 @@
+/** The order in which services depend on each other. */
+import type { Service } from './service.ts';
+
+type Depending = Pick<Service, 'name' | 'needs' | 'uses'>;
+
+export const dependenciesOf = ({ needs, uses }: Depending): string[] => [
+  ...needs.map(({ service }) => service),
+  ...uses,
+];
+
+/** Each service after all that it needs or uses. There must be no circle. */
+export const inOrder = <S extends Depending>(services: readonly S[]): S[] => {
+  const waiting = new Map(services.map((service) => [service.name, service]));
+  const ordered: S[] = [];
+  const visit = (name: string): void => {
+    const service = waiting.get(name);
+    if (!service) return;
+    waiting.delete(name);
+    dependenciesOf(service).forEach(visit);
+    ordered.push(service);
+  };
+  for (const { name } of services) visit(name);
+  return ordered;
+};

@@ -1,0 +1,130 @@
+/**
+ * The services of a datacenter that names none, from the applications of its machines. Users and shares are our own model of
+ * a company with 200 employees and a web shop; docs/services.md has the sources of the times.
+ */
+import type { AppKey, GuestKey } from '../guests.ts';
+import type { CurveKey } from '../load/curves.ts';
+import type { ServerRole } from '../records/hardware.ts';
+import { HOUR, MINUTE } from '../units.ts';
+import type { MemberId, Need, Service } from './service.ts';
+import type { Span } from './stretches.ts';
+
+/** `roles`: those of a server that the hosts ask. */
+export type Candidate = {
+  id: MemberId;
+  life: Span;
+  app: AppKey;
+  guest?: GuestKey;
+  curve?: CurveKey | undefined;
+  roles?: readonly ServerRole[] | undefined;
+};
+
+const need = (service: string, holdsMs = 0, recoversMs = 0): Need => ({ service, holdsMs, recoversMs });
+
+/** Open sessions last as long as their Kerberos tickets, and cached names as long as their records. */
+const LOGONS = need('Directory', 10 * HOUR);
+const NAMES = need('DNS', 20 * MINUTE);
+const ORDERS = need('Order database', 0, MINUTE);
+const CATALOG = need('Shop database', 0, MINUTE);
+
+export const USUAL_SERVICE: Omit<Service, 'name' | 'machines'> = {
+  split: false,
+  needs: [],
+  uses: [],
+  users: 50,
+  curve: 'office',
+  client: 'browser',
+  workLostPercent: 10,
+  salesLostPercent: 0,
+};
+
+const SHOP = { users: 90, curve: 'shop', workLostPercent: 0 } as const;
+
+// prettier-ignore
+const SERVICES = {
+  'Mail': { users: 180, client: 'outlook', split: true, needs: [need('Directory', 0, 5 * MINUTE)] },
+  'Files': { users: 120, workLostPercent: 25, client: 'documents', split: true, needs: [LOGONS] },
+  'Intranet': { users: 40, needs: [ORDERS, LOGONS] },
+  'Order processing': { users: 60, workLostPercent: 60, client: 'sql', needs: [ORDERS] },
+  'Web shop': { ...SHOP, salesLostPercent: 100, needs: [CATALOG], uses: ['Shop pictures'] },
+  'Shop pictures': { ...SHOP, salesLostPercent: 40 },
+  'Till import': { users: 5, workLostPercent: 50, client: 'none', needs: [need('Files')] },
+  'Web proxy': { users: 150, workLostPercent: 5, needs: [NAMES] },
+  'Printing': { users: 120, workLostPercent: 2, client: 'none', split: true, needs: [LOGONS] },
+  'Terminal Services': { users: 30, workLostPercent: 80, client: 'remote-desktop', split: true, needs: [LOGONS] },
+  'Desktop': { users: 1, workLostPercent: 100, client: 'remote-desktop', split: true, needs: [LOGONS] },
+  'Management': { users: 2, workLostPercent: 25, client: 'none' },
+  'Order database': { users: 100, workLostPercent: 0, client: 'sql', split: true, needs: [LOGONS] },
+  'Shop database': { ...SHOP, client: 'sql', split: true },
+  'Directory': { users: 200, workLostPercent: 5, client: 'none', role: 'directory' },
+  'DNS': { users: 200, workLostPercent: 0, client: 'none', role: 'dns' },
+} satisfies Record<string, Partial<Service>>;
+
+type Name = keyof typeof SERVICES;
+
+const BY_APP: Record<AppKey, Name[]> = {
+  none: [],
+  dns: ['DNS'],
+  'domain-controller': ['Directory', 'DNS'],
+  'file-server': ['Files'],
+  print: ['Printing'],
+  'web-static': ['Shop pictures'],
+  'web-aspnet': ['Web shop'],
+  sharepoint: ['Intranet'],
+  'line-of-business': ['Order processing'],
+  'sql-server': ['Order database'],
+  exchange: ['Mail'],
+  scvmm: ['Management'],
+  'terminal-server': ['Terminal Services'],
+  proxy: ['Web proxy'],
+  desktop: ['Desktop'],
+};
+
+const BY_ROLE: Record<ServerRole, Name> = { directory: 'Directory', dns: 'DNS' };
+
+/** Of the database servers that were there at the start: those with the load of a shop, or else every second one. */
+const shopDatabases = (candidates: readonly Candidate[]): Set<Candidate> => {
+  if (!candidates.some(({ app }) => app === 'web-aspnet')) return new Set();
+  const databases = candidates.filter(({ app, life }) => app === 'sql-server' && life.from === 0);
+  const marked = databases.filter(({ curve }) => curve === 'shop');
+  return new Set(marked.length > 0 ? marked : databases.filter((_, i) => i % 2 === 1));
+};
+
+const membersByService = (candidates: readonly Candidate[]): Map<string, Candidate[]> => {
+  const ofShop = shopDatabases(candidates);
+  const members = new Map<string, Candidate[]>(Object.keys(SERVICES).map((name) => [name, []]));
+  for (const candidate of candidates) {
+    const { app, guest, roles = [] } = candidate;
+    const isLegacy = app === 'line-of-business' && guest === 'windows-2000';
+    const names = ofShop.has(candidate) ? ['Shop database'] : isLegacy ? ['Till import'] : BY_APP[app];
+    for (const name of new Set([...names, ...roles.map((role) => BY_ROLE[role])]))
+      members.get(name)!.push(candidate);
+  }
+  return new Map([...members].filter(([, own]) => own.length > 0));
+};
+
+/** A service begins with its first machine. It ends with its last one, unless another service still needs it. */
+export const servicesByRole = (candidates: readonly Candidate[]): Service[] => {
+  const members = membersByService(candidates);
+  const services = Array.from(members, ([name, own]): Service => {
+    const usual: Service = { ...USUAL_SERVICE, name, machines: [], ...SERVICES[name as Name] };
+    const needs = usual.needs.map((it) => (it === CATALOG && !members.has(it.service) ? ORDERS : it));
+    const from = own.reduce((first, { life }) => Math.min(first, life.from), Infinity);
+    return {
+      ...usual,
+      machines: own.map(({ id }) => id),
+      users: name === 'Desktop' ? own.length : usual.users,
+      needs: needs.filter(({ service }) => members.has(service)),
+      uses: usual.uses.filter((used) => members.has(used)),
+      ...(from > 0 && { from }),
+    };
+  });
+  const endOf = ({ name }: Service): number =>
+    services
+      .filter(({ needs }) => needs.some(({ service }) => service === name))
+      .reduce(
+        (last, dependent) => Math.max(last, endOf(dependent)),
+        members.get(name)!.reduce((last, { life }) => Math.max(last, life.to), 0),
+      );
+  return services.map((service) => (endOf(service) < Infinity ? { ...service, until: endOf(service) } : service));
+};

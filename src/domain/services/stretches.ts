@@ -1,0 +1,170 @@
+/** From the outages of machines to the states of services. All other calculations of a state go through this one. */
+import { MINUTE, type SimMs } from '../units.ts';
+import { inOrder } from './order.ts';
+import type { MemberDown, MemberId, MemberSlow, Need, Service, Stretch } from './service.ts';
+
+export type Span = { from: SimMs; to: SimMs };
+export type Down = Span & { cause: MemberDown };
+export type Slow = Span & { cause: MemberSlow };
+
+/** What is known of the machines. What still lasts ends at Infinity. */
+export type Evidence = {
+  /** From when it was first available until it was deleted; null if it never was available. */
+  lifeOf: (member: MemberId) => Span | null;
+  /** They may overlap. */
+  downsOf: (member: MemberId, service: Service) => readonly Down[];
+  /** When the service was too slow. */
+  slowsOf?: (service: Service) => readonly Slow[];
+};
+
+/** After a shorter outage of what it needs, a service follows at once: its pooled connections are still usable. */
+const RECONNECTS_AFTER_MS = MINUTE;
+const LOST_WHEN_SLOW = 0.5;
+
+type Trouble = Omit<Stretch, 'service'>;
+
+/** The times between the instants at which a span begins or ends, each with those that cover it, oldest first. */
+function* segments<S extends Span>(spans: readonly S[]) {
+  const edges = spans
+    .filter(({ from, to }) => to > from)
+    .flatMap((span) => [span.from, span.to].map((at) => ({ at, span })))
+    .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+  const open = new Set<S>();
+  for (const [i, { at, span }] of edges.entries()) {
+    if (!open.delete(span)) open.add(span);
+    if (open.size > 0 && edges[i + 1].at > at) yield { from: at, to: edges[i + 1].at, open };
+  }
+}
+
+const OWN = { through: [], recovering: false };
+
+/** What its own machines do to a service. Of a total loss, the cause is the last machine that went down. */
+const ownTroubles = (service: Service, { lifeOf, downsOf }: Evidence): Trouble[] => {
+  const always = { from: 0, to: Infinity };
+  const lives = service.machines.flatMap((member) => lifeOf(member) ?? []);
+  const steady = lives.filter(({ from, to }) => from === 0 && to === Infinity).length;
+  const changing = lives.filter(({ from, to }) => from > 0 || to < Infinity);
+  const downs = service.machines.flatMap((member) => downsOf(member, service));
+  const troubles: Trouble[] = [];
+  for (const { from, to, open } of segments<Span | Down>([always, ...changing, ...downs])) {
+    const down = new Map<MemberId, MemberDown>();
+    let members = steady - 1;
+    for (const span of open)
+      if (!('cause' in span)) members += 1;
+      else if (!down.has(span.cause.member)) down.set(span.cause.member, span.cause);
+    const causes = [...down.values()];
+    if (down.size >= members) {
+      const cause = causes.at(-1) ?? { kind: 'absent', since: from };
+      troubles.push({ from, to, state: 'Unavailable', lost: 1, cause, ...OWN });
+    } else if (down.size > 0) {
+      const lost = service.split ? down.size / members : 0;
+      troubles.push({ from, to, state: 'Degraded', lost, cause: causes[0], ...OWN });
+    }
+  }
+  return troubles;
+};
+
+/** The stretches that pass a test, in groups that follow each other without a gap. */
+export const runsOf = (stretches: readonly Stretch[], counts: (stretch: Stretch) => boolean): Stretch[][] => {
+  const runs: Stretch[][] = [];
+  for (const stretch of stretches.filter(counts))
+    if (runs.at(-1)?.at(-1)!.to === stretch.from) runs.at(-1)!.push(stretch);
+    else runs.push([stretch]);
+  return runs;
+};
+
+export const isUnavailable = ({ state }: Pick<Stretch, 'state'>): boolean => state === 'Unavailable';
+
+const passedOn = ({ service, through, ...stretch }: Stretch): Trouble => ({
+  ...stretch,
+  through: [service, ...through],
+});
+
+const weakened = (stretch: Stretch): Trouble => ({ ...passedOn(stretch), state: 'Degraded', lost: 0 });
+
+/** The part of a split service that is down is also missing in those that cannot last without it. */
+const neededTroubles = ({ holdsMs, recoversMs }: Need, needed: readonly Stretch[]): Trouble[] => [
+  ...runsOf(needed, isUnavailable).flatMap((run) => {
+    const [first, last] = [run[0], run.at(-1)!];
+    const failsAt = first.from + holdsMs;
+    const failed = run.map((stretch) => ({ ...passedOn(stretch), from: Math.max(stretch.from, failsAt) }));
+    const reconnects = last.to > failsAt && last.to - first.from >= RECONNECTS_AFTER_MS;
+    const after = { ...passedOn(last), from: last.to, to: last.to + recoversMs, recovering: true };
+    return [...run.map(weakened), ...failed, ...(reconnects ? [after] : [])];
+  }),
+  ...needed
+    .filter((it) => holdsMs === 0 && !isUnavailable(it) && it.lost > 0 && it.cause.kind === 'down')
+    .map(passedOn),
+];
+
+/** The greater loss counts; then what is still down; then what began first; then the shorter way. */
+const byWeight = (a: Trouble, b: Trouble): number =>
+  b.lost - a.lost ||
+  Number(a.recovering) - Number(b.recovering) ||
+  a.cause.since - b.cause.since ||
+  a.through.length - b.through.length;
+
+const continues = (last: Stretch, next: Stretch): boolean =>
+  last.to === next.from &&
+  last.cause === next.cause &&
+  last.lost === next.lost &&
+  last.recovering === next.recovering &&
+  last.through.join() === next.through.join();
+
+const worstOf = ({ name, from: since = 0, until = Infinity }: Service, troubles: Trouble[]): Stretch[] => {
+  const stretches: Stretch[] = [];
+  for (const { from, to, open } of segments(troubles)) {
+    const worst = [...open].reduce((a, b) => (byWeight(a, b) <= 0 ? a : b));
+    const next = { ...worst, service: name, from: Math.max(from, since), to: Math.min(to, until) };
+    const last = stretches.at(-1);
+    if (last && continues(last, next)) last.to = next.to;
+    else if (next.to > next.from) stretches.push(next);
+  }
+  return stretches;
+};
+
+/** The stretches of each service, by its name and in the order of time, as they go on if nothing changes. */
+export const stretchesFrom = (services: readonly Service[], evidence: Evidence): Map<string, Stretch[]> => {
+  const found = new Map<string, Stretch[]>();
+  const of = (name: string) => found.get(name) ?? [];
+  for (const service of inOrder(services)) {
+    const slows = evidence.slowsOf?.(service) ?? [];
+    const troubles = [
+      ...ownTroubles(service, evidence),
+      ...service.needs.flatMap((need) => neededTroubles(need, of(need.service))),
+      ...service.uses.flatMap((name) => of(name).filter(isUnavailable).map(weakened)),
+      ...slows.map((slow): Trouble => ({ ...slow, state: 'Degraded', lost: LOST_WHEN_SLOW, ...OWN })),
+    ];
+    found.set(service.name, worstOf(service, troubles));
+  }
+  return found;
+};
+
+/** How long ago an outage can have ended and still matter to the state of a service. */
+export const memoryMs = (services: readonly Service[]): SimMs => {
+  const spans = new Map<string, SimMs>();
+  for (const { name, needs, uses } of inOrder(services)) {
+    const own = needs.map(
+      (need) => spans.get(need.service)! + Math.max(need.holdsMs, RECONNECTS_AFTER_MS) + need.recoversMs,
+    );
+    spans.set(name, Math.max(0, ...own, ...uses.map((used) => spans.get(used)!)));
+  }
+  return Math.max(0, ...spans.values());
+};
+
+/** The stretches that follow if these machines are down from 0 to `ms`, and all others are available. */
+export const stretchesWithout = (
+  services: readonly Service[],
+  isDown: (member: MemberId) => boolean,
+  ms: SimMs,
+): Stretch[] => {
+  const present = services
+    .filter(({ until }) => until === undefined)
+    .map((service) => ({ ...service, from: 0 }));
+  const outage = { kind: 'down', since: 0, because: 0, planned: false, memory: 'lost' } as const;
+  const found = stretchesFrom(present, {
+    lifeOf: () => ({ from: 0, to: Infinity }),
+    downsOf: (member) => (isDown(member) ? [{ from: 0, to: ms, cause: { ...outage, member } }] : []),
+  });
+  return [...found.values()].flat();
+};

@@ -42,14 +42,14 @@ export type ListedOutage = {
 export type Downtime = { outages: number; ms: SimMs; planned: number; plannedMs: SimMs };
 
 /** An outage of the application of a guest cluster, or of one role of a server. */
-export type OtherOutage = Outage & { of: GuestClusterId | ServerId | VmId; to: SimMs; role?: ServerRole };
+export type OtherOutage = Outage & { of: GuestClusterId | ServerId | VmId; role?: ServerRole };
 
 export type OutageLog = {
   /** In the order in which they ended. */
   past: PastOutage[];
   /** What those add up to that are no longer in the list, for each machine. */
   dropped: Partial<Record<VmId, Downtime>>;
-  /** In the order in which they ended. */
+  /** Those of guest clusters once they are over, and those of servers from their start. */
   others?: OtherOutage[];
   /** Of the virtual machines that were not available at the start. */
   firstAvailable?: Partial<Record<VmId, SimMs>>;

@@ -126,5 +126,7 @@ export const servicesByRole = (candidates: readonly Candidate[]): Service[] => {
         (last, dependent) => Math.max(last, endOf(dependent)),
         members.get(name)!.reduce((last, { life }) => Math.max(last, life.to), 0),
       );
-  return services.map((service) => (endOf(service) < Infinity ? { ...service, until: endOf(service) } : service));
+  return services.map((service) =>
+    endOf(service) < Infinity ? { ...service, until: endOf(service) } : service,
+  );
 };

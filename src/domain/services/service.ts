@@ -63,7 +63,7 @@ export type Stretch = {
   from: SimMs;
   to: SimMs;
   state: Exclude<ServiceState, 'Available'>;
-  /** The part of its use that is lost: 1 if Unavailable, 0.5 if slow, 0 if only redundancy is lost, or a part of a split one. */
+  /** The part of its use that is lost: 1 if Unavailable, up to 0.5 if slow, 0 if only redundancy is lost, or a part of a split one. */
   lost: number;
   cause: FirstCause;
   /** The services through which the cause reaches it, the nearest first; empty for a machine of its own. */
@@ -71,6 +71,3 @@ export type Stretch = {
   /** What it needs is back, and it has not reconnected yet. */
   recovering: boolean;
 };
-
-/** A service is Degraded if it is more than so many times slower than at rest. */
-export const SLOW_LIMIT = 3;

@@ -5,7 +5,8 @@ import type { MemberDown, MemberId, MemberSlow, Need, Service, Stretch } from '.
 
 export type Span = { from: SimMs; to: SimMs };
 export type Down = Span & { cause: MemberDown };
-export type Slow = Span & { cause: MemberSlow };
+/** `share`: the part of its running machines that is too slow. */
+export type Slow = Span & { share: number; cause: MemberSlow };
 
 /** What is known of the machines. What still lasts ends at Infinity. */
 export type Evidence = {
@@ -133,7 +134,12 @@ export const stretchesFrom = (services: readonly Service[], evidence: Evidence):
       ...ownTroubles(service, evidence),
       ...service.needs.flatMap((need) => neededTroubles(need, of(need.service))),
       ...service.uses.flatMap((name) => of(name).filter(isUnavailable).map(weakened)),
-      ...slows.map((slow): Trouble => ({ ...slow, state: 'Degraded', lost: LOST_WHEN_SLOW, ...OWN })),
+      ...slows.map(({ share, ...slow }): Trouble => ({
+        ...slow,
+        state: 'Degraded',
+        lost: share * LOST_WHEN_SLOW,
+        ...OWN,
+      })),
     ];
     found.set(service.name, worstOf(service, troubles));
   }

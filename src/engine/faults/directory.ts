@@ -3,6 +3,7 @@ import type { ServerId } from '../../domain/ids.ts';
 import type { ServerRole } from '../../domain/records/hardware.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { listOtherOutage } from '../kernel/outages.ts';
 import type { FaultRule } from './fault-rule.ts';
 
 export const duplicateIP: FaultRule<'duplicateIP'> = {
@@ -33,13 +34,22 @@ const hasRole = (world: ReadWorld, id: ServerId, role: ServerRole): Refusal | nu
 };
 
 const stop = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
-  ctx.edit('servers', id).stopped.push(role);
-  ctx.tell('serverStopped', { server: id }, { data: { service: WORDS[role].slice(2) }, cause });
+  const server = ctx.edit('servers', id);
+  server.stopped.push(role);
+  const because = ctx.tell(
+    'serverStopped',
+    { server: id },
+    { data: { service: WORDS[role].slice(2) }, cause },
+  );
+  const outage = { from: ctx.world.now, to: null, planned: false, because, endedBy: null };
+  listOtherOutage(ctx.world, { ...outage, of: server.vm ?? id, role });
 };
 
 const start = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
   const server = ctx.edit('servers', id);
   server.stopped = server.stopped.filter((other) => other !== role);
+  const outage = ctx.world.outages.others?.findLast((it) => it.of === (server.vm ?? id) && it.role === role);
+  if (outage) outage.to ??= ctx.world.now;
   ctx.tell('serverStarted', { server: id }, { data: { service: WORDS[role].slice(2) }, cause });
 };
 

@@ -45,4 +45,5 @@ const candidatesIn = (world: ReadWorld): Candidate[] => [
 ];
 
 /** Including those that have ended (`until`), whose outages still count. */
-export const servicesIn = (world: ReadWorld): Service[] => world.services ?? servicesByRole(candidatesIn(world));
+export const servicesIn = (world: ReadWorld): Service[] =>
+  world.services ?? servicesByRole(candidatesIn(world));

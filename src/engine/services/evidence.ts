@@ -11,10 +11,6 @@ import { lifeIn } from './defined.ts';
 type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
 type Noted = Down & { role: ServerRole | undefined };
 
-/** The end of a list that is in the order in which its outages ended. */
-const endedAfter = <O extends { to: SimMs }>(outages: readonly O[], since: SimMs): O[] =>
-  outages.slice(outages.findLastIndex(({ to }) => to < since) + 1);
-
 /** Otherwise its application starts again, on the same node or another. */
 const isOnlyFrozen = ({ application, members }: ReadGuestCluster): boolean =>
   application.kind === 'online' && !memberOf({ members }, application.on).silent?.gone;
@@ -27,18 +23,15 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
     if (!downs.has(member)) downs.set(member, []);
     downs.get(member)!.push({ from, to: to ?? Infinity, cause, role });
   };
-  for (const outage of endedAfter(world.outages.past, since)) note(outage.vm, outage);
-  for (const outage of endedAfter(world.outages.others ?? [], since)) note(outage.of, outage);
+  const { past } = world.outages;
+  for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
+  for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
   for (const { id, outage } of Object.values(world.vms)) if (outage) note(id, outage);
   for (const cluster of Object.values(world.guestClusters))
-    if (cluster.outage) note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });
+    if (cluster.outage)
+      note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });
   for (const { id, vm, reachableAt } of Object.values(world.servers))
     if (vm === null) note(id, { from: 0, to: reachableAt, planned: false, because: 0 });
-  for (const { fault, since: from, because } of Object.values(world.faults)) {
-    if (fault.kind !== 'dcDown' && fault.kind !== 'dnsDown') continue;
-    const role = fault.kind === 'dcDown' ? 'directory' : 'dns';
-    note(world.servers[fault.server].vm ?? fault.server, { from, to: null, planned: false, because, role });
-  }
   return {
     lifeOf: (member) => lifeIn(world, member),
     downsOf: (member, service) => {
@@ -48,7 +41,11 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
       return downs
         .get(member)!
         .filter(({ role }) => !role || role === service.role || (isServer && !service.role))
-        .map(({ from, to, cause }) => ({ from: Math.max(from, life.from), to: Math.min(to, life.to), cause }));
+        .map(({ from, to, cause }) => ({
+          from: Math.max(from, life.from),
+          to: Math.min(to, life.to),
+          cause,
+        }));
     },
   };
 };

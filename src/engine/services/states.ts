@@ -5,32 +5,49 @@ import type { SimMs } from '../../domain/units.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { servicesIn } from './defined.ts';
 import { evidenceIn } from './evidence.ts';
+import { slownessIn } from './slowness.ts';
 
-const cutTo = (world: ReadWorld, from: SimMs, to: SimMs): Stretch[] => {
+/** Without `contention`, no service is Degraded because it is slow, and load is not calculated. */
+type Options = { contention: boolean };
+const WITH_CONTENTION: Options = { contention: true };
+
+/** The stretches of a period. Beyond the present, outages that are in progress go on. */
+export const expectedStretches = (
+  world: ReadWorld,
+  from: SimMs,
+  to: SimMs,
+  { contention } = WITH_CONTENTION,
+): Stretch[] => {
   const services = servicesIn(world);
-  const found = stretchesFrom(services, evidenceIn(world, from - memoryMs(services)));
-  return [...found.values()]
+  const evidence = evidenceIn(world, from - memoryMs(services));
+  const slows = contention ? slownessIn(world, services, evidence, { from, to }) : null;
+  return [...stretchesFrom(services, { ...evidence, slowsOf: ({ name }) => slows?.get(name) ?? [] }).values()]
     .flat()
     .map((stretch) => ({ ...stretch, from: Math.max(from, stretch.from), to: Math.min(to, stretch.to) }))
     .filter((stretch) => stretch.to > stretch.from);
 };
 
 /** When services were not Available between two times, as far as the datacenter still lists its outages. */
-export const stretchesIn = (world: ReadWorld, from: SimMs = 0, to: SimMs = world.now): Stretch[] =>
-  cutTo(world, from, Math.min(to, world.now));
+export const stretchesIn = (
+  world: ReadWorld,
+  from: SimMs = 0,
+  to: SimMs = world.now,
+  options = WITH_CONTENTION,
+): Stretch[] =>
+  from < Math.min(to, world.now) ? expectedStretches(world, from, Math.min(to, world.now), options) : [];
 
 /** By name, the services that are not Available now. */
 export const troubledNow = (world: ReadWorld): Map<string, Stretch> =>
-  new Map(cutTo(world, world.now, world.now + 1).map((stretch) => [stretch.service, stretch]));
+  new Map(expectedStretches(world, world.now, world.now + 1).map((stretch) => [stretch.service, stretch]));
 
 /**
  * Returns a function that gives the stretches since it was last called. Its cost follows the new outages, and it misses
  * none if it is called before the list of outages drops them.
  */
-export const followServices = (from: SimMs = 0): ((world: ReadWorld) => Stretch[]) => {
-  let reached = from;
+export const followServices = (options = WITH_CONTENTION): ((world: ReadWorld) => Stretch[]) => {
+  let reached = 0;
   return (world) => {
-    const stretches = stretchesIn(world, reached);
+    const stretches = stretchesIn(world, reached, world.now, options);
     reached = world.now;
     return stretches;
   };

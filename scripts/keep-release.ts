@@ -24,11 +24,17 @@ const storyOf = (id: string) => ({
 const byKey = <T>(keys: readonly string[], valueOf: (key: string) => T): Record<string, T> =>
   Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
-const [openapi, schema, storySchema] = promisedDocuments();
+const [openapi, schema, storySchema, drillSchema] = promisedDocuments();
 writeCopy(release, 'openapi', openapi);
 writeCopy(release, 'scenario.schema', schema);
 writeCopy(release, 'story.schema', storySchema);
 writeCopy(release, 'stories', byKey(namesIn('public/stories'), storyOf));
+writeCopy(release, 'drill.schema', drillSchema);
+writeCopy(
+  release,
+  'drills',
+  byKey(namesIn('public/drills'), (file) => textOf(`public/drills/${file}`)),
+);
 
 const datacenters = [
   ...namesIn('public/datacenters').map((file) => `public/datacenters/${file}`),
@@ -52,6 +58,7 @@ const files = {
   'node-dies.json': textOf('scenarios/node-dies/case.json'),
   'broken.json': '{',
   'saved.json': JSON.stringify(readReleased(`${release}/stored/quorum-is-forced.json.gz`).saved),
+  'drill.json': textOf('public/drills/empty-a-host.json'),
   'story.json': story,
   'datacenter.json': datacenter,
 };

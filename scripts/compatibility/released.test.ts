@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { readPlace } from '../../src/app/routing.ts';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { parseScenarioText } from '../../src/scenario/parse.ts';
+import { readDrill } from '../../src/runs/drill/read.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
 import { commandLineBreaks } from './command-lines.ts';
@@ -14,7 +15,7 @@ import type { SchemaDocument } from './schema-alternatives.ts';
 import { schemaBreaks } from './schema-breaks.ts';
 
 // Written from the contract, so that a document that was not generated again hides nothing.
-const [openapi, schema, storySchema] = promisedDocuments();
+const [openapi, schema, storySchema, drillSchema] = promisedDocuments();
 
 const refusedFiles = (files: Record<string, string>): string[] =>
   Object.entries(files).flatMap(([path, text]) => {
@@ -52,6 +53,20 @@ it.each([
     expect(refusedFiles(files)).toContainEqual(expect.stringContaining(`two-node.json, ${field}: `));
   },
 );
+
+describe.each(releasesWith('drills'))('given drills written for %s', (release) => {
+  it('when one is checked against the schema, then all that was valid still is', () => {
+    const [before, now] = [readCopy(release, 'drill.schema'), drillSchema as SchemaDocument];
+    expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
+  });
+
+  it.each(Object.entries(readCopy(release, 'drills')))(
+    'when %s is opened, then it is accepted',
+    (_, text) => {
+      expect(readDrill(JSON.parse(text))).toMatchObject({ ok: true });
+    },
+  );
+});
 
 describe.each(releasesWith('stories'))('given stories written for %s', (release) => {
   it('when one is checked against the schema, then all that was valid still is', () => {

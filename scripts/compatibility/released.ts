@@ -15,6 +15,9 @@ type Copies = {
   'story.schema': SchemaDocument;
   /** The texts of the two files of each story, by its id. */
   stories: Record<string, { story: string; datacenter: string }>;
+  'drill.schema': SchemaDocument;
+  /** The text of each drill by its file. */
+  drills: Record<string, string>;
   /** Where each address after the `#` led, and the ids that `#question=` accepted. */
   addresses: { places: Record<string, Place>; questions: string[] };
   'command-lines': CommandLines;

@@ -9,6 +9,7 @@ import type { Args, CommandName } from '../src/protocol/commands.ts';
 import { ofR2 } from './testing/files.ts';
 import { PROVISIONING_REQUESTS } from './testing/provisioning-requests.ts';
 import { INFRASTRUCTURE_REQUESTS } from './testing/infrastructure-requests.ts';
+import { twoNodes } from '../src/worker/testing/two-nodes.ts';
 import { openLab, type ApiLab, type Sent } from './testing/api-lab.ts';
 import { PLACEMENT_REQUESTS } from './testing/placement-requests.ts';
 
@@ -31,6 +32,8 @@ const withSpareLun = (() => {
 const empty = { body: {} };
 
 /** A good request for each: leave one out and it does not compile. Collections ask for themselves. */
+const place = { step: 1, since: 0, guess: null, answers: [] };
+
 const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   quickMigrate: { path: '/virtual-machines/vm:2/quick-migration', body: { to: 'host:3' } },
   liveMigrate: {
@@ -251,8 +254,16 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     before: [['POST /faults', { kind: 'arrayDown', array: 'array:1' }, 120_000]],
   },
   stopPlan: { path: '/recovery-plan/stop', ...empty },
+  exercise: { path: '/exercise' },
+  orderExercise: { path: '/exercise', body: { kind: 'place', place } },
   undo: { path: '/timeline/undo', ...empty },
   startAgain: { path: '/datacenter/start-again', ...empty },
+};
+
+const openLesson = async (): Promise<ApiLab> => {
+  const lab = await openLab();
+  await lab.link.open(twoNodes, null, null, { exercise: { kind: 'lesson', id: 'first', place } });
+  return lab;
 };
 
 /** A datacenter in which something of every kind is there: a job, a migration, a fault, an outage. */
@@ -282,7 +293,7 @@ const askedOf = async (lab: ApiLab, name: OperationName): Promise<Asked> => {
 it.each(Object.entries(OPERATIONS) as [OperationName, Operation][])(
   'given a busy datacenter, when %s is asked for, then its answer has every field of the contract and no other',
   async (name, { method, answer }) => {
-    const lab = await openBusyLab();
+    const lab = await (name === 'orderExercise' ? openLesson() : openBusyLab());
     const { path, before = [], ...sent } = await askedOf(lab, name);
     for (const [request, body, waitMs] of before) {
       await lab.send(request, request.startsWith('DELETE') ? {} : { body });

@@ -11,6 +11,7 @@ import { pageOf } from './collection.ts';
 import { commands } from './commands.ts';
 import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
+import { exercise } from './exercise.ts';
 import type { Call, Handlers } from './handling.ts';
 import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
@@ -242,6 +243,7 @@ export const HANDLERS = {
   ...lab,
   ...timeline,
   ...recovery,
+  ...exercise,
   ...provisioning,
   ...placement,
   ...updates,

@@ -55,6 +55,11 @@ const OTHERS: Record<RequestProblemCode, { status: number; title: string; next: 
   },
   'branch-refused': { status: 409, title: 'The history was not changed', next: 'Try again.' },
   'plan-refused': { status: 409, title: 'The plan was not carried out', next: 'Check the new plan.' },
+  'exercise-refused': {
+    status: 409,
+    title: 'Not possible now',
+    next: 'Choose a lesson or a drill in Learn.',
+  },
   'no-datacenter': {
     status: 503,
     title: 'No datacenter is open',

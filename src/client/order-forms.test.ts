@@ -10,7 +10,7 @@ import { orderForms } from './order-forms.ts';
 
 const forms = orderForms();
 const orders = (Object.entries(OPERATIONS) as [OperationName, Operation][]).filter(
-  ([, { method, tag }]) => method !== 'GET' && tag !== 'History' && tag !== RECOVERY_TAG,
+  ([, { method, tag }]) => method !== 'GET' && !['History', 'Learn', RECOVERY_TAG].includes(tag),
 );
 
 /** Names of an object's fields but those that the console fills in; of a union's, each variant's. */

@@ -69,7 +69,8 @@ export type LinkError = {
     | 'not-loaded'
     | 'hidden'
     | 'branch-refused'
-    | 'plan-refused';
+    | 'plan-refused'
+    | 'exercise-refused';
   message: string;
   /** The part of the request that is wrong, and what to do, where the kind of error does not say so. */
   field?: string;

@@ -211,7 +211,7 @@ type BasicQueries = {
       scenario: Scenario;
       past: Saved;
       /** `revision` grows with every change that a user makes. `sum`: equal for equal work; empty without the state. */
-      open: { run: number; keptAs?: number | null; revision: number; sum: string };
+      open: { run: number; keptAs?: number | null; revision: number; sum: string; isExercise?: true };
     };
   };
   /** The part of `state` that costs nothing. The hash reads every record, which takes seconds in a large datacenter. */

@@ -2,6 +2,7 @@ import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/core.ts';
 import type { RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
+import type * as Drills from './drill/proctor.ts';
 import type { EngineParts } from './environment.ts';
 import type { Stored } from './journal.ts';
 
@@ -12,6 +13,13 @@ export type Running = {
   entries: StoredEntry[];
   tree: Tree;
   notice: string | null;
+};
+
+/** The code for drills, once a datacenter has needed it. */
+export let drills: typeof Drills | undefined;
+
+export const loadDrills = async ({ exercise }: Pick<RunRecord, 'exercise'>): Promise<void> => {
+  if (exercise?.kind === 'drill') drills = await import('./drill/proctor.ts');
 };
 
 /** A datacenter at its beginning: the first position of its timeline. */
@@ -35,7 +43,7 @@ export type Resumed =
  */
 export const resumeLater = async (parts: EngineParts, stored: Stored, build: string): Promise<Resumed> => {
   try {
-    const { resume } = await import('./resume.ts');
+    const [{ resume }] = await Promise.all([import('./resume.ts'), loadDrills(stored.record)]);
     return await resume(parts, stored, build);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);

@@ -5,6 +5,7 @@ import type { DatacenterInfo, Transport } from '../protocol/frames.ts';
 import type { FromWorker } from '../protocol/messages.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { Tree } from '../runs/timeline/tree.ts';
+import type { Proctor } from './drill/proctor.ts';
 import type { EngineParts } from './environment.ts';
 import type { ClockMark } from './journal.ts';
 import type { Planned } from './planned.ts';
@@ -21,6 +22,7 @@ export type Datacenter = {
   crash: Crash | null;
   /** Missing if there is no engine. */
   plan?: Planned;
+  proctor?: Proctor;
 };
 
 export const infoOf = ({ record }: Datacenter): DatacenterInfo => {

@@ -68,6 +68,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
         playback.unload();
         return session.fail(new Error(wrong.join('\n')));
       }
+      session.current()?.proctor?.watch(playback.tempo());
       if (playback.transport().mode === 'playing') keeper.worked(busyMs);
       poke();
     },
@@ -216,7 +217,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const transport = async (
     order: TransportOrder,
   ): Promise<Extract<ReplyMessage, { to: 'transport' }>['reply']> => {
-    const no = objection();
+    const no = objection() ?? session.current()?.proctor?.refusesClock(order);
     if (no) return no;
     const found = await playback.order(order);
     poke();

@@ -10,7 +10,7 @@ import { inherited, resumedTree, treeOfFile } from '../runs/timeline/open-tree.t
 import type { Position, RunRecord } from '../runs/timeline/timeline.ts';
 import { currentOf } from '../runs/timeline/tree.ts';
 import type { EngineParts } from './environment.ts';
-import type { Resumed, Running } from './begin.ts';
+import { drills, type Resumed, type Running } from './begin.ts';
 import type { Stored } from './journal.ts';
 
 /** From this version on, the branches are always stored, even if there is only one. */
@@ -58,6 +58,8 @@ export const resume = async (parts: EngineParts, stored: Stored, build: string):
   await parts.ready();
   const tree = inherited(parts, stored, build);
   const opened = openTimeline(parts, stored, presentOf(stored), build);
+  const { length } = opened.entries;
+  drills?.catchUp(parts, { ...opened, record: stored.record });
   const hasLostBranches = !stored.tree && stored.record.version >= VERSION_WITH_BRANCHES;
   const notice = opened.notice ?? (hasLostBranches ? BRANCHES_LOST : null);
   return {
@@ -66,6 +68,6 @@ export const resume = async (parts: EngineParts, stored: Stored, build: string):
     record: { ...stored.record, version: WORLD_VERSION, build, exact: opened.exact, ...unlessWhole(notice) },
     tree: resumedTree(tree, opened),
     notice,
-    isChanged: notice !== null || stored.record.build !== build,
+    isChanged: notice !== null || stored.record.build !== build || opened.entries.length > length,
   };
 };

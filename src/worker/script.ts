@@ -26,12 +26,30 @@ const toCome = (
     .filter(({ order, key }) => order.at >= now && !given.has(key))
     .toSorted((a, b) => a.order.at - b.order.at);
 
+export type Accepted = (entry: JournalEntry, reply: Reply<JournalEntry['name']>, key: string | null) => void;
+
+/** Returns an engine that reports each action that it accepts. */
+export const journalling = (
+  engine: Engine,
+  key: string | null,
+  accepted: Accepted,
+): Pick<Engine, 'world' | 'order'> => ({
+  world: engine.world,
+  order: (name, args) => {
+    const at = engine.world.now;
+    const reply = engine.order(name, args);
+    // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
+    if (reply.ok) accepted({ at, name, args } as JournalEntry, reply as Reply<JournalEntry['name']>, key);
+    return reply;
+  },
+});
+
 type Options = {
   parts: EngineParts;
   scenario: Scenario;
   run: number;
   given: ReadonlySet<string>;
-  accepted: (entry: JournalEntry, reply: Reply<JournalEntry['name']>, key: string) => void;
+  accepted: Accepted;
   refused: (sentence: string) => void;
 };
 
@@ -46,19 +64,8 @@ export const withScript = (engine: Engine, options: Options): Engine => {
   const script = toCome(parts.ordersOf(scenario), run, engine.world.now, given);
 
   const give = ({ order, key }: Timed) => {
-    const at = engine.world.now;
-    const journalling: Pick<Engine, 'world' | 'order'> = {
-      world: engine.world,
-      order: (name, args) => {
-        const reply = engine.order(name, args);
-        // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
-        if (reply.ok) accepted({ at, name, args } as JournalEntry, reply as Reply<JournalEntry['name']>, key);
-        return reply;
-      },
-    };
-    const outcome = parts.giveOrder(journalling, order);
-    if (outcome.ok) return;
-    refused(parts.refusedText(at, order, outcome));
+    const outcome = parts.giveOrder(journalling(engine, key, accepted), order);
+    if (!outcome.ok) refused(parts.refusedText(engine.world.now, order, outcome));
   };
   const steps = script.map((timed) => ({ at: timed.order.at, take: () => give(timed) }));
   const { nextAt, runUntil, step } = createPlayer(engine, steps);

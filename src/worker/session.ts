@@ -10,7 +10,7 @@ import type { CommandMessage, Keeping, LinkError } from '../protocol/messages.ts
 import type { Saved } from '../protocol/saved.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
-import { anew, resumeLater, type Running } from './begin.ts';
+import { anew, drills, loadDrills, resumeLater, type Running } from './begin.ts';
 import {
   checkpointOf,
   crashOf,
@@ -21,14 +21,14 @@ import {
   type Datacenter,
   type Tempo,
 } from './datacenter.ts';
+import type { Proctor } from './drill/proctor.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import type { FrameGate } from './frame-gate.ts';
 import { createReplies } from './idempotency.ts';
 import type { ClockMark, Journal, Stored, Whole } from './journal.ts';
 import { stepsToCome, withPlan } from './planned.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
-
-import { hasScript, withScript } from './script.ts';
+import { hasScript, withScript, type Accepted } from './script.ts';
 
 /** More actions than a user ever starts. Only a script can reach this limit. */
 const MOST_COMMANDS = 50_000;
@@ -57,6 +57,8 @@ export type Standing = {
   revision: number;
   /** The steps of a recovery plan that are still to come. */
   planned: PlanStep[];
+  /** Only in a drill. */
+  proctor?: Proctor;
 };
 
 export type Session = {
@@ -80,7 +82,8 @@ export type Session = {
   keepAs: (id: number) => Promise<void>;
   /** The open lesson or drill, as far as the learner may know it. */
   shown: () => ShownExercise | null;
-  setExercise: (exercise: Exercise) => Promise<void>;
+  /** With a tempo, the clock is set to it, and each window gets the present anew. */
+  setExercise: (exercise: Exercise, tempo?: Tempo) => Promise<void>;
   /** Continues the open datacenter at another position or on another branch. */
   continueWith: (next: Running, tempo: Tempo) => Promise<void>;
   checkpoint: () => Checkpoint | null;
@@ -168,13 +171,22 @@ export const createSession = ({
     await recorder.append(stored);
   };
 
+  const accepted: Accepted = (entry, reply, key) => void (current && journalled(current, entry, key, reply));
+
+  const setExercise: Session['setExercise'] = (exercise, itsTempo) =>
+    gate.during(() => {
+      const stored = setRecord(() => ({ exercise }));
+      if (itsTempo) opened(current!.engine, itsTempo);
+      return stored;
+    });
+
   const scripted = (engine: Engine, { scenario, run }: RunRecord, given: ReadonlySet<string>): Engine =>
     withScript(engine, {
       parts,
       scenario,
       run,
       given,
-      accepted: (entry, reply, key) => void (current && journalled(current, entry, key, reply)),
+      accepted,
       refused: (sentence) => {
         notices = [...notices, sentence].slice(-MOST_NOTICES);
         noticed();
@@ -184,7 +196,13 @@ export const createSession = ({
   const adopt = (found: Running): Engine => {
     const { record, entries, engine, tree } = found;
     for (const { key, reply } of entries) if (key !== null && reply !== null) replies.remember(key, reply);
-    const plan = withPlan(scripted(engine, record, keysOf(entries)), {
+    const proctor = drills?.proctorOf(found, {
+      parts,
+      accepted,
+      setExercise,
+      stored: () => current?.record.exercise,
+    });
+    const plan = withPlan(proctor?.engine ?? scripted(engine, record, keysOf(entries)), {
       accepted: (entry, reply) => {
         revision += 1;
         if (current) lastStep = journalled(current, entry, null, reply);
@@ -193,7 +211,7 @@ export const createSession = ({
     });
     plan.set(stepsToCome(record.planned ?? [], engine.world.now, entries));
     revision += 1;
-    current = { record, engine: plan.engine, entries, tree, crash: null, plan };
+    current = { record, engine: plan.engine, entries, tree, crash: null, plan, proctor };
     if (found.notice !== null) notices = [...notices, found.notice];
     return plan.engine;
   };
@@ -257,7 +275,8 @@ export const createSession = ({
   }: ToOpen): Promise<Opened> => {
     const scenario = seed === null ? given : { ...given, seed };
     try {
-      if (past !== null || hasScript(scenario) || beginsDown(scenario)) await parts.ready();
+      if (past !== null || exercise || hasScript(scenario) || beginsDown(scenario))
+        await Promise.all([parts.ready(), loadDrills({ exercise })]);
       const resume = past && (await import('./resume.ts'));
       if (replaces !== undefined && replaces !== revision)
         return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
@@ -272,9 +291,13 @@ export const createSession = ({
         ...(exercise && { exercise }),
       };
       const found = resume ? resume.reopened(parts, record, past) : anew(parts, record);
+      drills?.catchUp(parts, found);
       // What it was begun with is said once.
       notices = current === null ? notices : [];
-      opened(adopt(found), { mode: past === null ? 'playing' : 'paused', speed: 1 });
+      opened(adopt(found), {
+        mode: past === null && exercise?.kind !== 'drill' ? 'playing' : 'paused',
+        speed: 1,
+      });
     } catch (cause) {
       return linkError('crashed', `This datacenter could not be opened: ${text(cause)}`);
     }
@@ -296,6 +319,8 @@ export const createSession = ({
         'storage-failed',
         `This datacenter has reached the limit of ${MOST_COMMANDS.toLocaleString('en')} actions.`,
       );
+    const no = run.proctor?.refusesAction(name);
+    if (no) return no;
     const at = run.engine.world.now;
     let reply: Reply<CommandName>;
     try {
@@ -304,7 +329,11 @@ export const createSession = ({
       fail(cause);
       return linkError('crashed', text(cause));
     }
-    if (!reply.ok) return reply;
+    const noted = run.proctor?.note({ at, name, args });
+    if (!reply.ok) {
+      await noted;
+      return reply;
+    }
     // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
     const entry = { at, name, args } as JournalEntry;
     revision += 1;
@@ -338,7 +367,14 @@ export const createSession = ({
       if (!current) return linkError('no-datacenter', 'No datacenter is open.');
       const { scenario, keptAs, exercise } = current.record;
       return gate.during(() =>
-        begin({ scenario, seed: null, past: null, keptAs: keptAs ?? undefined, exercise }),
+        begin({
+          scenario,
+          seed: null,
+          past: null,
+          keptAs: keptAs ?? undefined,
+          exercise,
+          ...current?.proctor?.again(),
+        }),
       );
     },
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
@@ -351,8 +387,10 @@ export const createSession = ({
       return setRecord(({ scenario }) => ({ scenario: { ...scenario, name: change.name } }));
     },
     keepAs: (keptAs) => setRecord(() => ({ keptAs })),
-    shown: () => (current?.record.exercise?.kind === 'lesson' ? current.record.exercise : null),
-    setExercise: (exercise) => setRecord(() => ({ exercise })),
+    shown: () =>
+      current?.proctor?.shown() ??
+      (current?.record.exercise?.kind === 'lesson' ? current.record.exercise : null),
+    setExercise,
     continueWith: (next, itsTempo) =>
       gate.during(async () => {
         opened(adopt(next), itsTempo);

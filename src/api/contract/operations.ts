@@ -31,6 +31,7 @@ import { deploymentForecast } from './deployment-forecast.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
+import { exerciseOperations } from './exercise-operations.ts';
 import { recoveryOperations } from './recovery-operations.ts';
 import { z } from './schema.ts';
 import { transportOrderSchema, transportReplySchema, transportSchema } from './time.ts';
@@ -310,6 +311,7 @@ export const OPERATIONS = {
   ...lab,
   ...timelineOperations,
   ...recoveryOperations,
+  ...exerciseOperations,
   ...placementOperations,
   ...updateOperations,
   ...loadOperations,

@@ -16,8 +16,8 @@ export type Sitting = {
   turn: number;
   attempt: Attempt;
   isStarted: boolean;
-  /** Whether it continues an attempt whose debrief the learner has seen. Such a score is no result. */
-  isRetry: boolean;
+  /** Where it continues an attempt whose debrief the learner has seen. */
+  resumesAt?: SimMs;
   /** Whether the datacenter shows the solution instead of the attempt, which is finished then. */
   showsSolution: boolean;
 };
@@ -41,9 +41,11 @@ export type Debrief = { verdict: Verdict; attempt: Attempt; text: string };
 /** What the learner may know of a drill. */
 export type ShownDrill = DrillCard &
   LiveScore &
-  Pick<Sitting, 'kind' | 'id' | 'turn' | 'isRetry'> &
+  Pick<Sitting, 'kind' | 'id' | 'turn'> &
   Pick<Drill, 'identity' | 'story' | 'task' | 'takeoverMs'> & {
     phase: DrillPhase;
+    /** Whether it continues an attempt whose debrief the learner has seen. Such a score is no result. */
+    isRetry: boolean;
     endMs: SimMs;
     /** The answers are in another order in each attempt. `answer` is the position in the drill. */
     questions: {

@@ -20,7 +20,7 @@ export const newSitting = (
       turn,
       attempt,
       isStarted: false,
-      isRetry: false,
+
       showsSolution: false,
     },
   };

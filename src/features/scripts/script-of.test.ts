@@ -283,6 +283,7 @@ describe('every order', () => {
       'startAgain',
       'carryOutPlan',
       'stopPlan',
+      'orderExercise',
     ];
     const ordered = (Object.keys(OPERATIONS) as OperationName[]).filter(
       (name) =>

@@ -10,6 +10,7 @@ import { thinned } from '../../runs/timeline/snapshots.ts';
 import { outagesIn } from '../../runs/timeline/stretches.ts';
 import type { Position } from '../../runs/timeline/timeline.ts';
 import { branchInfo, currentOf, withBranch, type Branch, type Tree } from '../../runs/timeline/tree.ts';
+import { drills } from '../begin.ts';
 import type { Tempo } from '../datacenter.ts';
 import type { Port } from '../environment.ts';
 import type { Revision } from '../session.ts';
@@ -166,15 +167,15 @@ export const ORDERS: {
     feed.flush();
     return { dropped };
   },
-  exercise: async ({ session, feed, visits }, order) => {
+  exercise: async (asker, order) => {
+    const { session, feed, visits } = asker;
     const { exercise } = session.current()!.record;
-    if (order.kind === 'place' && exercise?.kind === 'lesson')
-      await session.setExercise({ ...exercise, place: order.place });
-    else if (order.kind !== 'show')
-      throw new Refused({
-        error: 'branch-refused',
-        message: `No ${order.kind === 'place' ? 'lesson' : 'drill'} is open.`,
-      });
+    const needed = order.kind === 'place' ? 'lesson' : 'drill';
+    if (order.kind === 'show') return { exercise: session.shown() };
+    if (exercise?.kind !== needed)
+      throw new Refused({ error: 'exercise-refused', message: `No ${needed} is open.` });
+    if (order.kind !== 'place') await drills!.carryOut(asker, order);
+    else if (exercise.kind === 'lesson') await session.setExercise({ ...exercise, place: order.place });
     for (const one of [feed, ...visits.feeds()]) one.flush();
     return { exercise: session.shown() };
   },

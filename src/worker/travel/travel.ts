@@ -24,7 +24,12 @@ export const createTravel = (context: Context) => {
   return {
     order: (port: Port, { name, args }: TimelineMessage) => {
       if (name === 'look' || name === 'replay') return carryOut<TimelineOrder>(port, name, args);
-      const done = changing.then(() => context.objection() ?? carryOut<TimelineOrder>(port, name, args));
+      const done = changing.then(
+        () =>
+          context.objection() ??
+          context.session.current()?.proctor?.refusesHistory(name) ??
+          carryOut<TimelineOrder>(port, name, args),
+      );
       changing = done;
       return done;
     },

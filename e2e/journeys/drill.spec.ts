@@ -1,0 +1,58 @@
+/** A drill from its briefing to the solution, with a reload in the middle. */
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+import { finishDrill, openDrill } from '../drills.ts';
+
+test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  const panel = await openDrill(page, 'Users cannot reach SQL Server');
+  const button = (name: string | RegExp) => panel.getByRole('button', { name });
+  const cause = panel.getByRole('radio', { name: 'The guest of VM-SQL01 hangs.' });
+
+  await test.step('answers, a hint and a repair are given by keyboard', async () => {
+    await button('Start').press('Enter');
+    await expect(panel.getByRole('group', { name: 'Task' })).toBeFocused();
+    await lab.pause();
+    await cause.press('Space');
+    await panel.getByRole('radio', { name: 'To the cluster, VM-SQL01 is healthy.' }).press('Space');
+    await button('Show hint 1 of 3 (−10 points)').press('Enter');
+    await button(/^Request Start the SQL Server service/).press('Enter');
+    await expect(panel.getByText('1:00 left')).toBeVisible();
+  });
+
+  await test.step('a reload keeps them, and the repair ends in time', async () => {
+    await page.reload();
+    await expect(cause).toBeChecked();
+    await expect(panel).toContainText('Compare VM-SQL01 with VM-WEB01');
+    await expect(panel).toContainText('90 of 100 points');
+    await lab.advance(60_000);
+    await expect(panel.getByRole('status')).toContainText('nothing was wrong there');
+  });
+
+  await test.step('the goal follows an action in the console', async () => {
+    await lab.chooseCommand('Reset');
+    await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-SQL01');
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Reset VM-SQL01/ })
+      .click();
+    await lab.form.waitFor({ state: 'hidden' });
+    await lab.advance(180_000);
+    await expect(panel.getByRole('status')).toContainText('Reached: VM-SQL01 is available.');
+  });
+
+  await test.step('the debrief has the score, which the solution does not change', async () => {
+    await finishDrill(panel);
+    await expect(panel.getByRole('status')).toHaveText('Passed with 90 of 100 points.');
+    await button('Play the solution').click();
+    await button('Skip to the end').click();
+    await expect(panel).toContainText('The solution has ended.');
+    await button('Back to the debrief').click();
+    await button('Show the course').click();
+    await expect(page.getByRole('button', { name: /^Drill: Users cannot reach/ })).toContainText(
+      'Best: 90 of 100',
+    );
+  });
+});

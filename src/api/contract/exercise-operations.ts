@@ -1,0 +1,146 @@
+/** The lesson or drill that is open. Its requests belong to the lab and are not part of the simulated history. */
+import type { ExerciseOrder, ShownExercise } from '../../domain/learn/exercise.ts';
+import { operation } from './operation.ts';
+import { z } from './schema.ts';
+
+export const EXERCISE_TAG = 'Learn';
+const tag = EXERCISE_TAG;
+
+const WHOLE = { error: 'a whole number, 0 or more' };
+const whole = (description: string) => z.int(WHOLE).min(0, WHOLE).meta({ description });
+const time = (description: string) => whole(`${description}, in simulated milliseconds`);
+
+const MOST_ANSWERS = 100;
+const place = z.strictObject({
+  step: whole('Position of the step'),
+  since: time('When the step began'),
+  guess: whole('Position of the answer that was chosen first').nullable(),
+  answers: z.array(whole('Position of an answer')).max(MOST_ANSWERS),
+});
+
+const order = z
+  .discriminatedUnion('kind', [
+    z.strictObject({ kind: z.literal('start') }).meta({ title: 'Start the drill' }),
+    z
+      .strictObject({
+        kind: z.literal('answer'),
+        question: whole('Position of the question'),
+        answer: whole('The `answer` of one of its answers'),
+      })
+      .meta({ title: 'Answer a question' }),
+    z
+      .strictObject({ kind: z.literal('hint'), hint: whole('How many hints were taken before') })
+      .meta({ title: 'Take the next hint' }),
+    z.strictObject({ kind: z.literal('repair'), repair: z.string() }).meta({ title: 'Request a repair' }),
+    z.strictObject({ kind: z.literal('finish') }).meta({ title: 'Let the rest of the time pass' }),
+    z
+      .strictObject({ kind: z.literal('retry'), at: time('Where the finished attempt continues') })
+      .meta({ title: 'Try again from a time' }),
+    z.strictObject({ kind: z.literal('solution') }).meta({ title: 'Play the solution' }),
+    z.strictObject({ kind: z.literal('review') }).meta({ title: 'Return from the solution to the attempt' }),
+    z.strictObject({ kind: z.literal('place'), place }).meta({ title: 'Go to a place in a lesson' }),
+  ])
+  .meta({ id: 'ExerciseOrder' }) satisfies z.ZodType<ExerciseOrder>;
+
+const check = { kind: z.enum(['goal', 'limit']), points: z.number(), text: z.string() };
+
+const verdict = z.object({
+  score: z.number(),
+  passed: z.boolean(),
+  cause: z.string(),
+  rows: z.array(
+    z.object({
+      ...check,
+      kind: z.enum(['goal', 'limit', 'question', 'hints']),
+      of: z.number(),
+      reason: z.string(),
+    }),
+  ),
+  mistakes: z.array(z.object({ title: z.string(), feedback: z.string() })),
+  costliest: z
+    .object({
+      at: time('When it happened'),
+      event: z.int(),
+      text: z.string(),
+      costMs: time('The downtime that it caused'),
+      retryAt: time('Where another attempt can still avoid it'),
+    })
+    .nullable(),
+  downtimeMs: time('Downtime of all virtual machines since the takeover'),
+  parMs: time('The same for the solution'),
+  repairs: z.array(z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late']) })),
+  solution: z.array(z.string()),
+});
+
+const attempt = z.object({
+  variant: z.int(),
+  actions: z.array(z.object({ at: z.int(), name: z.string(), args: z.looseObject({}) as z.ZodType<object> })),
+  repairs: z.array(z.object({ at: z.int(), repair: z.string() })),
+  answers: z.array(z.int().nullable()),
+  hints: z.int(),
+  finishedAt: z.int().nullable(),
+});
+
+const drill = z.object({
+  kind: z.literal('drill'),
+  id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
+  identity: z.string().meta({ description: 'A hash of its file' }),
+  title: z.string(),
+  level: z.literal([1, 2, 3]),
+  takes: z.string(),
+  story: z.string(),
+  task: z.string(),
+  turn: whole('How many attempts came before'),
+  isRetry: z.boolean().meta({ description: 'Whether it continues an attempt whose debrief was shown' }),
+  phase: z.enum(['briefing', 'running', 'finishing', 'debrief', 'solution']),
+  takeoverMs: time('When the learner takes over'),
+  endMs: time('When the drill ends'),
+  score: z.number().meta({ description: 'What can still be reached' }),
+  checks: z.array(
+    z.object({ ...check, state: z.enum(['met', 'open', 'reduced', 'broken']), progress: z.string() }),
+  ),
+  questions: z.array(
+    z.object({
+      text: z.string(),
+      points: z.number(),
+      answers: z.array(z.object({ answer: z.int(), text: z.string() })),
+      chosen: z.int().nullable(),
+    }),
+  ),
+  hints: z.array(z.string()).meta({ description: 'Those that were taken' }),
+  hintsLeft: z.int(),
+  repairs: z.array(
+    z.object({
+      id: z.string(),
+      text: z.string(),
+      takes: time('How long it takes'),
+      endsAt: time('When its latest request ends').nullable(),
+      outcome: z.enum(['helped', 'useless']).nullable(),
+    }),
+  ),
+  debrief: z.object({ verdict, attempt, text: z.string() }).nullable(),
+});
+
+const exercise = z
+  .discriminatedUnion('kind', [z.object({ kind: z.literal('lesson'), id: z.string(), place }), drill])
+  .meta({ id: 'Exercise' }) satisfies z.ZodType<ShownExercise>;
+
+const answer = { status: 200, schema: z.object({ exercise: exercise.nullable() }) } as const;
+
+export const exerciseOperations = {
+  exercise: operation({
+    method: 'GET',
+    path: '/exercise',
+    tag,
+    summary: 'The lesson or drill that is open, as the learner sees it',
+    answer,
+  }),
+  orderExercise: operation({
+    method: 'POST',
+    path: '/exercise',
+    tag,
+    summary: 'Do what the panel of the open lesson or drill offers',
+    body: order,
+    answer,
+  }),
+};

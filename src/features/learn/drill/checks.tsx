@@ -1,0 +1,43 @@
+import type { LiveCheck } from '../../../domain/learn/attempt.ts';
+import { StatusShape, type Status } from '../../../ui/status-badge.tsx';
+import { Marked } from '../prose.tsx';
+import { Section } from './section.tsx';
+
+const SHAPES: Record<LiveCheck['state'], Status> = {
+  met: 'good',
+  open: 'idle',
+  reduced: 'warning',
+  broken: 'error',
+};
+
+const WORDS: Record<LiveCheck['kind'], Record<LiveCheck['state'], string>> = {
+  goal: { met: 'Reached', open: 'Not reached yet', reduced: 'Partly missed', broken: 'Missed' },
+  limit: { met: 'Kept so far', open: 'Not kept at the moment', reduced: 'Exceeded', broken: 'Broken' },
+};
+
+export const stateText = ({ kind, state }: LiveCheck): string => WORDS[kind][state];
+
+const GROUPS = [
+  ['goal', 'Goals'],
+  ['limit', 'Limits'],
+] as const;
+
+export function Checks({ checks }: { checks: readonly LiveCheck[] }) {
+  return GROUPS.filter(([kind]) => checks.some((check) => check.kind === kind)).map(([kind, title]) => (
+    <Section key={kind} title={title}>
+      <ul className="drill-rows">
+        {checks
+          .filter((check) => check.kind === kind)
+          .map((check, index) => (
+            <li key={index}>
+              <StatusShape status={SHAPES[check.state]} title={stateText(check)} />
+              <div>
+                <Marked text={check.text} />
+                {check.progress && <p className="drill-detail">{check.progress}</p>}
+              </div>
+            </li>
+          ))}
+      </ul>
+    </Section>
+  ));
+}

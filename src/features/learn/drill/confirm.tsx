@@ -1,0 +1,61 @@
+import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { StatusBadge } from '../../../ui/status-badge.tsx';
+
+const TEXTS = {
+  finish: {
+    title: 'Finish the drill',
+    description:
+      'The rest of the time passes at once. Jobs and repairs that are under way continue, but you cannot act or answer any more.',
+    label: 'Finish and show the score',
+  },
+  again: {
+    title: 'Start the drill again',
+    description: 'This attempt ends without a score. The next one can have another cause.',
+    label: 'Discard the attempt and start again',
+  },
+  leave: {
+    title: 'Leave the drill',
+    description: 'This attempt ends without a score, and your own datacenter opens again.',
+    label: 'Discard the attempt and leave',
+  },
+};
+
+export type Asked = keyof typeof TEXTS;
+
+type ConfirmProps = { asked: Asked; drill: ShownDrill; onConfirm: () => void; onClose: () => void };
+
+/** Asks before an attempt ends, which cannot be taken back. */
+export function Confirm({ asked, drill, onConfirm, onClose }: ConfirmProps) {
+  const { title, description, label } = TEXTS[asked];
+  const unanswered = drill.questions.filter(({ chosen }) => chosen === null).length;
+  const confirm = () => {
+    onClose();
+    onConfirm();
+  };
+  return (
+    <Dialog
+      open
+      title={title}
+      description={description}
+      onClose={onClose}
+      buttons={
+        <>
+          <Button onClick={onClose}>Keep working</Button>
+          <Button look={asked === 'finish' ? 'primary' : 'danger'} onClick={confirm}>
+            {label}
+          </Button>
+        </>
+      }
+    >
+      {asked === 'finish' && unanswered > 0 && (
+        <StatusBadge
+          status="warning"
+          text={`${formatQuantity(unanswered, 'question is', 'questions are')} not answered yet.`}
+        />
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,135 @@
+import type { ReactNode } from 'react';
+import { useExerciseOrder } from '../../../client/exercise.ts';
+import type { CostliestMoment, Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
+import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
+import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
+import { formatDuration } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
+import { Marked, Prose } from '../prose.tsx';
+import { OUTCOMES } from './repairs.tsx';
+import { Figure, PageTop, Section } from './section.tsx';
+
+const downtimeText = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
+
+function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
+  const { score, passed, downtimeMs, parMs } = verdict;
+  return (
+    <PageTop label="Result">
+      <dl className="drill-figures">
+        <Figure name="Score">
+          {score} <small>of {FULL_SCORE}</small>
+        </Figure>
+        <Figure name="Result">
+          <StatusBadge status={passed ? 'good' : 'error'} text={passed ? 'Passed' : 'Not passed'} />
+        </Figure>
+      </dl>
+      {!passed && <p className="ui-muted">{PASSING_SCORE} points pass.</p>}
+      {isRetry && <p className="ui-muted">You had seen the debrief, so this score is not recorded.</p>}
+      {downtimeMs + parMs > 0 && (
+        <>
+          <dl className="drill-figures" data-small>
+            <Figure name="Your downtime">{downtimeText(downtimeMs)}</Figure>
+            <Figure name="Par (the solution)">{downtimeText(parMs)}</Figure>
+          </dl>
+          <p className="drill-detail">All virtual machines together, since you took over.</p>
+        </>
+      )}
+    </PageTop>
+  );
+}
+
+function Row({ text, points, of, reason }: VerdictRow) {
+  const [status, title] =
+    points >= of
+      ? (['good', 'All points'] as const)
+      : points > 0
+        ? (['warning', 'Some points'] as const)
+        : (['error', 'No points'] as const);
+  return (
+    <li>
+      <StatusShape status={points < 0 ? 'info' : status} title={points < 0 ? 'Deducted' : title} />
+      <div>
+        <Marked text={text} />
+        <div className="drill-detail">
+          <Prose text={reason} />
+        </div>
+      </div>
+      <span className="drill-points">{points < 0 ? `−${-points}` : `${points} of ${of}`}</span>
+    </li>
+  );
+}
+
+type DebriefProps = {
+  drill: ShownDrill;
+  debrief: Judged;
+  onShow: (moment: CostliestMoment) => void;
+  children: ReactNode;
+};
+
+export function Debrief({ drill, debrief: { verdict, text }, onShow, children }: DebriefProps) {
+  const order = useExerciseOrder();
+  const { cause, mistakes, costliest, rows, repairs } = verdict;
+  return (
+    <>
+      <Score verdict={verdict} isRetry={drill.isRetry} />
+      {!drill.isRetry && children}
+      {cause && (
+        <Section title="The hidden cause">
+          <Prose text={cause} />
+        </Section>
+      )}
+      {mistakes.map(({ title, feedback }, index) => (
+        <div key={index} className="drill-mistake">
+          <Section title={title}>
+            <Prose text={feedback} />
+          </Section>
+        </div>
+      ))}
+      {costliest && (
+        <Section title="The moment that cost most">
+          <p>{costliest.text}</p>
+          <div className="drill-buttons">
+            <Button onClick={() => onShow(costliest)}>Show me</Button>
+            <Button onClick={() => void order({ kind: 'retry', at: costliest.retryAt })}>
+              Try again from here
+            </Button>
+          </div>
+        </Section>
+      )}
+      <Section title="Points">
+        <ul className="drill-rows">
+          {rows.map((row, index) => (
+            <Row key={index} {...row} />
+          ))}
+        </ul>
+      </Section>
+      {repairs.length > 0 && (
+        <Section title="Repairs that you requested">
+          <ul className="drill-rows">
+            {repairs.map((repair, index) => (
+              <li key={index}>
+                <div>
+                  <Marked text={repair.text} />
+                  <p className="drill-detail">
+                    <StatusBadge {...OUTCOMES[repair.outcome]} />
+                  </p>
+                </div>
+              </li>
+            ))}
+          </ul>
+        </Section>
+      )}
+      {text && (
+        <Section title="What to remember">
+          <Prose text={text} />
+        </Section>
+      )}
+      <div>
+        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
+          Play the solution
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+/** A drill beside the console, from the briefing to the debrief. */
+import { useEffect, useState, type ReactNode } from 'react';
+import { useStartAgain } from '../../../client/commands.ts';
+import { useExerciseOrder } from '../../../client/exercise.ts';
+import type { CostliestMoment } from '../../../domain/learn/attempt.ts';
+import type { DrillPhase, ShownDrill } from '../../../domain/learn/exercise.ts';
+import { Button } from '../../../ui/button.tsx';
+import { useNotify } from '../../../ui/notices.tsx';
+import { LearnPanel } from '../panel.tsx';
+import { recordScore } from '../progress-store.ts';
+import { Briefing } from './briefing.tsx';
+import { Confirm, type Asked } from './confirm.tsx';
+import { Debrief } from './debrief.tsx';
+import { News } from './news.tsx';
+import { Running, Solution } from './running.tsx';
+import './drill.css';
+
+type DrillPanelProps = {
+  drill: ShownDrill;
+  /** Shows a moment of the attempt in the console. */
+  onShow: (moment: CostliestMoment) => void;
+  /** Opens the course. */
+  onLearn: () => void;
+  onLeave: () => void;
+  /** More that can be done with a finished attempt, below its score. */
+  children?: ReactNode;
+};
+
+const KICKERS: Record<DrillPhase, string> = {
+  briefing: 'Drill',
+  running: 'Drill',
+  finishing: 'Drill',
+  debrief: 'Debrief',
+  solution: 'Solution',
+};
+
+export function DrillPanel({ drill, onShow, onLearn, onLeave, children }: DrillPanelProps) {
+  const { phase, isRetry, debrief } = drill;
+  const id = drill.id ?? drill.identity;
+  const order = useExerciseOrder();
+  const notify = useNotify();
+  const restart = useStartAgain();
+  const [asked, setAsked] = useState<Asked | null>(null);
+  const score = debrief?.verdict.score;
+  useEffect(() => {
+    if (score !== undefined && !isRetry) recordScore(id, score);
+  }, [id, score, isRetry]);
+
+  const confirmed: Record<Asked, () => void> = {
+    finish: () => void order({ kind: 'finish' }),
+    again: () =>
+      restart.mutate(undefined, {
+        onError: ({ title, detail, next }) => notify({ kind: 'error', title, text: detail, next }),
+      }),
+    leave: onLeave,
+  };
+  const ask = (what: Asked) => () => (phase === 'running' ? setAsked(what) : confirmed[what]());
+  const button = (label: string, onClick: () => void, look?: 'primary') => (
+    <Button key={label} look={look} onClick={onClick}>
+      {label}
+    </Button>
+  );
+  const again = (look?: 'primary') => button('Start again', ask('again'), look);
+  const footers: Record<DrillPhase, ReactNode> = {
+    briefing: button('Start', () => void order({ kind: 'start' }), 'primary'),
+    running: [again(), button('Finish', ask('finish'), 'primary')],
+    finishing: null,
+    debrief: debrief?.verdict.passed
+      ? [again(), button('Show the course', onLearn, 'primary')]
+      : [button('Show the course', onLearn), again('primary')],
+    solution: [again(), button('Back to the debrief', () => void order({ kind: 'review' }), 'primary')],
+  };
+
+  return (
+    <LearnPanel
+      kicker={isRetry && phase !== 'solution' ? `${KICKERS[phase]}, second try` : KICKERS[phase]}
+      title={drill.title}
+      leaveLabel="Leave the drill"
+      onLeave={ask('leave')}
+      footer={footers[phase]}
+    >
+      {phase === 'briefing' && <Briefing drill={drill} />}
+      {(phase === 'running' || phase === 'finishing') && <Running drill={drill} />}
+      {phase === 'solution' && <Solution drill={drill} />}
+      {phase === 'debrief' && debrief && (
+        <Debrief drill={drill} debrief={debrief} onShow={onShow}>
+          {children}
+        </Debrief>
+      )}
+      <News drill={drill} />
+      {asked && phase === 'running' && (
+        <Confirm asked={asked} drill={drill} onConfirm={confirmed[asked]} onClose={() => setAsked(null)} />
+      )}
+    </LearnPanel>
+  );
+}

@@ -1,0 +1,32 @@
+import { useExerciseOrder } from '../../../client/exercise.ts';
+import { HINT_PRICE } from '../../../domain/learn/drill.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Icon } from '../../../ui/icons.tsx';
+import { Prose } from '../prose.tsx';
+import { Section } from './section.tsx';
+
+export function Hints({ hints, left }: { hints: readonly string[]; left: number }) {
+  const order = useExerciseOrder();
+  if (hints.length + left === 0) return null;
+  const take = () => left > 0 && void order({ kind: 'hint', hint: hints.length });
+  return (
+    <Section title="Hints">
+      <ol className="drill-rows" aria-live="polite">
+        {hints.map((hint, index) => (
+          <li key={index}>
+            <Icon name="hint" />
+            <Prose text={hint} />
+          </li>
+        ))}
+      </ol>
+      <div>
+        {/* The second click of a double click would buy another hint. */}
+        <Button aria-disabled={left === 0} onClick={({ detail }) => detail < 2 && take()}>
+          {left === 0
+            ? 'No more hints'
+            : `Show hint ${hints.length + 1} of ${hints.length + left} (−${HINT_PRICE} points)`}
+        </Button>
+      </div>
+    </Section>
+  );
+}

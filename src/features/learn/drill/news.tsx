@@ -1,0 +1,31 @@
+import { useState } from 'react';
+import { FULL_SCORE } from '../../../domain/learn/drill.ts';
+import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import { stateText } from './checks.tsx';
+import { OUTCOMES } from './repairs.tsx';
+
+const linesOf = ({ phase, checks, repairs, debrief }: ShownDrill): string[] => {
+  if (phase === 'debrief' && debrief)
+    return [
+      `${debrief.verdict.passed ? 'Passed' : 'Not passed'} with ${debrief.verdict.score} of ${FULL_SCORE} points.`,
+    ];
+  return [
+    ...checks.map((check) => `${stateText(check)}: ${check.text}.`),
+    ...repairs.flatMap(({ text, endsAt, outcome }) =>
+      endsAt === null ? [] : `${text}. ${outcome ? OUTCOMES[outcome].text : 'Requested'}.`,
+    ),
+  ];
+};
+
+/** Tells users of screen readers what changed in the panel while they work in the console. */
+export function News({ drill }: { drill: ShownDrill }) {
+  const lines = linesOf(drill);
+  const [said, setSaid] = useState({ lines, news: '' });
+  if (lines.join() !== said.lines.join())
+    setSaid({ lines, news: lines.filter((line) => !said.lines.includes(line)).join(' ') });
+  return (
+    <p className="ui-visually-hidden" role="status">
+      {said.news.replaceAll('*', '')}
+    </p>
+  );
+}

@@ -1,0 +1,37 @@
+import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { isDialogOpen } from '../../../ui/is-dialog-open.ts';
+
+export function Section({ title, children }: { title: string; children: ReactNode }) {
+  const id = useId();
+  return (
+    <section className="drill-section" aria-labelledby={id}>
+      <h3 id={id}>{title}</h3>
+      {children}
+    </section>
+  );
+}
+
+/** The top of a page of the panel. It takes the focus from the button that led here, which is gone. */
+export function PageTop({ label, children }: { label: string; children: ReactNode }) {
+  const top = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    top.current?.parentElement?.scrollTo?.({ top: 0 });
+    const active = document.activeElement;
+    const isElsewhere = active !== document.body && !active?.closest('.learn-panel');
+    if (!isElsewhere && !isDialogOpen()) top.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <div className="drill-top" ref={top} role="group" aria-label={label} tabIndex={-1}>
+      {children}
+    </div>
+  );
+}
+
+export function Figure({ name, children }: { name: string; children: ReactNode }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,136 @@
+/** Carries out the requests of the drill panel. */
+import type { Attempt } from '../../domain/learn/attempt.ts';
+import { scenarioOf } from '../../domain/learn/drill.ts';
+import type { DrillOrder, DrillPhase, Sitting } from '../../domain/learn/exercise.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { StoredEntry } from '../../runs/timeline/timeline.ts';
+import { Refused, valueOf, type Context } from '../travel/context.ts';
+import { IN_PHASE, PAUSED, phaseOf, refusal, stepRefusal } from './rules.ts';
+import { repairsOf } from './shown.ts';
+
+/** Fast enough for a host that boots, and slow enough to follow a move. */
+const SOLUTION_SPEED = 20;
+
+type Asked = Context & { sitting: Sitting; now: SimMs; entries: readonly StoredEntry[] };
+
+const refused = (...words: Parameters<typeof refusal>) => new Refused(refusal(...words));
+const SEE_API = 'Check /exercise for what this drill offers.';
+
+const amend = ({ session, sitting }: Asked, change: Partial<Attempt>) =>
+  session.setExercise({ ...sitting, attempt: { ...sitting.attempt, ...change } });
+
+/** Opens the datacenter anew, and plays it as far as the sitting has come. */
+const reopen = async ({ session, windows }: Asked, exercise: Sitting): Promise<void> => {
+  windows.broadcast({ type: 'busy' });
+  const scenario = scenarioOf(exercise.drill, exercise.attempt.variant);
+  valueOf(await session.open({ scenario, seed: null, past: null, exercise }));
+};
+
+const ORDERS: {
+  [K in DrillOrder['kind']]: {
+    phases: DrillPhase[];
+    carryOut: (asked: Asked, order: Extract<DrillOrder, { kind: K }>) => Promise<void>;
+  };
+} = {
+  start: {
+    phases: ['briefing'],
+    carryOut: ({ session, sitting, playback }) =>
+      session.setExercise({ ...sitting, isStarted: true }, { ...playback.tempo(), mode: 'playing' }),
+  },
+  answer: {
+    phases: ['running'],
+    carryOut: (asked, { question, answer }) => {
+      const { drill, attempt } = asked.sitting;
+      if (question >= drill.questions.length)
+        throw refused(`There is no question ${question}.`, SEE_API, 'question');
+      if (answer >= drill.questions[question].answers.length)
+        throw refused(`This question has no answer ${answer}.`, SEE_API, 'answer');
+      const answers = drill.questions.map((_, i) => (i === question ? answer : (attempt.answers[i] ?? null)));
+      return amend(asked, { answers });
+    },
+  },
+  hint: {
+    phases: ['running'],
+    carryOut: (asked, { hint }) => {
+      const { drill, attempt } = asked.sitting;
+      if (hint > attempt.hints || hint >= drill.hints.length)
+        throw refused(`Hint ${hint} is not the next one of this drill.`, SEE_API, 'hint');
+      return amend(asked, { hints: Math.max(attempt.hints, hint + 1) });
+    },
+  },
+  repair: {
+    phases: ['running'],
+    carryOut: (asked, { repair }) => {
+      const { sitting, now, entries } = asked;
+      const found = repairsOf(sitting, now, entries).find(({ id }) => id === repair);
+      if (!found) throw refused('This drill has no such repair.', SEE_API, 'repair');
+      if (found.endsAt !== null && found.outcome === null)
+        throw refused(
+          'This repair is already under way.',
+          'Wait until it has ended, or speed up the clock.',
+          'repair',
+        );
+      const no = stepRefusal(sitting, now);
+      if (no) throw new Refused(no);
+      return amend(asked, { repairs: [...sitting.attempt.repairs, { at: now, repair }] });
+    },
+  },
+  finish: {
+    phases: ['running', 'solution'],
+    carryOut: async ({ session, sitting, playback, now }) => {
+      const attempt = sitting.showsSolution ? sitting.attempt : { ...sitting.attempt, finishedAt: now };
+      const stored = session.setExercise({ ...sitting, attempt }, PAUSED);
+      await Promise.all([
+        stored,
+        playback.order({ kind: 'advance', ms: sitting.drill.scenario.untilMs - now }),
+      ]);
+    },
+  },
+  retry: {
+    phases: ['debrief', 'solution'],
+    carryOut: (asked, { at }) => {
+      const { drill, attempt } = asked.sitting;
+      if (at < drill.takeoverMs || at >= drill.scenario.untilMs)
+        throw refused(
+          'This time is not within the drill.',
+          'Choose a time from the takeover until before the end.',
+          'at',
+        );
+      const isKept = (step: { at: SimMs }) => step.at < at;
+      return reopen(asked, {
+        ...asked.sitting,
+        attempt: {
+          ...attempt,
+          actions: attempt.actions.filter(isKept),
+          repairs: attempt.repairs.filter(isKept),
+          finishedAt: null,
+        },
+        resumesAt: at,
+        showsSolution: false,
+      });
+    },
+  },
+  solution: {
+    phases: ['debrief', 'solution'],
+    carryOut: async (asked) => {
+      await reopen(asked, { ...asked.sitting, showsSolution: true });
+      await asked.transport({ kind: 'speed', speed: SOLUTION_SPEED });
+      await asked.transport({ kind: 'play' });
+    },
+  },
+  review: {
+    phases: ['solution'],
+    carryOut: (asked) => reopen(asked, { ...asked.sitting, showsSolution: false }),
+  },
+};
+
+export const carryOut = (context: Context, order: DrillOrder): Promise<void> => {
+  context.playback.catchUp();
+  const { record, engine, entries } = context.session.current()!;
+  const [sitting, { now }] = [record.exercise as Sitting, engine!.world];
+  const phase = phaseOf(sitting, now);
+  const { phases, carryOut: act } = ORDERS[order.kind];
+  if (!phases.includes(phase)) throw new Refused(IN_PHASE[phase]);
+  // One entry per kind: the compiler checks the table, but can't follow the pair through the lookup.
+  return act({ ...context, sitting, now, entries }, order as never);
+};

@@ -1,0 +1,85 @@
+import { expect, it } from 'vitest';
+import { newAttempt } from '../../domain/learn/attempt.ts';
+import { isForbidden } from '../../domain/learn/drill.ts';
+import { DRILLS } from '../../domain/learn/drills.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
+import { mixOf, ORDERS } from '../../engine/testing/random-orders.ts';
+import { judge } from '../../runs/drill/judge.ts';
+import { deedsOf, runOf } from '../../runs/drill/play.ts';
+import { bundledDrill } from '../../runs/drill/testing/drills.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { parts } from '../testing/parts.ts';
+import { openExamRoom } from './testing/exam-room.ts';
+
+const STEPS = 14;
+const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, i) => `attempt ${i}`);
+
+it.each(SEEDS)(
+  'given the random %s with reloads, then each reload shows the same, and console and verdict equal a replay',
+  async (seed) => {
+    const dice = diceOf(seed);
+    const drill = bundledDrill(dice.pick(DRILLS).id);
+    const attempt = newAttempt(dice.below(drill.variants.length));
+    const names = mixOf(dice);
+    const room = await openExamRoom(drill, attempt.variant);
+    await room.start();
+    const replay = runOf(drill, attempt.variant);
+    const end = drill.scenario.untilMs;
+    let now = drill.takeoverMs;
+
+    const act = async () => {
+      replay.catchUp(deedsOf(drill, attempt), now);
+      const order = ORDERS[dice.pick(names)](
+        parts.reopenEngine(parts.storedForm(replay.world), drill.scenario),
+        dice,
+      );
+      if (!order || isForbidden(order.name)) return;
+      const { name, args } = order;
+      attempt.actions.push({ at: now, name, args });
+      await room.window().order(name, args, `${seed} ${attempt.actions.length}`);
+    };
+    const repair = async () => {
+      const id = dice.pick(drill.repairs)?.id ?? 'none';
+      if ((await room.panel({ kind: 'repair', repair: id }))?.ok)
+        attempt.repairs.push({ at: now, repair: id });
+    };
+    const hint = async () => {
+      if ((await room.panel({ kind: 'hint', hint: attempt.hints }))?.ok) attempt.hints += 1;
+    };
+    const answer = async () => {
+      const chosen = dice.below(2);
+      if (!(await room.panel({ kind: 'answer', question: 0, answer: chosen }))?.ok) return;
+      attempt.answers = drill.questions.map((_, i) => (i === 0 ? chosen : null));
+    };
+    /** Often to the very instant of a hidden action or of the end of a repair. */
+    const wait = async () => {
+      const due = [
+        ...[...drill.scenario.orders, ...drill.variants[attempt.variant].hidden].map(({ at }) => at),
+        ...(await room.shown()).repairs.map(({ endsAt }) => endsAt ?? 0),
+      ].filter((at) => at > now && at < end);
+      const to = dice.roll() < 0.5 && due.length > 0 ? Math.min(...due) : now + dice.below((end - now) / 4);
+      await room.advance(to - now);
+      now = to;
+    };
+    const reload = async () => {
+      const before = await room.shown();
+      await room.reload();
+      expect([room.now(), await room.shown()]).toEqual([now, before]);
+    };
+
+    for (let step = 0; step < STEPS; step++)
+      await dice.pick([act, act, act, wait, wait, reload, reload, repair, hint, answer])();
+    await room.panel({ kind: 'finish' });
+    attempt.finishedAt = now;
+    now = end;
+    await reload();
+
+    expect((await room.shown()).debrief).toEqual({
+      attempt,
+      verdict: judge(drill, attempt),
+      text: drill.debrief,
+    });
+    replay.catchUp(deedsOf(drill, attempt), end);
+    expect((await room.window().hash()).hash).toBe(parts.stateHash(replay.world));
+  },
+);

@@ -1,0 +1,90 @@
+/** What a learner can do in each phase of a drill. */
+import { isForbidden } from '../../domain/learn/drill.ts';
+import type { DrillPhase, Sitting } from '../../domain/learn/exercise.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+import type { TransportOrder } from '../../protocol/frames.ts';
+import type { LinkError } from '../../protocol/messages.ts';
+import type { TimelineOrder } from '../../protocol/timeline.ts';
+
+export const PAUSED = { mode: 'paused', speed: 1 } as const;
+
+/** More than a learner ever takes. The whole attempt is stored again with each one. */
+const MOST_STEPS = 1_000;
+
+export const phaseOf = ({ drill, attempt, isStarted, showsSolution }: Sitting, now: SimMs): DrillPhase => {
+  if (showsSolution) return 'solution';
+  if (now >= drill.scenario.untilMs) return 'debrief';
+  if (attempt.finishedAt !== null) return 'finishing';
+  return isStarted ? 'running' : 'briefing';
+};
+
+export const refusal = (message: string, next: string, field?: string): LinkError => ({
+  ok: false,
+  error: 'exercise-refused',
+  message,
+  next,
+  field,
+});
+
+/** Why something is not possible in a phase. */
+export const IN_PHASE: Record<DrillPhase, LinkError> = {
+  briefing: refusal('The drill has not started yet.', 'Choose Start in the drill panel.'),
+  running: refusal('The drill is running.', 'Choose Finish in the drill panel first.'),
+  finishing: refusal('The rest of the drill is passing.', 'Wait for the debrief.'),
+  debrief: refusal('The drill has ended.', 'Choose Start again in the drill panel, or leave the drill.'),
+  solution: refusal(
+    'The console shows the solution.',
+    'Choose Start again in the drill panel, or leave the drill.',
+  ),
+};
+
+const NO_FAULTS = refusal(
+  'Faults cannot be injected or healed during a drill.',
+  'Request a repair in the drill panel if it offers one, or leave the drill.',
+);
+const NO_WAY_BACK = refusal(
+  'A drill has no Undo and no branches.',
+  'Choose Start again in the drill panel. The debrief also offers to try again from the moment that cost most.',
+);
+const NO_PLAN = refusal(
+  'A recovery plan cannot be carried out in a drill.',
+  'Take a hint in the drill panel.',
+);
+const TOO_MANY = refusal(
+  `This attempt has reached the limit of ${MOST_STEPS.toLocaleString('en')} steps.`,
+  'Choose Finish in the drill panel.',
+);
+
+/** Why the learner cannot act or request a repair now; null if they can. */
+export const stepRefusal = (sitting: Sitting, now: SimMs): LinkError | null => {
+  const phase = phaseOf(sitting, now);
+  if (phase !== 'running') return IN_PHASE[phase];
+  const { actions, repairs } = sitting.attempt;
+  return actions.length + repairs.length < MOST_STEPS ? null : TOO_MANY;
+};
+
+export const actionRefusal = (sitting: Sitting, now: SimMs, name: CommandName): LinkError | null =>
+  isForbidden(name) ? NO_FAULTS : stepRefusal(sitting, now);
+
+export const clockRefusal = (sitting: Sitting, now: SimMs, { kind }: TransportOrder): LinkError | null => {
+  const phase = phaseOf(sitting, now);
+  if (phase === 'finishing') return IN_PHASE.finishing;
+  if (kind === 'pause' || kind === 'speed') return null;
+  if (now >= sitting.drill.scenario.untilMs) return IN_PHASE.debrief;
+  return phase === 'briefing' ? IN_PHASE.briefing : null;
+};
+
+export const HISTORY_REFUSALS: Record<TimelineOrder, LinkError | null> = {
+  look: null,
+  replay: null,
+  exercise: null,
+  label: null,
+  stopPlan: null,
+  carryOutPlan: NO_PLAN,
+  fork: NO_WAY_BACK,
+  switch: NO_WAY_BACK,
+  rename: NO_WAY_BACK,
+  delete: NO_WAY_BACK,
+  undo: NO_WAY_BACK,
+};

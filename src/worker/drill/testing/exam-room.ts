@@ -1,0 +1,63 @@
+import { expect } from 'vitest';
+import type { Drill } from '../../../domain/learn/drill.ts';
+import type { DrillOrder, ShownDrill } from '../../../domain/learn/exercise.ts';
+import { newSitting } from '../../../domain/learn/sitting.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import type { TimelineMessage } from '../../../protocol/messages.ts';
+import type { TimelineArgs, TimelineOrder } from '../../../protocol/timeline.ts';
+import type { FakeWindow } from '../../testing/fake-window.ts';
+import { settled } from '../../testing/hand-clock.ts';
+import { createLab } from '../../testing/lab.ts';
+
+export const shownIn = (window: FakeWindow): ShownDrill | null => {
+  const shown = window.frames().findLast(({ full, exercise }) => full || exercise !== undefined)?.exercise;
+  return shown?.kind === 'drill' ? shown : null;
+};
+
+/** A worker with a drill at its briefing. `reload` replaces worker and window without warning, like a crash. */
+export const openExamRoom = async (drill: Drill, turn = 0) => {
+  let lab = await createLab();
+  let window = lab.window();
+  await window.ask((call) => ({
+    type: 'open',
+    call,
+    seed: null,
+    past: null,
+    ...newSitting(drill, 'id', turn),
+  }));
+
+  /** Lets real time pass, so that frames that are due are sent. */
+  const wait = async (ms = 100) => {
+    lab.clock.turn(ms);
+    await settled();
+  };
+  const timeline = <N extends TimelineOrder>(name: N, args: TimelineArgs<N>) =>
+    window.ask((call) => ({ type: 'timeline', call, name, args }) as TimelineMessage);
+  const shown = async () => {
+    await wait();
+    return shownIn(window)!;
+  };
+  return {
+    lab: () => lab,
+    window: () => window,
+    wait,
+    timeline,
+    shown,
+    now: () => window.frames().at(-1)!.at,
+    panel: (order: DrillOrder) => timeline('exercise', order),
+    /** Starts the drill, with the clock paused at the takeover. */
+    start: async () => {
+      await timeline('exercise', { kind: 'start' });
+      await window.transport({ kind: 'pause' });
+    },
+    advance: async (ms: SimMs) => {
+      await window.transport({ kind: 'advance', ms });
+      await wait();
+    },
+    reload: async () => {
+      lab = await createLab({ disk: lab.disk });
+      window = lab.window();
+      await expect.poll(() => shownIn(window), { interval: 1 }).not.toBeNull();
+    },
+  };
+};

@@ -28,6 +28,10 @@ const layers: Record<string, Layer> = {
     folders: ['runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
     packages: ['zod'],
   },
+  'runs/lesson': {
+    folders: ['runs/story', 'runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
+    packages: [],
+  },
   'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/files': { folders: ['runs/timeline', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
@@ -69,6 +73,7 @@ const layers: Record<string, Layer> = {
       'runs/drill',
       'runs/files',
       'runs/what-if',
+      'runs/lesson',
       'worker',
       'link',
       'api',

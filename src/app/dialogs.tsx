@@ -40,6 +40,7 @@ const openFileOf =
 const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.tsx')).KeptDialog);
 const Report = later(async () => (await import('./report.tsx')).Report);
 const Questions = later(async () => (await import('./questions.tsx')).Questions);
+const Learn = later(async () => (await import('./learn/learn.tsx')).Learn);
 const LinkDialog = later(async () => (await import('./datacenters/link-dialog.tsx')).LinkDialog);
 const IncomingDialog = later(async () => (await import('./datacenters/incoming-dialog.tsx')).IncomingDialog);
 
@@ -65,6 +66,8 @@ export type Opened =
   | { kind: 'link' }
   | { kind: 'report'; at?: number }
   | { kind: 'questions'; asked?: string }
+  /** `asked`: a lesson or a drill that begins at once. */
+  | { kind: 'learn'; asked?: string }
   /** A datacenter that came in a file or in a link. */
   | { kind: 'read'; from: Incoming };
 
@@ -86,6 +89,7 @@ const TITLES: Record<Opened['kind'], string> = {
   link: 'Copy link',
   report: 'Report',
   questions: 'Questions',
+  learn: 'Learn',
   read: 'Open datacenter',
 };
 
@@ -189,6 +193,8 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
           onClose={onClose}
         />
       );
+    case 'learn':
+      return <Learn key={opened.asked} asked={opened.asked} files={files} onOpen={onOpen} />;
     case 'read':
       return <IncomingDialog files={files} from={opened.from} showMap={showMap} onClose={onClose} />;
   }

@@ -16,11 +16,12 @@ const SWITCHES = new Set(['new', 'open-file', 'kept', 'open']);
 type TopBarProps = {
   menus: readonly BarMenu[];
   onSearch: () => void;
+  onLearn: () => void;
   present: { checked: boolean; run: () => void };
 };
 
-/** The name of the product, the menus, the search, PRO tips, the name of the open datacenter, and the way to the stage. */
-export function TopBar({ menus, onSearch, present }: TopBarProps) {
+/** The name of the product, the menus, the search, PRO tips, the name of the open datacenter, Learn and Present. */
+export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
   const name = useDatacenter((state) => state.datacenter?.name ?? '');
   const isColumn = useIsColumn();
   return (
@@ -50,6 +51,11 @@ export function TopBar({ menus, onSearch, present }: TopBarProps) {
       <h1 className="app-name" data-may-cut>
         <MenuButton label={name} actions={menus[0].actions.filter(({ id }) => SWITCHES.has(id))} />
       </h1>
+      {!isColumn && (
+        <Button icon="book" onClick={onLearn}>
+          Learn
+        </Button>
+      )}
       {!isColumn && (
         <Button
           icon="screen"

@@ -140,6 +140,7 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
     },
   ];
   const help: Action[] = [
+    { id: 'learn', label: 'Learn…', icon: 'book', run: () => onOpen({ kind: 'learn' }) },
     { id: 'keys', label: 'Keyboard', shortcut: 'F1', run: () => onOpen({ kind: 'help', about: 'keys' }) },
     { id: 'about', label: 'About Failover Lab', run: () => onOpen({ kind: 'help', about: 'about' }) },
   ];

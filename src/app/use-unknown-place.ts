@@ -39,6 +39,8 @@ export const useUnknownPlace = (place: Place, go: (next: Partial<Place>) => void
   const notify = useNotify();
   const [hash] = useHashLocation();
   const check = useEffectEvent((address: string) => {
+    // Learn is a dialog, which replaces this address when it opens.
+    if (address.startsWith('/learn')) return;
     const unknown = unknownIn(store.getState().tables, place);
     if (isUnknownView(address)) notify(NO_VIEW);
     else if (Object.keys(unknown).length > 0) notify(NO_OBJECT);

@@ -6,7 +6,7 @@ import type { CompareRequest } from '../domain/comparison.ts';
 import type { HostId } from '../domain/ids.ts';
 import { useOrder } from '../client/order.tsx';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
+import { ActionsSheetContext, CrowdedContext, useIsColumn } from '../ui/column.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { Panes } from '../ui/panes.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
@@ -30,6 +30,7 @@ const Dialogs = later(async () => (await import('./dialogs.tsx')).Dialogs);
 const Background = later(async () => (await import('./background.tsx')).Background);
 const Present = later(async () => (await import('./present.tsx')).Present);
 const ColumnBar = later(async () => (await import('./column-bar.tsx')).ColumnBar);
+const Side = later(async () => (await import('./learn/side.tsx')).Side);
 const Announcer = later(async () => (await import('./announcer.tsx')).Announcer);
 
 const EVERYTHING: Extract<Opened, { kind: 'orders' }> = { kind: 'orders', what: 'everything', on: null };
@@ -121,7 +122,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     onFile: openFile,
     onSave: save,
   });
-  const [isFolded, toggle, isNarrow] = useFolded('navigation', 900);
+  const crowded = useState(false);
+  const [isFolded, toggle, isNarrow] = useFolded('navigation', crowded[0] ? 1200 : 900);
   const isColumn = useIsColumn();
   const [isOpen, setOpen] = useState(false);
   const actionsSheet = useMemo(() => ({ isOpen, setOpen }), [isOpen]);
@@ -150,7 +152,12 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
         >
           <header className="app-top">
             <Part name="The menu bar" look="line">
-              <TopBar menus={menus} present={present} onSearch={() => open(EVERYTHING)} />
+              <TopBar
+                menus={menus}
+                present={present}
+                onSearch={() => open(EVERYTHING)}
+                onLearn={() => open({ kind: 'learn' })}
+              />
             </Part>
             {isColumn && (
               <nav className="app-column-bar" aria-label="Navigation">
@@ -160,18 +167,25 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
               </nav>
             )}
           </header>
-          <Panes
-            id="navigation"
-            side="left"
-            landmark={{ role: 'navigation', 'aria-label': 'Navigation' }}
-            size="var(--pane-navigation)"
-            fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
-            pane={isColumn ? null : navigation}
-          >
-            <main className="app-view">
-              <View key={run} name={place.view} props={props} doors={doors} />
-            </main>
-          </Panes>
+          <CrowdedContext value={crowded}>
+            <div className="app-body">
+              <Panes
+                id="navigation"
+                side="left"
+                landmark={{ role: 'navigation', 'aria-label': 'Navigation' }}
+                size="var(--pane-navigation)"
+                fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
+                pane={isColumn ? null : navigation}
+              >
+                <main className="app-view">
+                  <View key={run} name={place.view} props={props} doors={doors} />
+                </main>
+              </Panes>
+              <Part name="The panel of Learn" look="line" loading={null}>
+                <Side place={place} go={go} files={files} onOpen={open} />
+              </Part>
+            </div>
+          </CrowdedContext>
           <div>
             <Part name="Background tasks" look="line" loading={null}>
               <Background place={place} go={go} files={files} onOpen={open} />

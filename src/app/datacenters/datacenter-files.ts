@@ -1,5 +1,6 @@
 /** Opens and saves datacenters: files, links, and those that are kept in this browser. */
 import { download } from '../../ui/download.ts';
+import { createExercises, type Exercises } from '../learn/exercises.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
 import { nextVersion } from './version-name.ts';
@@ -39,6 +40,7 @@ export type DatacenterFiles = {
   /** Keeps the open datacenter, runs a scenario to its end, and pauses there. */
   openAtEnd: (scenario: Scenario) => Promise<{ ok: true } | LinkError>;
   mine: MyDatacenters;
+  exercises: Exercises;
 };
 
 export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: URL): DatacenterFiles => {
@@ -117,5 +119,6 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       return { ok: false, message: `${field === '' ? '' : `${field}: `}${reason} ${next}` };
     },
     mine,
+    exercises: createExercises({ link, store, base, mine }),
   };
 };

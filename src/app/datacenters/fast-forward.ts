@@ -10,7 +10,7 @@ const FAST = 20;
 /** Begins when the run plays at 1×. Ends with the period, or as soon as the user takes over the clock. */
 export const fastForward = (
   store: DatacenterStore,
-  { run, from, to }: Period & { run: number },
+  { run, from, to, fast = FAST }: Period & { run: number; fast?: Speed },
   setSpeed: (speed: Speed) => void,
 ): void => {
   let startedIn: number | undefined;
@@ -21,7 +21,7 @@ export const fastForward = (
     if (startedIn === undefined) return;
     if (!isPlaying || epoch !== startedIn || (speed !== wanted && speed !== before.transport.speed))
       return stop();
-    const next = at >= from + DECIDING_MS && at < to ? FAST : 1;
+    const next = at >= from + DECIDING_MS && at < to ? fast : 1;
     if (next !== wanted) setSpeed((wanted = next));
     if (at >= to) stop();
   });

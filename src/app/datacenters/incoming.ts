@@ -25,6 +25,7 @@ export const useDroppedFile = (take: (file: File) => void): void => {
 
 const dialogFor = (hash: string): Opened | null => {
   if (isLink(hash)) return { kind: 'read', from: { type: 'link', hash } };
+  if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] };
   if (!hash.startsWith(QUESTION_START)) return null;
   // Forums often include the punctuation after a link in its address.
   return { kind: 'questions', asked: hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0] };

@@ -2,6 +2,7 @@
  * My datacenters. Before another datacenter replaces the open one, that one is kept here. While the datacenter of an entry
  * is open, the entry is out of date, so nothing may read it: the worker has the present state and knows the entry's id.
  */
+import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
@@ -18,10 +19,16 @@ import { readStored } from '../../ui/stored.ts';
 
 export type Listed = Kept & { isOpen: boolean };
 /** `seed` replaces that of the datacenter. `keptAs`: the entry that it comes from. */
-type Next = { scenario: Scenario; past: Saved | null; seed?: string | null; keptAs?: number };
+type Next = {
+  scenario: Scenario;
+  past: Saved | null;
+  seed?: string | null;
+  keptAs?: number;
+  exercise?: Exercise;
+};
 type Opened = Awaited<ReturnType<Link['open']>>;
 /** The entry that the open datacenter has now, and the revision of it that is safe. */
-type Safe = { id: number | null; revision: number };
+type Safe = { id: number | null; revision?: number };
 
 /** How often the open datacenter is stored again because another window has changed it meanwhile. */
 const MOST_TRIES = 5;
@@ -66,6 +73,20 @@ export class MyDatacenters {
   /** Opens another datacenter. With `keep`, stores the open one first, and rejects if the browser cannot store it. */
   open(next: Next, keep: boolean): Promise<Opened> {
     return keep ? this.#afterKeeping((safe) => this.#replace(next, safe)) : this.#replace(next);
+  }
+
+  /** Keeps the open datacenter, and passes its entry to `setAside` before the lesson or drill replaces it. */
+  openExercise(next: Next, setAside: (keptAs: number | null) => Promise<void>): Promise<Opened> {
+    return this.#afterKeeping(async (safe) => {
+      if (safe) await setAside(safe.id);
+      return this.#replace(next, safe);
+    });
+  }
+
+  /** Asks the worker, because another window may have left the lesson or drill a moment ago. */
+  async isExerciseOpen(): Promise<boolean> {
+    const shown = await this.#link.timeline('exercise', { kind: 'show' });
+    return (shown.ok ? shown.value : this.#store.getState()).exercise !== null;
   }
 
   /** The entry is read after the open datacenter was kept, because they may be the same. */
@@ -126,8 +147,8 @@ export class MyDatacenters {
     return { scenario: { ...read.scenario, name }, past: read.past, keptAs: id };
   }
 
-  #replace({ scenario, past, seed = null, keptAs }: Next, safe?: Safe): Promise<Opened> {
-    return this.#link.open(scenario, seed, past, { keptAs, replaces: safe?.revision });
+  #replace({ scenario, past, seed = null, keptAs, exercise }: Next, safe?: Safe): Promise<Opened> {
+    return this.#link.open(scenario, seed, past, { keptAs, exercise, replaces: safe?.revision });
   }
 
   /** Keeps the open datacenter, then acts. Begins again if another window changed the datacenter or its entry between. */
@@ -147,6 +168,8 @@ export class MyDatacenters {
 
   /** Returns null if another window changed the entry meanwhile. */
   async #keep(): Promise<Safe | null> {
+    // A lesson or a drill can be begun again, and is not the user's own work.
+    if (await this.isExerciseOpen()) return { id: null };
     // The list describes the present, which the store has only while the window shows it.
     if (this.#store.getState().past) await this.#link.timeline('look', { asOf: 'live' });
     // A browser that stores nothing can still leave a datacenter that need not be kept.

@@ -2,6 +2,8 @@
  * Stores the entries of My datacenters, each as the file that Save writes. The data for the list are stored separately,
  * because the files can be large.
  */
+import type { Speed } from '../../protocol/frames.ts';
+
 export type Kept = {
   id: number;
   /** It takes precedence over the name in the file. */
@@ -12,6 +14,8 @@ export type Kept = {
   state: string;
   /** The checksum of its design, actions and branches, and its simulated time. Entries of version 15 lack this. */
   work?: { sum: string; at: number };
+  /** Only of the datacenter that waits during a lesson or a drill: its entry in My datacenters, its clock and its view. */
+  resume?: { keptAs: number | null; isPlaying: boolean; speed: Speed; address: string };
 };
 
 export type Shelf = {

@@ -1,0 +1,88 @@
+import { expect, test, type FileChooser } from '@playwright/test';
+import { Lab } from '../console.ts';
+
+test('given a datacenter with work in it, when a lesson is taken, then it is completed and the datacenter comes back', async ({
+  page,
+  context,
+}) => {
+  const lab = await Lab.open(page);
+  const course = page.getByRole('dialog', { name: 'Learn' });
+  const panel = page.getByRole('complementary', { name: 'What a failover costs' });
+  const heading = (name: string) => panel.getByRole('heading', { name, exact: true });
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await lab.pauseVm('VM-WEB01');
+  await lab.pause();
+  const before = await lab.hash();
+
+  await test.step('the keys alone begin the lesson and answer its first question', async () => {
+    await page.getByRole('button', { name: 'Learn' }).press('Enter');
+    await expect(course.getByRole('button', { name: 'Start with lesson 1' })).toBeFocused();
+    await press('Enter');
+    await expect(heading('Think first')).toBeFocused();
+    await press('Tab', 'Tab', 'Enter');
+    await expect(heading('Do')).toBeFocused();
+  });
+
+  await test.step('the wrong node leaves the step open, and it can be started again', async () => {
+    await lab.killNode('HVNODE04');
+    await panel.getByRole('button', { name: /start this step again/i }).click();
+    await expect(lab.healthyHosts).toHaveCount(4);
+  });
+
+  await test.step('the right node ends it, and a reload loses nothing', async () => {
+    await lab.killNode('HVNODE02');
+    await panel.getByRole('button', { name: 'Skip to the result' }).click();
+    await heading('See').waitFor();
+    await page.reload();
+    await expect(panel).toContainText(/VM-SQL01 is available again after 1 min 3\d s/);
+    await expect(panel.getByRole('definition')).toHaveText([
+      'About 10 seconds.',
+      'About a minute and a half.',
+    ]);
+  });
+
+  await test.step('a wrong answer gets its feedback, and the right one shows in another window', async () => {
+    await panel.getByRole('button', { name: 'Next: why?' }).click();
+    await panel.getByRole('button', { name: 'Next: one question' }).click();
+    await panel.getByRole('button', { name: 'A fifth node' }).click();
+    await expect(panel).toContainText('each machine still has to boot');
+    await panel.getByRole('button', { name: /boots faster/ }).click();
+    await heading('Lesson completed').waitFor();
+    const other = await context.newPage();
+    await other.goto('./#/learn');
+    await other.getByRole('button', { name: /What a failover costs Completed/ }).waitFor();
+    await other.close();
+  });
+
+  await test.step('leaving the next lesson brings the datacenter back', async () => {
+    await panel.getByRole('button', { name: 'Start lesson 2' }).click();
+    await page.getByRole('complementary', { name: /^Quick migration/ }).waitFor();
+    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+    await lab
+      .row('Virtual Machines', 'VM-WEB01')
+      .getByRole('gridcell', { name: 'Paused', exact: true })
+      .waitFor();
+    expect(await lab.hash()).toBe(before);
+  });
+
+  await test.step('progress is saved, reset, and loaded only from a sound file', async () => {
+    const choose = async (entry: RegExp) => {
+      await course.getByRole('button', { name: 'Progress' }).click();
+      await page.getByRole('menuitem', { name: entry }).click();
+    };
+    const load = async (file: Parameters<FileChooser['setFiles']>[0]) => {
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), choose(/^Load/)]);
+      await chooser.setFiles(file);
+    };
+    await page.getByRole('button', { name: 'Learn' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), choose(/^Save/)]);
+    await choose(/^Reset/);
+    await course.getByRole('button', { name: 'Start with lesson 1' }).waitFor();
+    await load({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from('{"format":') });
+    await expect(course.getByRole('alert')).toContainText('cut.json was not loaded. The file is incomplete');
+    await load(await download.path());
+    await course.getByRole('button', { name: 'Continue with lesson 2' }).waitFor();
+  });
+});

@@ -1,0 +1,78 @@
+/** Begins and leaves lessons and drills. The datacenter that was open waits meanwhile, and comes back as it was. */
+import type { Exercise } from '../../domain/learn/exercise.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Link } from '../../link/link.ts';
+import { askFiles } from '../../runs/files/file-worker.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { valueOf, type MyDatacenters } from '../datacenters/my-datacenters.ts';
+import { createAside, type Waiting } from './aside.ts';
+
+export type ToBegin = { scenario: Scenario; exercise: Exercise };
+export type Begun = { ok: true } | { ok: false; message: string };
+
+type Parts = { link: Link; store: DatacenterStore; base: URL; mine: MyDatacenters };
+
+const firstDatacenter = async () => (await import('virtual:first-datacenter')).default;
+
+export type Exercises = ReturnType<typeof createExercises>;
+
+export const createExercises = ({ link, store, base, mine }: Parts) => {
+  const aside = createAside(base);
+
+  const setAside = async (keptAs: number | null) => {
+    if (await mine.isExerciseOpen()) return;
+    const { scenario, past } = valueOf(await link.ask('saved', { withState: true }));
+    const { mode, speed } = store.getState().transport;
+    const resume = { keptAs, isPlaying: mode === 'playing', speed, address: location.hash };
+    const about = { name: scenario.name, keptAt: new Date().toISOString(), state: '', resume };
+    await aside.put({ about, bytes: await askFiles({ type: 'write', scenario, past }) });
+  };
+
+  /** Its entry in My datacenters comes first, because the user may have renamed it. */
+  const reopen = async ({ about, bytes }: Waiting): Promise<Begun> => {
+    const entry = (await mine.list().catch(() => [])).find(({ id }) => id === about.resume?.keptAs);
+    if (entry) return mine.openKept(entry.id);
+    const read = await askFiles({ type: 'read', bytes });
+    return read.ok ? mine.open(read, true) : openFirst();
+  };
+
+  const openFirst = async () => mine.open({ scenario: await firstDatacenter(), past: null }, true);
+
+  const resume = async ({ isPlaying, speed, address }: NonNullable<Waiting['about']['resume']>) => {
+    await link.transport({ kind: 'speed', speed });
+    await link.transport({ kind: isPlaying ? 'play' : 'pause' });
+    location.hash = address;
+  };
+
+  return {
+    /**
+     * Opens a lesson or a drill, also from within another one. With `keep`, it rejects without any change if the browser
+     * cannot store the open datacenter. Without, that datacenter may wait only for as long as the page is open.
+     */
+    begin: async (next: ToBegin, keep = true): Promise<Begun> => {
+      if (keep) return mine.openExercise({ ...next, past: null }, setAside);
+      await setAside(null).catch(() => {});
+      return mine.open({ ...next, past: null }, false);
+    },
+    /** Returns to the datacenter that was open before the first of them. */
+    leave: async (): Promise<Begun> => {
+      if (!(await mine.isExerciseOpen())) return { ok: true };
+      const waiting = await aside.get();
+      const opened = await (waiting ? reopen(waiting) : openFirst());
+      if (!opened.ok) return opened;
+      if (waiting?.about.resume) await resume(waiting.about.resume);
+      await aside.clear();
+      return opened;
+    },
+    /** The design of the user's own datacenter, also while it waits. */
+    ownScenario: async (): Promise<Scenario> => {
+      if (!(await mine.isExerciseOpen()))
+        return valueOf(await link.ask('saved', { withState: false })).scenario;
+      const waiting = await aside.get();
+      const read = waiting && (await askFiles({ type: 'read', bytes: waiting.bytes }));
+      return read?.ok ? read.scenario : firstDatacenter();
+    },
+    /** For the guide of a lesson, which follows the open datacenter and acts in it. */
+    link: link as Pick<Link, 'ask' | 'send' | 'transport' | 'timeline'>,
+  };
+};

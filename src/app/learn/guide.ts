@@ -1,0 +1,67 @@
+/** What the panel of a lesson asks about the open datacenter, and does in it. */
+import type { LessonId } from '../../domain/learn/course.ts';
+import { LESSONS } from '../../domain/learn/lessons/all.ts';
+import { MINUTE } from '../../domain/units.ts';
+import type { Guide } from '../../features/learn/lesson/guide.ts';
+import { afterSteps, playHalf, showMeOf, stateOf } from '../../runs/lesson/follow.ts';
+import type { History } from '../../runs/lesson/run.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { fastForward } from '../datacenters/fast-forward.ts';
+import { valueOf } from '../datacenters/my-datacenters.ts';
+import type { Exercises } from './exercises.ts';
+import { lessonDatacenter } from './items.ts';
+
+/** A longer wait is played at 100×, so that none takes more than half a minute. */
+const LONG_WAIT_MS = 3 * MINUTE;
+
+export const createGuide = (id: LessonId, { link, begin }: Exercises, store: DatacenterStore): Guide => {
+  const history = async (): Promise<History> => {
+    const { scenario, past } = valueOf(await link.ask('saved', { withState: false }));
+    return { scenario, actions: past.actions.filter(({ order }) => order === undefined), now: past.at };
+  };
+  const toPresent = async () => {
+    if (store.getState().past) await link.timeline('look', { asOf: 'live' });
+  };
+  const play = async () => {
+    await link.transport({ kind: 'speed', speed: 1 });
+    await link.transport({ kind: 'play' });
+  };
+  const skipTo = async (at: number) => {
+    await toPresent();
+    valueOf(await link.transport({ kind: 'pause' }));
+    const { now } = await history();
+    if (at > now) await link.transport({ kind: 'advance', ms: at - now });
+    await play();
+  };
+  return {
+    moveTo: async (place) => void valueOf(await link.timeline('exercise', { kind: 'place', place })),
+    stateOf: async (step, since) => stateOf(step, await history(), since),
+    showMe: async (step) => {
+      await toPresent();
+      for (const { name, args } of showMeOf(step, await history())) {
+        const reply = await link.send(name, args);
+        if ('error' in reply) throw new Error(reply.message);
+      }
+    },
+    playTo: async (to) => {
+      const { at: from, datacenter } = store.getState();
+      const period = { run: datacenter!.run, from, to, fast: to - from > LONG_WAIT_MS ? 100 : 20 } as const;
+      fastForward(store, period, (speed) => void link.transport({ kind: 'speed', speed }));
+      await play();
+    },
+    skipTo,
+    startAgain: async (place) => {
+      const { scenario, at } = afterSteps(LESSONS[id], await lessonDatacenter(id), place.step - 1);
+      const begun = await begin({
+        scenario,
+        exercise: { kind: 'lesson', id, place: { ...place, since: at } },
+      });
+      if (!begun.ok) throw new Error(begun.message);
+      await skipTo(at);
+    },
+    playHalves: async (halves) => {
+      const { scenario } = await history();
+      return halves.map((half) => playHalf(scenario, half));
+    },
+  };
+};

@@ -1,0 +1,63 @@
+/** The lessons and drills that come with the app: loads their files, and begins them. */
+import { COURSE, type LessonId } from '../../domain/learn/course.ts';
+import type { ShownExercise } from '../../domain/learn/exercise.ts';
+import { newSitting } from '../../domain/learn/sitting.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { Item } from '../../features/learn/course/next-up.ts';
+import type { ScenarioProblem } from '../../scenario/problems.ts';
+import { readStored, writeStored } from '../../ui/stored.ts';
+import type { Begun, Exercises, ToBegin } from './exercises.ts';
+
+const fetched = async (path: string): Promise<unknown> => {
+  const response = await fetch(path);
+  if (!response.ok) throw new Error(`The server returned status ${response.status}.`);
+  return response.json();
+};
+
+const damaged = ([{ field, reason }]: readonly ScenarioProblem[]) => new Error(`${field}: ${reason}`);
+
+export const lessonDatacenter = async (id: LessonId): Promise<Scenario> => {
+  const [file, { parseScenario }] = await Promise.all([
+    fetched(`./lessons/${id}.json`),
+    import('../../scenario/parse.ts'),
+  ]);
+  const read = parseScenario(file);
+  if (!read.ok) throw damaged(read.problems);
+  return read.scenario;
+};
+
+const lessonNamed = async (id: LessonId): Promise<ToBegin> => ({
+  scenario: await lessonDatacenter(id),
+  exercise: { kind: 'lesson', id, place: { step: 0, since: 0, guess: null, answers: [] } },
+});
+
+/** Counts how often a drill was begun in this browser, so that each attempt has another hidden cause. */
+export const nextTurn = (id: string): number => {
+  const key = `failover-lab.turn.${id}`;
+  const last = readStored(key);
+  const turn = Number.isSafeInteger(last) ? Math.abs(Number(last)) + 1 : 0;
+  writeStored(key, turn);
+  return turn;
+};
+
+const drillNamed = async (id: string): Promise<ToBegin> => {
+  const [file, { readDrill }] = await Promise.all([
+    fetched(`./drills/${id}.json`),
+    import('../../runs/drill/read.ts'),
+  ]);
+  const read = readDrill(file);
+  if (!read.ok) throw damaged(read.problems);
+  return newSitting(read.drill, id, nextTurn(id));
+};
+
+export const beginItem = async (exercises: Exercises, item: Item, keep: boolean): Promise<Begun> => {
+  const next = await (item.kind === 'lesson' ? lessonNamed(item.id) : drillNamed(item.id)).catch(() => null);
+  if (next) return exercises.begin(next, keep);
+  return {
+    ok: false,
+    message: `The ${item.kind} could not be loaded. Check that the server is running, and try again.`,
+  };
+};
+
+export const titleOf = (exercise: ShownExercise): string | null =>
+  exercise.kind === 'drill' ? exercise.title : (COURSE.find(({ id }) => id === exercise.id)?.title ?? null);

@@ -1,0 +1,27 @@
+/** The course, with the means to begin its lessons and drills. */
+import { use } from 'react';
+import { CourseDialog } from '../../features/learn/course/course-dialog.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import type { Action } from '../../ui/action.ts';
+import { chooseFile } from '../datacenters/choose-file.ts';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import type { Opened } from '../dialogs.tsx';
+import { beginItem, titleOf } from './items.ts';
+
+type LearnProps = { asked?: string; files: FilesLater; onOpen: (dialog: Opened | null) => void };
+
+export function Learn({ asked, files, onOpen }: LearnProps) {
+  const { exercises } = use(files());
+  const openTitle = useDatacenter(({ exercise }) => exercise && titleOf(exercise));
+  const forTrainers: Action[] = [];
+  return (
+    <CourseDialog
+      asked={asked}
+      openTitle={openTitle}
+      begin={(item, keep) => beginItem(exercises, item, keep)}
+      forTrainers={forTrainers}
+      chooseFile={chooseFile}
+      onClose={() => onOpen(null)}
+    />
+  );
+}

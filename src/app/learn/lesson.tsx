@@ -1,0 +1,49 @@
+/** The open lesson, with the means to follow the learner and to show places of the console. */
+import { use, useMemo } from 'react';
+import { COURSE, type LessonId } from '../../domain/learn/course.ts';
+import type { OpenLesson } from '../../domain/learn/exercise.ts';
+import type { Spot } from '../../domain/learn/lesson.ts';
+import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
+import { LearnPanel } from '../../features/learn/panel.tsx';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { createGuide } from './guide.ts';
+import type { SideProps } from './side.tsx';
+
+type LessonSideProps = SideProps & { onLeave: () => void };
+
+export function LessonSide(props: LessonSideProps) {
+  const lesson = useDatacenter(({ exercise }) => (exercise?.kind === 'lesson' ? exercise : null));
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const known = COURSE.find(({ id }) => id === lesson?.id);
+  if (lesson && known) return <Known key={run} {...props} id={known.id} at={lesson.place} />;
+  return (
+    <LearnPanel kicker="Lesson" title="Unknown lesson" leaveLabel="Leave the lesson" onLeave={props.onLeave}>
+      <p>This version of Failover Lab does not have this lesson. Leave it to return to your datacenter.</p>
+    </LearnPanel>
+  );
+}
+
+function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] }) {
+  const { id, at, place, go, files, onOpen, onLeave } = props;
+  const { exercises } = use(files());
+  const store = useStore();
+  const guide = useMemo(() => createGuide(id, exercises, store), [id, exercises, store]);
+  const show = ({ view, object, tab }: Spot) => {
+    const { vms, hosts, clusters } = store.getState().tables;
+    const named = [...vms.values(), ...hosts.values(), ...clusters.values()].find(
+      ({ name }) => name === object,
+    );
+    go({ view, selected: named?.id ?? null, tab: tab ?? null, query: '', within: null });
+  };
+  return (
+    <LessonPanel
+      id={id}
+      place={at}
+      guide={guide}
+      view={place.view}
+      onShow={show}
+      onLearn={(asked) => onOpen({ kind: 'learn', asked })}
+      onLeave={onLeave}
+    />
+  );
+}

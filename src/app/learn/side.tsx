@@ -1,0 +1,31 @@
+/** The panel beside the console, while a lesson or a drill is open. */
+import { useReplacement } from '../../client/commands.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { later } from '../../ui/later.tsx';
+import { useNotify } from '../../ui/notices.tsx';
+import type { FilesLater } from '../datacenters/files-later.ts';
+import type { Opened } from '../dialogs.tsx';
+import type { Place } from '../routing.ts';
+
+const LessonSide = later(async () => (await import('./lesson.tsx')).LessonSide);
+
+export type SideProps = {
+  place: Place;
+  go: (next: Partial<Place>) => void;
+  files: FilesLater;
+  onOpen: (dialog: Opened) => void;
+};
+
+export function Side(props: SideProps) {
+  const kind = useDatacenter(({ exercise }) => exercise?.kind);
+  const notify = useNotify();
+  const leaving = useReplacement(async () => (await props.files()).exercises.leave());
+  const leave = async () => {
+    if (leaving.isPending) return;
+    const left = await leaving.mutateAsync(undefined).catch(({ message }: Error) => ({ ok: false, message }));
+    if ('message' in left)
+      notify({ kind: 'error', title: 'Your datacenter could not be opened again', text: left.message });
+  };
+  const onLeave = () => void leave();
+  return kind === 'lesson' && <LessonSide {...props} onLeave={onLeave} />;
+}

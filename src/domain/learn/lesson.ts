@@ -1,0 +1,67 @@
+/**
+ * A lesson: a question to think about, steps in the console, an explanation and a check. Its datacenter is the file
+ * `public/lessons/ID.json`. Texts have the form of those of a drill.
+ */
+import type { Condition } from '../condition.ts';
+import type { FactName } from '../facts.ts';
+import type { OutagePhase } from '../outage-steps.ts';
+import type { ScenarioOrder } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
+
+/** In conditions and texts, these stand for the virtual machine and the cluster that the learner created last. */
+export const NEW_VM = '<new vm>';
+export const NEW_CLUSTER = '<new cluster>';
+
+type WithoutTime<Order> = Order extends unknown ? Omit<Order, 'at'> : never;
+export type LessonOrder = WithoutTime<ScenarioOrder>;
+
+/** A place in the console. `object` is the name of what is selected there. */
+export type Spot = {
+  view: 'map' | 'hosts' | 'virtual-machines' | 'validation';
+  object?: string;
+  tab?: string;
+};
+
+export type LessonStep = {
+  task: string;
+  /** Where the task is done. */
+  startsAt: Spot;
+  /** What Show me does. A step without actions ends when the learner opens `seenAt`. */
+  showMe: LessonOrder[];
+  /** The result is there once these conditions hold and the events have occurred. They make `result` true. */
+  until: Condition[];
+  events?: [kind: FactName, about: string][];
+  seenAt: Spot;
+  /** Where to look until the result is there. */
+  watch: string;
+  /** With figures of the run in braces: those of stories, and `{host of NAME}` and `{job of NAME}`. */
+  result: string;
+  /** The virtual machines whose last outage is drawn below the result. */
+  outages?: string[];
+};
+
+/** One side of a picture that is made of two runs. */
+export type Half = { label: string; orders: ScenarioOrder[] };
+
+export type Lesson = {
+  /** `right`: the position of the answer that the steps show. */
+  think: { question: string; answers: string[]; right: number };
+  steps: LessonStep[];
+  /** What would have happened otherwise. It can be asked after the last step. */
+  whatIf?: { question: string; halves: Half[]; text: string };
+  why: string;
+  /** The first answer is the right one. The learner sees them in another order each time. */
+  check: { question: string; answers: { text: string; feedback: string }[] };
+};
+
+/** What a step leads to. `at` may still be ahead. */
+export type StepResult = { at: SimMs; text: string; outages: { name: string; phases: OutagePhase[] }[] };
+
+export type StepState =
+  | { kind: 'done'; result: StepResult }
+  /** `hasTried`: the learner has done something else since the step began. */
+  | { kind: 'to-do'; hasTried: boolean }
+  /** Not even Show me would lead to the result any more. */
+  | { kind: 'astray' };
+
+export type PlayedHalf = { label: string; running: { vm: string; host: string }[] };

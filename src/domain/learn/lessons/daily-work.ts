@@ -1,0 +1,165 @@
+/** Lessons about what an administrator does while nothing has failed. */
+import { NEW_CLUSTER, NEW_VM, type Lesson } from '../lesson.ts';
+
+export const maintenanceAndPatching: Lesson = {
+  think: {
+    question: 'HVNODE03 needs updates and a restart. It runs four virtual machines. What do you do first?',
+    answers: [
+      'Shut down the host. The cluster will take care of the rest.',
+      'Move the machines to other nodes, one at a time.',
+      'Stop the machines until the host is back.',
+    ],
+    right: 1,
+  },
+  steps: [
+    {
+      task: 'Right-click *HVNODE03*, choose *Evacuate node*, and confirm.',
+      startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
+      showMe: [{ do: 'evacuateNode', host: 'HVNODE03' }],
+      until: [
+        { host: 'HVNODE03', node: 'Paused', machines: 0 },
+        { all: true, unavailable: 0, lostMemory: 0 },
+      ],
+      seenAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
+      watch: 'Watch the virtual machines of HVNODE03. Each is unavailable only during its own move.',
+      result:
+        'HVNODE03 is empty and paused, so it can be restarted at any time. No machine lost its memory, and the longest downtime was {longest}.',
+    },
+  ],
+  why: `Three actions sound alike. All of them keep new machines away from the host:
+
+- *Pause node* lets its machines keep running.
+- *Evacuate node* also moves them, one at a time.
+- *Start maintenance mode* saves them, so they are unavailable. With 2008 R2, it can move them instead.
+
+To patch a cluster, take one host at a time: evacuate, install, restart, check the event log, resume. Continue only when the node is Up again. A paused node keeps its vote, but no machine can fail over to it.
+
+Windows Server 2008 has no tool for the whole round, so administrators scripted it. In this console, *Update cluster* does it, and predicts the downtime first.`,
+  check: {
+    question: 'HVNODE03 has restarted, and its status is Paused. What do you have to do?',
+    answers: [
+      {
+        text: 'Resume the node',
+        feedback: 'A node stays paused until you resume it. Until then, it cannot take over any machine.',
+      },
+      { text: 'Nothing. It is resumed automatically', feedback: 'A node is still paused after a restart.' },
+      { text: 'Start maintenance mode', feedback: 'That would keep virtual machines away in one more way.' },
+    ],
+  },
+};
+
+export const aNewVirtualMachine: Lesson = {
+  think: {
+    question:
+      'You need a new server with 2 GB of memory. HVNODE01 has the most free memory, but its processors are busy. HVNODE02 is idle, but its memory is full. HVNODE03 has some of both to spare. Which host gets the best rating?',
+    answers: [
+      'HVNODE01. Only memory counts.',
+      'HVNODE02. Only the processors count.',
+      'HVNODE03. All resources count.',
+    ],
+    right: 2,
+  },
+  steps: [
+    {
+      task: 'Right-click any virtual machine, and choose *New virtual machine*. Keep the template and its hardware. On the page *Host*, compare the stars, and take the host that has the most. Then create the machine.',
+      startsAt: { view: 'virtual-machines' },
+      showMe: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
+      until: [
+        { vm: NEW_VM, available: true, on: 'HVNODE03' },
+        { group: NEW_VM, state: 'Online' },
+      ],
+      seenAt: { view: 'map', object: 'HVNODE03' },
+      watch:
+        'Watch HVNODE03 on the Map. The disk of the new machine is prepared, and then Windows is set up.',
+      result: `${NEW_VM} is available on HVNODE03. The job took {job of ${NEW_VM}}, and then its guest booted. It is highly available: it has its own group in the cluster, and can fail over.`,
+    },
+  ],
+  why: `A *template* in the library is a disk with Windows already installed, together with settings for the hardware. Virtual Machine Manager copies it, and gives the copy its own name and identity. That is much faster than an installation.
+
+*Intelligent Placement* rates each host with up to five stars, by the processor, memory, disk and network that it would have left. A host that cannot run the machine gets none, and the list says why.
+
+The rating is advice for today. It does not move anything later, and a failover ignores it. After you add machines, validate the cluster: it must still have room for the loss of a node.`,
+  check: {
+    question:
+      'You create a virtual machine on a node of a cluster, but not as highly available. The node fails. What happens?',
+    answers: [
+      {
+        text: 'The machine stays down until its host is back.',
+        feedback: 'The cluster restarts only the machines that have a group in it.',
+      },
+      {
+        text: 'The machine fails over like the others.',
+        feedback: 'Running on a node is not enough. The cluster does not know this machine.',
+      },
+      {
+        text: 'The machine restarts on the host with the most stars.',
+        feedback: 'Ratings help you to choose a host. They restart nothing.',
+      },
+    ],
+  },
+};
+
+export const buildingACluster: Lesson = {
+  think: {
+    question:
+      'Three new hosts are in the rack, and all of them run Hyper-V and respond on the network. Are they ready to become a cluster?',
+    answers: [
+      'Not before their networks and storage have been tested together.',
+      'Yes. Hosts that reach each other can form a cluster.',
+      'No. A cluster needs an even number of nodes.',
+    ],
+    right: 0,
+  },
+  steps: [
+    {
+      task: 'Right-click *All Hosts* in the tree, and choose *Create cluster*. Read the validation: one host fails it. Clear the check box of that host, keep the witness that is proposed, and create the cluster.',
+      startsAt: { view: 'hosts' },
+      showMe: [
+        {
+          do: 'createCluster',
+          name: 'HVCLUSTER01',
+          nodes: ['HVNODE01', 'HVNODE02'],
+          ignoreFailedTests: false,
+        },
+      ],
+      until: [
+        { cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 3 },
+        { host: 'HVNODE01', node: 'Up' },
+        { host: 'HVNODE02', node: 'Up' },
+      ],
+      seenAt: { view: 'map' },
+      watch: 'The job validates the two hosts, and forms the cluster. It then appears on the Map.',
+      result: `${NEW_CLUSTER} is running with three votes: two nodes and a witness. HVNODE03 stays outside, because it cannot reach the array. As a node, it could not have started any machine of the others.`,
+    },
+    {
+      task: 'Test the cluster before users depend on it: open the *Faults* menu, choose *Kill a node*, and kill *HVNODE01*.',
+      startsAt: { view: 'map' },
+      showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
+      until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],
+      events: [['hostPowerLost', 'HVNODE01']],
+      seenAt: { view: 'map' },
+      watch: 'Watch the votes of the cluster on the Map.',
+      result: 'HVNODE02 and the witness have two of three votes, so the cluster keeps running.',
+    },
+  ],
+  why: `A host can look healthy and still be of no use in a failover. *Validation* tests what a failover needs: every node reaches every disk, reservations work, the nodes have two networks between them, and their software is the same.
+
+- *Failed* means that the cluster will not work as it should. Repair the cause, and validate again.
+- *Warning* means that it works, but has a weakness that you should know.
+
+A host that was left out can join later, with *Add node*. Then review the quorum model, because it depends on the number of nodes. Validate again after every change of hardware.`,
+  check: {
+    question: 'HVNODE03 is repaired, and you add it as the third node. What should you do next?',
+    answers: [
+      {
+        text: 'Validate the cluster, and change to Node Majority',
+        feedback: 'Three nodes have an odd number of votes without a witness.',
+      },
+      { text: 'Add a second witness', feedback: 'A cluster has one witness at most.' },
+      {
+        text: 'Nothing. The cluster adjusts its quorum model',
+        feedback: 'Windows Server 2008 keeps the model that you chose, whatever the number of nodes.',
+      },
+    ],
+  },
+};

@@ -1,0 +1,55 @@
+/** Saves, loads and resets the progress, for a computer that several learners share. */
+import { useState } from 'react';
+import {
+  isBlank,
+  NO_PROGRESS,
+  progressText,
+  readProgress,
+  type Progress,
+  type ReadProgress,
+} from '../../../domain/learn/progress.ts';
+import type { Action } from '../../../ui/action.ts';
+import { download } from '../../../ui/download.ts';
+import { setProgress } from '../progress-store.ts';
+
+/** A real file has about one kilobyte. */
+const MOST_BYTES = 100_000;
+
+export type Outcome = { text: string; isProblem?: true; undo?: () => void };
+
+const readFile = async (file: File): Promise<ReadProgress> => {
+  if (file.size > MOST_BYTES)
+    return { ok: false, reason: 'The file is too large for the progress of a learner.' };
+  return file.text().then(readProgress, () => ({ ok: false, reason: 'The file could not be read.' }));
+};
+
+export const useProgressTools = (progress: Progress, chooseFile: (take: (file: File) => void) => void) => {
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const undo = () => {
+    setProgress(progress);
+    setOutcome({ text: 'The earlier progress was restored.' });
+  };
+  const replace = (next: Progress, text: string) => {
+    setProgress(next);
+    setOutcome({ text, undo: isBlank(progress) ? undefined : undo });
+  };
+  const load = async (file: File) => {
+    const read = await readFile(file);
+    if (read.ok) return replace(read.progress, `Progress was loaded from ${file.name}.`);
+    const next = 'Choose a file that was made with Save to a file.';
+    setOutcome({ text: `${file.name} was not loaded. ${read.reason} ${next}`, isProblem: true });
+  };
+  const save = () =>
+    download(
+      'Failover Lab progress',
+      new Blob([progressText(progress)], { type: 'application/json' }),
+      'json',
+    );
+  const disabled = isBlank(progress) ? 'No lesson or drill has been completed yet.' : undefined;
+  const actions: Action[] = [
+    { id: 'save', label: 'Save to a file', disabled, run: save },
+    { id: 'load', label: 'Load from a file…', run: () => chooseFile((file) => void load(file)) },
+    { id: 'reset', label: 'Reset', disabled, run: () => replace(NO_PROGRESS, 'Progress was reset.') },
+  ];
+  return { actions, outcome };
+};

@@ -1,0 +1,17 @@
+import type { LessonPlace } from '../../../domain/learn/exercise.ts';
+import type { Half, LessonStep, PlayedHalf, StepState } from '../../../domain/learn/lesson.ts';
+import type { SimMs } from '../../../domain/units.ts';
+
+/** What the panel of a lesson asks about the open datacenter, and does in it. Errors have a message for the learner. */
+export type Guide = {
+  /** Stores the place with the datacenter. It comes back with the next frame. */
+  moveTo: (place: LessonPlace) => Promise<void>;
+  stateOf: (step: LessonStep, since: SimMs) => Promise<StepState>;
+  showMe: (step: LessonStep) => Promise<void>;
+  /** Starts the clock, and speeds it up until this time. */
+  playTo: (at: SimMs) => Promise<void>;
+  skipTo: (at: SimMs) => Promise<void>;
+  /** Opens the datacenter of the lesson again, as it is when the step of this place begins. */
+  startAgain: (place: LessonPlace) => Promise<void>;
+  playHalves: (halves: readonly Half[]) => Promise<PlayedHalf[]>;
+};

@@ -1,0 +1,112 @@
+/** A lesson beside the console. Its pages are Think first, the steps, Why and Check; `place.step` counts them from 0. */
+import { useEffect, useEffectEvent } from 'react';
+import { COURSE, lessonNumber, type LessonId } from '../../../domain/learn/course.ts';
+import type { LessonPlace } from '../../../domain/learn/exercise.ts';
+import type { Spot } from '../../../domain/learn/lesson.ts';
+import { LESSONS } from '../../../domain/learn/lessons/all.ts';
+import { Button } from '../../../ui/button.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { useNotify } from '../../../ui/notices.tsx';
+import { drillsOf } from '../course/next-up.ts';
+import { LearnPanel } from '../panel.tsx';
+import { recordLesson } from '../progress-store.ts';
+import { Prose } from '../prose.tsx';
+import type { Guide } from './guide.ts';
+import { Check, RIGHT_ANSWER, Think } from './questions.tsx';
+import { Stage } from './stage.tsx';
+import { CANNOT_CONTINUE, Step, type Frame } from './step.tsx';
+import './lesson.css';
+
+type LessonPanelProps = {
+  id: LessonId;
+  place: LessonPlace;
+  guide: Guide;
+  /** The view that the console shows. */
+  view: string;
+  onShow: (spot: Spot) => void;
+  /** Opens the course, or begins one of its lessons or drills. */
+  onLearn: (id?: string) => void;
+  onLeave: () => void;
+};
+
+const revealed = (element: HTMLElement | null) => element?.scrollIntoView?.({ block: 'nearest' });
+
+function Completed({ number, onLearn }: { number: number; onLearn: (id: string) => void }) {
+  const drills = drillsOf(number);
+  return (
+    <section className="lesson-stage" ref={revealed}>
+      <h3>Lesson completed</h3>
+      {drills.map(({ id, title }) => (
+        <p key={id}>
+          Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }: LessonPanelProps) {
+  const lesson = LESSONS[id];
+  const number = lessonNumber(id);
+  const notify = useNotify();
+  const move = (change: Partial<LessonPlace>) =>
+    void guide
+      .moveTo({ ...place, ...change })
+      .catch(({ message }: Error) => notify({ kind: 'error', title: CANNOT_CONTINUE, text: message }));
+  const why = lesson.steps.length + 1;
+  const showStart = useEffectEvent(() => place.step === 0 && onShow({ view: 'map' }));
+  useEffect(() => void showStart(), []);
+
+  const frame: Frame = (content, footer) => (
+    <LearnPanel
+      kicker={`Lesson ${number} of ${COURSE.length}, page ${Math.min(place.step, why + 1) + 1} of ${why + 2}`}
+      title={COURSE[number - 1].title}
+      leaveLabel="Leave the lesson"
+      onLeave={onLeave}
+      footer={footer}
+    >
+      {content}
+    </LearnPanel>
+  );
+
+  if (place.step === 0)
+    return frame(<Think think={lesson.think} onGuess={(guess) => move({ step: 1, guess })} />);
+  if (place.step < why)
+    return (
+      <Step
+        key={place.step}
+        {...{ lesson, place, guide, view, frame, onShow }}
+        onNext={({ at }) => move({ step: place.step + 1, since: at })}
+      />
+    );
+  if (place.step === why)
+    return frame(
+      <Stage title="Why">
+        <Prose text={lesson.why} />
+      </Stage>,
+      <Button look="primary" onClick={() => move({ step: why + 1 })}>
+        Next: one question
+      </Button>,
+    );
+
+  const answer = (given: number) => {
+    if (given === RIGHT_ANSWER) recordLesson(id);
+    move({ answers: [...place.answers, given] });
+  };
+  const isCompleted = place.answers.includes(RIGHT_ANSWER);
+  const next = COURSE.at(number);
+  return frame(
+    <>
+      <Check check={lesson.check} given={place.answers} onAnswer={answer} />
+      {isCompleted && <Completed number={number} onLearn={onLearn} />}
+    </>,
+    <>
+      <Button onClick={() => move({ step: why })}>Back</Button>
+      {isCompleted && (
+        <Button look="primary" onClick={() => onLearn(next?.id)}>
+          {next ? `Start lesson ${number + 1}` : 'Show the course'}
+        </Button>
+      )}
+    </>,
+  );
+}

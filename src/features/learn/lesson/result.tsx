@@ -1,0 +1,82 @@
+/** What a step has led to, and what would have happened otherwise. */
+import { useState } from 'react';
+import type { Lesson, PlayedHalf, StepResult } from '../../../domain/learn/lesson.ts';
+import { formatDuration } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Prose } from '../prose.tsx';
+
+/** The words of the console's bars, with what they mean. */
+const MEANINGS: Partial<Record<string, string>> = {
+  Detection: 'The other nodes notice the loss',
+  Disk: 'Another node takes over the disk',
+  Boot: 'Windows boots',
+  App: 'The application starts',
+  'Save memory': 'The memory is saved',
+  'Restore memory': 'The memory is restored',
+  Pause: 'The guest pauses',
+};
+
+export function Result({ result: { text, outages } }: { result: StepResult }) {
+  const longest = Math.max(1, ...outages.flatMap(({ phases }) => phases.map(({ ms }) => ms)));
+  return (
+    <>
+      <Prose text={text} />
+      {outages.map(({ name, phases }) => (
+        <table key={name} className="lesson-phases">
+          <caption className={outages.length > 1 ? undefined : 'ui-visually-hidden'}>{name}</caption>
+          <tbody>
+            {phases.map(({ label, ms, tone }, index) => (
+              <tr key={index}>
+                <th scope="row">
+                  {MEANINGS[label] ?? label}
+                  <span data-tone={tone} style={{ width: `${(100 * ms) / longest}%` }} />
+                </th>
+                <td>{formatDuration(ms)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </>
+  );
+}
+
+type WhatIfProps = {
+  whatIf: NonNullable<Lesson['whatIf']>;
+  /** Resolves to null if the halves could not be played. */
+  play: () => Promise<PlayedHalf[] | null>;
+};
+
+const revealed = (element: HTMLElement | null) => element?.scrollIntoView?.({ block: 'nearest' });
+
+export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
+  const [halves, setHalves] = useState<PlayedHalf[] | null>(null);
+  return (
+    <>
+      <Button
+        icon="why"
+        aria-expanded={halves !== null}
+        onClick={() => (halves ? setHalves(null) : void play().then(setHalves))}
+      >
+        {question}
+      </Button>
+      {halves && (
+        <figure className="lesson-halves" ref={revealed}>
+          {halves.map(({ label, running }) => (
+            <div key={label}>
+              <strong>{label} runs</strong>
+              <ul aria-label={label}>
+                {running.map(({ vm, host }) => (
+                  <li key={vm}>
+                    {vm} <small>on {host}</small>
+                  </li>
+                ))}
+              </ul>
+            </div>
+          ))}
+          <figcaption>{text}</figcaption>
+        </figure>
+      )}
+    </>
+  );
+}

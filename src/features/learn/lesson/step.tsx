@@ -1,0 +1,137 @@
+/** A step of a lesson: Do until its result is certain, then See. */
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
+import { useReplacement } from '../../../client/commands.ts';
+import type { LessonPlace } from '../../../domain/learn/exercise.ts';
+import type { Lesson, Spot, StepResult } from '../../../domain/learn/lesson.ts';
+import type { DatacenterState } from '../../../store/datacenter-store.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { useNotify } from '../../../ui/notices.tsx';
+import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { Prose } from '../prose.tsx';
+import type { Guide } from './guide.ts';
+import { Guess } from './questions.tsx';
+import { Result, WhatIf } from './result.tsx';
+import { Stage } from './stage.tsx';
+import { useStepState } from './use-step-state.ts';
+
+export type Frame = (content: ReactNode, footer?: ReactNode) => ReactNode;
+
+type StepProps = {
+  lesson: Lesson;
+  place: LessonPlace;
+  guide: Guide;
+  /** The view that the console shows. */
+  view: string;
+  frame: Frame;
+  onShow: (spot: Spot) => void;
+  onNext: (result: StepResult) => void;
+};
+
+export const CANNOT_CONTINUE = 'The lesson could not continue';
+
+const presentOf = ({ past, at }: DatacenterState) => past?.now ?? at;
+
+/** Returns a function that does one thing at a time, and tells the learner if it fails. */
+const useAttempt = () => {
+  const notify = useNotify();
+  const { mutateAsync, isPending } = useReplacement((act: () => Promise<unknown>) => act());
+  return async <T,>(act: () => Promise<T>): Promise<T | null> => {
+    if (isPending) return null;
+    return (mutateAsync(act) as Promise<T>).catch(({ message }: Error) => {
+      notify({ kind: 'error', title: CANNOT_CONTINUE, text: message });
+      return null;
+    });
+  };
+};
+
+/** Calls `onChange` when a stage is first known, and whenever it is another one. */
+const useStageChange = <T,>(stage: T | null, onChange: (stage: T, before: T | null) => void) => {
+  const last = useRef<T | null>(null);
+  const changed = useEffectEvent(onChange);
+  useEffect(() => {
+    if (stage !== null && stage !== last.current) changed(stage, last.current);
+    last.current = stage;
+  }, [stage]);
+};
+
+export function Step({ lesson, place, guide, view, frame, onShow, onNext }: StepProps) {
+  const step = lesson.steps[place.step - 1];
+  const state = useStepState(guide, step, place.since);
+  const attempt = useAttempt();
+  const isLook = step.showMe.length === 0;
+  const [hasLooked, setLooked] = useState(false);
+  if (isLook && !hasLooked && view === step.seenAt.view) setLooked(true);
+  const result = state?.kind === 'done' && (!isLook || hasLooked) ? state.result : null;
+  const isThere = useDatacenter((now) => result !== null && (isLook || presentOf(now) >= result.at));
+
+  useStageChange(state && (result ? 'see' : 'do'), (stage, before) => {
+    if (stage === 'do' && before === null) onShow(step.startsAt);
+    if (stage === 'see' && before === 'do') onShow(step.seenAt);
+    if (result && before === 'do' && !isThere) void guide.playTo(result.at);
+  });
+
+  const startAgain = () => void attempt(() => guide.startAgain(place));
+  if (state?.kind === 'astray')
+    return frame(
+      <Stage title="Something else happened">
+        <p>
+          The datacenter is no longer as this step needs it. Look around for as long as you like. Then start
+          the step again, with the datacenter as it should be.
+        </p>
+      </Stage>,
+      <Button look="primary" onClick={startAgain}>
+        Start this step again
+      </Button>,
+    );
+
+  if (!result)
+    return frame(
+      <Stage title="Do">
+        <Prose text={step.task} />
+        {state?.kind === 'to-do' && state.hasTried && (
+          <p className="lesson-note">
+            This step is not complete yet. You can continue from here, or{' '}
+            <LinkButton onClick={startAgain}>start this step again</LinkButton>.
+          </p>
+        )}
+      </Stage>,
+      <Button onClick={() => (isLook ? onShow(step.seenAt) : void attempt(() => guide.showMe(step)))}>
+        Show me
+      </Button>,
+    );
+
+  const where = view !== step.seenAt.view && (
+    <p>
+      <LinkButton onClick={() => onShow(step.seenAt)}>Show it in the console</LinkButton>
+    </p>
+  );
+  if (!isThere)
+    return frame(
+      <Stage title="Watch">
+        <Prose text={step.watch} />
+        <StatusBadge status="busy" text="Waiting for the result" />
+        {where}
+      </Stage>,
+      <Button key="skip" icon="step" onClick={() => void attempt(() => guide.skipTo(result.at))}>
+        Skip to the result
+      </Button>,
+    );
+
+  const { think, whatIf, steps } = lesson;
+  const isLast = place.step === steps.length;
+  return frame(
+    <Stage title="See">
+      <Result result={result} />
+      {where}
+      {isLast && place.guess !== null && <Guess think={think} guess={place.guess} />}
+      {isLast && whatIf && (
+        <WhatIf whatIf={whatIf} play={() => attempt(() => guide.playHalves(whatIf.halves))} />
+      )}
+    </Stage>,
+    <Button key="next" look="primary" onClick={() => onNext(result)}>
+      {isLast ? 'Next: why?' : 'Next step'}
+    </Button>,
+  );
+}

@@ -1,0 +1,39 @@
+import { useEffect, useState } from 'react';
+import type { LessonStep, StepState } from '../../../domain/learn/lesson.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { useStore } from '../../../store/hooks.tsx';
+import type { Guide } from './guide.ts';
+
+/** Each look plays the lesson from its start, and a failover has many events in a second. */
+const PAUSE_MS = 250;
+
+/** The state of a step, which is worked out again after events and jumps in time. It is null until it is known. */
+export const useStepState = (guide: Guide, step: LessonStep, since: SimMs): StepState | null => {
+  const store = useStore();
+  const [state, setState] = useState<StepState | null>(null);
+  useEffect(() => {
+    let [isStale, isLooking, isOver] = [true, false, false];
+    const look = async () => {
+      isLooking = true;
+      while (isStale && !isOver) {
+        isStale = false;
+        // The console reports a worker that does not answer.
+        const next = await guide.stateOf(step, since).catch(() => null);
+        if (next && !isOver) setState(next);
+        await new Promise((goOn) => setTimeout(goOn, PAUSE_MS));
+      }
+      isLooking = false;
+    };
+    void look();
+    const stop = store.subscribe((now, before) => {
+      if (now.facts === before.facts && now.epoch === before.epoch) return;
+      isStale = true;
+      if (!isLooking) void look();
+    });
+    return () => {
+      isOver = true;
+      stop();
+    };
+  }, [guide, step, since, store]);
+  return state;
+};

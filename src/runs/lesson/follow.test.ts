@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { COURSE } from '../../domain/learn/course.ts';
+import type { LessonOrder } from '../../domain/learn/lesson.ts';
+import { LESSONS } from '../../domain/learn/lessons/all.ts';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { afterSteps, stateOf } from './follow.ts';
+import { datacenterOf, Learner } from './testing/learner.ts';
+
+const kill = (host: string): LessonOrder => ({ do: 'injectFault', fault: 'nodePowerLoss', host });
+
+/** Between nothing and most of a day, at any phase of heartbeats and health checks. */
+const WAITS = Array.from(
+  { length: sampleSize(3, 60) },
+  (_, n) => (n * n * 7_919_311 + n * 4_337) % (20 * HOUR),
+);
+
+describe.each(COURSE)('$title', ({ id }) => {
+  const lesson = LESSONS[id];
+
+  it.each(WAITS)(
+    'given a wait of %i ms, then doing nothing ends no step, and what it asks for does',
+    (wait) => {
+      const learner = new Learner(id).wait(wait);
+      for (const step of lesson.steps) {
+        // A step without actions waits for a view, which is the panel's to know.
+        expect(learner.state.kind).toBe(step.showMe.length > 0 ? 'to-do' : 'done');
+        expect(learner.showMe().next().text).not.toMatch(/[{}<>]/);
+        learner.wait(wait % (10 * MINUTE));
+      }
+    },
+  );
+
+  it('when a step is started again, then it can be completed', () => {
+    const start = datacenterOf(id);
+    for (const [count, step] of lesson.steps.entries()) {
+      const { scenario, at } = afterSteps(lesson, start, count);
+      expect(stateOf(step, { scenario, actions: [], now: at }, at).kind).not.toBe('astray');
+    }
+  });
+});
+
+describe('another way to the same result', () => {
+  it('given lesson 2, when the machines move to other nodes than Show me takes, then the texts name those', () => {
+    const learner = new Learner('quick-and-live-migration');
+    expect(learner.act({ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-2' }).next().text).toContain(
+      'HV2008-2',
+    );
+    expect(learner.act({ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-2' }).state.kind).toBe('done');
+  });
+
+  it.each(['why-quorum', 'the-witness'] as const)(
+    'given %s, when the other room is cut off, then it counts',
+    (id) => {
+      const learner = new Learner(id);
+      if (id === 'the-witness') learner.showMe().next();
+      learner.act({ do: 'injectFault', fault: 'split', hosts: ['HVNODE01', 'HVNODE02'] });
+      expect(learner.state.kind).toBe('done');
+    },
+  );
+
+  it('given lesson 7, when the node is paused and its machines are moved one by one, then it counts', () => {
+    const learner = new Learner('maintenance-and-patching')
+      .wait(SECOND)
+      .act({ do: 'pauseNode', host: 'HVNODE03' });
+    for (const vm of ['VM-SQL02', 'VM-STATIC01', 'VM-FS01', 'VM-APP01']) {
+      expect(learner.wait(2 * MINUTE).state).toEqual({ kind: 'to-do', hasTried: true });
+      learner.act({ do: 'quickMigrate', vm, to: 'HVNODE02' });
+    }
+    expect(learner.state.kind).toBe('done');
+  });
+
+  it('given lesson 12, when the cluster gets another name, then both steps use that name', () => {
+    const learner = new Learner('building-a-cluster');
+    learner.act({
+      do: 'createCluster',
+      name: 'MINE',
+      nodes: ['HVNODE02', 'HVNODE01'],
+      ignoreFailedTests: false,
+    });
+    expect(learner.next().text).toMatch(/^MINE is running/);
+    expect(learner.showMe().state.kind).toBe('done');
+  });
+
+  it('given lesson 1, when power is restored before VM-SQL01 is back, then the result still comes', () => {
+    const learner = new Learner('what-a-failover-costs').showMe().wait(20 * SECOND);
+    learner.act({ do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' });
+    expect(learner.state.kind).toBe('done');
+  });
+});
+
+describe('a learner who does something else', () => {
+  it('given the wrong node was killed, then the step stays open, and Show me still completes it', () => {
+    const learner = new Learner('what-a-failover-costs').wait(SECOND).act(kill('HVNODE04'));
+    expect(learner.wait(3 * MINUTE).state).toEqual({ kind: 'to-do', hasTried: true });
+    expect(learner.showMe().state.kind).toBe('done');
+  });
+
+  it('given the cluster was stopped, then the step is astray instead of waiting forever', () => {
+    const learner = new Learner('what-a-failover-costs').act(
+      kill('HVNODE01'),
+      kill('HVNODE03'),
+      kill('HVNODE04'),
+    );
+    expect(learner.wait(MINUTE).state.kind).toBe('astray');
+  });
+
+  it('given the wrong network was taken down, then the text about the right one is not shown', () => {
+    const learner = new Learner('two-of-everything').act({
+      do: 'injectFault',
+      fault: 'networkDown',
+      network: 'LAN',
+    });
+    expect(learner.state.kind).not.toBe('done');
+  });
+
+  it('given one of two hosts has power again, then Show me restores only the other', () => {
+    const learner = new Learner('domain-controllers').wait(SECOND);
+    learner.act({ do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' }).wait(MINUTE);
+    expect(learner.state.kind).toBe('to-do');
+    expect(learner.showMe().history.actions).toHaveLength(2);
+    expect(learner.state.kind).toBe('done');
+  });
+});

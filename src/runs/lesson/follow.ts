@@ -1,0 +1,83 @@
+/**
+ * Follows a learner through a lesson. Everything is derived from the history of the datacenter, so any way to the result
+ * counts, and Undo, branches and a reload need no care.
+ */
+import type {
+  Half,
+  Lesson,
+  LessonStep,
+  PlayedHalf,
+  StepResult,
+  StepState,
+} from '../../domain/learn/lesson.ts';
+import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { isServing, vmHost } from '../../domain/vm-status.ts';
+import { giveOrder } from '../../engine/orders/by-name.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
+import { isReached, resultOf } from './result.ts';
+import { runOf, type History, type LessonRun } from './run.ts';
+
+/** No result of a lesson takes longer. */
+const HORIZON_MS = 30 * MINUTE;
+
+const timed = ({ showMe }: LessonStep, at: SimMs) =>
+  showMe.map((order) => ({ ...order, at }) as ScenarioOrder);
+
+/** Returns the first result between two times. */
+const resultIn = (run: LessonRun, step: LessonStep, from: SimMs, to: SimMs): StepResult | null => {
+  for (let at: SimMs | null = from; at !== null && at <= to; at = run.player.nextAt()) {
+    run.player.runUntil(at);
+    if (isReached(step, run)) return resultOf(step, run);
+  }
+  return null;
+};
+
+/** `since`: when the step began. A step without actions is about the present. */
+export const stateOf = (step: LessonStep, history: History, since: SimMs): StepState => {
+  const { now, actions } = history;
+  const isLook = step.showMe.length === 0;
+  const [from, to] = isLook ? [now, now] : [since, Math.max(now, since) + HORIZON_MS];
+  const result = resultIn(runOf(history), step, from, to);
+  if (result) return { kind: 'done', result };
+  if (!resultIn(runOf(history, timed(step, Math.max(now, from))), step, from, to)) return { kind: 'astray' };
+  return { kind: 'to-do', hasTried: actions.some(({ at }) => at > since) };
+};
+
+/** The actions of Show me with the ids that they have now, without those that would be refused. */
+export const showMeOf = (step: LessonStep, history: History): JournalEntry[] => {
+  const { engine, player } = runOf(history);
+  player.runUntil(history.now);
+  const accepted: JournalEntry[] = [];
+  const order: typeof engine.order = (name, args) => {
+    const reply = engine.order(name, args);
+    // Name and arguments came as a pair, which the compiler cannot follow.
+    if (reply.ok) accepted.push({ at: history.now, name, args } as JournalEntry);
+    return reply;
+  };
+  for (const one of timed(step, history.now)) giveOrder({ world: engine.world, order }, one);
+  return accepted;
+};
+
+/** The datacenter with the first steps as its timed actions, and the time at which their results are there. */
+export const afterSteps = ({ steps }: Lesson, start: Scenario, count: number) =>
+  steps.slice(0, count).reduce(
+    ({ scenario, at }, step) => {
+      const next = { ...scenario, orders: [...scenario.orders, ...timed(step, at + SECOND)] };
+      const result = resultIn(runOf({ scenario: next, actions: [] }), step, at, at + HORIZON_MS);
+      return { scenario: next, at: result!.at };
+    },
+    { scenario: start, at: 0 },
+  );
+
+/** Returns the virtual machines that are available in the end. */
+export const playHalf = (scenario: Scenario, { label, orders }: Half): PlayedHalf => {
+  const { engine, player } = runOf({ scenario: { ...scenario, orders }, actions: [] });
+  player.runUntil(HORIZON_MS);
+  const { vms, hosts } = engine.world;
+  const running = Object.values(vms).filter(isServing);
+  return {
+    label,
+    running: running.map(({ name, phase }) => ({ vm: name, host: hosts[vmHost(phase)!].name })),
+  };
+};

@@ -10,6 +10,7 @@ import type {
 import { PROTOCOL_VERSION } from '../protocol/messages.ts';
 import { LIVE, type TransportOrder } from '../protocol/frames.ts';
 import { currentOf, FIRST_TREE } from '../runs/timeline/tree.ts';
+import { drills } from './begin.ts';
 import type { Clock, EngineParts, Locks, Port } from './environment.ts';
 import { createFrameFeed } from './frame-feed.ts';
 import { createFrameGate } from './frame-gate.ts';
@@ -21,6 +22,7 @@ import { createPlayback } from './playback.ts';
 import { answerQuery } from './query.ts';
 import { createSession } from './session.ts';
 import type { Travel } from './travel/travel.ts';
+import { veiledPort } from './veiled-port.ts';
 import { createWindows } from './windows.ts';
 
 const OTHER_WRITER =
@@ -312,7 +314,8 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   };
 
   return {
-    attach: (port) => {
+    attach: (raw) => {
+      const port = veiledPort(raw, () => drills?.veilOf(session.current()?.record));
       port.onmessage = ({ data }) => {
         const run = () => {
           windows.heard(port);

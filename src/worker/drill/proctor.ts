@@ -1,5 +1,6 @@
 /** A drill as the session sees it. This folder is loaded only when a drill is opened. */
 import type { TakenAction } from '../../domain/learn/attempt.ts';
+import { isForbidden } from '../../domain/learn/drill.ts';
 import type { Exercise, Sitting } from '../../domain/learn/exercise.ts';
 import { newSitting } from '../../domain/learn/sitting.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -7,11 +8,14 @@ import type { CommandName } from '../../protocol/commands.ts';
 import type { TransportOrder } from '../../protocol/frames.ts';
 import type { TimelineOrder } from '../../protocol/timeline.ts';
 import { createJudge } from '../../runs/drill/judge.ts';
+import type { RunRecord } from '../../runs/timeline/timeline.ts';
 import type { Running } from '../begin.ts';
 import { nextIndex, type Tempo } from '../datacenter.ts';
 import type { EngineParts } from '../environment.ts';
 import type { Accepted } from '../script.ts';
 import type { Session } from '../session.ts';
+import { VEIL } from '../veil/veil.ts';
+import type { Veil } from '../veiled-port.ts';
 import { actionRefusal, clockRefusal, HISTORY_REFUSALS, PAUSED } from './rules.ts';
 import { shownDrill } from './shown.ts';
 import { playedIn, withDrill } from './steps.ts';
@@ -47,6 +51,10 @@ export const catchUp = (
   );
 };
 
+/** The faults of a drill are hidden until the attempt is finished. */
+export const veilOf = (record: RunRecord | undefined): Veil | null =>
+  record?.exercise?.kind === 'drill' && record.exercise.attempt.finishedAt === null ? VEIL : null;
+
 type Options = Pick<Session, 'setExercise'> & {
   parts: EngineParts;
   /** The exercise as it is now. */
@@ -73,6 +81,11 @@ export const proctorOf = (
     refusesAction: (name: CommandName) => actionRefusal(sitting(), world.now, name),
     refusesClock: (order: TransportOrder) => clockRefusal(sitting(), world.now, order),
     refusesHistory: (name: TimelineOrder) => HISTORY_REFUSALS[name],
+    /** The entries that may be marked on the time strip. */
+    marked: () =>
+      sitting().attempt.finishedAt === null
+        ? entries.filter(({ entry }) => !isForbidden(entry.name))
+        : entries,
     /** Adds an action to the attempt, whether it was accepted or not. */
     note: (action: TakenAction) => {
       const { attempt } = sitting();

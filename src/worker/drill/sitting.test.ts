@@ -76,6 +76,24 @@ describe('given a drill that is running', () => {
     expect(await outcomes()).toMatchObject([{ id: needed }]);
   });
 
+  it('when the learner looks for the fault, then no frame and no mark shows it before Finish', async () => {
+    const room = await started();
+    const faults = () =>
+      room
+        .window()
+        .frames()
+        .findLast(({ full }) => full)!.changed.faults ?? [];
+    const previous = () => room.timeline('look', { asOf: 'previous' });
+    expect([faults(), await room.window().query('diagnosis', {})]).toMatchObject([[], { error: 'hidden' }]);
+    await previous();
+    await expect.poll(room.now).toBe(0);
+    await room.panel({ kind: 'finish' });
+    await room.wait();
+    expect(faults()).toHaveLength(1);
+    await previous();
+    await expect.poll(room.now).toBe(unreachable.variants[0].hidden[0].at);
+  });
+
   it('when a hint is asked for twice, then it costs 10 points once, and a second window shows it', async () => {
     const room = await started();
     await room.panel({ kind: 'hint', hint: 0 });

@@ -64,7 +64,11 @@ const targetOf = (asker: Asker, { asOf, actions }: TimelineArgs<'look'>): Positi
   const present = presentOf(asker);
   if (asOf === 'live') return present.end;
   if (typeof asOf === 'number') return positionIn(present, asOf, actions);
-  const marks = marksIn(present.world, present.entries, outagesIn(present.world).failures);
+  const marks = marksIn(
+    present.world,
+    present.proctor?.marked() ?? present.entries,
+    outagesIn(present.world).failures,
+  );
   const shown = shownBy(asker).at;
   if (asOf === 'previous') return positionAt(present, marks.findLast(({ at }) => at < shown)?.at ?? 0);
   return positionAt(present, marks.find(({ at }) => at > shown)?.at ?? present.end.at);

@@ -82,7 +82,7 @@ const parkedOutages = new WeakMap<object, Outages>();
 
 const outline = async (asker: Asker, asked: QueryArgs<'outline'>): Promise<Outline> => {
   const lines = linesOf(asker);
-  const { world, entries } = presentOf(asker);
+  const { world, entries, proctor } = presentOf(asker);
   const period = {
     from: asked.from ?? 0,
     to:
@@ -93,7 +93,11 @@ const outline = async (asker: Asker, asked: QueryArgs<'outline'>): Promise<Outli
       ),
   };
   const current = outagesIn(world);
-  const marks = marksWithin(marksIn(world, entries, current.failures), period, nameIn(world));
+  const marks = marksWithin(
+    marksIn(world, proctor?.marked() ?? entries, current.failures),
+    period,
+    nameIn(world),
+  );
   const lanes: Lane[] = [];
   for (const line of lines) {
     const { id, parked, exactFrom } = line.branch;

@@ -22,7 +22,7 @@ const rangeOf = (wanted: Amount): { least: number; most: number; none?: number }
   return range;
 };
 
-export const isWithin = (found: number, wanted: Amount): boolean => {
+const isWithin = (found: number, wanted: Amount): boolean => {
   const { least, most } = rangeOf(wanted);
   return found >= least && found <= most;
 };

@@ -1,22 +1,25 @@
 /** Finds the mistakes of a drill file that show without playing it. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { FULL_SCORE, isForbidden } from '../../domain/learn/drill.ts';
+import { FULL_SCORE } from '../../domain/learn/drill.ts';
 import { shown } from '../../domain/shown.ts';
 import { DAY } from '../../domain/units.ts';
-import { checkCondition } from '../../scenario/check-conditions.ts';
 import { known, unique } from '../../scenario/check-names.ts';
 import { checkOrder, inTime } from '../../scenario/check-orders.ts';
 import { indexOf, type Tell } from '../../scenario/check.ts';
-import { namesIn, type Names } from '../../scenario/created-names.ts';
+import { namesIn } from '../../scenario/created-names.ts';
 import { formatDuration } from '../../scenario/duration.ts';
-import { ORDERS } from '../../scenario/order-schema.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
+import {
+  checkAnswers,
+  checkClaims,
+  checkCriterion,
+  checkMoves,
+  type Context,
+  type Mistake,
+  type Variant,
+} from './check-parts.ts';
 import { DOWNTIME_OF, FIGURES, IN_BRACES } from './figure-names.ts';
 import type { ReadFile } from './schema.ts';
-
-type Context = { file: ReadFile; names: Names; tell: Tell };
-type Variant = ReadFile['variants'][number];
-type Mistake = ReadFile['mistakes'][number];
 
 const MOST_DAYS = 7;
 
@@ -52,75 +55,6 @@ const checkFrame = ({ file: { datacenter, takeover, checks, questions }, tell }:
   if (questions.length === 0 && checks.every(({ kind }) => kind === 'limit'))
     tell(['checks'], 'The drill has nothing to reach.', 'Add a goal or a question.');
 };
-
-const checkTime = (at: number, path: Path, { file: { takeover, datacenter }, tell }: Context): void => {
-  if (at < takeover || at > datacenter.until)
-    tell(
-      path,
-      `The time is ${formatDuration(at)}, but the learner acts from ${formatDuration(takeover)} to ${formatDuration(datacenter.until)}.`,
-      'Choose a time in between.',
-    );
-};
-
-const checkCriterion = (
-  { when, conditions }: Pick<Mistake, 'when' | 'conditions'>,
-  path: Path,
-  context: Context,
-): void => {
-  const { names, tell } = context;
-  if (typeof when === 'number') checkTime(when, [...path, 'when'], context);
-  conditions.forEach(({ with: values, inService, ...condition }, i) => {
-    const here = [...path, 'conditions', i];
-    const { fact, used, steps, refused } = condition;
-    checkCondition(condition, here, names, tell);
-    if (values && !used) tell([...here, 'with'], 'Only "used" has this field.', 'Remove it.');
-    if (inService !== undefined && !condition.host)
-      tell([...here, 'inService'], 'Only a host has this field.', 'Remove it.');
-    if (refused && !ORDERS.some((name) => name === refused))
-      tell([...here, 'refused'], 'A drill counts refusals by their action.', 'Use the name of an action.');
-    if ((fact ?? used ?? steps ?? refused ?? inService) === undefined && Object.keys(condition).length === 1)
-      tell(
-        here,
-        'The condition names no value, so it is always true.',
-        'Add a value, such as "available": true.',
-      );
-  });
-};
-
-const checkMoves = (moves: Variant['solution'], path: Path, context: Context): void => {
-  const { file, names, tell } = context;
-  const repairs = new Map(file.repairs.map(({ id }) => [id, id]));
-  moves.forEach((move, i) => {
-    checkTime(move.at, [...path, i, 'at'], context);
-    if (!('do' in move)) known(move.repair, repairs, 'repair', [...path, i, 'repair'], tell);
-    else if (isForbidden(move.do))
-      tell(
-        [...path, i, 'do'],
-        'A learner cannot inject or heal faults.',
-        'Offer a repair, and request it with "repair".',
-      );
-    else checkOrder(move, [...path, i], names, tell);
-  });
-};
-
-const checkAnswers = (
-  answers: readonly number[],
-  path: Path,
-  { file: { questions }, tell }: Context,
-): void => {
-  if (answers.length !== questions.length || answers.some((one, i) => one >= questions[i].answers.length))
-    tell(
-      path,
-      'The answers do not fit the questions.',
-      'For each question, give the position of one of its answers, counted from 0.',
-    );
-};
-
-const checkClaims = (claims: Variant['expect'], path: Path, { file, names, tell }: Context): void =>
-  claims.forEach((claim, i) => {
-    inTime(claim.at ?? 0, file.datacenter.until, [...path, 'expect', i], tell);
-    checkCondition(claim, [...path, 'expect', i], names, tell);
-  });
 
 const checkVariant = ({ hidden, answers, solution, expect }: Variant, path: Path, context: Context): void => {
   const { file, names, tell } = context;

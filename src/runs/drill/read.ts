@@ -8,7 +8,7 @@ import { MOST_PROBLEMS } from '../../scenario/limits.ts';
 import { parseNewScenario, toCondition, toOrder } from '../../scenario/parse.ts';
 import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
 import { checkDrill } from './check.ts';
-import { drillFile, type criterion, type ReadFile } from './schema.ts';
+import { drillFile, type ReadFile } from './schema.ts';
 
 export type ReadDrill = { ok: true; drill: Drill } | { ok: false; problems: ScenarioProblem[] };
 
@@ -46,7 +46,10 @@ const meantIssues = (issue: z.core.$ZodIssue): z.core.$ZodIssue[] => {
   return (isRequest ? ofRequest : ofAction).map((one) => ({ ...one, path: [...issue.path, ...one.path] }));
 };
 
-export const toCriterion = ({ when, conditions }: z.output<typeof criterion>): Criterion => ({
+const toCriterion = ({
+  when,
+  conditions,
+}: Pick<ReadFile['checks'][number], 'when' | 'conditions'>): Criterion => ({
   when,
   conditions: conditions.map(toCondition),
 });

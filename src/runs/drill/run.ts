@@ -1,5 +1,4 @@
-/** Plays what a learner did on an engine of its own, and follows criteria on the way. Drills and lessons use it. */
-import type { Condition } from '../../domain/condition.ts';
+/** Plays what a learner did on an engine of its own, and follows criteria on the way. */
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
@@ -31,8 +30,6 @@ export type Run = {
   catchUp(deeds: Deeds, now: SimMs): void;
   /** For one of the criteria that the run was opened with. */
   standing(criterion: Criterion): Standing;
-  met(criterion: Criterion): number;
-  shareNow(conditions: readonly Condition[]): number;
 };
 
 export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: readonly Criterion[]): Run => {
@@ -126,7 +123,5 @@ export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: re
       look();
     },
     standing,
-    met: (criterion) => standing(criterion).share,
-    shareNow: (conditions) => lookAt(world, tally, conditions).share,
   };
 };

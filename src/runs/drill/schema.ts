@@ -41,7 +41,7 @@ const drillCondition = condition.omit({ order: true }).extend({
     .meta({ description: 'For used: only the actions with these values, such as { "model": "DO" }' }),
 });
 
-export const criterion = z.strictObject({
+const criterion = z.strictObject({
   when: z
     .union([z.enum(['end', 'always', 'once']), duration], {
       error: '"end", "always", "once" or a time such as "10m" is needed',

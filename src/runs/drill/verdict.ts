@@ -49,7 +49,9 @@ const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =
 
 /** The mistakes that a run shows, the most important one first. */
 const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
-  mistakes.filter((one) => (one.variants?.includes(attempt.variant) ?? true) && run.met(one) === 1);
+  mistakes.filter(
+    (one) => (one.variants?.includes(attempt.variant) ?? true) && run.standing(one).share === 1,
+  );
 
 export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const { attempt, run } = played;

@@ -18,7 +18,7 @@ const TROUBLES = {
   },
   lunFill: {
     minutes: 10,
-    sign: 'A full LUN has almost no free space, and its virtual machines are Paused-Critical.',
+    sign: 'A full LUN has almost no free space, and virtual machines that need more are Paused-Critical.',
   },
   lunLost: {
     minutes: 15,

@@ -1,0 +1,84 @@
+/** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
+import { isForbidden } from '../../domain/learn/drill.ts';
+import { checkCondition } from '../../scenario/check-conditions.ts';
+import { known } from '../../scenario/check-names.ts';
+import { checkOrder, inTime } from '../../scenario/check-orders.ts';
+import type { Tell } from '../../scenario/check.ts';
+import type { Names } from '../../scenario/created-names.ts';
+import { formatDuration } from '../../scenario/duration.ts';
+import { ORDERS } from '../../scenario/order-schema.ts';
+import type { Path } from '../../scenario/problems.ts';
+import type { ReadFile } from './schema.ts';
+
+export type Context = { file: ReadFile; names: Names; tell: Tell };
+export type Variant = ReadFile['variants'][number];
+export type Mistake = ReadFile['mistakes'][number];
+
+const checkTime = (at: number, path: Path, { file: { takeover, datacenter }, tell }: Context): void => {
+  if (at < takeover || at > datacenter.until)
+    tell(
+      path,
+      `The time is ${formatDuration(at)}, but the learner acts from ${formatDuration(takeover)} to ${formatDuration(datacenter.until)}.`,
+      'Choose a time in between.',
+    );
+};
+
+export const checkCriterion = (
+  { when, conditions }: Pick<Mistake, 'when' | 'conditions'>,
+  path: Path,
+  context: Context,
+): void => {
+  const { names, tell } = context;
+  if (typeof when === 'number') checkTime(when, [...path, 'when'], context);
+  conditions.forEach(({ with: values, inService, ...condition }, i) => {
+    const here = [...path, 'conditions', i];
+    const { fact, used, steps, refused } = condition;
+    checkCondition(condition, here, names, tell);
+    if (values && !used) tell([...here, 'with'], 'Only "used" has this field.', 'Remove it.');
+    if (inService !== undefined && !condition.host)
+      tell([...here, 'inService'], 'Only a host has this field.', 'Remove it.');
+    if (refused && !ORDERS.some((name) => name === refused))
+      tell([...here, 'refused'], 'A drill counts refusals by their action.', 'Use the name of an action.');
+    if ((fact ?? used ?? steps ?? refused ?? inService) === undefined && Object.keys(condition).length === 1)
+      tell(
+        here,
+        'The condition names no value, so it is always true.',
+        'Add a value, such as "available": true.',
+      );
+  });
+};
+
+export const checkMoves = (moves: Variant['solution'], path: Path, context: Context): void => {
+  const { file, names, tell } = context;
+  const repairs = new Map(file.repairs.map(({ id }) => [id, id]));
+  moves.forEach((move, i) => {
+    checkTime(move.at, [...path, i, 'at'], context);
+    if (!('do' in move)) known(move.repair, repairs, 'repair', [...path, i, 'repair'], tell);
+    else if (isForbidden(move.do))
+      tell(
+        [...path, i, 'do'],
+        'A learner cannot inject or heal faults.',
+        'Offer a repair, and request it with "repair".',
+      );
+    else checkOrder(move, [...path, i], names, tell);
+  });
+};
+
+export const checkAnswers = (
+  answers: readonly number[],
+  path: Path,
+  { file: { questions }, tell }: Context,
+): void => {
+  if (answers.length !== questions.length || answers.some((one, i) => one >= questions[i].answers.length))
+    tell(
+      path,
+      'The answers do not fit the questions.',
+      'For each question, give the position of one of its answers, counted from 0.',
+    );
+};
+
+export const checkClaims = (claims: Variant['expect'], path: Path, { file, names, tell }: Context): void =>
+  claims.forEach((claim, i) => {
+    inTime(claim.at ?? 0, file.datacenter.until, [...path, 'expect', i], tell);
+    checkCondition(claim, [...path, 'expect', i], names, tell);
+  });

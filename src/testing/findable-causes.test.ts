@@ -1,0 +1,58 @@
+/** A drill is fair only if the console shows something that tells its causes apart. */
+import { describe, expect, it } from 'vitest';
+import { MINUTE } from '../domain/units.ts';
+import { isServing, statusOfVm } from '../domain/vm-status.ts';
+import { createEngine, fork } from '../engine/engine.ts';
+import { allFacts } from '../engine/kernel/history.ts';
+import type { World } from '../engine/kernel/world.ts';
+import { faultsAround } from '../runs/drill/on-call/troubles.ts';
+import { runOf } from '../runs/drill/play.ts';
+import { bundledDrill } from '../runs/drill/testing/drills.ts';
+import { storagePaths } from '../store/storage-paths.ts';
+import { veiledEvents } from '../worker/veil/events.ts';
+import { veiledRecords } from '../worker/veil/records.ts';
+import { PRODUCT_DATACENTERS } from './product-datacenters.ts';
+
+/** What the hints tell a learner to look at. */
+const signsIn = (world: World): string =>
+  JSON.stringify([
+    veiledRecords('vms', Object.values(world.vms)).map((vm) => [
+      statusOfVm(vm),
+      isServing(vm),
+      vm.silentSince !== null,
+    ]),
+    veiledRecords('hosts', Object.values(world.hosts)).map((host) => [
+      host.power.kind,
+      host.nics.map(({ link }) => link),
+      storagePaths(host).up,
+    ]),
+    veiledRecords('luns', Object.values(world.luns)).map(({ sizeMB, usedMB }) => sizeMB - usedMB < 1_024),
+    [...new Set(veiledEvents(allFacts(world.history)).map(({ kind }) => kind))].toSorted(),
+  ]);
+
+it.each(['sql-is-unreachable', 'the-other-room-is-silent'])(
+  'given the drill %s, when the learner takes over, then each variant looks different',
+  (id) => {
+    const drill = bundledDrill(id);
+    const signs = drill.variants.map((_, variant) => {
+      const run = runOf(drill, variant);
+      run.catchUp({ actions: [], repairs: [] }, drill.takeoverMs);
+      return signsIn(run.world);
+    });
+    expect(new Set(signs).size).toBe(drill.variants.length);
+  },
+);
+
+describe.each(PRODUCT_DATACENTERS)('given a night on call in $name', (scenario) => {
+  it('when a fault hits, then it looks different from every other fault, and from none', () => {
+    const calm = createEngine(scenario);
+    const faults = faultsAround(calm.world, Object.values(calm.world.vms)[2]);
+    const kinds = Map.groupBy([null, ...faults], (fault) => {
+      const engine = fork(calm);
+      if (fault) engine.order('injectFault', { fault });
+      engine.runUntil(7 * MINUTE);
+      return signsIn(engine.world);
+    });
+    expect([...kinds.values()].filter((alike) => alike.length > 1)).toEqual([]);
+  });
+});

@@ -83,5 +83,6 @@ tour('search: active faults and help', async ({ page, lab, look }) => {
   await lab.runFile(longNames(withOrders(sample('reference'), powerLoss('HVNODE02'), stopped)), 20_000);
   await visit('Faults', 'Active faults', 'faults-active');
   await visit('Help', 'Keyboard', 'help-keyboard');
+  await visit('Help', 'Glossary', 'help-glossary');
   await visit('Help', 'About', 'help-about');
 });

@@ -11,6 +11,7 @@ import { ContinueDialog } from './connected.tsx';
 import type { Incoming } from './datacenters/datacenter-files.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.tsx';
+import { usePlace } from './routing.ts';
 import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
 import { useDatacenter } from '../store/hooks.tsx';
 import { DialogPart } from '../ui/part.tsx';
@@ -22,6 +23,9 @@ const BranchesDialog = later(
   async () => (await import('../features/time/branches-dialog.tsx')).BranchesDialog,
 );
 const HelpDialog = later(async () => (await import('./help-dialog.tsx')).HelpDialog);
+const GlossaryDialog = later(
+  async () => (await import('../features/glossary/glossary-dialog.tsx')).GlossaryDialog,
+);
 const StartAgainDialog = later(async () => (await import('./start-again-dialog.tsx')).StartAgainDialog);
 const DatacentersDialog = later(
   async () => (await import('./datacenters/datacenters-dialog.tsx')).DatacentersDialog,
@@ -55,6 +59,7 @@ export type Opened =
   | { kind: 'present' }
   | ({ kind: 'compare' } & CompareRequest)
   | { kind: 'help'; about: 'keys' | 'about' }
+  | { kind: 'glossary'; asked?: string }
   | { kind: 'continue' }
   | { kind: 'branches' }
   | { kind: 'start-again' }
@@ -79,6 +84,7 @@ const TITLES: Record<Opened['kind'], string> = {
   migrate: 'Migrate virtual machines',
   compare: 'Compare',
   help: 'Help',
+  glossary: 'Glossary',
   continue: 'Continue from here',
   branches: 'Branches',
   'start-again': 'Start over',
@@ -126,6 +132,15 @@ export function Dialogs({ opened, ...props }: DialogsProps) {
 function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsProps) {
   const onClose = () => onOpen(null);
   const showMap = () => goTo('map');
+  const { go } = usePlace();
+  const help = {
+    onWord: (asked: string) => onOpen({ kind: 'glossary', asked }),
+    onLearn: (asked: string) => onOpen({ kind: 'learn', asked }),
+    onEvents: (query: string) => {
+      onClose();
+      go({ view: 'events', selected: null, tab: null, within: null, query });
+    },
+  };
   const why = useDatacenter(({ veiled }) => veiled && whyHidden(opened));
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
@@ -142,6 +157,7 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
           {...opened}
           goTo={goTo}
           actions={actions}
+          help={help}
           forecast={(request) => <ForecastDialog {...request} onClose={onClose} />}
           onClose={onClose}
         />
@@ -157,6 +173,15 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       return <Compare request={opened} onClose={onClose} />;
     case 'help':
       return <HelpDialog open={opened.about} apiMode={apiMode} onClose={onClose} />;
+    case 'glossary':
+      return (
+        <GlossaryDialog
+          asked={opened.asked}
+          onLesson={help.onLearn}
+          onEvents={help.onEvents}
+          onClose={onClose}
+        />
+      );
     case 'continue':
       return <ContinueDialog onClose={onClose} />;
     case 'branches':

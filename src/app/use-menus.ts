@@ -141,6 +141,13 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
   ];
   const help: Action[] = [
     { id: 'learn', label: 'Learn…', icon: 'book', run: () => onOpen({ kind: 'learn' }) },
+    { id: 'glossary', label: 'Glossary…', run: () => onOpen({ kind: 'glossary' }) },
+    {
+      id: 'help-questions',
+      label: 'Questions…',
+      disabled: readOnly,
+      run: () => onOpen({ kind: 'questions' }),
+    },
     { id: 'keys', label: 'Keyboard', shortcut: 'F1', run: () => onOpen({ kind: 'help', about: 'keys' }) },
     { id: 'about', label: 'About Failover Lab', run: () => onOpen({ kind: 'help', about: 'about' }) },
   ];

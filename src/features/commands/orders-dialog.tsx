@@ -13,6 +13,7 @@ import { OrderButtons, OrderFormPart } from './order-form.tsx';
 import { orderWord } from './order-word.ts';
 import { aroundThing } from './related.ts';
 import { allEntries, faultEntries, type Result } from './search/entries.ts';
+import type { HelpDoors } from './search/help.ts';
 import { START } from './search/result-list.tsx';
 import { SearchExample, SearchStep, type SearchState } from './search/search-step.tsx';
 import { shownAt } from './search/shown-at.ts';
@@ -29,6 +30,7 @@ type OrdersDialogProps = Pick<ViewProps, 'goTo'> & {
   command?: CommandName;
   /** The menus of the window. */
   actions: readonly Action[];
+  help?: HelpDoors;
   /** Returns the dialog of another feature, which then replaces this one. */
   forecast: (request: ForecastRequest) => ReactNode;
   onClose: () => void;
@@ -36,12 +38,20 @@ type OrdersDialogProps = Pick<ViewProps, 'goTo'> & {
 
 const NOTHING: ReadonlyMap<string, string> = new Map();
 
-const useSteps = ({ what, on, command, actions, goTo, onClose }: OrdersDialogProps) => {
-  const { tables } = useStore().getState();
+/** A drill accepts none of these. */
+const isAboutFaults = ({ target }: Result): boolean =>
+  'form' in target && ['injectFault', 'healFault', 'healEverything'].includes(target.form.operation);
+
+const useSteps = ({ what, on, command, actions, help, goTo, onClose }: OrdersDialogProps) => {
+  const { tables, veiled } = useStore().getState();
   const faultsOnly = what === 'faults';
   const [forms] = useState(orderForms);
   // Both are taken when the dialog opens, so that nothing changes while the user is choosing.
-  const [entries] = useState(() => (faultsOnly ? faultEntries(forms) : allEntries(tables, forms, actions)));
+  const [entries] = useState(() =>
+    faultsOnly
+      ? faultEntries(forms)
+      : allEntries(tables, forms, actions).filter((entry) => !veiled || !isAboutFaults(entry)),
+  );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : aroundThing(tables, on)));
   const [state, onState] = useState<SearchState>({ ...START, onlyRelated: on !== null });
   const [step, setStep] = useState<Step | null>(() => {
@@ -68,7 +78,7 @@ const useSteps = ({ what, on, command, actions, goTo, onClose }: OrdersDialogPro
     // After this dialog has returned the focus, which it would otherwise take from a dialog that the action opens.
     setTimeout(() => target.action.run?.());
   };
-  return { step, setStep, search: { entries, faultsOnly, related, state, onState, onChoose } };
+  return { step, setStep, search: { entries, faultsOnly, related, help, state, onState, onChoose } };
 };
 
 export function OrdersDialog(props: OrdersDialogProps) {

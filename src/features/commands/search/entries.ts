@@ -61,8 +61,8 @@ export const faultEntries = (forms: readonly OrderForm[]): Entry[] =>
     .filter(({ fault }) => fault !== null)
     .map((form) => ({ ...formEntry(form), group: groupOf(form), note: '' }));
 
-/** Entries of the menus that open the search itself, or that it lists as a fault. */
-const LEFT_OUT: ReadonlySet<string> = new Set(['commands', 'kill']);
+/** Entries of the menus that open the search itself, that it lists as a fault, or that two menus have. */
+const LEFT_OUT: ReadonlySet<string> = new Set(['commands', 'kill', 'help-questions']);
 
 const windowEntries = (actions: readonly Action[], path: readonly Action[] = []): Entry[] =>
   actions.flatMap((action) => {

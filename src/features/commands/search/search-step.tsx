@@ -4,6 +4,7 @@ import { useNameOf, useStore } from '../../../store/hooks.tsx';
 import { kindsOf, rankIn } from '../grouping.ts';
 import type { Entry, Result } from './entries.ts';
 import { FoundWords } from './found-words.tsx';
+import { helpFor, type Help, type HelpDoors } from './help.ts';
 import { splitWords } from './matching.ts';
 import { ResultList, type Cursor, type ResultGroup } from './result-list.tsx';
 import { search } from './search.ts';
@@ -15,6 +16,8 @@ type SearchStepProps = {
   faultsOnly: boolean;
   /** The object that the dialog was opened on and those around it, by kind. */
   related: ReadonlyMap<string, string>;
+  /** Without it, the search finds no words, lessons or event IDs. */
+  help?: HelpDoors;
   state: SearchState;
   onState: (state: SearchState) => void;
   onChoose: (result: Result) => void;
@@ -29,9 +32,19 @@ const relatedTo = (entries: readonly Entry[], kinds: readonly string[]): Entry[]
 const grouped = (entries: readonly Entry[]): ResultGroup[] =>
   [...Map.groupBy(entries, ({ group }) => group)].map(([title, results]) => ({ title, results }));
 
-export function SearchStep({ entries: all, faultsOnly, related, state, onState, onChoose }: SearchStepProps) {
+/** The answer to a question comes first. Otherwise help follows the actions and objects. */
+const withHelp = (best: readonly Result[], { results, isAsked }: Help): ResultGroup[] => {
+  const groups = [
+    { title: 'Best matches', results: best },
+    { title: 'Help', results },
+  ];
+  return (isAsked ? groups.toReversed() : groups).filter((group) => group.results.length > 0);
+};
+
+export function SearchStep(props: SearchStepProps) {
+  const { entries: all, faultsOnly, related, help, state, onState, onChoose } = props;
   // Not subscribed: results that changed with the simulation could change just before Enter is pressed.
-  const { tables } = useStore().getState();
+  const { tables, facts } = useStore().getState();
   const nameOf = useNameOf();
   const { query, onlyRelated } = state;
   const on = [...related.values()].at(0);
@@ -39,7 +52,10 @@ export function SearchStep({ entries: all, faultsOnly, related, state, onState, 
   const groups =
     splitWords(query).length === 0
       ? grouped(entries)
-      : [{ title: 'Best matches', results: search({ tables, entries, showsObjects: !faultsOnly }, query) }];
+      : withHelp(
+          search({ tables, entries, showsObjects: !faultsOnly }, query),
+          help && !faultsOnly && !onlyRelated ? helpFor(query, facts, help) : { results: [], isAsked: false },
+        );
   return (
     <>
       <ResultList
@@ -47,7 +63,7 @@ export function SearchStep({ entries: all, faultsOnly, related, state, onState, 
         advice={
           faultsOnly
             ? 'Try another word, such as “unplug”, “split brain” or “disk full”.'
-            : 'Try another word: the name of a virtual machine, host or LUN, or an action such as “drain”.'
+            : 'Try another word: the name of a virtual machine, host or LUN, an action such as “drain”, a term such as “quorum”, or an event ID.'
         }
         groups={groups}
         cursor={state}

@@ -28,5 +28,6 @@ export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   max: 'fastest',
   inject: 'break, chaos',
   keys: 'help, shortcuts, hotkeys',
+  glossary: 'words, terms, dictionary, event ids',
   about: 'about, openapi, report a bug',
 };

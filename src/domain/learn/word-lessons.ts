@@ -1,0 +1,36 @@
+/** The lesson in which a learner meets each word of the glossary. */
+import type { Word } from '../words.ts';
+import { COURSE, type LessonId } from './course.ts';
+
+export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
+  'what-a-failover-costs': [
+    'failoverCluster',
+    'node',
+    'failover',
+    'heartbeat',
+    'regroup',
+    'downtime',
+    'memoryLost',
+  ],
+  'quick-and-live-migration': ['quickMigration', 'liveMigration', 'savedState'],
+  'why-quorum': ['quorum', 'vote', 'forceQuorum'],
+  'the-witness': ['witnessDisk', 'fileShareWitness', 'quorumModel', 'arbitration'],
+  'one-disk-one-owner': [
+    'lun',
+    'reservation',
+    'ownerNode',
+    'group',
+    'resource',
+    'sharedVolume',
+    'coordinator',
+  ],
+  'two-of-everything': ['multipath', 'controller'],
+  'maintenance-and-patching': ['pauseNode', 'evacuateNode', 'maintenanceMode', 'rollingUpdate', 'failback'],
+  'domain-controllers': ['antiAffinity'],
+  'guest-clusters': ['guestCluster', 'activeNode', 'guestHeartbeat'],
+  'how-many-nodes-may-fail': ['clusterReserve', 'overCommitted'],
+  'a-new-virtual-machine': [],
+  'building-a-cluster': ['validation'],
+};
+
+export const lessonOf = (word: Word) => COURSE.find(({ id }) => LESSON_WORDS[id].includes(word));

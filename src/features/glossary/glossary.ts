@@ -1,0 +1,26 @@
+/** The entries of the glossary that fit what is typed. */
+import { EVENT_MEANINGS } from '../../domain/event-meanings.ts';
+import { WORDS, type Word } from '../../domain/words.ts';
+
+const ALPHABETICAL = (Object.keys(WORDS) as Word[]).toSorted((a, b) =>
+  WORDS[a].title.localeCompare(WORDS[b].title, 'en'),
+);
+
+const has = (text: string, query: string): boolean =>
+  query.split(/\s+/).every((part) => text.toLowerCase().includes(part));
+
+/** The word itself comes first, then words with the text in a name, then those that only mention it. */
+export const wordsFor = (typed: string): Word[] => {
+  const query = typed.trim().toLowerCase();
+  const tests: ((word: Word) => boolean)[] = [
+    (word) => WORDS[word].title.toLowerCase() === query,
+    (word) => [WORDS[word].title, ...(WORDS[word].also ?? [])].some((name) => has(name, query)),
+    (word) => has(WORDS[word].text, query),
+  ];
+  return [...new Set(tests.flatMap((fits) => ALPHABETICAL.filter(fits)))];
+};
+
+export const eventsFor = (typed: string): [id: string, meaning: string][] =>
+  (Object.entries(EVENT_MEANINGS) as [string, string][]).filter(([id, meaning]) =>
+    has(`event id ${id} ${meaning}`, typed.trim().toLowerCase()),
+  );

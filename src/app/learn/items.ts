@@ -31,12 +31,15 @@ const lessonNamed = async (id: LessonId): Promise<ToBegin> => ({
   exercise: { kind: 'lesson', id, place: { step: 0, since: 0, guess: null, answers: [] } },
 });
 
+const turnKey = (id: string) => `failover-lab.turn.${id}`;
+
+export const keepTurn = (id: string, turn: number): void => writeStored(turnKey(id), turn);
+
 /** Counts how often a drill was begun in this browser, so that each attempt has another hidden cause. */
 export const nextTurn = (id: string): number => {
-  const key = `failover-lab.turn.${id}`;
-  const last = readStored(key);
+  const last = readStored(turnKey(id));
   const turn = Number.isSafeInteger(last) ? Math.abs(Number(last)) + 1 : 0;
-  writeStored(key, turn);
+  keepTurn(id, turn);
   return turn;
 };
 

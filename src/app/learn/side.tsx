@@ -8,6 +8,7 @@ import type { Opened } from '../dialogs.tsx';
 import type { Place } from '../routing.ts';
 
 const LessonSide = later(async () => (await import('./lesson.tsx')).LessonSide);
+const DrillSide = later(async () => (await import('./drill.tsx')).DrillSide);
 
 export type SideProps = {
   place: Place;
@@ -27,5 +28,6 @@ export function Side(props: SideProps) {
       notify({ kind: 'error', title: 'Your datacenter could not be opened again', text: left.message });
   };
   const onLeave = () => void leave();
+  if (kind === 'drill') return <DrillSide {...props} onLeave={onLeave} />;
   return kind === 'lesson' && <LessonSide {...props} onLeave={onLeave} />;
 }

@@ -1,0 +1,32 @@
+/** The open drill, with the means to show its moments in the console. */
+import { useEffect } from 'react';
+import { useGoToTime } from '../../client/timeline.ts';
+import type { CostliestMoment } from '../../domain/learn/attempt.ts';
+import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { keepTurn } from './items.ts';
+import type { SideProps } from './side.tsx';
+
+export function DrillSide({ go, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
+  const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const [id, turn] = [drill?.id ?? drill?.identity, drill?.turn ?? 0];
+  // Start again counts, too.
+  useEffect(() => void (id && keepTurn(id, turn)), [id, turn]);
+  const goToTime = useGoToTime();
+  const show = async ({ at, event }: CostliestMoment) => {
+    await goToTime(at);
+    go({ view: 'events', selected: String(event), tab: null, query: '', within: null });
+  };
+  return (
+    drill && (
+      <DrillPanel
+        key={run}
+        drill={drill}
+        onShow={(moment) => void show(moment)}
+        onLearn={() => onOpen({ kind: 'learn' })}
+        onLeave={onLeave}
+      />
+    )
+  );
+}

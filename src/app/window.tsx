@@ -1,6 +1,6 @@
 /** The console's window: title bar, views, navigation, status bar. */
 import { useMemo, useState, type FocusEvent } from 'react';
-import { hostWithoutPower } from '../domain/faults/power.ts';
+import { takesPower } from '../domain/faults/power.ts';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { CompareRequest } from '../domain/comparison.ts';
 import type { HostId } from '../domain/ids.ts';
@@ -75,8 +75,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const openFile = () => chooseFile(read);
 
   const heal = (host: HostId) => {
-    const fault = [...store.getState().tables.faults.values()].find(
-      (active) => hostWithoutPower(active.fault) === host,
+    const fault = [...store.getState().tables.faults.values()].find((active) =>
+      takesPower(active.fault, host),
     );
     if (fault) void order('healFault', { fault: fault.id });
   };

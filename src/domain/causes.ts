@@ -10,6 +10,7 @@ import { networkPhrase } from './network-phrase.ts';
 /** As a clause that begins with a name or "the". Words in braces are the things that the fault names. */
 const CLAUSES: Record<FaultKind, string> = {
   nodePowerLoss: '{host} lost power',
+  sitePowerLoss: 'the site lost power',
   blueScreen: '{host} crashed with a stop error',
   clusterServiceKill: 'the cluster service on {host} stopped unexpectedly',
   clusterServiceHang: 'the cluster service on {host} stopped responding',

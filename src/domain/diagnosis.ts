@@ -50,9 +50,9 @@ export type SilentController = {
 export type Stop = {
   /**
    * `votes`: too few nodes are running or booting. `network`: enough are, but they cannot reach each other. `directory`: only
-   * a domain controller is missing. `time`: nothing is missing.
+   * a domain controller is missing. `time`: nothing is missing. `power`: the whole site has none.
    */
-  lacks: 'votes' | 'network' | 'directory' | 'time';
+  lacks: 'votes' | 'network' | 'directory' | 'time' | 'power';
   /** The faults that separate its nodes. */
   cuts: Fault[];
   /** What is wrong with the witness, if its vote is missing. */
@@ -95,6 +95,7 @@ export const stopLabel = (cluster: Stopped): string => {
   const { lacks } = cluster.stop;
   if (lacks === 'directory') return 'No domain controller';
   if (lacks === 'time') return 'Starting';
+  if (lacks === 'power') return 'No power';
   return votesIn(cluster) < cluster.need ? 'No quorum' : 'No cluster network';
 };
 

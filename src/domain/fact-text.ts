@@ -51,4 +51,4 @@ export const faultSubject = (fault: Fault, nameOf: NameOf): string =>
         return value === field.usual ? [] : [`${field.label.toLowerCase()} ${String(value)}`];
       return isTarget(field) ? [value].flat().map((id) => nameOf(id as AnyId)) : [];
     })
-    .join(', ');
+    .join(', ') || 'the site';

@@ -68,14 +68,20 @@ const happenings = (plan: ScenarioRandomFault, draw: Draw, until: SimMs): { at: 
   return found;
 };
 
+/** The things that a plan can hit, each with the field that names it. A fault without fields hits the site. */
+const targetsOf = (scenario: Scenario, { fault, on }: ScenarioRandomFault): [string, object][] => {
+  if (faultFields(fault).length === 0) return [['site', {}]];
+  const [[first, field]] = faultFields(fault);
+  const names = on ?? (isTarget(field) ? namesOf(scenario)[field.is]() : []);
+  return names.map((name) => [name, { [first]: 'many' in field ? [name] : name }]);
+};
+
 const ordersFor = (scenario: Scenario, plan: ScenarioRandomFault, place: number): ScenarioOrder[] => {
-  const { fault, on, fields } = plan;
-  const [first, field] = faultFields(fault)[0];
-  const targets = on ?? (isTarget(field) ? namesOf(scenario)[field.is]() : []);
-  return targets.flatMap((target) => {
+  const { fault, fields } = plan;
+  return targetsOf(scenario, plan).flatMap(([target, named]) => {
     let ordinal = 0;
     const draw = () => keyed(scenario.seed, 'randomFault', `${place}|${target}`, ordinal++);
-    const order = { ...fields, fault, [first]: 'many' in field ? [target] : target };
+    const order = { ...fields, fault, ...named };
     return happenings(plan, draw, scenario.untilMs).flatMap(({ at, healed }): ScenarioOrder[] => [
       { ...order, at, do: 'injectFault' } as ScenarioOrder,
       ...(FAULT_CATALOGUE[fault].heal === null || healed > scenario.untilMs

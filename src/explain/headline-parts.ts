@@ -10,6 +10,7 @@ import {
   verbsFor,
   type Explanation,
 } from '../domain/diagnosis/wording.ts';
+import { takesPower } from '../domain/faults/power.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
@@ -77,7 +78,9 @@ const IN_ORDER: ReadonlySet<Absent['why']> = new Set(['paused', 'joining', 'leav
 export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): string => {
   const isTold = ({ host, why }: Absent) =>
     causes.some(({ ids, fault }) =>
-      why === 'noPower' ? ids.host === host && fault === 'nodePowerLoss' : (ids.host ?? host) === host,
+      why === 'noPower'
+        ? fault !== null && takesPower({ kind: fault, host: ids.host }, host)
+        : (ids.host ?? host) === host,
     );
   const absent = state.diagnosis.clusters
     .flatMap((cluster) => cluster.absent)

@@ -9,6 +9,12 @@ import type { Around, Effect, Effects } from './trouble.ts';
 
 export const nodeEffects: Effects<NodeFaults> = {
   nodePowerLoss: () => ({ severity: 'serious', text: 'has no power' }),
+  sitePowerLoss: (_, { tables }) => ({
+    severity: 'serious',
+    on: [...tables.hosts.keys()][0],
+    name: 'The site',
+    text: 'has no power',
+  }),
   blueScreen: null,
   clusterServiceKill: null,
   clusterServiceHang: null,

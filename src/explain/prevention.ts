@@ -158,6 +158,8 @@ export const controllerAdvice = (design: Design): string =>
 /** null: nothing that an administrator can do prevents it, or alone it takes nothing from users. */
 export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string | null) | null> = {
   nodePowerLoss: ofPower,
+  sitePowerLoss:
+    'A failover cluster does not protect against the loss of its site. An uninterruptible power supply bridges minutes; for longer failures, you need a generator or a second site.',
   blueScreen:
     'Memory is lost when a host crashes with a stop error. Keep drivers and firmware up to date on all nodes. After the restart, event 1001 shows the stop code.',
   clusterServiceKill:

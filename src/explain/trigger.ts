@@ -15,6 +15,7 @@ import { downIn, isStuck, shownIn } from './down.ts';
 
 const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
   nodePowerLoss: ['has power again', 'have power again'],
+  sitePowerLoss: ['The site has power again', ''],
   arrayDown: ['is back', 'are back'],
   lunLost: ['is back', 'are back'],
 };
@@ -33,7 +34,7 @@ export const repairedText = (causes: readonly Cause[], tables: Tables): string |
   const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
   if (!verbs) return null;
   const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
-  return `${listed(names)} ${verbs[Number(names.length > 1)]}.`;
+  return `${listed(names)} ${verbs[Number(names.length > 1)]}.`.trimStart();
 };
 
 type Began = { since: SimMs; causes: readonly Cause[] };
@@ -51,7 +52,7 @@ const ON_START: ReadonlySet<Obstacle['kind']> = new Set([
 const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
   if (ids.vm !== undefined && vms.some((vm) => vm !== ids.vm)) return false;
   const isAbsentBy = ({ host, why }: Absent) =>
-    host === ids.host && (why === 'noPower') === (fault === 'nodePowerLoss');
+    fault === 'sitePowerLoss' || (host === ids.host && (why === 'noPower') === (fault === 'nodePowerLoss'));
   switch (blocker.kind) {
     case 'obstacle': {
       const { obstacle } = blocker;

@@ -54,7 +54,9 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     const trouble = ofFault(active, around);
     if (trouble === null) continue;
     ofFaults.push(trouble);
-    for (const id of namedBy(active.fault)) explained.add(id);
+    const isSite = active.fault.kind === 'sitePowerLoss';
+    for (const id of isSite ? [...tables.hosts.keys(), ...tables.arrays.keys()] : namedBy(active.fault))
+      explained.add(id as AnyId);
   }
   return [
     ...clusterTroubles(state, explained),

@@ -71,7 +71,7 @@ const firstInjections = (orders: readonly Order[]): Injections => {
 /** A fault can be healed only after it was injected. */
 const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: Tell): void => {
   if (order.do !== 'healFault') return;
-  const [[first]] = faultFields(order.fault);
+  const first = faultFields(order.fault).at(0)?.[0] ?? 'fault';
   if (FAULT_CATALOGUE[order.fault].heal === null)
     return tell(
       ['orders', i, 'fault'],
@@ -82,7 +82,7 @@ const checkHeal = (order: FaultOrder, injections: Injections, i: number, tell: T
   if (injected === undefined || injected.at > order.at || (injected.at === order.at && injected.place > i))
     tell(
       ['orders', i, first],
-      `No earlier action injects the fault ${order.fault} on ${targetsOf(order)}.`,
+      `No earlier action injects the fault ${order.fault} on ${targetsOf(order) || 'the site'}.`,
       'Inject the fault first, or remove this action.',
     );
 };
@@ -102,9 +102,11 @@ const NOUNS: Record<TargetKind | Exclude<ObjectKind, 'group' | 'resource' | 'job
 
 /** The next step for an unknown field. */
 export const onlyFields = (fields: readonly string[], of: string): string =>
-  fields.length === 1
-    ? `Remove this field. The only field ${of} is: ${fields[0]}.`
-    : `Remove this field. The fields ${of} are: ${fields.join(', ')}.`;
+  fields.length === 0
+    ? 'Remove this field.'
+    : fields.length === 1
+      ? `Remove this field. The only field ${of} is: ${fields[0]}.`
+      : `Remove this field. The fields ${of} are: ${fields.join(', ')}.`;
 
 /** Checks that a fault has exactly the fields of its kind, and that the names in them are defined. */
 const checkFault = (order: FaultOrder, path: Path, names: Names, tell: Tell): void => {
@@ -133,8 +135,8 @@ const checkFault = (order: FaultOrder, path: Path, names: Names, tell: Tell): vo
 export const checkRandomFaults = ({ randomFaults }: DatacenterFile, names: Names, tell: Tell): void =>
   randomFaults.forEach((plan, i) => {
     const path = ['randomFaults', i];
-    const [first, field] = faultFields(plan.fault)[0];
-    if (plan[first as FaultFieldName] !== undefined)
+    const [first, field] = faultFields(plan.fault).at(0) ?? [];
+    if (first !== undefined && plan[first as FaultFieldName] !== undefined)
       return tell(
         [...path, first],
         'The possible targets of a random fault belong in "on".',
@@ -146,6 +148,11 @@ export const checkRandomFaults = ({ randomFaults }: DatacenterFile, names: Names
         `The fault ${plan.fault} lasts until it is repaired, so it needs a repair time.`,
         'Add "repair", the time that a repair takes.',
       );
+    if (first === undefined || field === undefined) {
+      if (plan.on)
+        tell([...path, 'on'], `The fault ${plan.fault} hits the whole site.`, 'Remove this field.');
+      return checkFault({ ...plan, at: plan.from, do: 'injectFault' }, path, names, tell);
+    }
     if (!isTarget(field)) return;
     const [target, ...others] = plan.on ?? [...names.of(field.is).keys()].slice(0, 1);
     if (target === undefined) return;

@@ -56,8 +56,9 @@ type Access = Pick<LunRow, 'access' | 'accessSince'>;
 const faultSince = (kind: FaultKind, lun: Lun, tables: Tables): SimMs | null => {
   const about = [...tables.faults.values()].filter(
     ({ fault }) =>
-      fault.kind === kind &&
-      (('lun' in fault && fault.lun === lun.id) || ('array' in fault && fault.array === lun.array)),
+      (fault.kind === 'sitePowerLoss' && kind === 'arrayDown') ||
+      (fault.kind === kind &&
+        (('lun' in fault && fault.lun === lun.id) || ('array' in fault && fault.array === lun.array))),
   );
   return about.length === 0 ? null : Math.max(...about.map(({ since }) => since));
 };

@@ -110,7 +110,11 @@ const ORDERLY = ['hidden', 'deciding', 'stopped', 'sharedLun'];
 
 describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
   it('when it happens, then only what Windows can observe changes in the records', () => {
-    expect([...new Set(changedByInjecting(kind))]).toEqual([]);
+    // A cluster that loses all of its nodes stops in the same instant, which anyone can see.
+    const isOfStop = (field: string) =>
+      kind === 'sitePowerLoss' &&
+      /^(clusters\.(component|down)|groups\.(owner|because)|resources\.(state|since|because))/.test(field);
+    expect([...new Set(changedByInjecting(kind))].filter((field) => !isOfStop(field))).toEqual([]);
   });
 
   it('when it takes its course, then no frame and no route names it, and all that Windows shows is there', async () => {

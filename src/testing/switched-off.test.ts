@@ -21,6 +21,7 @@ beforeAll(async () => {
   lab = {
     ...(await import('../engine/engine.ts')),
     ...(await import('../engine/invariants.ts')),
+    ...(await import('../engine/load/contention.ts')),
     ...(await import('../engine/queries.ts')),
     ...(await import('../engine/testing/datacenters.ts')),
     ...(await import('../scenario/parse.ts')),

@@ -18,7 +18,7 @@ const ofKind = z.looseObject({ kind: z.string() });
 
 const stop = z.object({
   lacks: described(
-    z.enum(['votes', 'network', 'directory', 'time']),
+    z.enum(['votes', 'network', 'directory', 'time', 'power']),
     'Too few nodes are running; they cannot reach each other; no domain controller responds; or nothing is missing',
   ),
   cuts: described(z.array(ofKind), 'The faults that separate its nodes'),

@@ -211,7 +211,15 @@ const ofTime = (cluster: Stopped, words: Words): Explanation => {
   };
 };
 
-const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime };
+const ofPower = ({ cluster }: Stopped, words: Words): Explanation => {
+  const v = verbsFor(1, words);
+  return {
+    reason: `No node of ${words.nameOf(cluster)} ${v.is} running: the site ${v.has} no power.`,
+    next: 'Restore power to the site.',
+  };
+};
+
+const BY_LACK = { votes: ofVotes, network: ofNetwork, directory: ofDirectory, time: ofTime, power: ofPower };
 
 export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
   const { lacks, controllers, array } = cluster.stop;

@@ -31,7 +31,13 @@ const LABELS: Partial<Record<Blocker['kind'], string>> = {
   wrongOwner: 'Not started',
 };
 
-const LACKS = { votes: 'No quorum', network: 'No quorum', directory: 'No DC', time: 'Waiting' };
+const LACKS = {
+  votes: 'No quorum',
+  network: 'No quorum',
+  directory: 'No DC',
+  time: 'Waiting',
+  power: 'No power',
+};
 
 /** Returns a blocker in so few letters that they fit on a tile; null if "Down" says it all. */
 export const blockerLabel = (blocker: Blocker, { clusters }: Diagnosis): string | null => {

@@ -12,6 +12,7 @@ import { aboutText, machinesText, namesOf, sentences, verbsFor, type Words } fro
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
   nodePowerLoss: 'Restore power to {host}',
+  sitePowerLoss: 'Restore power to the site',
   blueScreen: null,
   clusterServiceKill: null,
   clusterServiceHang: null,

@@ -9,6 +9,7 @@ export type NodeFaults = {
   clusterServiceHang: { host: HostId };
   mixedVersionJoin: { host: HostId };
   patchDrift: { host: HostId };
+  sitePowerLoss: Record<never, never>;
 };
 
 export const NODE_FAULTS: CatalogueOf<NodeFaults> = {
@@ -63,5 +64,14 @@ export const NODE_FAULTS: CatalogueOf<NodeFaults> = {
       'Nothing fails right away, but cluster validation shows a warning because all nodes should have the same updates.',
     rule: 'F-43',
     fields: { host: { is: 'host', label: 'Host' } },
+  },
+  sitePowerLoss: {
+    label: 'Site power loss',
+    inject: 'Cut the power to the site',
+    heal: 'Restore power',
+    summary:
+      'All hosts, arrays and physical servers lose power at once. When power returns, those that were on start automatically.',
+    rule: 'F-61',
+    fields: {},
   },
 };

@@ -2,6 +2,8 @@
 import type { Fault } from '../faults.ts';
 import type { HostId } from '../ids.ts';
 
-/** The host that a fault takes the power from: what "Restore power" heals. */
-export const hostWithoutPower = (fault: Fault): HostId | null =>
-  fault.kind === 'nodePowerLoss' ? fault.host : null;
+/** Whether a fault keeps the power from a host: what "Restore power" heals. */
+export const takesPower = (
+  fault: { readonly kind: Fault['kind']; readonly host?: HostId },
+  host?: HostId,
+): boolean => fault.kind === 'sitePowerLoss' || (fault.kind === 'nodePowerLoss' && fault.host === host);

@@ -1,5 +1,6 @@
 /** Why a host or its node cannot do its part at the moment. */
 import type { Absent } from '../../domain/diagnosis.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import type { HostId, NodeId } from '../../domain/ids.ts';
 import { livingMembers } from '../cluster/component.ts';
 import { reaches } from '../cluster/routes.ts';
@@ -16,8 +17,7 @@ export const hostAbsence = (world: ReadWorld, id: HostId): Why | null => {
   const { power, goingDown, timer } = world.hosts[id];
   if (power.kind === 'booting' || goingDown?.restart === true) return 'booting';
   if (power.kind === 'on') return goingDown === null ? null : 'shuttingDown';
-  if (allOf(world.faults).some(({ fault }) => fault.kind === 'nodePowerLoss' && fault.host === id))
-    return 'noPower';
+  if (allOf(world.faults).some(({ fault }) => takesPower(fault, id))) return 'noPower';
   // The timer of a host that is off is the moment between the two halves of a restart.
   return timer === null ? 'shutDown' : 'booting';
 };

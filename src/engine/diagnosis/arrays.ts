@@ -2,11 +2,13 @@
 import type { Stop } from '../../domain/diagnosis.ts';
 import type { ArrayId, ClusterId } from '../../domain/ids.ts';
 import { serves } from '../hardware/lun-access.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 
 export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
   const array = world.arrays[id];
-  if (serves(array)) return null;
+  // Without power at the site, the hosts are the reason, and the same repair starts the arrays.
+  if (serves(array) || isSiteDark(world)) return null;
   return { kind: 'array', array: id, why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController' };
 };
 

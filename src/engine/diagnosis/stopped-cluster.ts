@@ -7,6 +7,7 @@ import { hasConnectivity } from '../cluster/routes.ts';
 import { witnessLun } from '../cluster/witness-reach.ts';
 import { arbitrationMs } from '../cluster/witness.ts';
 import { answers } from '../hardware/directory.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
@@ -121,6 +122,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     nodesShort: null,
     startsAt: null,
   };
+  if (isSiteDark(world)) return { ...nothing, lacks: 'power', controllers: null };
   for (const node of world.clusters[id].nodes) {
     const { phase } = world.nodes[node];
     if (phase.kind === 'forming')

@@ -2,6 +2,7 @@
 import type { ServerId } from '../../domain/ids.ts';
 import type { ServerRole } from '../../domain/records/hardware.ts';
 import type { Refusal } from '../../domain/refusals.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { listOtherOutage } from '../kernel/outages.ts';
 import type { FaultRule } from './fault-rule.ts';
@@ -33,7 +34,8 @@ const hasRole = (world: ReadWorld, id: ServerId, role: ServerRole): Refusal | nu
       };
 };
 
-const stop = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
+export const stopRole = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
+  if (ctx.world.servers[id].stopped.includes(role)) return;
   const server = ctx.edit('servers', id);
   server.stopped.push(role);
   const because = ctx.tell(
@@ -45,7 +47,8 @@ const stop = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => 
   listOtherOutage(ctx.world, { ...outage, of: server.vm ?? id, role });
 };
 
-const start = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
+export const startRole = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
+  if (ctx.world.servers[id].vm === null && isSiteDark(ctx.world)) return;
   const server = ctx.edit('servers', id);
   server.stopped = server.stopped.filter((other) => other !== role);
   const outage = ctx.world.outages.others?.findLast((it) => it.of === (server.vm ?? id) && it.role === role);
@@ -55,12 +58,12 @@ const start = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void =>
 
 export const dcDown: FaultRule<'dcDown'> = {
   check: (world, { server }) => hasRole(world, server, 'directory'),
-  inject: (ctx, { server }, cause) => stop(ctx, server, 'directory', cause),
-  heal: (ctx, { server }, cause) => start(ctx, server, 'directory', cause),
+  inject: (ctx, { server }, cause) => stopRole(ctx, server, 'directory', cause),
+  heal: (ctx, { server }, cause) => startRole(ctx, server, 'directory', cause),
 };
 
 export const dnsDown: FaultRule<'dnsDown'> = {
   check: (world, { server }) => hasRole(world, server, 'dns'),
-  inject: (ctx, { server }, cause) => stop(ctx, server, 'dns', cause),
-  heal: (ctx, { server }, cause) => start(ctx, server, 'dns', cause),
+  inject: (ctx, { server }, cause) => stopRole(ctx, server, 'dns', cause),
+  heal: (ctx, { server }, cause) => startRole(ctx, server, 'dns', cause),
 };

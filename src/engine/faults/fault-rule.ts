@@ -1,6 +1,7 @@
 import type { FaultKind, FaultOf } from '../../domain/faults.ts';
 import type { CauseId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 
 /**
@@ -13,6 +14,6 @@ export type FaultRule<K extends FaultKind> = {
   /** Whether another one can fail beside those that did; where it is left out there is one of what it hits. */
   again?(world: ReadWorld, fault: FaultOf<K>): boolean;
   inject(ctx: Ctx, fault: FaultOf<K>, cause: CauseId): void;
-  /** Not called for what happens in an instant. */
-  heal(ctx: Ctx, fault: FaultOf<K>, cause: CauseId): void;
+  /** Not called for what happens in an instant. `since`: when the fault began. */
+  heal(ctx: Ctx, fault: FaultOf<K>, cause: CauseId, since: SimMs): void;
 };

@@ -20,6 +20,7 @@ import { guestHang } from './guest-hang.ts';
 import { guestShutdown } from './guest-shutdown.ts';
 import { cpuSurge, memorySurge } from './load-surge.ts';
 import { nodePowerLoss } from './node-power-loss.ts';
+import { sitePowerLoss } from './site-power-loss.ts';
 import {
   arrayDown,
   controllerFailover,
@@ -50,6 +51,7 @@ export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
   clusterServiceHang,
   mixedVersionJoin,
   patchDrift,
+  sitePowerLoss,
   heartbeatJitter,
   nicFailure,
   networkDown,

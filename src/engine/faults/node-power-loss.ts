@@ -1,4 +1,5 @@
 import { losePower, powerOn } from '../hardware/host.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import type { FaultRule } from './fault-rule.ts';
 
 /** F-01 without an automatic reboot: the host stays off until its power is restored. */
@@ -10,5 +11,9 @@ export const nodePowerLoss: FaultRule<'nodePowerLoss'> = {
       : null;
   },
   inject: (ctx, fault, cause) => losePower(ctx, fault.host, cause),
-  heal: (ctx, fault, cause) => powerOn(ctx, fault.host, cause),
+  heal: (ctx, fault, cause) => {
+    if (!isSiteDark(ctx.world)) return powerOn(ctx, fault.host, cause);
+    // From now on only the site keeps it off, and the site starts the hosts that went off while it had no power.
+    ctx.edit('hosts', fault.host).power.since = ctx.world.now;
+  },
 };

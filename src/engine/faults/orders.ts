@@ -84,7 +84,7 @@ const alreadyActive = (world: ReadWorld, fault: Fault): Refusal | null => {
     ? {
         ok: false,
         because: 'fault-already-active',
-        field: `fault.${targetsOf(fault)[0][0]}`,
+        field: `fault.${targetsOf(fault).at(0)?.[0] ?? 'kind'}`,
         facts: { subject: subjectOf(world, fault) },
       }
     : null;
@@ -122,8 +122,9 @@ export const happen = (ctx: Ctx, fault: Fault): FaultId | null => {
 };
 
 export const heal = (ctx: Ctx, id: FaultId): void => {
+  const { since } = ctx.world.faults[id];
   const fault = ctx.world.faults[id].fault as Fault;
   const cause = tellOf(ctx, 'faultHealed', fault);
   ctx.remove('faults', id);
-  ruleOf(fault).heal(ctx, fault, cause);
+  ruleOf(fault).heal(ctx, fault, cause, since);
 };

@@ -1,6 +1,7 @@
 /** F-18 to F-20: what happens to a LUN or an array for every host at once. */
 import { endRebuild, loseDisk, loseSecondDisk, restoreData } from '../hardware/array-disks.ts';
 import { controllerBack, controllerLost } from '../hardware/controllers.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import { arrayChanged, lunChanged } from '../hardware/storage-changes.ts';
 import type { FaultRule } from './fault-rule.ts';
 
@@ -23,6 +24,7 @@ export const arrayDown: FaultRule<'arrayDown'> = {
     arrayChanged(ctx, array, cause);
   },
   heal: (ctx, { array }, cause) => {
+    if (isSiteDark(ctx.world)) return;
     ctx.edit('arrays', array).down = false;
     arrayChanged(ctx, array, cause);
   },

@@ -1,11 +1,13 @@
 /** The action that adds a host. */
 import { OS_NAMES } from '../../domain/cluster-os.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { NetworkId } from '../../domain/ids.ts';
 import { nameKey } from '../../domain/names.ts';
 import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../domain/new-host.ts';
 import { formatMB } from '../../format/format.ts';
 import type { Args, Reply } from '../../protocol/commands.ts';
 import { buildHost, type HostDesign } from '../build/hardware.ts';
+import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { record } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
@@ -99,7 +101,10 @@ export const addHost: CommandRule<'addHost'> = (ctx, args) => {
     knownHost(world, like, 'like') ??
     knownNetworks(world, args.adapters ?? []) ??
     knownHostGroup(world, args.hostGroup, 'hostGroup') ??
-    hasRoomFor(world, 'hosts');
+    hasRoomFor(world, 'hosts') ??
+    (isSiteDark(world)
+      ? refuse('host-has-no-power', 'name', { host: args.name, fault: FAULT_CATALOGUE.sitePowerLoss.label })
+      : null);
   if (unusable) return unusable as Reply<'addHost'>;
   const design = designOf(world, args, world.hosts[like]);
   const unsupported = isSupported(design);

@@ -2,6 +2,7 @@
 import type { HostId } from '../../domain/ids.ts';
 import type { Reply } from '../../protocol/commands.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import { shownState } from '../cluster/component.ts';
 import { beginLeave } from '../cluster/leave.ts';
 import { pauseNode, resumeNode } from '../cluster/pause.ts';
@@ -127,9 +128,7 @@ export const restartHost: CommandRule<'restartHost'> = (ctx, { host }) =>
 
 /** Whether something keeps the power away from it. */
 const hasPower = (world: ReadWorld, host: HostId): Check => {
-  const cut = Object.values(world.faults).find(
-    ({ fault }) => fault.kind === 'nodePowerLoss' && fault.host === host,
-  );
+  const cut = Object.values(world.faults).find(({ fault }) => takesPower(fault, host));
   return cut
     ? refuse('host-has-no-power', 'host', {
         host: world.hosts[host].name,

@@ -25,7 +25,8 @@ const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due = play.nextAt()
 };
 
 const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =>
-  action.name === 'healFault' && world.faults[action.args.fault].fault.kind === 'nodePowerLoss';
+  action.name === 'healFault' &&
+  ['nodePowerLoss', 'sitePowerLoss'].includes(world.faults[action.args.fault].fault.kind);
 
 export type Means = { repairs: readonly PlanAction[]; mayRiskData: boolean };
 

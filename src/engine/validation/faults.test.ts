@@ -26,6 +26,12 @@ const off = 'Warning Validate Required Services: R2NODE02 is turned off and coul
 /** Faults inside of guests and files, which no validation looks at, find nothing: []. */
 const ROWS: Record<FaultKind, Row> = {
   nodePowerLoss: { fault: one, finds: [off] },
+  sitePowerLoss: {
+    fault: {},
+    finds: [
+      'Warning Validate Required Services: R2NODE01, R2NODE02 and R2NODE03 are turned off and could not be tested.',
+    ],
+  },
   blueScreen: { fault: one, finds: [off] },
   clusterServiceKill: {
     fault: one,

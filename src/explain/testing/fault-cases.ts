@@ -70,6 +70,12 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     problem: '{host} has no power',
     host: 'Not Responding',
   }),
+  sitePowerLoss: nodeLost('The site lost power', 'second site', {
+    problem: 'The site has no power',
+    host: 'Not Responding',
+    machine: 'Host Not Responding',
+    next: 'Restore power to the site',
+  }),
   blueScreen: nodeLost('{host} crashed with a stop error', 'drivers and firmware', {
     problem: '{host} is restarting after a stop error',
     host: 'Not Responding',

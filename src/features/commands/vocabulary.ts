@@ -143,6 +143,10 @@ const FAULTS: Record<FaultKind, Words> = {
     'Kill {host}',
     'kill, unplug, pull the plug, cut power, power loss, power failure, power outage, blackout, fail node, node down, test failover',
   ],
+  sitePowerLoss: [
+    'Cut the power to the site',
+    'site down, datacenter down, all power, total outage, ups, cooling',
+  ],
   blueScreen: [
     'Crash {host} with a stop error',
     'bsod, blue screen, bluescreen, crash, bugcheck, kernel panic, psod',

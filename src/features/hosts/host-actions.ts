@@ -1,6 +1,6 @@
 /** The entries of a host's context menu and of its block in the actions pane. They are loaded after the grid. */
 import type { CommandName, Order } from '../../client/order.tsx';
-import { hostWithoutPower } from '../../domain/faults/power.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -65,7 +65,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   const offers = hostOffers(
     host,
     clusters.find((cluster) => cluster.id === host.cluster),
-    faults.some(({ fault }) => hostWithoutPower(fault) === host.id),
+    faults.some(({ fault }) => takesPower(fault, host.id)),
     away().length,
     readOnly,
   );

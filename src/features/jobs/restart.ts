@@ -1,6 +1,7 @@
 /** Whether and how a job can be started again. The datacenter has the last word; this only avoids offering what it refuses. */
 import type { CommandName, Order } from '../../client/order.tsx';
 import { plainActions } from '../../domain/actions.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import type { ClusterId, GroupId, HostId, VmId } from '../../domain/ids.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { Host } from '../../domain/records/hardware.ts';
@@ -134,9 +135,7 @@ const hostObstacle = (kind: HostOrder, host: Host, tables: Tables): string | nul
   const facts = { host: host.name, state: host.power.kind };
   if (kind === 'startHost') {
     if (host.power.kind !== 'off') return textOf('host-not-off', facts);
-    const hasPower = ![...tables.faults.values()].some(
-      ({ fault }) => fault.kind === 'nodePowerLoss' && fault.host === host.id,
-    );
+    const hasPower = ![...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id));
     return hasPower ? null : `${host.name} has no power. Restore power to ${host.name} first.`;
   }
   if (host.power.kind !== 'on') return textOf('host-not-on', facts);

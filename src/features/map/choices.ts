@@ -1,6 +1,6 @@
 /** What can be done with what is selected, as facts; the words and orders are made of them elsewhere. */
 import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
-import { hostWithoutPower } from '../../domain/faults/power.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Node, NodeState } from '../../domain/records/failover-cluster.ts';
 import { type Host, type Lun } from '../../domain/records/hardware.ts';
@@ -83,7 +83,7 @@ const hostChoices = (host: Host, tables: Tables): Choices => {
     name: host.name,
     power: host.power.kind,
     node: node ? shownState(node, tables) : null,
-    broken: [...tables.faults.values()].some(({ fault }) => hostWithoutPower(fault) === host.id),
+    broken: [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id)),
   };
 };
 

@@ -7,7 +7,7 @@ import { useClient } from '../../client/client.tsx';
 import { useTransport } from '../../client/commands.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
-import { hostWithoutPower } from '../../domain/faults/power.ts';
+import { takesPower } from '../../domain/faults/power.ts';
 import { SECOND } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
@@ -23,7 +23,7 @@ const usePower = ({ store, selected, talk, isReadOnly }: Show): Command | false 
   const host = useZustand(store, ({ tables }) => lookUp(tables.hosts, selected ?? ''));
   const cut = useZustand(
     store,
-    ({ tables }) => [...tables.faults.values()].find(({ fault }) => hostWithoutPower(fault) === host?.id)?.id,
+    ({ tables }) => [...tables.faults.values()].find(({ fault }) => takesPower(fault, host?.id))?.id,
   );
   if (!host || (host.power.kind === 'off' && !cut) || (isReadOnly && !talk)) return false;
   const run = () => {

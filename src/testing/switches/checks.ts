@@ -2,6 +2,7 @@
 import type { datacenter } from '../../engine/testing/datacenters.ts';
 import type { createEngine, Engine } from '../../engine/engine.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
+import type { contentionIn } from '../../engine/load/contention.ts';
 import type { answer } from '../../engine/queries.ts';
 import type { checkInvariants } from '../../engine/invariants.ts';
 import type { validate } from '../../engine/validation/report.ts';
@@ -13,6 +14,7 @@ import { VALIDATION_CHECKS } from './validation.ts';
 /** The engine as it is at the moment, with some of its functions replaced. */
 export type Lab = {
   answer: typeof answer;
+  contentionIn: typeof contentionIn;
   createEngine: typeof createEngine;
   checkInvariants: typeof checkInvariants;
   datacenter: typeof datacenter;

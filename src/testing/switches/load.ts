@@ -30,6 +30,20 @@ const rated = (lab: Lab): Ratings => {
 export const LOAD_CHECKS: readonly Checked[] = [
   {
     ...off(
+      'R-887',
+      'an array is never busy',
+      'src/engine/load/contention.test.ts',
+      ['load/capacity.ts', 'capacityOfArray'],
+      always({ at: () => Infinity, changes: [] }),
+    ),
+    check: (lab) => {
+      const { world } = lab.createEngine(lab.datacenter({ nodes: 3, vmsPerNode: 1, array: { iops: 100 } }));
+      return lab.contentionIn(world).at(0)('vm:1').by?.kind;
+    },
+    sees: 'storage',
+  },
+  {
+    ...off(
       'R-886',
       'hosts remember nothing',
       'src/engine/load/history.test.ts',

@@ -99,6 +99,13 @@ export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
     idle,
   ),
   off('F-01', 'nobody removes the dead', 'node-dies', ['cluster/membership.ts', 'peerDown'], idle),
+  off(
+    'F-61',
+    'the domain controller keeps its power',
+    'the-site-loses-power',
+    ['faults/directory.ts', 'stopRole'],
+    idle,
+  ),
   off('F-02', 'no dump is written', 'blue-screen', ['hardware/host.ts', 'dumpWritten'], idle),
   off(
     'F-04',

@@ -44,6 +44,7 @@ const openFileOf =
 const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.tsx')).KeptDialog);
 const Report = later(async () => (await import('./report.tsx')).Report);
 const Questions = later(async () => (await import('./questions.tsx')).Questions);
+const OnCall = later(async () => (await import('./learn/on-call.tsx')).OnCall);
 const Learn = later(async () => (await import('./learn/learn.tsx')).Learn);
 const LinkDialog = later(async () => (await import('./datacenters/link-dialog.tsx')).LinkDialog);
 const IncomingDialog = later(async () => (await import('./datacenters/incoming-dialog.tsx')).IncomingDialog);
@@ -73,6 +74,7 @@ export type Opened =
   | { kind: 'questions'; asked?: string }
   /** `asked`: a lesson or a drill that begins at once. */
   | { kind: 'learn'; asked?: string }
+  | { kind: 'on-call' }
   /** A datacenter that came in a file or in a link. */
   | { kind: 'read'; from: Incoming };
 
@@ -96,6 +98,7 @@ const TITLES: Record<Opened['kind'], string> = {
   report: 'Report',
   questions: 'Questions',
   learn: 'Learn',
+  'on-call': 'On call',
   read: 'Open datacenter',
 };
 
@@ -218,6 +221,8 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
           onClose={onClose}
         />
       );
+    case 'on-call':
+      return <OnCall files={files} onClose={onClose} />;
     case 'learn':
       return <Learn key={opened.asked} asked={opened.asked} files={files} onOpen={onOpen} />;
     case 'read':

@@ -19,6 +19,7 @@ export function Learn({ asked, files, onOpen }: LearnProps) {
       asked={asked}
       openTitle={openTitle}
       begin={(item, keep) => beginItem(exercises, item, keep)}
+      onCall={() => onOpen({ kind: 'on-call' })}
       forTrainers={forTrainers}
       chooseFile={chooseFile}
       onClose={() => onOpen(null)}

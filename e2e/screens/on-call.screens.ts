@@ -1,0 +1,29 @@
+import { finishDrill } from '../drills.ts';
+import { tour } from './tour.ts';
+import { PHONE, WINDOWS } from './windows.ts';
+
+for (const [name, size] of [
+  ['on-call', WINDOWS.small],
+  ['phone-on-call', PHONE],
+] as const)
+  tour(`on call: ${name}`, async ({ page, lab, look }) => {
+    const press = (label: string) => page.getByRole('button', { name: label, exact: true }).click();
+    await press('Learn');
+    await press('On call…');
+    await page.setViewportSize(size);
+    await page.getByLabel('Night', { exact: true }).fill('12');
+    await look(`${name}-dialog`);
+    await press('Begin night 12');
+    const panel = page.getByRole('complementary', { name: 'On call, night 12' });
+    await panel.getByRole('button', { name: 'Start', exact: true }).click();
+    await panel.getByRole('group', { name: 'Task' }).waitFor();
+    await lab.advance(60_000);
+    await look(`${name}-running`);
+    await panel
+      .getByRole('button', { name: /^Request Replace the adapter/ })
+      .first()
+      .click();
+    await look(`${name}-repairs`);
+    await finishDrill(panel);
+    await look(`${name}-debrief`);
+  });

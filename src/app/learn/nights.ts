@@ -1,0 +1,44 @@
+/** Draws a night on call in the user's own datacenter or in a sample, and begins it. */
+import { newSitting } from '../../domain/learn/sitting.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import type { NightChoice } from '../../features/learn/on-call/on-call-dialog.tsx';
+import { nightFile, type DrawnNight } from '../../runs/drill/on-call/night.ts';
+import { readDrill } from '../../runs/drill/read.ts';
+import { parseScenarioText } from '../../scenario/parse.ts';
+import { fetchSample } from '../datacenters/datacenters.ts';
+import type { Begun, Exercises } from './exercises.ts';
+
+/** The id of the user's own datacenter. Those of the samples are their files. */
+export const OWN = '';
+
+const NOT_LOADED = {
+  ok: false,
+  reason: 'The datacenter could not be loaded.',
+  next: 'Check that the server is running, and try again.',
+} as const;
+
+const scenarioNamed = async (exercises: Exercises, id: string): Promise<Scenario | null> => {
+  if (id === OWN) return exercises.ownScenario();
+  const read = parseScenarioText(await (await fetchSample(id, document.baseURI)).text());
+  return read.ok ? read.scenario : null;
+};
+
+export const drawNight = async (
+  exercises: Exercises,
+  { datacenter, night }: NightChoice,
+): Promise<DrawnNight> => {
+  const scenario = await scenarioNamed(exercises, datacenter).catch(() => null);
+  return scenario ? nightFile(scenario, night) : NOT_LOADED;
+};
+
+export const beginNight = async (
+  exercises: Exercises,
+  choice: NightChoice,
+  keep: boolean,
+): Promise<Begun> => {
+  const night = await drawNight(exercises, choice);
+  const read = night.ok ? readDrill(night.file) : { ok: false as const, problems: [night] };
+  if (read.ok) return exercises.begin(newSitting(read.drill, null, 0), keep);
+  const [{ reason, next }] = read.problems;
+  return { ok: false, message: `${reason} ${next}` };
+};

@@ -1,0 +1,105 @@
+/** On call: choose a datacenter and a night, then begin it or send it to a class. */
+import { useId, useState } from 'react';
+import { useOpening, type OpenOther } from '../../../client/opening.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { FormProblem, FormRow } from '../../../ui/form-row.tsx';
+import { readStored, writeStored } from '../../../ui/stored.ts';
+import './on-call.css';
+
+export type NightChoice = { datacenter: string; night: number };
+
+type OnCallDialogProps = {
+  /** The first one is chosen at first. */
+  datacenters: readonly { id: string; name: string }[];
+  begin: OpenOther<NightChoice>;
+  onClose: () => void;
+};
+
+const LAST_NIGHT = 'failover-lab.last-night';
+const MOST_NIGHTS = 999_999;
+
+const nightIn = (text: string): number | null => (/^0*[1-9]\d{0,5}$/.test(text.trim()) ? Number(text) : null);
+
+const nextNight = (): number =>
+  ((nightIn(JSON.stringify(readStored(LAST_NIGHT) ?? 0)) ?? 0) % MOST_NIGHTS) + 1;
+
+export function OnCallDialog({ datacenters, begin, onClose }: OnCallDialogProps) {
+  const form = useId();
+  const [datacenter, setDatacenter] = useState(datacenters[0].id);
+  const [typed, setTyped] = useState(() => String(nextNight()));
+  const [asked, setAsked] = useState<'begin' | 'share' | null>(null);
+  const night = nightIn(typed);
+  const { start, problem, isLost, isPending } = useOpening(begin, () => {
+    writeStored(LAST_NIGHT, night);
+    onClose();
+  });
+  const submit = () => {
+    setAsked('begin');
+    if (night !== null && !isPending) void start({ datacenter, night });
+  };
+  const label = isLost ? 'Begin the night anyway' : `Begin night ${night ?? ''}`;
+  return (
+    <Dialog
+      title="On call"
+      open
+      onClose={onClose}
+      description="One to three hidden faults take virtual machines down. Find them, and compare your downtime with that of the recovery plan."
+      buttons={
+        <>
+          <Button onClick={onClose}>Close</Button>
+          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter begins the next night */}
+          <Button submit form={form} look="primary" autoFocus aria-disabled={isPending}>
+            {isPending ? 'Preparing the night…' : label}
+          </Button>
+        </>
+      }
+    >
+      <form
+        id={form}
+        className="on-call"
+        aria-label="On call"
+        noValidate
+        onChange={(event) => {
+          // Nothing that is chosen here is lost by closing the dialog.
+          event.stopPropagation();
+          setAsked(null);
+        }}
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit();
+        }}
+      >
+        <FormRow label="Datacenter" hint="The night uses it as it started, without later changes.">
+          {(control) => (
+            <select {...control} value={datacenter} onChange={(event) => setDatacenter(event.target.value)}>
+              {datacenters.map(({ id, name }) => (
+                <option key={id} value={id}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          )}
+        </FormRow>
+        <FormRow
+          label="Night"
+          hint="The same number in the same datacenter gives the same night."
+          problem={asked && night === null ? 'Enter a whole number from 1 to 999999.' : undefined}
+        >
+          {(control) => (
+            <input
+              {...control}
+              inputMode="numeric"
+              autoComplete="off"
+              value={typed}
+              onChange={(event) => setTyped(event.target.value)}
+            />
+          )}
+        </FormRow>
+        {asked === 'begin' && night !== null && !isPending && problem !== null && (
+          <FormProblem>{problem}</FormProblem>
+        )}
+      </form>
+    </Dialog>
+  );
+}

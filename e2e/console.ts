@@ -9,10 +9,14 @@ export type ViewTitle =
   | 'Library'
   | 'Map'
   | 'Jobs'
+  | 'Cost'
   | 'Validation'
   | 'Events'
   | 'Outages';
 export type SpeedChoice = '1' | '5' | '20' | '100' | 'max';
+
+/** The views that share an entry of the view bar. */
+const SHARED = { 'Jobs and Events': ['Jobs', 'Events', 'Outages'], Plan: ['Cost', 'Validation'] };
 
 const GRIDS = {
   Hosts: 'Hosts',
@@ -75,9 +79,12 @@ export class Lab {
   async show(view: ViewTitle): Promise<void> {
     const link = (bar: string, name: string) =>
       this.page.getByRole('navigation', { name: bar }).getByRole('link', { name, exact: true });
-    const isTab = ['Jobs', 'Events', 'Outages'].includes(view);
-    await link('Navigation', isTab ? 'Jobs and Events' : view).click();
-    if (isTab && view !== 'Jobs') await link('Related views', view).click();
+    const [entry, [first]] = Object.entries(SHARED).find(([, views]) => views.includes(view)) ?? [
+      view,
+      [view],
+    ];
+    await link('Navigation', entry).click();
+    if (view !== first) await link('Related views', view).click();
     await this.page.getByRole('heading', { level: 2, name: view, exact: true }).waitFor();
   }
 

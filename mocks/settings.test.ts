@@ -25,6 +25,7 @@ const CHANGES: Record<PresentName, readonly [place: string, change: object]> = {
   hostReserves: ['/hosts/host:1/reserves', { memoryMB: 1_024 }],
   clusterReserve: ['/clusters/cluster:1/reserve', { nodes: 2 }],
   proSettings: ['/clusters/cluster:1/pro', { automatic: 'all' }],
+  money: ['/cost/figures', { employees: 50, currency: '€' }],
   driveLetter: ['/storage/luns/lun:1/drive-letter', { letter: 'R' }],
 };
 

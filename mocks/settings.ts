@@ -4,6 +4,7 @@ import type { RefusalCode } from '../src/domain/refusals.ts';
 import type { LinkError } from '../src/protocol/messages.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Answer, Call, Handlers } from './handling.ts';
+import { moneySettings } from './money.ts';
 import { placementSettings } from './placement.ts';
 import { linkProblem, problem, refused, type Problem } from './problem.ts';
 
@@ -68,6 +69,7 @@ export const settings: { [N in PresentName]: Handlers[N] } = {
     const asked = await call.link.ask('networkRole', { network }, call.view);
     return answered(asked, call, unknownOne('unknown-network', 'network', network), (value) => value);
   },
+  money: moneySettings,
   powerPlan: async (call) => {
     const { host } = call.params;
     const asked = await call.link.ask('powerPlan', { host }, call.view);

@@ -21,7 +21,7 @@ tour('phone: views', async ({ page, lab, look }) => {
     ),
     46_000,
   );
-  for (const view of ['Overview', 'Map', 'Validation']) {
+  for (const view of ['Overview', 'Map', 'Cost', 'Validation']) {
     await showView(page, view);
     await look(`phone-${view.toLowerCase()}`);
   }

@@ -20,7 +20,15 @@ type Break = { place: string; reason: string };
 type Use = 'request' | 'answer';
 
 const GONE = { request: 'is no longer accepted', answer: 'is no longer returned' };
-const STRUCTURE = new Set(['type', 'const', 'properties', 'required', 'additionalProperties', 'items']);
+const STRUCTURE = new Set([
+  'type',
+  'const',
+  'properties',
+  'required',
+  'additionalProperties',
+  'propertyNames',
+  'items',
+]);
 
 const within = (place: string, breaks: Break[]): Break[] =>
   breaks.map((found) => ({ ...found, place: place + found.place }));
@@ -109,7 +117,11 @@ export const schemaBreaks = (releasedRoot: object, todayRoot: object, use: Use) 
     // An answer may get new fields, whether or not its schema says so.
     const isOpen = use === 'request' ? released.type === 'object' : tableValues(released) !== undefined;
     if (!isOpen) return [];
-    return within('.*', compare(released.additionalProperties ?? true, today.additionalProperties ?? true));
+    const keysOf = ({ propertyNames }: Alternative) => (propertyNames ?? { type: 'string' }) as Schema;
+    return [
+      ...within('.*', compare(released.additionalProperties ?? true, today.additionalProperties ?? true)),
+      ...(use === 'request' ? within(' (keys)', compare(keysOf(released), keysOf(today))) : []),
+    ];
   };
 
   const compareAlternatives = (released: Alternative, today: Alternative): Break[] => {

@@ -11,26 +11,35 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'library', title: 'Library', key: '0', icon: 'library' },
   { name: 'map', title: 'Map', key: '5', icon: 'map' },
   { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
+  { name: 'cost', title: 'Cost', key: 'C', icon: 'chart' },
   { name: 'validation', title: 'Validation', key: '7', icon: 'ok' },
   { name: 'events', title: 'Events', key: '8', icon: 'book' },
   { name: 'outages', title: 'Outages', key: '9', icon: 'clock' },
 ];
 
-/** These share one entry of the view bar, which has room for nine. */
-const HISTORY: readonly ViewName[] = ['jobs', 'events', 'outages'];
+/** Views that share one entry of the view bar, which has room for nine. The entry opens the first. */
+const SHARED: readonly { title: string; views: readonly ViewName[] }[] = [
+  { title: 'Jobs and Events', views: ['jobs', 'events', 'outages'] },
+  { title: 'Plan', views: ['cost', 'validation'] },
+];
 
-export const BAR = VIEWS.filter(({ name }) => !HISTORY.includes(name, 1)).map((view) =>
-  view.name === HISTORY[0]
-    ? { ...view, title: 'Jobs and Events', views: HISTORY }
-    : { ...view, views: [view.name] },
+const sharedBy = (view: ViewName) => SHARED.find(({ views }) => views.includes(view));
+
+export const BAR = VIEWS.map((view) => ({ ...view, views: [view.name], ...sharedBy(view.name) })).filter(
+  ({ name, views }) => name === views[0],
 );
 
-const HISTORY_TABS = VIEWS.filter(({ name }) => HISTORY.includes(name)).map(({ name, title }) => ({
-  title,
-  href: `#/${name}`,
-}));
+const TABS = new Map(
+  SHARED.map((entry) => [
+    entry,
+    VIEWS.filter(({ name }) => entry.views.includes(name)).map(({ name, title }) => ({
+      title,
+      href: `#/${name}`,
+    })),
+  ]),
+);
 
-export const tabsOf = (view: ViewName) => (HISTORY.includes(view) ? HISTORY_TABS : null);
+export const tabsOf = (view: ViewName) => TABS.get(sharedBy(view)!) ?? null;
 
 export type Place = {
   view: ViewName;

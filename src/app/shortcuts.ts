@@ -71,7 +71,7 @@ const keyOf = ({ key, ctrlKey, metaKey }: KeyboardEvent): Key | undefined => {
 };
 
 const viewOf = (event: KeyboardEvent) =>
-  event.altKey && !event.ctrlKey ? VIEWS.find(({ key }) => key === event.key) : undefined;
+  event.altKey && !event.ctrlKey ? VIEWS.find(({ key }) => key === event.key.toUpperCase()) : undefined;
 
 export const shortcutOf: ShortcutOf = (event) => {
   const key = keyOf(event);

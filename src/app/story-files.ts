@@ -1,5 +1,5 @@
 /** Loads and plays the two files of a story. Errors have a message for the presenter. */
-import type { Money } from '../domain/story.ts';
+import type { PlayedStory, StoryAmounts } from '../domain/story.ts';
 import type { OpenedStory } from '../features/stage/use-story.ts';
 import { isStory, openStory } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';
@@ -30,10 +30,9 @@ const jsonOf = async (file: File): Promise<unknown> => {
   throw new Error(`${file.name}: ${reason} ${next}`);
 };
 
-const played = (story: unknown, datacenter: unknown, money?: Money): OpenedStory => {
+const played = (story: unknown, datacenter: unknown, money?: StoryAmounts): PlayedStory => {
   const opened = openStory(story, datacenter, money);
-  if (opened.ok)
-    return { story: opened.story, reelOf, withMoney: (other) => played(story, datacenter, other) };
+  if (opened.ok) return opened.story;
   const [{ field, reason, next }, ...others] = opened.problems;
   const more = others.length > 0 ? ` (${formatQuantity(others.length, 'more problem')})` : '';
   throw new Error(`${field === '' ? '' : `${field}: `}${reason} ${next}${more}`);
@@ -47,8 +46,10 @@ export const loadStory = async (source: string | readonly File[]): Promise<Opene
   );
   if (files.length !== 2 || files.filter(isStory).length !== 1)
     throw new Error('A story has two files: the story and its datacenter. Select both of them together.');
-  return played(
-    files.find(isStory),
-    files.find((file) => !isStory(file)),
-  );
+  const [story, datacenter] = [files.find(isStory), files.find((file) => !isStory(file))];
+  return {
+    story: played(story, datacenter),
+    reelOf,
+    withAmounts: (amounts) => played(story, datacenter, amounts),
+  };
 };

@@ -5,7 +5,7 @@ import type { BarMenu } from '../ui/menu-parts.tsx';
 import { getTheme, setTheme, themes, themeTitles } from '../ui/theme.ts';
 import type { ViewName } from '../ui/view-props.ts';
 import type { Opened } from './dialogs.tsx';
-import { VIEWS } from './routing.ts';
+import { BAR, VIEWS } from './routing.ts';
 import { useClockActions } from './use-clock-actions.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 
@@ -66,14 +66,18 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
       run: () => onOpen({ kind: 'start-again' }),
     },
   ];
+  const viewActions = VIEWS.map(({ name: view, title, key, icon }) => ({
+    id: view,
+    label: title,
+    icon,
+    shortcut: `Alt+${key}`,
+    run: () => goTo(view),
+  }));
   const views: Action[] = [
-    ...VIEWS.map(({ name: view, title, key, icon }) => ({
-      id: view,
-      label: title,
-      icon,
-      shortcut: `Alt+${key}`,
-      run: () => goTo(view),
-    })),
+    ...BAR.map(({ title, icon, views: shared }) => {
+      const items = viewActions.filter(({ id }) => shared.includes(id));
+      return items.length === 1 ? items[0] : { id: title, label: title, icon, items };
+    }),
     { ...present, id: 'present', label: 'Present', icon: 'screen', separatorBefore: true },
     {
       id: 'theme',

@@ -24,6 +24,7 @@ const JobsView = later(async () => (await import('../features/jobs/jobs-view.tsx
 const ValidationView = later(
   async () => (await import('../features/validation/validation-view.tsx')).ValidationView,
 );
+const CostView = later(async () => (await import('../features/cost/cost-view.tsx')).CostView);
 const EventsView = later(async () => (await import('../features/events/events-view.tsx')).EventsView);
 const OutagesView = later(async () => (await import('../features/outages/outages-view.tsx')).OutagesView);
 const EventsOf = later(async () => (await import('../features/events/events-of.tsx')).EventsOf);
@@ -43,6 +44,7 @@ const VIEW_PARTS = {
   storage: StorageView,
   library: LibraryView,
   jobs: JobsView,
+  cost: CostView,
   validation: ValidationView,
   map: MapView,
   events: EventsView,
@@ -143,6 +145,8 @@ function Chosen({ name, props, doors }: ViewSwitchProps) {
       return <LibraryView {...props} onCommand={onCommand} />;
     case 'jobs':
       return <JobsView {...props} onCommand={onCommand} />;
+    case 'cost':
+      return <CostView goTo={props.goTo} />;
     case 'validation':
       return <ValidationView {...props} />;
     case 'events':

@@ -110,10 +110,15 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
   };
   const [isPresenting, setPresenting] = useState(false);
+  const isInStory = /[?&]story=/.test(location.hash);
+  if (isInStory && !isPresenting) setPresenting(true);
   const present = {
     checked: isPresenting,
-    run: () =>
-      store.getState().veiled && !isPresenting ? open({ kind: 'present' }) : setPresenting(!isPresenting),
+    run: () => {
+      if (isPresenting) go({});
+      else if (store.getState().veiled) return open({ kind: 'present' });
+      setPresenting(!isPresenting);
+    },
   };
   const menus = useMenus({
     present,

@@ -142,6 +142,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { host: 'host:1', plan: 'balanced' },
     'POST /hosts/host:1/power-plan {"plan":"balanced"}',
   ],
+  configureMoney: [{ employees: 50 }, 'POST /cost/figures {"employees":50}'],
   changeDriveLetter: [{ lun: 'lun:2', letter: 'R' }, 'POST /storage/luns/lun:2/drive-letter {"letter":"R"}'],
   rebalanceLuns: [{ array: 'array:1' }, 'POST /arrays/array:1/rebalance {}'],
   createLun: [

@@ -183,6 +183,7 @@ export const ACTIONS = {
     names: { to: 'vm' },
     orNull: ['to'],
   },
+  configureMoney: { on: null, path: 'cost/figures', names: { vm: 'vm' }, values: true },
   changeDriveLetter: { on: 'lun', path: 'drive-letter', values: true },
   rebalanceLuns: { on: 'array', path: 'rebalance' },
   ...STORAGE_ACTIONS,

@@ -4,6 +4,7 @@ import type { Saving } from './comparison.ts';
 import type { Blocker, ClusterDiagnosis } from './diagnosis.ts';
 import type { Fact } from './facts.ts';
 import type { VmId } from './ids.ts';
+import type { PeriodCost } from './money/period-cost.ts';
 import type { ExplainedOutage } from './records/outages.ts';
 import type { Scenario } from './scenario.ts';
 import type { SimMs } from './units.ts';
@@ -49,6 +50,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   reasons: SharedReason[];
   /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
+  /** Comes from the datacenter itself, so that figures that were changed after the period apply. */
+  cost?: PeriodCost;
   /** When the incident began. A cause can precede its outage, and so the period. */
   beganAt: SimMs;
   /** False if the history led to another result than it did when it was written. */

@@ -32,6 +32,7 @@ import type {
 } from './records/hardware.ts';
 import type { ScenarioLibraryItem } from './records/library.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
+import type { MoneyOrder, OwnMoney } from './money/money.ts';
 import type { MpioPolicy } from './mpio.ts';
 import type { PlacementOrder } from './placement.ts';
 import type { PowerPlan } from './power.ts';
@@ -299,6 +300,7 @@ export type ScenarioOrder =
       ramMB?: number | undefined;
       dynamicMemory?: MemorySettings | null | undefined;
     }
+  | MoneyOrder
   | { at: SimMs; do: 'changeDriveLetter'; lun: string; letter: string | null }
   | { at: SimMs; do: 'healEverything' }
   | ({ at: SimMs; do: 'injectFault' | 'healFault'; fault: FaultKind } & NamedFaultFields);
@@ -340,6 +342,8 @@ export type Scenario = {
   guestClusters?: ScenarioGuestCluster[];
   /** Left out: one computer outside that is both, and always there. */
   servers?: ScenarioServer[];
+  /** Left out: the default figures. */
+  money?: OwnMoney;
   /** Besides the usual items. */
   library?: ScenarioLibraryItem[];
   orders: ScenarioOrder[];

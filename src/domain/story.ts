@@ -1,11 +1,13 @@
 /** A story after it was played on the engine: plain data that says what to show from when to when. */
+import type { PlanText } from './money/plan-text.ts';
+import type { CostPlan } from './money/plan.ts';
 import type { Scenario } from './scenario.ts';
 import type { SimMs } from './units.ts';
 
 /** `film`: slow while the cluster decides, fast while machines boot. */
 export type Pace = number | 'film';
 
-export const DETAILS = ['heartbeats', 'votes', 'disks', 'downtime', 'cost'] as const;
+export const DETAILS = ['heartbeats', 'votes', 'disks', 'downtime', 'cost', 'plan'] as const;
 
 /** A part of the datacenter, by the names of what belongs to it. `of`: the names that the story gives. */
 export type Side = { label: string; of: string[]; clusters: string[]; hosts: string[]; vms: string[] };
@@ -25,7 +27,7 @@ export type Figure = { label: string; of: string; value: string; amount: number 
  */
 export type Scene = {
   from: SimMs;
-  /** Nothing is worth watching between `from` and this time, a second before the first action. */
+  /** Nothing is worth watching between `from` and this time, a second before the first action; the wait for a repair is shown. */
   playsFrom: SimMs;
   /** Equal to `from` in a still picture. */
   to: SimMs;
@@ -37,6 +39,8 @@ export type Scene = {
   result: string;
   /** Up to three, true at its end. */
   figures: Figure[];
+  /** With the detail `plan`: the first side beside other designs. */
+  plan?: CostPlan & PlanText;
 };
 
 /** A question from the room, asked at the end of a beat. */
@@ -53,15 +57,15 @@ export type WhatIf = {
 /** `say`: notes for the presenter. `whatIfs` are on the keys 1 to 3. */
 export type Beat = Scene & { title: string; say: string; whatIfs: WhatIf[] };
 
-export type Money = {
+export type StoryAmounts = {
   currency: string;
-  /** What an hour of downtime costs, by the name of the virtual machine. */
-  perHour: Record<string, number>;
+  /** What an hour of downtime costs, by the name of the virtual machine; null: as the datacenter's figures say. */
+  perHour: Record<string, number> | null;
   /** How long machines without a cluster would wait for their host. */
   repairMs: SimMs;
 };
 
 export type StoryCard = { title: string; takes: string; audience: string; shows: string };
 
-/** `scenario` has the actions of all beats as its timed actions. */
-export type PlayedStory = StoryCard & { scenario: Scenario; money: Money | null; beats: Beat[] };
+/** `scenario` has the actions of all beats as its timed actions, and the amounts as its figures. */
+export type PlayedStory = StoryCard & { scenario: Scenario; money: StoryAmounts | null; beats: Beat[] };

@@ -14,6 +14,7 @@ import { addArrays, addHosts } from './build/hardware.ts';
 import { addHostGroups } from './build/host-groups.ts';
 import { addLibrary } from './build/library.ts';
 import { fitMemoryFiles } from './build/memory-files.ts';
+import { moneyByIds } from './build/money.ts';
 import { found, newNumber, type Names } from './build/names.ts';
 import { addServers } from './build/servers.ts';
 import { addVm } from './build/virtual-machines.ts';
@@ -78,6 +79,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
   addLibrary(world, scenario.library);
+  if (scenario.money) world.money = moneyByIds(scenario.money, names);
   startSeries(world);
   awaitWindows(world);
   awaitGrowth(world);

@@ -41,6 +41,7 @@ import type {
   ConfigureRefusal,
   MigrationRefusal,
 } from './order-refusals.ts';
+import type { MoneyCommands } from './money.ts';
 import type { PlacementCommands } from './placement.ts';
 import type { ProCommands } from './pro.ts';
 import type { StorageCommands } from './storage-commands.ts';
@@ -433,6 +434,7 @@ type BasicCommands = {
 export type Commands = BasicCommands &
   InfrastructureCommands &
   LifecycleCommands &
+  MoneyCommands &
   PlacementCommands &
   ProCommands &
   StorageCommands &

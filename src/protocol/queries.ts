@@ -22,6 +22,7 @@ import type { Args, JournalEntry } from './commands.ts';
 import type { DatacenterInfo, Transport } from './frames.ts';
 import type { InfrastructureQueries } from './infrastructure.ts';
 import type { DeploymentForecast, PlannedDeployment } from '../domain/deployment.ts';
+import type { MoneyQueries } from './money.ts';
 import type { PlacementQueries } from './placement.ts';
 import type { ProQueries } from './pro.ts';
 import type { LifecycleQueries } from './lifecycle-commands.ts';
@@ -232,7 +233,12 @@ type BasicQueries = {
   };
 };
 
-export type Queries = BasicQueries & ProQueries & LifecycleQueries & InfrastructureQueries & PlacementQueries;
+export type Queries = BasicQueries &
+  ProQueries &
+  MoneyQueries &
+  LifecycleQueries &
+  InfrastructureQueries &
+  PlacementQueries;
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;

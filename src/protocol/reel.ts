@@ -1,16 +1,19 @@
 /** What the stage needs to show stories. They run on engines of their own, so the open datacenter stays as it is. */
 import type { Scenario } from '../domain/scenario.ts';
-import type { Money } from '../domain/story.ts';
+import type { StoryAmounts } from '../domain/story.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
 
 /** A scenario that can be shown at any instant. */
 export type Reel = {
   frameAt: (at: SimMs) => Frame;
-  /** A figure of the story format, such as `cost of SERVER01`, at the instant of the last frame. */
-  measure: (figure: string) => { value: string; amount: number };
+  /**
+   * A figure of the story format, such as `cost of SERVER01`, at the instant of the last frame. With `since`, only outages
+   * that lasted beyond that time count.
+   */
+  measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** The instants with events, up to the end of the scenario. */
   marks: readonly SimMs[];
 };
 
-export type ReelOf = (scenario: Scenario, money: Money | null) => Reel;
+export type ReelOf = (scenario: Scenario, money: StoryAmounts | null) => Reel;

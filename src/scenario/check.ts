@@ -13,6 +13,7 @@ import { checkHostGroups } from './check-host-groups.ts';
 import { checkServers } from './check-servers.ts';
 import { checkLibrary } from './check-library.ts';
 import { checkLimits } from './check-limits.ts';
+import { known } from './check-names.ts';
 import { checkVms } from './check-vms.ts';
 import { checkVolumes } from './check-volumes.ts';
 import { namesIn } from './created-names.ts';
@@ -106,6 +107,8 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkLibrary(file, tell);
   const names = namesIn(index, file.orders);
   checkOrders(file, names, tell);
+  for (const vm of Object.keys(file.money?.perHour ?? {}))
+    known(vm, names.of('vm'), 'virtual machine', ['money', 'perHour'], tell);
   checkRandomFaults(file, names, tell);
   checkExpectations(file, names, tell);
   return problems;

@@ -14,6 +14,7 @@ import { vmDevices } from './lifecycle-schema.ts';
 import { load } from './load-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
+import { money } from './money-schema.ts';
 import { order, randomFault } from './order-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
 
@@ -405,6 +406,7 @@ export const datacenterFile = z.strictObject({
       description:
         'Domain controllers and DNS servers; default: one separate computer that is both and always available',
     }),
+  money: money.optional(),
   library: list(libraryItem, LIMITS.library).optional().meta({
     description:
       'Templates, profiles, disks, ISO images and stored virtual machines, besides those that every datacenter has',

@@ -58,6 +58,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   vms: scenario.vms.map(({ policies = {}, ...vm }) => ({ ...withTimes(vm), policies: policiesIn(policies) })),
   guestClusters: scenario.guestClusters ?? [],
   ...(scenario.servers && { servers: scenario.servers.map(withTimes) }),
+  ...(scenario.money && { money: scenario.money }),
   ...(scenario.library && { library: scenario.library }),
   orders: scenario.orders.map(orderIn),
   randomFaults: scenario.randomFaults.map(({ fields, on, repairMs, from, ...fault }) => ({

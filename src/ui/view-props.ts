@@ -7,6 +7,7 @@ export type ViewName =
   | 'library'
   | 'map'
   | 'jobs'
+  | 'cost'
   | 'validation'
   | 'events'
   | 'outages';

@@ -15,6 +15,7 @@ import { newName } from './names.ts';
 import { PROVISIONING_DETAILS } from './provisioning.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
+import { MONEY_DETAILS } from './money.ts';
 import { PLACEMENT_DETAILS } from './placement.ts';
 import { PRO_DETAILS } from './pro.ts';
 import { groupSettings, letterBody, memoryBody, planBody, quorumBody, resourceBody } from './settings.ts';
@@ -240,6 +241,7 @@ const DETAILS = {
       to: vmId.nullable().default(null).meta({ description: 'Target node; null: next node' }),
     }),
   },
+  ...MONEY_DETAILS,
   changeDriveLetter: {
     summary: 'Change drive letter: possible only while all virtual machines that use the volume are off',
     body: letterBody,

@@ -21,6 +21,8 @@ import type {
 } from '../../domain/ids.ts';
 import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
 import { MAINTENANCE_CHOICES, type MaintenanceChoice } from '../../domain/maintenance.ts';
+import type { MoneyChange } from '../../domain/money/money.ts';
+import { moneyArgs } from './money.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { quorumModel } from './failover-cluster.ts';
 import type { OwnDiskType } from '../../domain/virtual-disks.ts';
@@ -93,6 +95,7 @@ type BasicArgs = {
     policies?: Partial<ResourcePolicies> | undefined;
   };
   failOverApplication: { guestCluster: GuestClusterId; to: VmId | null };
+  configureMoney: MoneyChange<VmId>;
   changeDriveLetter: { lun: LunId; letter: string | null };
   injectFault: { fault: Fault };
   healEverything: Record<never, never>;
@@ -156,6 +159,7 @@ const ownSchemas = {
   configureGroup: z.object({ group: groupId, ...groupSettings.shape }),
   configureResource: z.object({ resource: resourceId, ...resourceSettings.shape }),
   failOverApplication: z.object({ guestCluster: guestClusterId, to: vmId.nullable() }),
+  ...moneyArgs,
   changeDriveLetter: z.object({ lun: lunId, letter: letter.nullable() }),
   ...storageArgs,
   injectFault: z.object({ fault: faultSchema }),

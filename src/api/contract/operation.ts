@@ -30,6 +30,7 @@ export type PresentName =
   | 'clusterReserve'
   | 'proSettings'
   | 'quorum'
+  | 'money'
   | 'heartbeat'
   | 'networkRole'
   | 'powerPlan'

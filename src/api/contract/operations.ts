@@ -28,6 +28,7 @@ import { loadOperations } from './load.ts';
 import { operation } from './operation.ts';
 import { lifecycleOperations } from './lifecycle.ts';
 import { deploymentForecast } from './deployment-forecast.ts';
+import { moneyOperations } from './money.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
 import { eventsQuery, listQuery, outagesQuery, performanceQuery, whyQuery } from './query.ts';
@@ -312,6 +313,7 @@ export const OPERATIONS = {
   ...timelineOperations,
   ...recoveryOperations,
   ...exerciseOperations,
+  ...moneyOperations,
   ...placementOperations,
   ...updateOperations,
   ...loadOperations,

@@ -2,6 +2,7 @@
 import { clusterId, groupId, hostId, lunId, resourceId, vmId } from './ids.ts';
 import { infrastructureSettings } from './infrastructure.ts';
 import { vmProperties } from './lifecycle.ts';
+import { moneySettings } from './money.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
 import { placementSettingOperations } from './placement.ts';
 import { proSettings } from './pro.ts';
@@ -52,6 +53,7 @@ export const presentOperations = {
     answer: { status: 200, schema: quorumBody },
   }),
   ...infrastructureSettings,
+  money: moneySettings,
   powerPlan: operation({
     method: 'GET',
     path: '/hosts/{host}/power-plan',

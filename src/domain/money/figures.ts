@@ -1,7 +1,18 @@
 /** Each figure with its default, in US dollars of 2008, and where the default comes from. */
+import { MOST_RATE, RATE_NAMES, RATES, type RateName, type Rates } from '../rates.ts';
+import { MINUTE } from '../units.ts';
 import type { FigureName, Figures, Money, OwnFigures } from './money.ts';
 
-export const FIGURE_GROUPS = ['Company', 'Downtime', 'Hardware', 'Licenses', 'Operation', 'Setup'] as const;
+export const FIGURE_GROUPS = [
+  'Company',
+  'Currency',
+  'Downtime',
+  'Hardware',
+  'Licenses',
+  'Operation',
+  'Setup',
+  'Failures',
+] as const;
 
 export type Figure = {
   group: (typeof FIGURE_GROUPS)[number];
@@ -15,10 +26,10 @@ export type Figure = {
   source: string | null;
 };
 
-export const MOST_AMOUNT = 1_000_000_000;
-export const LONGEST_CURRENCY = 4;
-/** No digits or separators, which would be read as part of the amount. */
-export const CURRENCY_PATTERN = /^[^\s\d,+=@\p{Cc}\p{Cs}-]{1,4}$/u;
+const MOST_AMOUNT = 1_000_000_000;
+/** No spaces, digits or control characters. */
+export const CURRENCY_PATTERN = /^[!-/:-~\u00a1-\ud7ff]{1,4}$/;
+export const CURRENCY_WORDS = 'a sign or up to four letters, such as € or CHF';
 
 type Row = Omit<Figure, 'group'>;
 
@@ -43,7 +54,22 @@ const inGroup = <Name extends FigureName>(group: Figure['group'], rows: Record<N
     Figure
   >;
 
+export const VM_AMOUNT = amount('Fixed amount per hour of downtime', 0);
+
 const STAFFING = 'ASG, server virtualization TCO example, 2016';
+
+const failures = Object.fromEntries(
+  RATE_NAMES.flatMap((name) => {
+    const { label, perYear, repairMs } = RATES[name];
+    return [
+      [`${name}PerYear`, row('number', 0, MOST_RATE.perYear)(`${label}, times per year`, perYear)],
+      [
+        `${name}Minutes`,
+        row('number', 1, MOST_RATE.repairMs / MINUTE)(`${label}, minutes to repair`, repairMs / MINUTE),
+      ],
+    ];
+  }),
+) as Record<`${RateName}${'PerYear' | 'Minutes'}`, Row>;
 
 export const FIGURES: Record<FigureName, Figure> = {
   ...inGroup('Company', {
@@ -51,12 +77,12 @@ export const FIGURES: Record<FigureName, Figure> = {
     hourOfWork: amount('Cost of an hour of work', 27.07, 'US Bureau of Labor Statistics, September 2008'),
     salesPerDay: amount('Online sales per day', 48_000),
   }),
+  ...inGroup('Currency', { exchangeRate: row('number', 0.0001, 100_000)('Value of one US dollar', 1) }),
   ...inGroup('Downtime', {
     customersLostPercent: percent('Customers who do not come back', 60),
     marginPercent: percent('Margin on sales', 35),
-    penaltyPerHour: amount('Penalties per hour without sales', 0),
+    penaltyPerHour: amount('Penalties per hour without online sales', 0),
     restartsPerYear: row('count', 0, 365)('Host restarts per year while users work', 0),
-    exchangeRate: row('number', 0.0001, 100_000)('Value of one US dollar', 1),
   }),
   ...inGroup('Hardware', {
     server: amount('Server for one workload', 4_000),
@@ -65,7 +91,7 @@ export const FIGURES: Record<FigureName, Figure> = {
     memoryPerGB: amount('Each further GB of memory', 60),
     localDisks: amount('Disks for a host without an array', 1_800),
     array: amount('Storage array, such as MD3000i', 18_000),
-    largeArray: amount('EqualLogic storage array', 45_000),
+    largeArray: amount('Storage array, such as EqualLogic or CLARiiON', 45_000),
     ethernetSwitch: amount('iSCSI switch', 450),
     fibreSwitch: amount('Fibre Channel switch', 6_000),
     fibreAdapter: amount('Fibre Channel adapter', 1_500),
@@ -90,6 +116,7 @@ export const FIGURES: Record<FigureName, Figure> = {
     hoursPerCluster: hours('Hours for a cluster of two nodes', 24),
     hoursPerNode: hours('Hours for each further node', 4),
   }),
+  ...inGroup('Failures', failures),
 };
 
 export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
@@ -107,3 +134,12 @@ export const moneyOf = (own: OwnFigures = {}): Money => ({
   ) as Figures),
   currency: own.currency ?? '$',
 });
+
+/** The table of rates with the user's changes. */
+export const ratesOf = (money: Money): Rates =>
+  Object.fromEntries(
+    RATE_NAMES.map((name) => [
+      name,
+      { perYear: money[`${name}PerYear`], repairMs: Math.round(money[`${name}Minutes`] * MINUTE) },
+    ]),
+  ) as Rates;

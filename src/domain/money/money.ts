@@ -35,6 +35,18 @@ export type Figures = {
   hoursPerVm: number;
   hoursPerCluster: number;
   hoursPerNode: number;
+  serverStopsPerYear: number;
+  serverStopsMinutes: number;
+  parentCrashPerYear: number;
+  parentCrashMinutes: number;
+  operatorErrorPerYear: number;
+  operatorErrorMinutes: number;
+  networkPathPerYear: number;
+  networkPathMinutes: number;
+  arrayFailsPerYear: number;
+  arrayFailsMinutes: number;
+  sitePowerPerYear: number;
+  sitePowerMinutes: number;
 };
 
 export type FigureName = keyof Figures;

@@ -1,4 +1,4 @@
-/** Refusals that concern the settings of placement. */
+/** Refusals that concern the settings of placement and money. */
 import type { RefusalInfo } from './refusal-info.ts';
 
 export const placementRefusals = {
@@ -7,4 +7,5 @@ export const placementRefusals = {
     reason: 'The importance of all four resources is 0, so hosts could not be rated.',
     next: 'Enter an importance of 1 or more for at least one resource.',
   },
+  'bad-figure': { title: 'Out of range', reason: '{what} must be {needed}.', next: 'Correct this figure.' },
 } as const satisfies Record<string, RefusalInfo>;

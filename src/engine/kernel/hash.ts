@@ -44,6 +44,7 @@ export const stateHash = (world: World): string => {
       queue,
       links,
       unheard,
+      ...(world.money ? [world.money] : []),
       ...(world.placement ? [world.placement] : []),
     ]),
   );

@@ -1,4 +1,5 @@
 import type { CauseId, ClusterId, FactId, Ids } from '../../domain/ids.ts';
+import type { OwnMoney } from '../../domain/money/money.ts';
 import type { PlacementSettings } from '../../domain/placement.ts';
 import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
@@ -82,6 +83,8 @@ export type World = Tables & {
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
   datacenter: { name: string; description: string; startsAt: string };
+  /** Left out: the default figures. */
+  money?: OwnMoney;
   /** Left out: the defaults of VMM. */
   placement?: PlacementSettings;
   /** Left out: they follow from the roles of the virtual machines. */

@@ -4,6 +4,7 @@
  */
 import type { Fact } from '../../domain/facts.ts';
 import type { ClusterId, FactId, FlowId, JobId, MigrationId } from '../../domain/ids.ts';
+import type { OwnMoney } from '../../domain/money/money.ts';
 import type { PlacementSettings } from '../../domain/placement.ts';
 import type { Service } from '../../domain/services/service.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';
@@ -30,6 +31,7 @@ export type StoredWorld = {
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
   datacenter: { name: string; description: string; startsAt: string };
+  money?: OwnMoney;
   placement?: PlacementSettings;
   services?: Service[];
   nextSeq: number;
@@ -60,6 +62,7 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   seed: world.seed,
   timing: world.timing,
   datacenter: world.datacenter,
+  ...(world.money && { money: world.money }),
   ...(world.placement && { placement: world.placement }),
   ...(world.services && { services: world.services }),
   nextSeq: world.nextSeq,

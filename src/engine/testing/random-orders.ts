@@ -17,6 +17,7 @@ import { PROVISIONING_ORDERS } from './random-provisioning.ts';
 import type { Dice } from './dice.ts';
 import { onTip } from './random-tips.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
+import { MONEY_ORDERS } from './random-money.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
 import { PLACEMENT_ORDERS } from './random-placement.ts';
 import { STORAGE_ORDERS } from './random-storage.ts';
@@ -314,6 +315,7 @@ export const ORDERS: Record<CommandName, Order> = {
     name: 'changePowerPlan',
     args: { host: dice.pick(Object.keys(world.hosts)) as HostId, plan: dice.pick(POWER_PLANS) },
   }),
+  ...MONEY_ORDERS,
   changeDriveLetter: ({ world }, dice) => ({
     name: 'changeDriveLetter',
     args: {

@@ -118,6 +118,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
     'Fail over {guestCluster}[ to {to}]',
     'failover, switchover, guest cluster',
   ],
+  configureMoney: ['chart', 'Change the cost figures', 'money, prices, currency, employees, sales'],
   changeDriveLetter: ['lun', 'Change the drive letter of {lun}', 'mount point, guid path'],
   rebalanceLuns: ['array', 'Rebalance the LUNs of {array}', 'redistribute, preferred controller'],
   ...STORAGE_WORDS,

@@ -12,14 +12,18 @@ import { clusterWord } from '../../store/cluster-word.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { recordsWhere } from '../../store/records-where.ts';
-import { useClusterHealth, useDerived, useHostRows } from '../../store/rows.ts';
+import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
-import { formatCount, formatQuantity } from '../../format/format.ts';
+import { formatCount } from '../../format/format.ts';
+import { later } from '../../ui/later.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
+import { Part } from '../../ui/part.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+
+const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const weakest = weakestOf(useClusterHealth());
@@ -27,7 +31,7 @@ export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
     <dl className="overview-figures">
       <Available />
       <Waiting goTo={goTo} />
-      <Hosts />
+      <Cost goTo={goTo} />
       {weakest ? (
         <Tolerance cluster={weakest} />
       ) : (
@@ -131,17 +135,16 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   );
 }
 
-function Hosts() {
-  const hosts = useHostRows();
-  const clusters = useClusterHealth().length;
-  const [on, off, starting] = ['on', 'off', 'booting'].map(
-    (kind) => hosts.filter(({ power }) => power === kind).length,
-  );
-  const missing = [off > 0 && `${formatCount(off)} off`, starting > 0 && `${formatCount(starting)} starting`];
+function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   return (
-    <Figure name="Hosts running" value={formatCount(on)} unit={`of ${formatCount(hosts.length)}`}>
-      {missing.filter(Boolean).join(', ') || formatQuantity(clusters, 'cluster')}
-    </Figure>
+    <div>
+      <dt className="overview-line">Cost of downtime</dt>
+      <dd>
+        <Part name="The cost" look="line" loading={<b>–</b>}>
+          <CostValue onOpen={() => goTo('cost')} />
+        </Part>
+      </dd>
+    </div>
   );
 }
 

@@ -1,30 +1,10 @@
 /** The periods that a report can cover: incidents, and any two times that the user enters. */
 import { timeText } from '../../domain/clock-text.ts';
-import type { ListedOutage } from '../../domain/records/outages.ts';
 import type { Period } from '../../domain/report.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { dateText } from '../../store/clock.ts';
 
 export type IncidentPeriod = Period & { cause: string };
-
-/**
- * Joins outages that are less than a minute apart, and returns the newest incident first. An outage without an end attracts
- * no later ones, or one stopped virtual machine would make a single incident of everything.
- */
-export const incidentsOf = (
-  outages: readonly Pick<ListedOutage, 'from' | 'to' | 'cause'>[],
-  now: SimMs,
-): IncidentPeriod[] => {
-  const incidents: IncidentPeriod[] = [];
-  let quietFrom = -Infinity;
-  for (const { from, to, cause } of outages.toSorted((a, b) => a.from - b.from)) {
-    if (from >= quietFrom + MINUTE) incidents.push({ from, to: from, cause });
-    const incident = incidents.at(-1)!;
-    incident.to = Math.max(incident.to, to ?? now);
-    quietFrom = Math.max(quietFrom, to ?? from);
-  }
-  return incidents.toReversed();
-};
 
 /** The values of two `datetime-local` fields. */
 export type Entered = { from: string; to: string };

@@ -8,6 +8,7 @@ import { MODEL_NAMES } from '../../domain/quorum.ts';
 import type { MachineDowntime, NoLink, Report, SharedReason, TotalSaving } from '../../domain/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { COST_ASSUMED, costText } from './cost-text.ts';
 import { stampOf } from './periods.ts';
 
 export type Table = { columns: string[]; rows: string[][] };
@@ -138,6 +139,7 @@ const assumed = ({ hosts, clusters, timing, seed }: Report): string[] => [
   ),
   sentences(
     'All times are simulated, not measured.',
+    COST_ASSUMED,
     timing.profile === 'calibrated'
       ? 'Quick migration times are based on published figures; boot times are estimates.'
       : 'Durations are round reference values.',
@@ -162,6 +164,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
     period: `${stampOf(startsAt, period.from)} to ${clock(period.to)}, simulated by Failover Lab`,
     summary: sentences(
       summaryOf(report),
+      report.cost !== undefined && report.cost.total > 0 && costText(report.cost),
       !isFaithful &&
         'These figures follow the rules of this version and may differ from what the console showed.',
     ),

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../domain/changes.ts';
 import type { MachineDowntime, Report } from '../../domain/report.ts';
-import { incidentsOf, readPeriod } from './periods.ts';
+import { incidentsOf } from '../../domain/incidents.ts';
+import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { NO_LINK, reportText } from './report-text.ts';
 

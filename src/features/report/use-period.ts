@@ -2,9 +2,10 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
+import { incidentsOf } from '../../domain/incidents.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { enteredOf, incidentsOf, readPeriod, type Entered } from './periods.ts';
+import { enteredOf, readPeriod, type Entered } from './periods.ts';
 
 const NEWEST_OUTAGES = 1_000;
 

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import type { NoLink, Period, Report } from '../../domain/report.ts';
@@ -25,9 +26,10 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
   );
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     if (period === null) return null;
-    const { branch, tables } = store.getState();
+    const { branch, tables, past, at } = store.getState();
+    const cost = await call(transporter, 'cost', { query: period, view: { branch, asOf: past?.now ?? at } });
     const history = await fetchHistory(transporter, branch, period.to);
-    const report = await whatIf.ask('report', { history, period }, onProgress);
+    const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost };
     const link = await linkTo({ from: Math.max(0, report.beganAt - SECOND), to: period.to });
     setDrafts((known) => ({ ...known, [key]: { report, link } }));
     const changes = changesFor(report, tables);

@@ -52,6 +52,7 @@ export const OTHER_SCRIPTS = {
 export const NO_SCRIPTS = {
   startHost:
     'A host that is off cannot run commands. Turn it on with its power button or its remote management card.',
+  configureMoney: 'These figures exist only in Failover Lab.',
   rebalanceLuns: 'Windows has no command for this. Use the management software of the array vendor.',
   injectFault: 'Faults exist only in this simulation.',
   healFault: 'Real hardware has to be repaired by hand.',

@@ -1,26 +1,59 @@
 /** Lets presenters put the amounts of their audience into a story. */
-import { useId } from 'react';
-import type { Money } from '../../domain/story.ts';
+import { useId, useState } from 'react';
+import { CURRENCY_PATTERN, CURRENCY_WORDS, VM_AMOUNT } from '../../domain/money/figures.ts';
+import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
+import type { PlayedStory, StoryAmounts } from '../../domain/story.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { AmountField, focusProblem } from '../../explain/amount-field.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { amountGroups } from './amount-groups.ts';
 import './amounts-dialog.css';
 
-type AmountsProps = { money: Money; onChange: (money: Money) => void; onClose: () => void };
+type AmountsProps = {
+  story: PlayedStory;
+  amounts: StoryAmounts;
+  /** null: the amounts of the story file. */
+  onChange: (amounts: StoryAmounts | null) => void;
+  onClose: () => void;
+};
 
-const MINUTES_IN_A_WEEK = 10_080;
+const REPAIR_MINUTES = { unit: 'count', least: 1, most: 10_080 } as const;
 
-export function AmountsDialog({ money, onChange, onClose }: AmountsProps) {
+const valueOf = (read: Typed): number => ('value' in read ? read.value : NaN);
+const problemOf = (read: Typed) => ('problem' in read ? read.problem : undefined);
+
+export function AmountsDialog({ story, amounts, onChange, onClose }: AmountsProps) {
   const id = useId();
-  const names = Object.keys(money.perHour);
-  const submit = (form: FormData) =>
+  const [typed, setTyped] = useState<Partial<Record<string, string>>>({});
+  const [isChecked, setChecked] = useState(false);
+  const currency = typed.currency ?? amounts.currency;
+  const currencyProblem = CURRENCY_PATTERN.test(currency.trim()) ? undefined : `Enter ${CURRENCY_WORDS}.`;
+  const repairText = typed.repair ?? typedText(Math.ceil(amounts.repairMs / MINUTE));
+  const repair = readAmount(repairText, REPAIR_MINUTES, currency);
+  const groups = amountGroups(story).map((group, i) => {
+    const text = typed[i] ?? typedText(group.perHour);
+    return { ...group, text, read: readAmount(text, VM_AMOUNT, currency) };
+  });
+  const field = (key: string | number, value: string, problem: string | undefined) => ({
+    value,
+    problem: isChecked ? problem : undefined,
+    onChange: (text: string) => setTyped({ ...typed, [key]: text }),
+  });
+  const submit = (form: HTMLElement) => {
+    setChecked(true);
+    if (currencyProblem || [repair, ...groups.map(({ read }) => read)].some(problemOf))
+      return focusProblem(form);
+    const perHour = groups.flatMap(({ vms, read }) => vms.map((vm) => [vm, valueOf(read)] as const));
     onChange({
-      currency: form.get('currency') as string,
-      repairMs: Number(form.get('repair')) * MINUTE,
-      perHour: Object.fromEntries(form.getAll('amount').map((amount, i) => [names[i], Number(amount)])),
+      currency: currency.trim(),
+      repairMs: valueOf(repair) * MINUTE,
+      perHour: amounts.perHour && Object.fromEntries(perHour),
     });
+  };
   const buttons = (
     <>
+      <Button onClick={() => onChange(null)}>Use the story’s amounts</Button>
       <Button onClick={onClose}>Cancel</Button>
       <Button look="primary" submit form={id}>
         Use these amounts
@@ -30,7 +63,7 @@ export function AmountsDialog({ money, onChange, onClose }: AmountsProps) {
   return (
     <Dialog
       title="Change the amounts"
-      description="The amounts apply until you open a story again."
+      description="This browser keeps the amounts for this story."
       open
       wide
       onClose={onClose}
@@ -38,44 +71,28 @@ export function AmountsDialog({ money, onChange, onClose }: AmountsProps) {
     >
       <form
         id={id}
+        className="stage-amounts"
         onSubmit={(event) => {
           event.preventDefault();
-          submit(new FormData(event.currentTarget));
+          submit(event.currentTarget);
         }}
       >
-        <div className="stage-amounts">
-          <label>
-            Currency symbol <input name="currency" required maxLength={4} defaultValue={money.currency} />
-          </label>
-          <label>
-            Repair time (minutes){' '}
-            <input
-              name="repair"
-              type="number"
-              required
-              min={1}
-              max={MINUTES_IN_A_WEEK}
-              defaultValue={Math.ceil(money.repairMs / MINUTE)}
-            />
-          </label>
+        <div className="amount-fields">
+          <AmountField label="Currency symbol" {...field('currency', currency, currencyProblem)} />
+          <AmountField
+            label="Repair time"
+            unit="minutes"
+            {...field('repair', repairText, problemOf(repair))}
+          />
         </div>
-        <fieldset className="stage-amounts">
-          <legend>Cost of an hour of downtime</legend>
-          {names.map((name) => (
-            <label key={name}>
-              {name}{' '}
-              <input
-                name="amount"
-                type="number"
-                required
-                min={0}
-                max={1e9}
-                step="any"
-                defaultValue={money.perHour[name]}
-              />
-            </label>
-          ))}
-        </fieldset>
+        {groups.length > 0 && (
+          <fieldset className="amount-fields">
+            <legend>Cost of an hour of downtime</legend>
+            {groups.map(({ label, vms, text, read }, i) => (
+              <AmountField key={i} label={label} hint={vms.join(', ')} {...field(i, text, problemOf(read))} />
+            ))}
+          </fieldset>
+        )}
       </form>
     </Dialog>
   );

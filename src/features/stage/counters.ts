@@ -1,31 +1,46 @@
 /** The figures of a scene while it plays. */
 import type { Figure, Scene } from '../../domain/story.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { ReelOf } from '../../store/reel-store.ts';
 
 export type Counter = Figure & { isBad: boolean };
-type Measure = (figure: string) => Pick<Figure, 'value' | 'amount'>;
+type Measure = ReturnType<ReelOf>['measure'];
 
-const LOSSES = /^(outage|longest|downtime|unavailable|cost)\b/;
-
-/** For a scene that plays and names no figures: a clock for each side, or what users notice of the whole. */
-const usualFigures = ({ camera: { sides } }: Scene, hasMoney: boolean): Pick<Figure, 'label' | 'of'>[] => {
-  if (sides.some(({ of }) => of.length > 1)) return [];
-  if (sides.length === 2) return sides.map(({ label, of }) => ({ label, of: `outage of ${of[0]}` }));
-  const [side] = sides;
-  // The figures of a host are those of the machines that it had at the start, which may not be the ones in the picture.
-  const scope = side && !side.hosts.includes(side.of[0]) ? ` of ${side.of[0]}` : '';
-  const other = hasMoney
-    ? { label: 'Cost so far', of: `cost${scope}` }
-    : { label: 'Unavailable', of: `unavailable${scope}` };
-  return [{ label: 'Longest downtime', of: `longest${scope}` }, other];
-};
+const LOSSES = /^(outage|longest|downtime|unavailable|available|cost(PerHour|UntilRepair)?)\b/;
 
 /** A loss is bad, and red, while virtual machines that it counts are unavailable. */
-export const countersOf = (scene: Scene, measure: Measure, hasMoney: boolean): Counter[] =>
-  (scene.figures.length > 0 || scene.from === scene.to ? scene.figures : usualFigures(scene, hasMoney)).map(
-    ({ label, of }) => ({
-      label,
-      of,
-      ...measure(of),
-      isBad: LOSSES.test(of) && measure(of.replace(LOSSES, 'unavailable')).amount > 0,
-    }),
-  );
+const counter = (measure: Measure, label: string, of: string, since?: SimMs): Counter => ({
+  label,
+  of,
+  ...measure(of, since),
+  isBad: LOSSES.test(of) && measure(of.replace(LOSSES, 'unavailable')).amount > 0,
+});
+
+/** A race ends when its winner is back. The clock of the other side would show the same time then. */
+const race = ({ camera, from, to }: Scene, measure: Measure, at: SimMs): Counter[] => {
+  const clocks = camera.sides.map(({ label, of }) => counter(measure, label, `longest of ${of[0]}`, from));
+  const isDecided = at >= to && clocks.some(({ isBad }) => !isBad);
+  return clocks.map((clock) => (isDecided && clock.isBad ? { ...clock, value: 'still down' } : clock));
+};
+
+/** What users notice of the outages that began or continued in this scene. */
+const ofEvent = ({ camera, from }: Scene, measure: Measure, hasMoney: boolean): Counter[] => {
+  const [side] = camera.sides;
+  // The figures of a host are those of the machines that it had at the start, which may not be the ones in the picture.
+  const scope = side && !side.hosts.includes(side.of[0]) ? ` of ${side.of[0]}` : '';
+  return [
+    counter(measure, 'Longest downtime', `longest${scope}`, from),
+    hasMoney
+      ? counter(measure, 'Cost so far', `cost${scope}`, from)
+      : counter(measure, `of ${measure(`machines${scope}`).value} available`, `available${scope}`),
+  ];
+};
+
+/** A scene that plays and names no figures gets a clock for each side, or the figures of its event. */
+export const countersOf = (scene: Scene, at: SimMs, measure: Measure, hasMoney: boolean): Counter[] => {
+  const { figures, camera } = scene;
+  if (figures.length > 0 || scene.from === scene.to)
+    return figures.map(({ label, of }) => counter(measure, label, of));
+  if (camera.sides.some(({ of }) => of.length > 1)) return [];
+  return camera.sides.length === 2 ? race(scene, measure, at) : ofEvent(scene, measure, hasMoney);
+};

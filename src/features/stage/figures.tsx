@@ -1,6 +1,8 @@
-import type { Figure, Money } from '../../domain/story.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import type { Figure, Scene, StoryAmounts } from '../../domain/story.ts';
+import { DesignChart } from '../../explain/design-chart.tsx';
 import { Bar } from '../../ui/bar.tsx';
-import { formatCount, formatDuration } from '../../format/format.ts';
+import { formatDuration } from '../../format/format.ts';
 import type { ShownFigure } from './use-caption.ts';
 
 /** So many characters fit at full size; a gap between two figures counts as one. */
@@ -25,16 +27,26 @@ export function Figures({ figures }: { figures: readonly ShownFigure[] }) {
   );
 }
 
-const assumedText = ({ perHour, currency, repairMs }: Money): string => {
+const assumedText = ({ perHour, currency, repairMs }: StoryAmounts): string => {
+  const repair = `Assumed: a repair takes ${formatDuration(repairMs)}`;
+  if (perHour === null) return `${repair}.`;
   const amounts = Object.values(perHour).toSorted((a, b) => a - b);
-  const range = [...new Set([amounts[0] ?? 0, amounts.at(-1) ?? 0])].map(
-    (one) => currency + formatCount(one),
-  );
-  return `Assumed: a repair takes ${formatDuration(repairMs)}, and an hour of downtime costs ${range.join(' to ')} per service.`;
+  const range = [...new Set([amounts[0] ?? 0, amounts.at(-1) ?? 0])].map((one) => amountText(one, currency));
+  return `${repair}, and an hour of downtime costs ${range.join(' to ')} per service.`;
 };
 
+/** The comparison of designs, in place of the datacenter. */
+export function Plan({ plan }: { plan: NonNullable<Scene['plan']> }) {
+  return (
+    <div className="stage-plan">
+      <DesignChart plan={plan} />
+      <p className="stage-assumed">{plan.breakEven}</p>
+    </div>
+  );
+}
+
 /** Amounts as lengths, in place of the datacenter. */
-export function Bars({ figures, money }: { figures: readonly Figure[]; money?: Money | null }) {
+export function Bars({ figures, money }: { figures: readonly Figure[]; money?: StoryAmounts | null }) {
   const most = Math.max(1, ...figures.map(({ amount }) => amount));
   return (
     <ul className="stage-bars">

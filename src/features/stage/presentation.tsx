@@ -6,6 +6,7 @@ import { AmountsDialog } from './amounts-dialog.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';
 import { Screen } from './screen.tsx';
+import { useAddress } from './use-address.ts';
 import { useCommands } from './use-commands.ts';
 import { useKeys } from './use-keys.ts';
 import { useShow, type PresentationProps } from './use-show.ts';
@@ -30,6 +31,7 @@ export function Presentation(props: PresentationProps) {
   } = show;
   const hasDesk = second !== null && (talk !== null || cover === 'menu');
   const [opener] = useState(() => document.activeElement);
+  useAddress(show);
   useKeys(show, commands, menu);
   useCovered(second);
   useCovered(second === null || hasDesk ? window : null);
@@ -48,8 +50,9 @@ export function Presentation(props: PresentationProps) {
       {hasDesk ? createPortal(<Desk {...parts} />, root) : second && <DeskBar {...parts} />}
       {cover === 'amounts' && talk?.story.money && (
         <AmountsDialog
-          money={talk.story.money}
-          onChange={(money) => show.attempt(() => show.story.setMoney(money))}
+          story={talk.story}
+          amounts={talk.story.money}
+          onChange={(amounts) => show.attempt(() => show.story.setAmounts(amounts))}
           onClose={() => show.setCover(null)}
         />
       )}

@@ -1,7 +1,10 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
+import { amountText } from '../../domain/money/amount-text.ts';
 import type { Camera } from '../../domain/story.ts';
-import { Bars, Figures } from './figures.tsx';
+import { useIncidentCost } from '../../client/money.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { Bars, Figures, Plan } from './figures.tsx';
 import { Picture } from './picture/picture.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
@@ -31,12 +34,30 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
   figures,
 });
 
+/** Without a story, the cost appears beside the other figures once there is an outage. */
+const useCaptionWithCost = (position: Position | null) => {
+  const caption = useCaption();
+  const open = useIncidentCost(
+    useDatacenter((state) => state),
+    position === null,
+  );
+  const cost = position
+    ? position.figures.find(({ of }) => of === 'cost')
+    : open && { amount: open.total, value: amountText(open.total, open.currency), isBad: open.perHour > 0 };
+  if (!cost?.amount || caption.figures.length < 2) return caption;
+  return {
+    ...caption,
+    figures: [...caption.figures, { ...cost, label: cost.isBad ? 'cost so far' : 'cost' }],
+  };
+};
+
 export function Stage({ show, children }: { show: Show; children?: ReactNode }) {
   const { talk, position, selected, select, isFilm } = show;
-  const live = useCaption();
+  const live = useCaptionWithCost(position);
   const { sentence, figures } = position && position.aside?.whatIf !== null ? storyCaption(position) : live;
   const camera = position?.scene.camera ?? EVERYTHING;
   const bars = camera.detail === 'cost' && position?.scene.figures.length ? position.figures : null;
+  const plan = position?.scene.plan;
   return (
     <div className="stage">
       <div className="stage-head">
@@ -53,7 +74,9 @@ export function Stage({ show, children }: { show: Show; children?: ReactNode }) 
         </h1>
         {!bars && <Figures figures={figures} />}
       </div>
-      {bars ? (
+      {plan ? (
+        <Plan plan={plan} />
+      ) : bars ? (
         <Bars figures={bars} money={talk?.story.money} />
       ) : (
         <Picture camera={camera} selected={selected} onSelect={select} />

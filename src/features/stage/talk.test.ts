@@ -3,6 +3,7 @@ import { currentOutage } from '../../explain/outage.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
 import { played } from '../../runs/story/testing/files.ts';
 import { reelOf } from '../../runs/story/reel.ts';
+import { amountGroups } from './amount-groups.ts';
 import { panelsOf } from './picture/panels.ts';
 import { Talk } from './talk.ts';
 
@@ -78,5 +79,64 @@ describe('a talk', () => {
     talk.next();
     expect(pictureOf(talk)).toBe(before);
     expect(talk.position.getState()).toMatchObject({ beat: 1, isPlaying: false });
+  });
+});
+
+describe('the figures on the stage', () => {
+  const TEN = 'ten-workloads-on-one-server';
+  const shown = (talk: Talk) =>
+    talk.position.getState().figures.map(({ label, value }) => `${value} ${label}`);
+  const endOf = (id: string, beat: number) => {
+    const talk = new Talk(played(id), reelOf);
+    talk.showEnd(beat - 1);
+    return talk;
+  };
+
+  it('given the same ten services on two sides, then each has one field, named as on the stage', () => {
+    const groups = amountGroups(played(TEN));
+    expect(groups.map(({ vms }) => vms)).toEqual(groups.map(({ vms: [name] }) => [name, `HA-${name}`]));
+    expect(new Set(groups.map(({ label }) => label)).size).toBe(10);
+    expect(groups[1]).toMatchObject({ label: 'SQL Server', perHour: 4_800 });
+  });
+
+  it('given that the cluster stops, then the figures are those of this event up to the repair', () => {
+    const talk = endOf(TEN, 4);
+    talk.ask(talk.story.beats[3].whatIfs[0]);
+    talk.next();
+    expect(shown(talk)).toEqual([
+      '$17,400 Cost per hour',
+      expect.stringMatching(/^\$69,[56]\d\d Until the repair/),
+    ]);
+  });
+
+  it('given an earlier outage, then a later beat does not show its time, and counts the available machines', () => {
+    expect(shown(endOf('a-whole-cluster-in-an-afternoon', 3))).toEqual([
+      '0 s Longest downtime',
+      '16 of 16 available',
+    ]);
+    expect(shown(endOf('half-of-the-servers', 3))[1]).toBe('120 of 120 available');
+    expect(endOf('half-of-the-servers', 4).position.getState().figures[0].amount).toBeLessThan(30_000);
+  });
+
+  it.each([
+    [TEN, 4],
+    ['server-core-or-full', 2],
+    ['one-lun-or-many', 2],
+  ])('given %s, when the race of beat %d ends, then the slower side is still down', (id, beat) =>
+    expect(shown(endOf(id, beat))).toEqual([
+      expect.stringMatching(/^still down/),
+      expect.stringMatching(/^\d/),
+    ]),
+  );
+
+  it('given a repair of four hours, then the amount runs up over several seconds', () => {
+    const talk = endOf(TEN, 4);
+    talk.next();
+    const amounts = Array.from({ length: 3_000 / TICK_MS }, () => {
+      talk.tick(TICK_MS);
+      return talk.position.getState().figures[1].amount;
+    });
+    expect(new Set(amounts).size).toBe(amounts.length);
+    expect(amounts.at(-1)).toSatisfy((amount: number) => amount > 10_000 && amount < 60_000);
   });
 });

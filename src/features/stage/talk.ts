@@ -32,7 +32,7 @@ const startOf = ({ playsFrom, to }: Scene, { orders }: Scenario): SimMs =>
 const projected = (shown: Shown, { money }: PlayedStory): Position => {
   const { reel, scene, at } = shown;
   reel.show(at);
-  const figures = countersOf(scene, reel.measure, money !== null);
+  const figures = countersOf(scene, at, reel.measure, money !== null);
   return { ...shown, figures, isPlaying: shown.isPlaying && at < scene.to };
 };
 
@@ -92,10 +92,12 @@ export class Talk {
     if (power) scenario.orders.push({ ...power, at, fault: 'nodePowerLoss' });
     const endless: Scene = {
       ...scene,
+      from: scene.to === Infinity ? scene.from : now,
       to: Infinity,
       pace: 'film',
       camera: { sides: [], detail: null },
       figures: [],
+      plan: undefined,
     };
     this.#set({ ...this.#run(scenario), ...this.#aside(null), scene: endless, at });
   }

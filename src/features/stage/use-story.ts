@@ -2,12 +2,17 @@
 import { useRef, useState } from 'react';
 import { create } from 'zustand';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Money, PlayedStory, StoryCard } from '../../domain/story.ts';
+import type { PlayedStory, StoryAmounts, StoryCard } from '../../domain/story.ts';
 import type { ReelOf } from '../../store/reel-store.ts';
+import { keepAmounts, keptAmounts } from './kept-amounts.ts';
 import { Talk } from './talk.ts';
 
-/** `withMoney` plays it again with other amounts. */
-export type OpenedStory = { story: PlayedStory; reelOf: ReelOf; withMoney: (money: Money) => OpenedStory };
+/** `story` has the amounts of its file. `withAmounts` plays it again with others. */
+export type OpenedStory = {
+  story: PlayedStory;
+  reelOf: ReelOf;
+  withAmounts: (amounts: StoryAmounts) => PlayedStory;
+};
 
 /** Its functions fail with a message for the presenter. */
 export type Library = {
@@ -18,12 +23,15 @@ export type Library = {
   toConsole: (scenario: Scenario) => Promise<void>;
 };
 
-const useLast = create<{ talk: Talk; opened: OpenedStory } | null>(() => null);
+/** `id` is null for a story from files. */
+type Last = { talk: Talk; opened: OpenedStory; id: string | null };
 
-const begin = (opened: OpenedStory): Talk => {
-  const talk = new Talk(opened.story, opened.reelOf);
-  useLast.setState({ talk, opened });
-  return talk;
+const useLast = create<Last | null>(() => null);
+
+const begin = ({ opened, id }: Omit<Last, 'talk'>, amounts: StoryAmounts | null, beat?: number): void => {
+  const talk = new Talk(amounts ? opened.withAmounts(amounts) : opened.story, opened.reelOf);
+  if (beat !== undefined) talk.showEnd(Math.min(beat, talk.story.beats.length - 1));
+  useLast.setState({ talk, opened, id });
 };
 
 export const useStory = (library: Library) => {
@@ -33,16 +41,21 @@ export const useStory = (library: Library) => {
   return {
     talk: isShown ? (last?.talk ?? null) : null,
     waiting: isShown ? null : (last?.talk ?? null),
+    id: isShown ? (last?.id ?? null) : null,
     setShown,
-    open: async (source: string | readonly File[]) => {
+    /** With `beat`, the story opens at the end of that beat. */
+    open: async (source: string | readonly File[], beat?: number) => {
       wanted.current = source;
       const opened = await library.open(source);
       if (wanted.current !== source) return;
-      begin(opened);
+      begin({ opened, id: typeof source === 'string' ? source : null }, keptAmounts(opened.story), beat);
       setShown(true);
     },
-    setMoney: (money: Money) => {
-      if (last) begin(last.opened.withMoney(money)).showEnd(last.talk.position.getState().beat);
+    /** null: the amounts of the story file. */
+    setAmounts: (amounts: StoryAmounts | null) => {
+      if (!last) return;
+      begin(last, amounts, last.talk.position.getState().beat);
+      keepAmounts(last.opened.story, amounts);
     },
   };
 };

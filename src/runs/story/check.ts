@@ -18,8 +18,8 @@ const checkFigure = (written: string, path: Path, { names, parts, hasMoney, tell
   const { name, of } = readFigure(written);
   if (!FIGURE_NAMES.includes(name))
     tell(path, `There is no figure ${shown(name)}.`, `Use one of: ${FIGURE_NAMES.join(', ')}.`);
-  else if (/^(cost|repair)/.test(name) && !hasMoney)
-    tell(path, `The figure "${name}" needs amounts.`, ADD_MONEY);
+  else if (/^(costWithoutCluster|costUntilRepair|repair)$/.test(name) && !hasMoney)
+    tell(path, `The figure "${name}" needs a repair time.`, ADD_MONEY);
   else if (name === 'votes' && !names.of('cluster').has(of ?? ''))
     tell(path, 'The figure "votes" needs a cluster.', 'Write "votes of" and the name of a cluster.');
   else if (of !== null) known(of, parts, PART, path, tell);

@@ -1,18 +1,24 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { grouped } from '../../domain/ranges.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { Figure } from '../../domain/story.ts';
+import type { Figure, Side } from '../../domain/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { costIfDown, costIn, rateIn } from '../../engine/money/cost.ts';
+import { moneyIn } from '../../engine/money/figures.ts';
+import { planIn } from '../../engine/money/plan.ts';
 import { named } from '../../engine/names.ts';
 import { partOf } from './parts.ts';
 import type { Take } from './take.ts';
 
 type Measured = Omit<Figure, 'label' | 'of'>;
-type Scope = Take & { world: World; of: string | null; vms: Vm[]; services: Service[] };
+/** `since`: only outages that lasted beyond this time count. */
+type Scope = Take & { world: World; of: string | null; vms: Vm[]; services: Service[]; since?: SimMs };
 
 /** Rounded as a speaker would: to seconds, and from an hour on to minutes. */
 const time = (amount: SimMs): Measured => {
@@ -29,12 +35,61 @@ const time = (amount: SimMs): Measured => {
 
 const count = (amount: number): Measured => ({ amount, value: grouped(amount) });
 
-const cost = ({ money, vms }: Scope, downtime: (vm: Vm) => SimMs): Measured => {
-  const perHour = new Map(Object.entries(money!.perHour));
-  const amount = Math.round(
-    vms.reduce((sum, vm) => sum + (perHour.get(vm.name) ?? 0) * downtime(vm), 0) / HOUR,
+const money = ({ world }: Scope, exact: number): Measured => {
+  const amount = Math.round(exact);
+  return { amount, value: amountText(amount, moneyIn(world).currency) };
+};
+
+const outagesOf = ({ services, since = -1 }: Scope) =>
+  services.flatMap(({ outage, pastOutages }) => [
+    ...(outage ? [outage] : []),
+    ...pastOutages.filter(({ to }) => to! > since),
+  ]);
+
+const firstOf = (outages: readonly { from: SimMs }[], now: SimMs): SimMs =>
+  outages.reduce((first, { from }) => Math.min(first, from), now);
+
+const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(vms.map(({ id }) => id)));
+
+const costSince = (scope: Scope, from: SimMs): number =>
+  costIn(scope.world, { from, to: scope.world.now }, only(scope)).total;
+
+/** From the start of the outages that are in progress, if their machines stay down for the repair time. */
+const costUntilRepair = (scope: Scope): number => {
+  const { world, vms } = scope;
+  const down = vms.filter(({ outage }) => outage !== null);
+  const from = firstOf(
+    down.map(({ outage }) => outage!),
+    world.now,
   );
-  return { amount, value: `${money!.currency}${grouped(amount)}` };
+  const rest = { from: world.now, to: Math.max(world.now, from + scope.money!.repairMs) };
+  return costSince(scope, from) + costIfDown(world, down, rest);
+};
+
+const costWithoutCluster = (scope: Scope): number => {
+  const crashed = scope.vms.filter((vm) => sums(scope, [vm]).lostMemory > 0);
+  const from = firstOf(outagesOf({ ...scope, services: crashed, since: -1 }), scope.world.now);
+  return costIfDown(scope.world, crashed, { from, to: from + scope.money!.repairMs });
+};
+
+const longest = (scope: Scope): SimMs =>
+  scope.since === undefined
+    ? sums(scope).longest
+    : outagesOf(scope).reduce((most, { from, to }) => Math.max(most, (to ?? scope.world.now) - from), 0);
+
+/** The hosts of a side, or else the whole datacenter, beside other designs. Null without virtual machines. */
+export const planOfPart = ({ engine: { world } }: Take, side?: Pick<Side, 'label' | 'hosts'>) => {
+  const hosts = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name));
+  return planIn(world, side && { name: side.label, hosts: new Set(hosts.map(({ id }) => id)) });
+};
+
+const verdict = (scope: Scope): Measured => {
+  const { scenario, of } = scope;
+  const plan = planOfPart(
+    scope,
+    of === null ? undefined : { label: of, ...partOf(scenario, scenario.vms, [of]) },
+  );
+  return { amount: 0, value: plan ? shortVerdict(plan) : 'There are no virtual machines to compare.' };
 };
 
 const sums = (scope: Scope, services = scope.services) => sumsOf(scope.world, scope.tally, services);
@@ -44,15 +99,21 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
   available: ({ vms }) => count(vms.filter(isServing).length),
   unavailable: ({ vms }) => count(vms.filter((vm) => !isServing(vm)).length),
   outage: ({ world, services }) => time(Math.max(0, ...services.map((one) => lastOutageMs(world, one)))),
-  longest: (scope) => time(sums(scope).longest),
+  longest: (scope) => time(longest(scope)),
   downtime: (scope) => time(sums(scope).downtime),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
   votes: ({ world, of }) => count(Number(ofCluster(world, { cluster: of! }).votes())),
   elapsed: ({ world }) => time(world.now),
   repair: ({ money }) => time(money!.repairMs),
-  cost: (scope) => cost(scope, (vm) => sums(scope, [vm]).downtime),
-  costWithoutCluster: (scope) =>
-    cost(scope, (vm) => (sums(scope, [vm]).lostMemory > 0 ? scope.money!.repairMs : 0)),
+  cost: (scope) =>
+    money(
+      scope,
+      costSince(scope, scope.since === undefined ? 0 : firstOf(outagesOf(scope), scope.world.now)),
+    ),
+  costPerHour: (scope) => money(scope, rateIn(scope.world, only(scope))),
+  costUntilRepair: (scope) => money(scope, costUntilRepair(scope)),
+  costWithoutCluster: (scope) => money(scope, costWithoutCluster(scope)),
+  verdict,
 };
 
 export const FIGURE_NAMES = Object.keys(FIGURES);
@@ -63,16 +124,16 @@ export const readFigure = (written: string): { name: string; of: string | null }
 };
 
 /** A host stands for the machines that it had at the start, so that it has figures after it has failed. */
-export const measured = (written: string, take: Take): Measured => {
+export const measured = (written: string, take: Take, since?: SimMs): Measured => {
   const { name, of } = readFigure(written);
   const {
     scenario,
     engine: { world },
   } = take;
-  const only = of === null ? null : new Set(partOf(scenario, scenario.vms, [of]).vms);
-  const vms = Object.values(world.vms).filter((vm) => only?.has(vm.name) ?? true);
+  const part = of === null ? null : new Set(partOf(scenario, scenario.vms, [of]).vms);
+  const vms = Object.values(world.vms).filter((vm) => part?.has(vm.name) ?? true);
   const application = of === null ? undefined : named(world, 'guestClusters', of);
-  return FIGURES[name]({ ...take, world, of, vms, services: application ? [application] : vms });
+  return FIGURES[name]({ ...take, world, of, vms, since, services: application ? [application] : vms });
 };
 
 const IN_BRACES = /\{([^{}]*)\}/g;

@@ -28,7 +28,7 @@ it.each([
   [{ screen: 'a'.repeat(61) }, `screen: "${'a'.repeat(61)}" has 61 characters. Shorten it to 60.`],
   [{ pace: '5x' }, 'pace: The value is "5x". "film" or a speed from 1 to 100 is needed.'],
   [{ say: '{constructor}' }, 'say: There is no figure "constructor". Use one of: machines,'],
-  [{ result: '{cost}' }, 'result: The figure "cost" needs amounts.'],
+  [{ result: '{costUntilRepair}' }, 'result: The figure "costUntilRepair" needs a repair time.'],
   [{ result: '{votes of SQL01}' }, 'result: The figure "votes" needs a cluster.'],
   [{ figures: [{ label: 'Down', value: 'outage of SQL9' }] }, 'figures[0].value: There is no cluster, host,'],
   [{ camera: { sides: [{ of: ['NODE9'] }] } }, 'camera.sides[0].of: There is no cluster, host,'],

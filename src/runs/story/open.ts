@@ -1,4 +1,4 @@
-import type { Money, PlayedStory } from '../../domain/story.ts';
+import type { StoryAmounts, PlayedStory } from '../../domain/story.ts';
 import { playStory } from './play.ts';
 import { readStory, refused, withDatacenter, type Refused } from './read.ts';
 
@@ -11,7 +11,7 @@ export { isStory } from './read.ts';
 export const openStory = (
   file: unknown,
   datacenter: unknown,
-  money?: Money,
+  money?: StoryAmounts,
 ): { ok: true; story: PlayedStory } | Refused => {
   const read = readStory(file);
   if (!read.ok) return read;

@@ -1,12 +1,13 @@
 /** Plays a checked story on the engine, to find where each beat ends and which figures its texts have. */
 import { watch } from '../conditions/watch.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Beat, Money, PlayedStory, Scene, WhatIf } from '../../domain/story.ts';
+import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/story.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition } from '../../scenario/parse.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
-import { filled, measured } from './figures.ts';
+import { amountsOf, withAmounts } from './amounts.ts';
+import { filled, measured, planOfPart } from './figures.ts';
 import { cameraOf, placesIn } from './parts.ts';
 import type { StoryFile, WrittenCamera, WrittenScene } from './schema.ts';
 import { advance, branchOf, newTake, scenarioOf, type Take } from './take.ts';
@@ -45,28 +46,29 @@ const playScene = (
     for (const line of verdict(claim))
       doubt(['expect', i], `${line}.`, 'Correct the claim and the text that makes it.');
   });
+  const camera = cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]);
+  const plan = camera.detail === 'plan' && planOfPart(take, camera.sides.at(0));
+  const isWaitShown = written.repair && written.orders.length === 0;
   return {
     from,
-    playsFrom: Math.max(from, (take.given[firstOrder]?.at ?? from) - SECOND),
+    playsFrom: isWaitShown ? from : Math.max(from, (take.given[firstOrder]?.at ?? from) - SECOND),
     to: world.now,
     pace: written.pace,
-    camera: cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]),
+    camera,
     screen,
     result: written.result === undefined ? filled(written.screen, take) : sentence('result', written.result),
     figures: written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) })),
+    ...(plan && { plan }),
   };
 };
-
-const moneyOf = ({ money }: StoryFile): Money | null =>
-  money ? { currency: money.currency, perHour: money.perHour, repairMs: money.repair } : null;
 
 /** The story has only the beats in front of the first one that does not end. */
 export const playStory = (
   file: StoryFile,
   scenario: Scenario,
-  money = moneyOf(file),
+  money: StoryAmounts | null = amountsOf(file, scenario),
 ): { story: PlayedStory } & Findings => {
-  const take = newTake(scenario, money);
+  const take = newTake(withAmounts(scenario, money), money);
   const findings: Findings = { mistakes: [], untrue: [] };
   const beats: Beat[] = [];
   let camera: WrittenCamera = { sides: [], detail: null };

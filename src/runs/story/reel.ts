@@ -1,7 +1,7 @@
 /** Turns the scenario of a played story into frames. Going back runs it again from the start, which gives the same state. */
 import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Money } from '../../domain/story.ts';
+import type { StoryAmounts } from '../../domain/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { diagnose, forFrames } from '../../engine/diagnosis/diagnose.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
@@ -13,7 +13,7 @@ import { measured } from './figures.ts';
 import { newTake } from './take.ts';
 
 /** A run from the start. `marks` are the instants so far that had events. */
-const newRun = (scenario: Scenario, money: Money | null) => {
+const newRun = (scenario: Scenario, money: StoryAmounts | null) => {
   const take = newTake(scenario, money);
   const { engine, tally } = take;
   const marks: SimMs[] = [];
@@ -50,5 +50,5 @@ export const reelOf: ReelOf = (scenario, money) => {
       datacenter: full ? replayedInfo(world, seq) : null,
     });
   };
-  return { frameAt, measure: (figure) => measured(figure, run.take), marks: [...run.marks] };
+  return { frameAt, measure: (figure, since) => measured(figure, run.take, since), marks: [...run.marks] };
 };

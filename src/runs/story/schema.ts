@@ -2,8 +2,9 @@
 import { z } from 'zod';
 import { DETAILS } from '../../domain/story.ts';
 import { condition, expectation } from '../../scenario/condition-schema.ts';
-import { duration, list, measure, name, oneOf, text, whole } from '../../scenario/fields.ts';
+import { duration, list, name, oneOf, text, whole } from '../../scenario/fields.ts';
 import { STORY_FORMAT } from '../../scenario/file-kind.ts';
+import { amountsPerHour } from '../../scenario/money-schema.ts';
 import { order } from '../../scenario/order-schema.ts';
 
 const words = (most: number, description: string) =>
@@ -63,10 +64,14 @@ const beat = z.strictObject({
 });
 
 const money = z.strictObject({
-  currency: words(4, 'Written in front of amounts, such as $ or €').default('$'),
-  perHour: z
-    .record(name, measure(0, 1_000_000_000))
-    .meta({ description: 'What an hour of downtime costs, by the name of the virtual machine' }),
+  currency: words(
+    4,
+    'Written in front of amounts, such as $ or €; default: that of the datacenter',
+  ).optional(),
+  perHour: amountsPerHour.optional().meta({
+    description:
+      'What an hour of downtime costs, by the name of the virtual machine; default: as the figures of the datacenter say',
+  }),
   repair: duration.prefault('4h').meta({ description: 'How long the repair of a host takes' }),
 });
 

@@ -77,6 +77,19 @@ it("given a presenter's own amounts, then the repair takes that long and the tex
   expect(beats[5].screen).toBe('One server lost €0. The cluster lost €101.');
 });
 
+it('given Ten workloads, then it ends on the cost of its cluster of three, with a verdict that follows the amounts', () => {
+  const { beats, money } = played('ten-workloads-on-one-server');
+  const { plan, screen } = beats.at(-1)!;
+  expect(plan).toMatchObject({ workloads: 10, perHour: 17_400 });
+  expect(plan!.designs[0]).toMatchObject({ name: 'Cluster of three', equipment: '3 hosts, 1 array' });
+  expect(screen).toMatch(/^The cluster does not pay below \$[\d,]+ an hour of downtime.$/);
+  const dear = played('ten-workloads-on-one-server', {
+    ...money!,
+    perHour: { ...money!.perHour, 'HA-SQL01': 48_000 },
+  });
+  expect(dear.beats.at(-1)!.screen).toMatch(/^The cluster pays: it saves \$/);
+});
+
 it('keeps the camera of the beat before, and shows a machine that moves with both hosts', () => {
   expect(played('quick-migration').beats[2].camera).toMatchObject({
     detail: 'disks',

@@ -3,7 +3,7 @@ import { newTally, noteOrder, takeIn, type Tally } from '../conditions/tally.ts'
 import { unmet } from '../conditions/unmet.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
-import type { Money } from '../../domain/story.ts';
+import type { StoryAmounts } from '../../domain/story.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
@@ -16,13 +16,13 @@ import type { WrittenScene } from './schema.ts';
 /** `given`: the actions so far, with times that count from the start of the story. */
 export type Take = {
   scenario: Scenario;
-  money: Money | null;
+  money: StoryAmounts | null;
   engine: Engine;
   tally: Tally;
   given: ScenarioOrder[];
 };
 
-export const newTake = (scenario: Scenario, money: Money | null): Take => {
+export const newTake = (scenario: Scenario, money: StoryAmounts | null): Take => {
   const engine = createEngine(scenario);
   return { scenario, money, engine, tally: newTally(engine.world), given: [] };
 };

@@ -58,6 +58,8 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   ratings: 'shown',
   proTips: 'shown',
   deletion: 'shown',
+  cost: 'shown',
+  costPlan: 'shown',
 
   // Settings.
   summary: 'shown',
@@ -71,6 +73,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   proSettings: 'shown',
   vmProperties: 'shown',
   vmOptions: 'shown',
+  money: 'shown',
   heartbeat: 'shown',
   networkRole: 'shown',
   placementSettings: 'shown',

@@ -63,18 +63,23 @@ const gapsIn = (facts: readonly Fact[], state: State) => {
   return gaps;
 };
 
-export const downtimeInTrace = (file: Scenario, { from, to }: Period) => {
-  const { lines, engine } = runCase({ ...file, untilMs: to });
+/** The outages of each virtual machine that has events, up to a time. */
+export const outagesInTrace = (file: Scenario, untilMs: number) => {
+  const { lines, engine } = runCase({ ...file, untilMs });
   const trace = lines.flatMap(({ data }) => ('kind' in data ? (data as Fact) : []));
   const first: Partial<World['vms']> = createEngine(file).world.vms;
-  return [...new Set(trace.flatMap(({ ids }) => ids.vm ?? []))].flatMap((id) => {
+  return [...new Set(trace.flatMap(({ ids }) => ids.vm ?? []))].map((id) => {
     const name = nameIn(engine.world)(id);
     const { phase, connected = true } = first[id] ?? {};
     const start = { executes: phase?.kind === 'running', isReady: true, isConnected: connected };
-    const gaps = gapsIn(
-      trace.filter(({ ids }) => ids.vm === id),
-      start,
-    )
+    const own = trace.filter(({ ids }) => ids.vm === id);
+    return { name, outages: gapsIn(own, start) };
+  });
+};
+
+export const downtimeInTrace = (file: Scenario, { from, to }: Period) =>
+  outagesInTrace(file, to).flatMap(({ name, outages }) => {
+    const gaps = outages
       .map((gap) => ({ ...gap, from: Math.max(gap.from, from) }))
       .filter((gap) => gap.to === null || gap.to > gap.from);
     if (gaps.length === 0) return [];
@@ -86,4 +91,3 @@ export const downtimeInTrace = (file: Scenario, { from, to }: Period) => {
       downtimeMs: gaps.reduce((sum, gap) => sum + (gap.to ?? to) - gap.from, 0),
     };
   });
-};

@@ -1,0 +1,53 @@
+/** One amount on three screens, the page for a finance director, and the amounts of a story. */
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { openReport, pagesIn } from '../report.ts';
+import { Stage } from '../stage.ts';
+
+test('given an outage, then its cost is the same everywhere, and the figures behind it are kept', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.pause();
+  const verdict = page.getByRole('article').getByRole('heading').first();
+
+  await test.step('Overview, report and stage show one amount', async () => {
+    await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
+    const figure = page.locator('.overview-figures > div', { hasText: 'Cost of downtime' });
+    await expect(figure).toContainText('more each hour');
+    await lab.advance(300_000);
+    await expect(figure).toContainText('Does a cluster pay?');
+    const amount = await figure.locator('b').innerText();
+    await expect(await openReport(lab)).toContainText(`The downtime cost ${amount} in lost work`);
+    await page.keyboard.press('Escape');
+    const stage = await Stage.open(page);
+    await expect(stage.screen).toContainText(`${amount} cost`);
+    await stage.press('q');
+  });
+
+  await test.step('the verdict follows a typed figure, prints on one page and survives a reload', async () => {
+    await lab.show('Cost');
+    await expect(verdict).toContainText('The cluster does not pay');
+    await page.getByLabel('Online sales per day').fill('$48m');
+    await page.keyboard.press('Enter');
+    await expect(verdict).toContainText('The cluster pays');
+    for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(1);
+    await page.reload();
+    await expect(page.getByLabel('Online sales per day')).toHaveValue('48,000,000');
+  });
+
+  await test.step('a story keeps its beat and its amounts over a reload', async () => {
+    await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=7');
+    const stage = new Stage(page);
+    await expect(stage.sentence).toContainText('The cluster does not pay');
+    await stage.choose('Change the amounts');
+    await page.getByLabel('SQL Server').fill('48k');
+    await stage.press('Enter');
+    await expect(stage.sentence).toContainText('The cluster pays');
+    await page.reload();
+    await expect(stage.sentence).toContainText('The cluster pays');
+    await stage.press('q');
+    await expect(page).toHaveURL(/#\/cost$/);
+  });
+});

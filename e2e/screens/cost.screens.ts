@@ -1,0 +1,22 @@
+import { manyMachines } from '../datacenters.ts';
+import { Stage } from '../stage.ts';
+import { tour } from './tour.ts';
+
+tour('cost: the page, its figures and the end of a story', async ({ page, lab, look }) => {
+  await lab.pause();
+  await lab.show('Cost');
+  await page.getByRole('article').waitFor();
+  await look('cost');
+  await page.getByRole('button', { name: 'Change all figures…' }).first().click();
+  await page.getByRole('dialog').getByLabel('Online sales per day').fill('48.000');
+  await page.keyboard.press('Enter');
+  await look('cost-figures');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await lab.runFile(manyMachines(), 1_000);
+  await page.getByText('120 single servers').first().waitFor();
+  await look('cost-many');
+  await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=7');
+  await new Stage(page).screen.getByText('Total for three years').waitFor();
+  await page.keyboard.press('Shift');
+  await look('cost-story');
+});

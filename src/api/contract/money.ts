@@ -1,0 +1,145 @@
+/** Money in the API: the figures, the cost of outages, and the comparison of designs. */
+import { DESIGN_KEYS } from '../../domain/money/designs.ts';
+import {
+  CURRENCY_PATTERN,
+  CURRENCY_WORDS,
+  FIGURE_NAMES,
+  FIGURES,
+  VM_AMOUNT,
+  type Figure,
+} from '../../domain/money/figures.ts';
+import type { FigureName } from '../../domain/money/money.ts';
+import type { PeriodCost } from '../../domain/money/period-cost.ts';
+import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
+import { rangeWords } from '../../domain/ranges.ts';
+import { vmId } from './ids.ts';
+import { operation } from './operation.ts';
+import { queryNumber } from './query-number.ts';
+import { shows, whole, z } from './schema.ts';
+
+const tag = 'Datacenter';
+
+const figure = ({ label, unit, least, most }: Omit<Figure, 'group'>) => {
+  const error = rangeWords({ least, most, whole: false });
+  const schema =
+    unit === 'count' ? whole(least, most) : z.number({ error }).min(least, { error }).max(most, { error });
+  return schema.meta({ title: unit === 'percent' ? `${label} (%)` : label });
+};
+
+const money = z.strictObject({
+  ...(Object.fromEntries(FIGURE_NAMES.map((name) => [name, figure(FIGURES[name])])) as Record<
+    FigureName,
+    z.ZodNumber
+  >),
+  currency: z.string().regex(CURRENCY_PATTERN, { error: CURRENCY_WORDS }).meta({ title: 'Currency' }),
+});
+
+const change = money
+  .extend({
+    restoreDefaults: z.boolean().meta({ description: 'First return all figures to their defaults' }),
+    vm: vmId.meta({ title: 'Virtual machine' }),
+    perHour: figure(VM_AMOUNT),
+  })
+  .partial();
+
+export const moneyArgs = { configureMoney: z.object(change.shape) };
+
+export const MONEY_DETAILS = {
+  configureMoney: {
+    summary: 'Cost figures: employees, sales, prices and the currency, from which all amounts are calculated',
+    body: change,
+    ifMatch: 'the cost figures',
+    present: 'money',
+  },
+} as const;
+
+export const moneySettings = operation({
+  method: 'GET',
+  path: '/cost/figures',
+  tag,
+  summary: 'Figures from which all amounts are calculated, including the defaults',
+  answer: { status: 200, schema: z.object(money.shape) },
+});
+
+const amount = z.number();
+const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+const designKey = z.enum(DESIGN_KEYS);
+const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
+
+const cost = shows<PeriodCost>()({
+  total: amount,
+  work: about(amount, 'Work that employees lost'),
+  sales: about(amount, 'Margin of lost sales'),
+  fixed: about(amount, 'Penalties, and the fixed amounts of virtual machines'),
+  currency: z.string(),
+  from: z.int(),
+  to: about(z.int(), 'Later than the period if services were still recovering at its end'),
+  perHour: about(amount, 'What an hour costs at this instant'),
+  isComplete: about(z.boolean(), 'false if outages of the period are no longer listed'),
+});
+
+const design = shows<DesignCost>()({
+  key: designKey,
+  name: z.string(),
+  equipment: z.string(),
+  hasCluster: z.boolean(),
+  hardware: amount,
+  licenses: amount,
+  setup: amount,
+  running: about(amount, 'Electricity, rack space and administration for three years'),
+  price: about(amount, 'The total without downtime'),
+  downtime: about(amount, 'Expected cost of downtime in three years'),
+  total: amount,
+  downtimeMs: about(z.int(), 'Expected downtime of a workload in one year'),
+  longOutageChance: about(z.number(), 'Chance of a total outage of more than four hours in three years'),
+});
+
+const breakEven = shows<BreakEven>()({
+  cluster: designKey,
+  against: about(designKey, 'The cheapest design without a cluster'),
+  pays: z.boolean(),
+  extraPerYear: amount,
+  avoidedMs: z.int(),
+  perHour: about(amount.nullable(), 'Cost of an hour without any service from which the cluster pays'),
+});
+
+const plan = z.object({
+  verdict: z.string(),
+  breakEven: z.string(),
+  reasons: z.array(z.string()),
+  currency: z.string(),
+  workloads: z.int(),
+  perHour: about(amount, 'Average cost of an hour without any service'),
+  lostDay: about(amount, 'Cost of a total outage from 08:30 to 17:30 on a weekday'),
+  designs: z.array(design),
+  breakEvens: z.array(breakEven),
+});
+
+export const moneyOperations = {
+  cost: operation({
+    method: 'GET',
+    path: '/cost',
+    tag,
+    summary: 'Cost of the downtime in a period; without one, of the current or last incident',
+    query: z
+      .strictObject({ from: time, to: time })
+      .refine(({ from, to }) => to === undefined || (from !== undefined && from <= to), {
+        path: ['from'],
+        error: 'a time that is not later than "to"',
+      }),
+    answer: { status: 200, schema: cost },
+  }),
+  costPlan: operation({
+    method: 'GET',
+    path: '/cost/plan',
+    tag,
+    summary: 'Cost of this datacenter over three years, beside other designs for the same workloads',
+    answer: {
+      status: 200,
+      schema: z.object({
+        plan: about(plan.nullable(), 'null without virtual machines'),
+        amounts: z.array(z.object({ vm: vmId, name: z.string(), perHour: amount })),
+      }),
+    },
+  }),
+};

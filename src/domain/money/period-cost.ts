@@ -1,0 +1,14 @@
+import type { SimMs } from '../units.ts';
+import type { Cost } from './cost.ts';
+
+/** What the outages of a period have cost so far. */
+export type PeriodCost = Cost & {
+  currency: string;
+  from: SimMs;
+  /** Services that recover after their virtual machines count until they are back, so this can be after the period. */
+  to: SimMs;
+  /** What an hour costs at the present instant; 0 while nothing is lost. */
+  perHour: number;
+  /** false: the period begins before the oldest outage that is still listed, so the amount may be too low. */
+  isComplete: boolean;
+};

@@ -1,0 +1,83 @@
+/** The comparison of designs in words, for the console, the stage and the API. */
+import { formatDuration, formatPercent } from '../../format/format.ts';
+import { MINUTE, type SimMs } from '../units.ts';
+import { amountText, roughText } from './amount-text.ts';
+import type { DesignKey } from './designs.ts';
+import { cheapestOf, type BreakEven, type CostPlan, type DesignCost } from './plan.ts';
+
+export type PlanText = { verdict: string; breakEven: string; reasons: string[] };
+
+const designIn = ({ designs }: CostPlan, key: DesignKey): DesignCost =>
+  designs.find((one) => one.key === key)!;
+
+/** The name of a design inside a sentence. */
+const phraseOf = ({ name }: DesignCost): string =>
+  name.replace(/^Cluster /, 'a cluster ').replace(/^(One|This) /, (word) => word.toLowerCase());
+
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Such as `one host costs` or `12 single servers cost`. */
+const costs = (design: DesignCost): string =>
+  `${phraseOf(design)} ${/^(?!1 )\d/.test(design.name) ? 'cost' : 'costs'}`;
+
+export const minutesText = (ms: SimMs): string => formatDuration(Math.round(ms / MINUTE) * MINUTE);
+
+const verdictOf = (plan: CostPlan): string => {
+  const [{ cluster, against, pays }, other] = plan.breakEvens;
+  const [own, without] = [designIn(plan, cluster), designIn(plan, against)];
+  const less = (a: DesignCost, b: DesignCost) =>
+    `${costs(a)} ${roughText(b.total - a.total, plan.currency)} less than ${phraseOf(b)} over three years, downtime included.`;
+  const subject = cluster === 'open' ? 'The cluster' : 'A cluster';
+  if (pays) return `${subject} pays: ${less(own, without)}`;
+  if (other?.pays)
+    return `This cluster does not pay, but a cheaper one does: ${less(designIn(plan, other.cluster), without)}`;
+  return `${subject} does not pay: ${less(without, own)}`;
+};
+
+const breakEvenText = (plan: CostPlan, one: BreakEven): string => {
+  const { extraPerYear, avoidedMs, perHour } = one;
+  const amount = (value: number) => roughText(value, plan.currency);
+  const difference = `${capital(costs(designIn(plan, one.cluster)))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${phraseOf(designIn(plan, one.against))}`;
+  if (perHour === null) return `${difference}, and does not lower the cost of downtime.`;
+  if (extraPerYear <= 0) return `${difference}, so the cluster pays whatever downtime costs.`;
+  const avoided = avoidedMs >= MINUTE ? ` for ${minutesText(avoidedMs)} less downtime a year` : '';
+  return `${difference}${avoided}, which pays once an hour of downtime costs ${amount(perHour)}; yours costs ${amount(plan.perHour)}.`;
+};
+
+const consolidationText = (plan: CostPlan): string => {
+  const servers = designIn(plan, 'servers');
+  const cheapest = cheapestOf(plan.designs.filter(({ hasCluster }) => hasCluster));
+  const beside = (design: DesignCost) =>
+    `${costs(design)} ${roughText(Math.abs(servers.total - design.total), plan.currency)} ${design.total <= servers.total ? 'less' : 'more'}`;
+  return `Compared with ${phraseOf(servers)}, ${beside(designIn(plan, 'host'))}, and ${beside(cheapest)}.`;
+};
+
+const riskText = (plan: CostPlan): string | null => {
+  const [cluster, against] = (['cluster', 'against'] as const).map((side) =>
+    designIn(plan, plan.breakEvens[0][side]),
+  );
+  if (against.longOutageChance <= cluster.longOutageChance) return null;
+  return `Averages hide the bad day. With ${phraseOf(against)}, the chance of a total outage of more than 4 h is ${formatPercent(against.longOutageChance)} in three years; with the cluster it is ${formatPercent(cluster.longOutageChance)}. A working day lost in this way costs ${roughText(plan.lostDay, plan.currency)}.`;
+};
+
+const rangeText = ({ breakEvens: [{ perHour }], currency, ...plan }: CostPlan): string | null => {
+  if (!perHour) return null;
+  const isClose = plan.perHour > perHour / 2 && plan.perHour < perHour * 2;
+  return `Failure rates are estimates. With twice or half as many failures, the break-even is ${roughText(perHour / 2, currency)} or ${roughText(perHour * 2, currency)} an hour, ${isClose ? 'so the result could turn' : 'and the result stays the same'}.`;
+};
+
+export const planText = (plan: CostPlan): PlanText => {
+  const [first, ...others] = plan.breakEvens.map((one) => breakEvenText(plan, one));
+  const reasons = [...others, consolidationText(plan), riskText(plan), rangeText(plan)];
+  return { verdict: verdictOf(plan), breakEven: first, reasons: reasons.filter((one) => one !== null) };
+};
+
+/** The verdict in one line for the stage. */
+export const shortVerdict = (plan: CostPlan): string => {
+  const [{ cluster, against, pays, perHour }] = plan.breakEvens;
+  const saved = designIn(plan, against).total - designIn(plan, cluster).total;
+  if (pays) return `The cluster pays: it saves ${amountText(saved, plan.currency)} in three years.`;
+  return perHour === null
+    ? 'The cluster does not pay.'
+    : `The cluster does not pay below ${roughText(perHour, plan.currency)} an hour of downtime.`;
+};

@@ -1,0 +1,26 @@
+/** What depends on each service, as shares of all work and all sales. */
+import type { Service, Stretch } from '../services/service.ts';
+import type { Stake } from './cost.ts';
+import { FIGURES } from './figures.ts';
+import type { Money } from './money.ts';
+
+/**
+ * Returns the stake that is lost in a stretch. The users of services describe a staff of the usual size, or a smaller
+ * one, but never one that is smaller than the users of a service. So the cost follows the number of employees.
+ */
+export const stakesOf = (services: readonly Service[], { employees }: Money) => {
+  const staff = services
+    .filter(({ workLostPercent }) => workLostPercent > 0)
+    .reduce((most, { users }) => Math.max(most, users), Math.min(employees, FIGURES.employees.usual) || 1);
+  const byName = new Map(services.map((service) => [service.name, service]));
+  return ({ service, lost }: Pick<Stretch, 'service' | 'lost'>): Stake => {
+    const { users, workLostPercent, salesLostPercent } = byName.get(service)!;
+    return {
+      work: (lost * (users / staff) * workLostPercent) / 100,
+      sales: (lost * salesLostPercent) / 100,
+      perHour: 0,
+    };
+  };
+};
+
+export const fixedStake = (perHour: number): Stake => ({ work: 0, sales: 0, perHour });

@@ -1,0 +1,11 @@
+/** Random changes of the figures of money. */
+import type { Args } from '../../protocol/commands.ts';
+import type { Engine } from '../engine.ts';
+import type { Dice } from './dice.ts';
+
+export const MONEY_ORDERS = {
+  configureMoney: (_: Engine, dice: Dice): { name: 'configureMoney'; args: Args<'configureMoney'> } => ({
+    name: 'configureMoney',
+    args: { employees: dice.pick([0, 200, 5_000]), currency: dice.pick(['$', '€']) },
+  }),
+};

@@ -1,0 +1,45 @@
+/** A field for a number that is typed as people write it, with its unit and its problem. */
+import { useId, type ComponentProps, type ReactNode } from 'react';
+import { FormProblem } from '../ui/form-row.tsx';
+import './amount-field.css';
+
+type AmountFieldProps = Pick<ComponentProps<'input'>, 'onBlur' | 'onKeyDown' | 'disabled' | 'title'> & {
+  label: string;
+  /** Shown after the label, such as the currency. */
+  unit?: string;
+  value: string;
+  onChange: (text: string) => void;
+  hint?: ReactNode;
+  problem?: string;
+};
+
+export function AmountField({ label, unit, onChange, hint, problem, ...input }: AmountFieldProps) {
+  const id = useId();
+  return (
+    <div className="amount-field">
+      <label htmlFor={id}>
+        {label}
+        {unit && ` (${unit})`}
+      </label>
+      <input
+        {...input}
+        id={id}
+        autoComplete="off"
+        aria-invalid={problem !== undefined}
+        aria-describedby={`${id}-about`}
+        onChange={(event) => onChange(event.target.value)}
+      />
+      <div id={`${id}-about`}>
+        {problem === undefined ? (
+          hint && <p className="ui-form-hint">{hint}</p>
+        ) : (
+          <FormProblem>{problem}</FormProblem>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** After a refused form has been drawn again, moves the focus to its first field with a problem. */
+export const focusProblem = (form: HTMLElement): void =>
+  void setTimeout(() => form.querySelector<HTMLElement>('[aria-invalid=true]')?.focus());

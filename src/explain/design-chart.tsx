@@ -1,0 +1,45 @@
+/** The designs as bars: what each costs to buy and to run, and what its downtime costs. For the Cost view and the stage. */
+import { amountText } from '../domain/money/amount-text.ts';
+import type { CostPlan, DesignCost } from '../domain/money/plan.ts';
+import './design-chart.css';
+
+const PARTS: readonly { id: string; label: string; of: (design: DesignCost) => number }[] = [
+  { id: 'purchase', label: 'Purchase and setup', of: ({ price, running }) => price - running },
+  { id: 'running', label: 'Running costs', of: ({ running }) => running },
+  { id: 'downtime', label: 'Expected downtime', of: ({ downtime }) => downtime },
+];
+
+export function DesignChart({ plan: { designs, currency } }: { plan: CostPlan }) {
+  const totals = designs.map(({ total }) => total);
+  const [least, most] = [Math.min(...totals), Math.max(1, ...totals)];
+  return (
+    <figure className="design-chart">
+      <figcaption>
+        <b>Total for three years</b>
+        {PARTS.map(({ id, label }) => (
+          <span key={id} aria-hidden>
+            <i data-part={id} /> {label}
+          </span>
+        ))}
+      </figcaption>
+      <ul>
+        {designs.map((design) => (
+          <li key={design.key} data-open={design.key === 'open' || undefined}>
+            <span>{design.name}</span>{' '}
+            <span className="design-bar" aria-hidden>
+              {PARTS.map(({ id, label, of }) => (
+                <i
+                  key={id}
+                  data-part={id}
+                  title={`${label}: ${amountText(of(design), currency)}`}
+                  style={{ width: `${(100 * of(design)) / most}%` }}
+                />
+              ))}
+            </span>
+            <b>{amountText(design.total, currency)}</b> <em>{design.total === least && 'lowest'}</em>
+          </li>
+        ))}
+      </ul>
+    </figure>
+  );
+}

@@ -1,0 +1,99 @@
+/** The page for a finance director: the result first, then the chart, the reasons and the table. It prints on one page. */
+import type { ReactNode } from 'react';
+import { amountText } from '../../domain/money/amount-text.ts';
+import { FIGURE_NAMES, usualOf } from '../../domain/money/figures.ts';
+import type { Money } from '../../domain/money/money.ts';
+import { minutesText, type PlanText } from '../../domain/money/plan-text.ts';
+import type { CostPlan, DesignCost } from '../../domain/money/plan.ts';
+import { DesignChart } from '../../explain/design-chart.tsx';
+import { formatPercent, formatQuantity } from '../../format/format.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import '../../ui/plain-table.css';
+import '../../ui/print.css';
+import './cost.css';
+
+const AMOUNTS = [
+  ['hardware', 'Hardware'],
+  ['licenses', 'Licenses'],
+  ['setup', 'Setup'],
+  ['running', 'Power, rack and administration'],
+  ['downtime', 'Expected cost of downtime'],
+  ['total', 'Total for three years'],
+] as const;
+
+function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
+  const row = (id: string, label: string, cell: (design: DesignCost) => string) => (
+    <tr key={id} data-row={id}>
+      <th scope="row">{label}</th>
+      {designs.map((design) => (
+        <td key={design.key} className="ui-numeric">
+          {cell(design)}
+        </td>
+      ))}
+    </tr>
+  );
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in a narrow window.
+    <div className="cost-table" role="region" aria-label="The table behind the chart" tabIndex={0}>
+      <table className="ui-table">
+        <thead>
+          <tr>
+            <th scope="col">Design</th>
+            {designs.map(({ key, name, equipment }) => (
+              <th key={key} scope="col" className="ui-numeric">
+                <b>{name}</b> {equipment}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {AMOUNTS.map(([part, label]) => row(part, label, (design) => amountText(design[part], currency)))}
+          {row('minutes', 'Downtime per year', ({ downtimeMs }) => minutesText(downtimeMs))}
+          {row('risk', 'Risk of a total outage over 4 h', (design) => formatPercent(design.longOutageChance))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+const assumedText = (money: Money): string => {
+  const own = FIGURE_NAMES.filter((name) => money[name] !== usualOf(name, money.exchangeRate)).length;
+  const rate =
+    money.currency === '$' && money.exchangeRate === 1
+      ? ''
+      : `, at ${money.exchangeRate} ${money.currency} to the dollar`;
+  return [
+    `Prices are those of 2008 in US dollars${rate}${own > 0 ? `, except for ${formatQuantity(own, 'figure')} of your own` : ''}.`,
+    'Hardware prices, failure rates and the use of services are our own assumptions; Change all figures names the sources of the rest.',
+    'Applications, their licenses and about 3.5 h of downtime a year from guests, applications and their operators are the same in every design, and are left out.',
+  ].join(' ');
+};
+
+type CostSheetProps = { plan: CostPlan & PlanText; money: Money; inputs: ReactNode; children: ReactNode };
+
+export function CostSheet({ plan, money, inputs, children }: CostSheetProps) {
+  const name = useDatacenter(({ datacenter }) => datacenter?.name);
+  return (
+    <div className="cost-page">
+      <article className="cost-sheet ui-printed" aria-label="Cost over three years">
+        <p className="cost-on-paper">
+          {name}: the cost of {formatQuantity(plan.workloads, 'workload')}, calculated by Failover Lab
+        </p>
+        <header aria-live="polite">
+          <h3>{plan.verdict}</h3>
+          <p>{plan.breakEven}</p>
+        </header>
+        {inputs}
+        <DesignChart plan={plan} />
+        <ul className="cost-reasons" aria-label="Reasons">
+          {plan.reasons.map((reason) => (
+            <li key={reason}>{reason}</li>
+          ))}
+        </ul>
+        <DesignTable plan={plan} />
+        <p className="cost-assumed">{assumedText(money)}</p>
+        {children}
+      </article>
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+/** What was typed into the dialog of all figures, and the actions that it stands for. */
+import type { VmId } from '../../domain/ids.ts';
+import {
+  CURRENCY_PATTERN,
+  CURRENCY_WORDS,
+  FIGURE_NAMES,
+  FIGURES,
+  moneyOf,
+  usualOf,
+  VM_AMOUNT,
+} from '../../domain/money/figures.ts';
+import type { FigureName, Money, MoneyChange } from '../../domain/money/money.ts';
+import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
+
+export type Field = FigureName | 'currency' | VmId;
+export type VmAmount = { vm: VmId; name: string; perHour: number };
+
+/** Only fields that were typed in are listed. The others show what they would be after the change. */
+export type Draft = { restoreDefaults: boolean; typed: Partial<Record<Field, string>> };
+
+const valueOf = (typed: Typed): number | undefined => ('value' in typed ? typed.value : undefined);
+
+export const readDraft = (
+  { restoreDefaults, typed }: Draft,
+  present: Money,
+  amounts: readonly VmAmount[],
+) => {
+  const before = restoreDefaults ? moneyOf() : present;
+  const currency = (typed.currency ?? before.currency).trim();
+  const rateText = typed.exchangeRate ?? typedText(before.exchangeRate);
+  const exchangeRate = valueOf(readAmount(rateText, FIGURES.exchangeRate, currency)) ?? before.exchangeRate;
+  // Defaults follow the value of the dollar; the user's own amounts stay as they are.
+  const untouched = (name: FigureName) =>
+    before[name] === usualOf(name, before.exchangeRate) ? usualOf(name, exchangeRate) : before[name];
+  const figures = FIGURE_NAMES.map((name) => {
+    const text = typed[name] ?? typedText(untouched(name));
+    return { name, text, read: readAmount(text, FIGURES[name], currency) };
+  });
+  const machines = amounts.map(({ vm, name, perHour }) => {
+    const text = typed[vm] ?? typedText(perHour);
+    return { vm, name, perHour, text, read: readAmount(text, VM_AMOUNT, currency) };
+  });
+  const currencyProblem = CURRENCY_PATTERN.test(currency) ? undefined : `Enter ${CURRENCY_WORDS}.`;
+  const isValid = !currencyProblem && [...figures, ...machines].every(({ read }) => 'value' in read);
+  const values = Object.fromEntries(figures.map(({ name, read }) => [name, valueOf(read)]));
+  const differs =
+    currency !== present.currency || FIGURE_NAMES.some((name) => values[name] !== present[name]);
+  const own = figures.filter(({ name, read }) => valueOf(read) !== usualOf(name, exchangeRate));
+  const changes: MoneyChange<VmId>[] = [
+    ...(differs
+      ? [
+          {
+            restoreDefaults: true,
+            currency,
+            ...Object.fromEntries(own.map(({ name }) => [name, values[name]])),
+          },
+        ]
+      : []),
+    ...machines
+      .filter(({ read, perHour }) => valueOf(read) !== perHour)
+      .map(({ vm, read }) => ({ vm, perHour: valueOf(read) })),
+  ];
+  return { currency, currencyProblem, exchangeRate, figures, machines, changes: isValid ? changes : null };
+};

@@ -1,0 +1,19 @@
+/** The cost of the period in the words of a report. */
+import { listed } from '../../domain/listed.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import type { PeriodCost } from '../../domain/money/period-cost.ts';
+
+const PARTS = [
+  ['work', 'lost work'],
+  ['sales', 'the margin of lost sales'],
+  ['fixed', 'fixed amounts per hour'],
+] as const;
+
+export const costText = (cost: PeriodCost): string => {
+  const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
+  const amount = `${cost.isComplete ? '' : 'at least '}${amountText(cost.total, cost.currency)}`;
+  return `The downtime cost ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}.`;
+};
+
+export const COST_ASSUMED =
+  'The cost is an estimate from the figures under Plan, Cost, and depends on the time of day.';

@@ -1,0 +1,29 @@
+/** The command and the queries of money. */
+import type { VmId } from '../domain/ids.ts';
+import type { Money, MoneyChange } from '../domain/money/money.ts';
+import type { PeriodCost } from '../domain/money/period-cost.ts';
+import type { PlanText } from '../domain/money/plan-text.ts';
+import type { CostPlan } from '../domain/money/plan.ts';
+import type { SimMs } from '../domain/units.ts';
+
+export type MoneyCommands = {
+  configureMoney: {
+    args: MoneyChange<VmId>;
+    ok: { at: SimMs };
+    no: 'bad-figure' | 'unknown-vm' | 'nothing-to-change';
+  };
+};
+
+export type MoneyQueries = {
+  money: { args: Record<string, never>; answer: Money };
+  /** Without `from`: of the incident that is in progress, or else of the last one. `to` defaults to now. */
+  cost: { args: { from?: SimMs; to?: SimMs }; answer: PeriodCost };
+  /** `plan` is null without virtual machines. `amounts` are their fixed amounts per hour. */
+  costPlan: {
+    args: Record<string, never>;
+    answer: {
+      plan: (CostPlan & PlanText) | null;
+      amounts: { vm: VmId; name: string; perHour: number }[];
+    };
+  };
+};

@@ -1,0 +1,49 @@
+/** Schemas of the figures of money in a datacenter file, and of the action that changes them. */
+import { z } from 'zod';
+import {
+  CURRENCY_PATTERN,
+  CURRENCY_WORDS,
+  FIGURE_NAMES,
+  FIGURES,
+  VM_AMOUNT,
+} from '../domain/money/figures.ts';
+import type { FigureName } from '../domain/money/money.ts';
+import { duration, measure, name, whole } from './fields.ts';
+
+const figure = (field: FigureName) => {
+  const { label, unit, least, most, usual } = FIGURES[field];
+  const description = `${label}${unit === 'percent' ? ', in percent' : ''}; default: ${usual}`;
+  return (unit === 'count' ? whole : measure)(least, most).meta({ description }).optional();
+};
+
+const error = `${CURRENCY_WORDS} is needed`;
+const figures = {
+  ...(Object.fromEntries(FIGURE_NAMES.map((field) => [field, figure(field)])) as Record<
+    FigureName,
+    z.ZodOptional<z.ZodNumber>
+  >),
+  currency: z
+    .string({ error })
+    .regex(CURRENCY_PATTERN, { error })
+    .meta({ description: 'Written in front of amounts; default: $' })
+    .optional(),
+};
+
+const amount = measure(VM_AMOUNT.least, VM_AMOUNT.most);
+
+export const amountsPerHour = z
+  .record(name, amount)
+  .meta({ description: 'A fixed amount for each hour of downtime, by the name of the virtual machine' });
+
+export const money = z
+  .strictObject({ ...figures, perHour: amountsPerHour.optional() })
+  .meta({ description: 'The figures from which the cost of downtime and of the design is calculated' });
+
+export const moneyOrder = z.strictObject({
+  at: duration.meta({ description: 'Simulated time since the start' }),
+  do: z.literal('configureMoney'),
+  ...figures,
+  restoreDefaults: z.boolean().optional(),
+  vm: name.optional(),
+  perHour: amount.optional().meta({ description: 'The fixed amount of "vm" for each hour of downtime' }),
+});

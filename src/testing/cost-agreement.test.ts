@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { incidentsOf } from '../domain/incidents.ts';
+import { amountText } from '../domain/money/amount-text.ts';
+import type { Period } from '../domain/report.ts';
+import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
+import { MINUTE, SECOND } from '../domain/units.ts';
+import { answer } from '../engine/queries.ts';
+import { stretchesIn } from '../engine/services/states.ts';
+import { diceOf, type Dice } from '../engine/testing/dice.ts';
+import { costText } from '../features/report/cost-text.ts';
+import { enteredOf, readPeriod } from '../features/report/periods.ts';
+import { runCase } from '../runs/conditions/run-case.ts';
+import { reelOf } from '../runs/story/reel.ts';
+import { costByHand } from './cost-by-hand.ts';
+import { PRODUCT_DATACENTERS } from './product-datacenters.ts';
+import { sampleSize } from './sample-size.ts';
+
+const [REFERENCE] = PRODUCT_DATACENTERS;
+
+const blowOf = (dice: Dice, at: number): ScenarioOrder => {
+  const [host, vm] = [dice.pick(REFERENCE.hosts).name, dice.pick(REFERENCE.vms).name];
+  return dice.pick<ScenarioOrder>([
+    { at, do: 'injectFault', fault: 'nodePowerLoss', host },
+    { at, do: 'injectFault', fault: 'nodePowerLoss', host },
+    { at, do: 'injectFault', fault: 'blueScreen', host },
+    { at, do: 'injectFault', fault: 'guestBugcheck', vm },
+    { at, do: 'injectFault', fault: 'arrayDown', array: REFERENCE.arrays[0].name },
+    { at, do: 'quickMigrate', vm, to: host },
+    { at, do: 'turnOffVm', vm },
+  ]);
+};
+
+/** One to three blows at any time of a week, looked at while they last or after their repair. */
+const incidentOf = (seed: string): Scenario => {
+  const dice = diceOf(seed);
+  const hour = String(dice.below(24)).padStart(2, '0');
+  const blows = Array.from({ length: 1 + dice.below(3) }, (_, i) => blowOf(dice, 5_300 + i * 7 * SECOND));
+  const untilMs = 30 * SECOND + dice.below(dice.pick([2, 15]) * MINUTE);
+  const orders = [...blows, { at: 3 * MINUTE, do: 'healEverything' } as const].filter(
+    ({ at }) => at < untilMs,
+  );
+  return {
+    ...REFERENCE,
+    seed,
+    startsAt: `2008-11-0${3 + dice.below(7)}T${hour}:58:00`,
+    orders,
+    expect: [],
+    untilMs,
+  };
+};
+
+it('given random incidents, then Overview, stage and report have the same amount, which is the sum over the trace', () => {
+  for (let number = 0, found = 0; found < sampleSize(12, 100); number += 1) {
+    const file = incidentOf(`cost/${number}`);
+    const { engine } = runCase(file);
+    const { now } = engine.world;
+    const incidents = incidentsOf(answer(engine, 'outages', {}).outages, now);
+    if (incidents.length !== 1) continue;
+    const overview = answer(engine, 'cost', {});
+    const shown = amountText(overview.total, overview.currency);
+    const period = readPeriod(enteredOf(incidents[0], file.startsAt), {
+      startsAt: file.startsAt,
+      now,
+    }) as Period;
+    const slow = stretchesIn(engine.world).filter(({ cause }) => cause.kind === 'slow');
+    const isSlow = (name: string, at: number) =>
+      slow.some((one) => one.service === name && one.from <= at && at < one.to);
+    expect.soft(costText(answer(engine, 'cost', period)), file.seed).toMatch(new RegExp(` \\${shown}[ .]`));
+    expect.soft(reelOf(file, null).measure('cost', 0).value, file.seed).toBe(shown);
+    expect.soft(overview.total, file.seed).toBeCloseTo(costByHand(file, isSlow), 0);
+    if (overview.total >= 1) found += 1;
+  }
+}, 120_000);

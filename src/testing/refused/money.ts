@@ -1,0 +1,12 @@
+/** Refused: changes of the figures of money. */
+import { refused, type RefusedOrder } from './row.ts';
+
+const money = (more: object) => ({ do: 'configureMoney', ...more });
+
+export const REFUSED_OF_MONEY: RefusedOrder[] = [
+  refused('the present number of employees', money({ employees: 200 }), 'nothing-to-change employees'),
+  refused('negative sales', money({ salesPerDay: -1 }), 'bad-figure salesPerDay', { pastReader: true }),
+  refused('a number as the currency', money({ currency: '12' }), 'bad-figure currency', { pastReader: true }),
+  refused('an amount without its virtual machine', money({ perHour: 100 }), 'bad-figure vm'),
+  refused('a virtual machine without its amount', money({ vm: 'SQL01' }), 'bad-figure perHour'),
+];

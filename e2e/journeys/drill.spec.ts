@@ -26,7 +26,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
     await page.reload();
     await expect(cause).toBeChecked();
     await expect(panel).toContainText('Compare VM-SQL01 with VM-WEB01');
-    await expect(panel).toContainText('90 of 100 points');
+    await expect(panel.getByRole('definition').last()).toHaveText('90 of 100');
     await lab.advance(60_000);
     await expect(panel.getByRole('status')).toContainText('nothing was wrong there');
   });

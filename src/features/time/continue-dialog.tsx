@@ -4,15 +4,21 @@ import { useTransport } from '../../client/commands.ts';
 import { useBranchOrder } from '../../client/timeline.ts';
 import { freeBranchName } from '../../domain/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useNow, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useNow, useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { NameForm } from './name-form.tsx';
+import { NoBranchDialog } from './no-branch-dialog.tsx';
 
 /** `isForAction`: the user started an action in the past, which waits for the answer. */
 type ContinueDialogProps = { isForAction?: boolean; onClose: (hasContinued: boolean) => void };
 
-export function ContinueDialog({ isForAction, onClose }: ContinueDialogProps) {
+export function ContinueDialog(props: ContinueDialogProps) {
+  const isDrill = useDatacenter(({ exercise }) => exercise?.kind === 'drill');
+  return isDrill ? <NoBranchDialog onClose={() => props.onClose(false)} /> : <NewBranchDialog {...props} />;
+}
+
+function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {
   const store = useStore();
   const [{ branch, branches, past, transport }] = useState(store.getState);
   const time = useClockText()(useNow());

@@ -24,7 +24,7 @@ const GROUPS = [
 
 export function Checks({ checks }: { checks: readonly LiveCheck[] }) {
   return GROUPS.filter(([kind]) => checks.some((check) => check.kind === kind)).map(([kind, title]) => (
-    <Section key={kind} title={title}>
+    <Section key={kind} title={title} anchor={kind}>
       <ul className="drill-rows">
         {checks
           .filter((check) => check.kind === kind)

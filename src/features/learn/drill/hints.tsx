@@ -10,7 +10,7 @@ export function Hints({ hints, left }: { hints: readonly string[]; left: number 
   if (hints.length + left === 0) return null;
   const take = () => left > 0 && void order({ kind: 'hint', hint: hints.length });
   return (
-    <Section title="Hints">
+    <Section anchor="hints" title="Hints">
       <ol className="drill-rows" aria-live="polite">
         {hints.map((hint, index) => (
           <li key={index}>

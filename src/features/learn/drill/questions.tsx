@@ -41,7 +41,7 @@ function Question({ question, text, answers, chosen }: QuestionProps) {
 export function Questions({ questions }: Pick<ShownDrill, 'questions'>) {
   if (questions.length === 0) return null;
   return (
-    <Section title={questions.length === 1 ? 'Question' : 'Questions'}>
+    <Section anchor="questions" title={questions.length === 1 ? 'Question' : 'Questions'}>
       {questions.map((one, question) => (
         <Question key={question} {...one} question={question} />
       ))}

@@ -55,7 +55,7 @@ function Repair({ id, text, takes, endsAt, outcome, endMs, canRequest }: ShownRe
 export function Repairs({ repairs, ...shared }: { repairs: readonly ShownRepair[] } & Shared) {
   if (repairs.length === 0) return null;
   return (
-    <Section title="Repairs by a technician">
+    <Section anchor="repairs" title="Repairs by a technician">
       <ul className="drill-rows">
         {repairs.map((repair) => (
           <Repair key={repair.id} {...repair} {...shared} />

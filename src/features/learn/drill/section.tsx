@@ -1,11 +1,16 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 import { isDialogOpen } from '../../../ui/is-dialog-open.ts';
 
-export function Section({ title, children }: { title: string; children: ReactNode }) {
+/** `anchor` names it for the links of the scoreboard. */
+type SectionProps = { title: string; anchor?: string; children: ReactNode };
+
+export function Section({ title, anchor, children }: SectionProps) {
   const id = useId();
   return (
-    <section className="drill-section" aria-labelledby={id}>
-      <h3 id={id}>{title}</h3>
+    <section className="drill-section" aria-labelledby={id} data-anchor={anchor}>
+      <h3 id={id} tabIndex={anchor ? -1 : undefined}>
+        {title}
+      </h3>
       {children}
     </section>
   );

@@ -26,7 +26,8 @@ for (const [name, size] of [
     await finishDrill(panel);
     await look(`${name}-debrief`);
     await press('Show me');
-    await page.getByRole('heading', { level: 2, name: 'Events' }).waitFor();
+    await page.getByRole('button', { name: /^Back to now/ }).waitFor();
+    await lab.put('/view/transport', { kind: 'pause' });
     await look(`${name}-moment`);
     await press('Play the solution');
     await press('Skip to the end');

@@ -37,6 +37,7 @@ const order = z
       .strictObject({ kind: z.literal('retry'), at: time('Where the finished attempt continues') })
       .meta({ title: 'Try again from a time' }),
     z.strictObject({ kind: z.literal('solution') }).meta({ title: 'Play the solution' }),
+    z.strictObject({ kind: z.literal('skip') }).meta({ title: 'Skip to the next step of the solution' }),
     z.strictObject({ kind: z.literal('review') }).meta({ title: 'Return from the solution to the attempt' }),
     z.strictObject({ kind: z.literal('place'), place }).meta({ title: 'Go to a place in a lesson' }),
   ])

@@ -1,5 +1,7 @@
 /** The open drill, with the means to show its moments in the console. */
-import { useEffect } from 'react';
+import { useEffect, useEffectEvent } from 'react';
+import { call } from '../../client/call.ts';
+import { useClient } from '../../client/client.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
@@ -14,9 +16,15 @@ export function DrillSide({ go, onOpen, onLeave }: SideProps & { onLeave: () => 
   // Start again counts, too.
   useEffect(() => void (id && keepTurn(id, turn)), [id, turn]);
   const goToTime = useGoToTime();
-  const show = async ({ at, event }: CostliestMoment) => {
+  const { transporter, report } = useClient();
+  const showOverview = () => go({ view: 'overview', selected: null, tab: null, query: '', within: null });
+  const onSolution = useEffectEvent(showOverview);
+  const isSolution = drill?.phase === 'solution';
+  useEffect(() => void (isSolution && onSolution()), [isSolution]);
+  const show = async ({ at }: CostliestMoment) => {
     await goToTime(at);
-    go({ view: 'events', selected: String(event), tab: null, query: '', within: null });
+    showOverview();
+    await call(transporter, 'replay', { body: { kind: 'play' } }).catch(report);
   };
   return (
     drill && (

@@ -74,6 +74,8 @@ export type DrillOrder =
   /** Continues the finished attempt from just before this time. */
   | { kind: 'retry'; at: SimMs }
   | { kind: 'solution' }
+  /** Lets the time pass until the next step of the solution, or until its end. */
+  | { kind: 'skip' }
   /** Returns from the solution to the end of the attempt. */
   | { kind: 'review' };
 

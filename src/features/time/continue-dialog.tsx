@@ -14,8 +14,12 @@ import { NoBranchDialog } from './no-branch-dialog.tsx';
 type ContinueDialogProps = { isForAction?: boolean; onClose: (hasContinued: boolean) => void };
 
 export function ContinueDialog(props: ContinueDialogProps) {
-  const isDrill = useDatacenter(({ exercise }) => exercise?.kind === 'drill');
-  return isDrill ? <NoBranchDialog onClose={() => props.onClose(false)} /> : <NewBranchDialog {...props} />;
+  const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
+  return drill ? (
+    <NoBranchDialog drill={drill} onClose={() => props.onClose(false)} />
+  ) : (
+    <NewBranchDialog {...props} />
+  );
 }
 
 function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {

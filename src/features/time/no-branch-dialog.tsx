@@ -1,26 +1,44 @@
+import { useState } from 'react';
+import { useExerciseOrder } from '../../client/exercise.ts';
 import { useGoToTime } from '../../client/timeline.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import type { ShownDrill } from '../../domain/learn/exercise.ts';
+import { useClockText } from '../../store/clock.ts';
+import { useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 
-/** Takes the place of Continue from here during a drill. */
-export function NoBranchDialog({ onClose }: { onClose: () => void }) {
-  const isPast = useDatacenter(({ past }) => past !== null);
+/** Takes the place of Continue from here in a drill. After the debrief, it offers another try from the time shown. */
+export function NoBranchDialog({ drill, onClose }: { drill: ShownDrill; onClose: () => void }) {
+  const store = useStore();
+  const [{ at, past }] = useState(store.getState);
   const goToTime = useGoToTime();
+  const order = useExerciseOrder();
+  const from = Math.max(at, drill.takeoverMs);
+  const time = useClockText()(from);
+  const canRetry = drill.phase === 'debrief' && past !== null && from < drill.endMs;
+  const [next, label, run] = canRetry
+    ? [
+        'You can try again from here. The score of that try is not recorded.',
+        `Try again from ${time}`,
+        () => order({ kind: 'retry', at: from }),
+      ]
+    : [
+        'Act in the present, or choose Start again in the drill panel.',
+        'Back to now',
+        () => goToTime('live'),
+      ];
   return (
     <Dialog
       title="A drill has no branches"
       open
       onClose={onClose}
-      description={`You can look at the past of a drill, but you cannot change it. ${
-        isPast ? 'Go back to now to act' : 'Act in the present'
-      }, or choose Start again in the drill panel.`}
+      description={`The past of an attempt cannot be changed. ${next}`}
       buttons={
         <>
           <Button onClick={onClose}>Close</Button>
-          {isPast && (
-            <Button look="primary" onClick={() => void goToTime('live').then(onClose)}>
-              Back to now
+          {past && (
+            <Button look="primary" onClick={() => void run().then(onClose)}>
+              {label}
             </Button>
           )}
         </>

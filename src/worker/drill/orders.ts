@@ -7,6 +7,7 @@ import type { StoredEntry } from '../../runs/timeline/timeline.ts';
 import { Refused, valueOf, type Context } from '../travel/context.ts';
 import { IN_PHASE, PAUSED, phaseOf, refusal, stepRefusal } from './rules.ts';
 import { repairsOf } from './shown.ts';
+import { playedIn } from './steps.ts';
 
 /** Fast enough for a host that boots, and slow enough to follow a move. */
 const SOLUTION_SPEED = 20;
@@ -116,6 +117,15 @@ const ORDERS: {
       await reopen(asked, { ...asked.sitting, showsSolution: true });
       await asked.transport({ kind: 'speed', speed: SOLUTION_SPEED });
       await asked.transport({ kind: 'play' });
+    },
+  },
+  skip: {
+    phases: ['solution'],
+    carryOut: async ({ sitting, transport, now }) => {
+      const { actions, repairs } = playedIn(sitting);
+      const later = [...actions, ...repairs].map(({ at }) => at).filter((at) => at > now);
+      await transport({ kind: 'advance', ms: Math.min(...later, sitting.drill.scenario.untilMs) - now });
+      await transport({ kind: 'play' });
     },
   },
   review: {

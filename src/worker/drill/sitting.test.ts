@@ -177,6 +177,11 @@ describe('given an attempt that cost downtime', () => {
     const { room, debrief } = await finished();
     const own = await room.window().hash();
     await room.panel({ kind: 'solution' });
+    await room.panel({ kind: 'skip' });
+    expect(await room.window().hash()).toMatchObject({
+      at: solutionOf(emptyAHost, 0).actions[0].at,
+      transport: { mode: 'playing' },
+    });
     await room.wait(2_000);
     await room.reload();
     await room.panel({ kind: 'finish' });

@@ -4,6 +4,7 @@ import type { CostliestMoment, Verdict, VerdictRow } from '../../../domain/learn
 import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
 import { formatDuration } from '../../../format/format.ts';
+import { useClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
@@ -69,10 +70,16 @@ type DebriefProps = {
 
 export function Debrief({ drill, debrief: { verdict, text }, onShow, children }: DebriefProps) {
   const order = useExerciseOrder();
+  const clockText = useClockText();
   const { cause, mistakes, costliest, rows, repairs } = verdict;
   return (
     <>
       <Score verdict={verdict} isRetry={drill.isRetry} />
+      <div>
+        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
+          Play the solution
+        </Button>
+      </div>
       {!drill.isRetry && children}
       {cause && (
         <Section title="The hidden cause">
@@ -95,6 +102,10 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
               Try again from here
             </Button>
           </div>
+          <p className="drill-detail">
+            The try begins at {clockText(costliest.retryAt)}, while this can still be avoided. Its score is
+            not recorded.
+          </p>
         </Section>
       )}
       <Section title="Points">
@@ -125,11 +136,6 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           <Prose text={text} />
         </Section>
       )}
-      <div>
-        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
-          Play the solution
-        </Button>
-      </div>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
 import { HINT_PRICE } from '../../../domain/learn/drill.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -7,6 +8,12 @@ import { Section } from './section.tsx';
 
 export function Hints({ hints, left }: { hints: readonly string[]; left: number }) {
   const order = useExerciseOrder();
+  const button = useRef<HTMLButtonElement>(null);
+  const known = useRef(hints.length);
+  useEffect(() => {
+    if (hints.length > known.current) button.current?.scrollIntoView({ block: 'nearest' });
+    known.current = hints.length;
+  }, [hints.length]);
   if (hints.length + left === 0) return null;
   const take = () => left > 0 && void order({ kind: 'hint', hint: hints.length });
   return (
@@ -21,7 +28,7 @@ export function Hints({ hints, left }: { hints: readonly string[]; left: number 
       </ol>
       <div>
         {/* The second click of a double click would buy another hint. */}
-        <Button aria-disabled={left === 0} onClick={({ detail }) => detail < 2 && take()}>
+        <Button ref={button} aria-disabled={left === 0} onClick={({ detail }) => detail < 2 && take()}>
           {left === 0
             ? 'No more hints'
             : `Show hint ${hints.length + 1} of ${hints.length + left} (−${HINT_PRICE} points)`}

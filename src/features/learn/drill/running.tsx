@@ -52,7 +52,10 @@ export function Solution({ drill }: Props) {
             ? 'The solution has ended. Drag the time strip to look at any moment of it.'
             : 'The console is playing the solution. Your score stays as it is.'}
         </p>
-        <div>
+        <div className="drill-buttons">
+          <Button aria-disabled={isOver} onClick={() => !isOver && void order({ kind: 'skip' })}>
+            Next step
+          </Button>
           <Button aria-disabled={isOver} onClick={() => !isOver && void order({ kind: 'finish' })}>
             Skip to the end
           </Button>
@@ -60,10 +63,12 @@ export function Solution({ drill }: Props) {
       </PageTop>
       {steps.length > 0 && (
         <Section title="Steps">
-          <ol className="drill-bullets">
+          <ol className="drill-rows">
             {steps.map((step, index) => (
               <li key={index}>
-                <Marked text={step} />
+                <div>
+                  <Marked text={step} />
+                </div>
               </li>
             ))}
           </ol>

@@ -27,7 +27,7 @@ for (const [name, size] of [
     await look(`${name}-debrief`);
     await press('Show me');
     await page.getByRole('button', { name: /^Back to now/ }).waitFor();
-    await lab.put('/view/transport', { kind: 'pause' });
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await look(`${name}-moment`);
     await press('Play the solution');
     await press('Skip to the end');

@@ -56,8 +56,8 @@ export type Opened =
   | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
   | { kind: 'faults' }
-  /** Says why the stage does not open during a drill. */
-  | { kind: 'present' }
+  /** These only say why they are not possible during a drill. */
+  | { kind: 'present' | 'save' }
   | ({ kind: 'compare' } & CompareRequest)
   | { kind: 'help'; about: 'keys' | 'about' }
   | { kind: 'glossary'; asked?: string }
@@ -83,6 +83,7 @@ const TITLES: Record<Opened['kind'], string> = {
   orders: 'Commands and faults',
   faults: 'Active faults',
   present: 'Present',
+  save: 'Save',
   migrate: 'Migrate virtual machines',
   compare: 'Compare',
   help: 'Help',
@@ -148,6 +149,7 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
     case 'present':
+    case 'save':
       return null;
     case 'kill':
       return <FaultDialog host={opened.host} open onClose={onClose} />;

@@ -108,6 +108,7 @@ describe('given an unfinished drill', () => {
     { kind: 'report' },
     { kind: 'link' },
     { kind: 'present' },
+    { kind: 'save' },
   ])('when the dialog $kind is opened, then it says that this is hidden', async (dialog) => {
     opened(dialog, true);
     expect((await screen.findByRole('dialog')).textContent).toMatch(

@@ -13,6 +13,7 @@ const REASONS: Partial<Record<Opened['kind'], string>> = {
   compare: HIDDEN.history,
   report: HIDDEN.history,
   link: HIDDEN.history,
+  save: HIDDEN.history,
   change: HIDDEN.history,
   present: 'The stage explains causes, so it is hidden until the drill is finished.',
 };

@@ -125,7 +125,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     goTo: props.goTo,
     onOpen: open,
     onFile: openFile,
-    onSave: save,
+    onSave: () => (store.getState().veiled ? open({ kind: 'save' }) : save()),
   });
   const crowded = useState(false);
   const [isFolded, toggle, isNarrow] = useFolded('navigation', crowded[0] ? 1200 : 900);

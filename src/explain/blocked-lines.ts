@@ -75,8 +75,8 @@ const leadOf = (outage: Outage | null, state: DatacenterState): string => {
   return repaired ?? stoppedText(state);
 };
 
-const stoppedText = ({ diagnosis, tables }: DatacenterState): string => {
-  const stopped = diagnosis.clusters.filter(isStopped).map(({ cluster }) => nameOfIn(tables)(cluster));
+const stoppedText = ({ tables }: DatacenterState): string => {
+  const stopped = [...tables.clusters.values()].flatMap(({ name, component }) => (component ? [] : name));
   return stopped.length === 0 ? '' : `${listed(stopped)} ${verbsFor(stopped.length, {}).is} down.`;
 };
 

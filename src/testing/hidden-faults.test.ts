@@ -18,6 +18,7 @@ import { hostRowsIn } from '../store/host-rows.ts';
 import { lunRowsIn } from '../store/lun-rows.ts';
 import { vmRowIn } from '../store/vm-rows.ts';
 import { veiledRecords } from '../worker/veil/records.ts';
+import { VEIL } from '../worker/veil/veil.ts';
 import { openVeiledLab, scenarioWith, stateOf } from './veiled-lab.ts';
 
 /** What an administrator reads in Windows and Virtual Machine Manager. */
@@ -129,6 +130,8 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
       expect(seen.facts.filter(({ cause }) => cause !== 0)).toEqual([]);
       expect(seen.diagnosis.machines.filter(({ blocker }) => !ORDERLY.includes(blocker.kind))).toEqual([]);
 
+      expect(seen.diagnosis.clusters.filter(({ stop, absent }) => stop || absent.length > 0)).toEqual([]);
+
       const store = createDatacenterStore();
       applyFrames(store, veiled.frames());
       const { tone } = headlineOf(store.getState(), currentOutage(store), troubles(store));
@@ -196,5 +199,38 @@ describe('given a host that lost power in a drill', () => {
       error: 'hidden',
       message: `${host.name} cannot be started because it has no power.`,
     });
+  });
+});
+
+describe('given a guest without the heartbeat component in a drill', () => {
+  it('when it hangs or its application stops, then it looks the same', () => {
+    const { engine, order } = scenarioWith('guestHang');
+    giveOrder(engine, order);
+    const hung = Object.values(engine.world.vms).find(({ outage }) => outage !== null)!;
+    const seenAs = (kind: 'hung' | 'applicationFailed') => {
+      const phase = {
+        kind: 'running',
+        on: hung.lastHost,
+        since: 0,
+        guest: { kind, since: order.at },
+      } as const;
+      return veiledRecords('vms', [{ ...hung, phase, silentSince: null, integrationServices: false }]);
+    };
+    expect(seenAs('hung')).toEqual(seenAs('applicationFailed'));
+  });
+});
+
+describe('given an internal error in a drill', () => {
+  it('when the window is told, then it gets neither the details nor the steps to reproduce them', () => {
+    const { scenario } = scenarioWith('guestHang');
+    const reproduction = { scenario, commands: [] };
+    const port = { postMessage: () => {}, onmessage: null };
+    const told = VEIL(
+      { type: 'crashed', message: 'guestHang on vm:1', at: 0, reproduction },
+      port,
+      undefined,
+    );
+    expect(told).toMatchObject({ type: 'crashed', reproduction: null });
+    expect(JSON.stringify(told)).not.toContain('guestHang');
   });
 });

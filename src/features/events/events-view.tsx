@@ -48,6 +48,7 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
   const [filters, setFilters] = useState<EventFilters & { chosenAt: number }>({ ...NO_FILTERS, chosenAt: 0 });
   const name = useSettled(filters.name);
   const text = useSettled(query);
+  const veiled = useDatacenter((state) => state.veiled);
   const newest = useDatacenter((state) => state.facts.at(-1)?.id ?? 0);
   const wanted = wantedEvents({ ...filters, name }, { text, within, chosenAt: filters.chosenAt });
   const { rows, isLoading, problem, retry } = useAllEvents(wanted, newest);
@@ -91,6 +92,10 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
       title="No events match these filters"
       action={{ label: 'Show all events', run: showAll }}
     />
+  ) : veiled ? (
+    <EmptyState icon="book" title="No events yet">
+      Windows has logged nothing. That does not mean that nothing is wrong.
+    </EmptyState>
   ) : (
     <EmptyState icon="book" title="No events yet" action={{ label: 'Kill a node…', run: () => onKill(null) }}>
       Nothing has happened in this datacenter. Every failure and every action is logged here.

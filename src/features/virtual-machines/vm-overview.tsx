@@ -79,6 +79,11 @@ function VmState({ vm, row, goTo }: VmOverviewProps & { row: VmRow }) {
           value: explained(STATUS_WORDS[status], <VmStatusCell row={row} />),
         },
         { name: 'Since', value: `${clock(since)} (${elapsedText(now - since)})` },
+        {
+          name: 'Heartbeat',
+          word: 'guestHeartbeat',
+          value: `${heartbeatText(vm)}${vm.checkHeartbeat ? '; monitored by the cluster' : ''}`,
+        },
         ...(row.mark === '' ? [] : [{ name: 'Notes', value: explained('memoryLost', row.mark) }]),
         {
           name: 'Host',
@@ -140,11 +145,6 @@ function VmConfiguration({ vm, goTo }: VmOverviewProps) {
           name: 'Integration components',
           word: 'integrationComponents',
           value: integrationText(vm.integrationServices, vm.integration),
-        },
-        {
-          name: 'Heartbeat',
-          word: 'guestHeartbeat',
-          value: `${heartbeatText(vm)}${vm.checkHeartbeat ? '; monitored by the cluster' : ''}`,
         },
         ...(vm.clockBehindMs > 0
           ? [{ name: 'Guest clock', value: `${formatDuration(vm.clockBehindMs)} behind` }]

@@ -1,5 +1,11 @@
 /** The frames that a learner's window gets. */
-import { isTrouble, type Blocked, type Diagnosis } from '../../domain/diagnosis.ts';
+import {
+  isStopped,
+  isTrouble,
+  type Blocked,
+  type ClusterDiagnosis,
+  type Diagnosis,
+} from '../../domain/diagnosis.ts';
 import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import { veiledEvents } from './events.ts';
@@ -29,8 +35,21 @@ const recordsOf = (frame: Frame, known: Known): Pick<Frame, 'changed' | 'patched
 /** The nodes themselves show that they miss heartbeats and regroup. */
 const isVisible = (blocked: Blocked): boolean => !isTrouble(blocked) || blocked.blocker.kind === 'deciding';
 
+/** The votes that a stopped cluster could get, as its nodes count them, without what it lacks. */
+const votesOf = ({ cluster, model, total, need, sides }: ClusterDiagnosis): ClusterDiagnosis => ({
+  cluster,
+  model,
+  total,
+  need,
+  sides: sides.slice(0, 1),
+  absent: [],
+  stop: null,
+  isAboutToStop: false,
+  canRetryWitness: false,
+});
+
 /** Says which virtual machines are stuck, as one group: even their grouping would point to a cause. */
-const symptomsOf = ({ machines }: Diagnosis): Diagnosis => {
+const symptomsOf = ({ clusters, machines }: Diagnosis): Diagnosis => {
   const vms = machines.flatMap((blocked) => (isVisible(blocked) ? [] : blocked.vms));
   const stuck: Blocked = {
     vms: vms.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })),
@@ -39,7 +58,11 @@ const symptomsOf = ({ machines }: Diagnosis): Diagnosis => {
     remedy: null,
   };
   const visible = machines.filter(isVisible).map((blocked) => ({ ...blocked, behind: undefined }));
-  return { clusters: [], machines: vms.length > 0 ? [stuck, ...visible] : visible, stalled: [] };
+  return {
+    clusters: clusters.filter(isStopped).map(votesOf),
+    machines: vms.length > 0 ? [stuck, ...visible] : visible,
+    stalled: [],
+  };
 };
 
 type Field<F extends keyof Frame> = 'shown' | 'records' | ((value: NonNullable<Frame[F]>) => Frame[F]);

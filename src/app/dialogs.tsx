@@ -45,6 +45,7 @@ const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.ts
 const Report = later(async () => (await import('./report.tsx')).Report);
 const Questions = later(async () => (await import('./questions.tsx')).Questions);
 const OnCall = later(async () => (await import('./learn/on-call.tsx')).OnCall);
+const Results = later(async () => (await import('./learn/trainer/results.tsx')).Results);
 const Learn = later(async () => (await import('./learn/learn.tsx')).Learn);
 const LinkDialog = later(async () => (await import('./datacenters/link-dialog.tsx')).LinkDialog);
 const IncomingDialog = later(async () => (await import('./datacenters/incoming-dialog.tsx')).IncomingDialog);
@@ -75,8 +76,9 @@ export type Opened =
   /** `asked`: a lesson or a drill that begins at once. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }
-  /** A datacenter that came in a file or in a link. */
-  | { kind: 'read'; from: Incoming };
+  | { kind: 'results' }
+  /** A datacenter, a drill or a result that came in a file or in a link. `others` came with that file. */
+  | { kind: 'read'; from: Incoming; others?: File[] };
 
 const TITLES: Record<Opened['kind'], string> = {
   kill: 'Kill a node',
@@ -100,6 +102,7 @@ const TITLES: Record<Opened['kind'], string> = {
   questions: 'Questions',
   learn: 'Learn',
   'on-call': 'On call',
+  results: 'Results',
   read: 'Open datacenter',
 };
 
@@ -227,7 +230,9 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       return <OnCall files={files} onClose={onClose} />;
     case 'learn':
       return <Learn key={opened.asked} asked={opened.asked} files={files} onOpen={onOpen} />;
+    case 'results':
+      return <Results onClose={onClose} />;
     case 'read':
-      return <IncomingDialog files={files} from={opened.from} showMap={showMap} onClose={onClose} />;
+      return <IncomingDialog files={files} {...opened} showMap={showMap} onClose={onClose} />;
   }
 }

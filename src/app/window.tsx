@@ -54,7 +54,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   const dialog = opened.run === run ? opened.dialog : null;
   const inject = (on: string | null) => open({ kind: 'orders', what: 'faults', on });
   const showFaults = () => open({ kind: 'faults' });
-  const read = (bytes: File) => open({ kind: 'read', from: { type: 'read', bytes } });
+  const read = (bytes: File, ...others: File[]) =>
+    open({ kind: 'read', from: { type: 'read', bytes }, others });
   useTheRestLater();
   // Not in a later part: the first click would replace the link in the address before that part had read it.
   useOpenedLink(open);
@@ -72,7 +73,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
       .catch((error: Error) =>
         notify({ kind: 'error', title: 'The datacenter could not be saved', text: error.message }),
       );
-  const openFile = () => chooseFile(read);
+  const openFile = () => chooseFile(read, true);
 
   const heal = (host: HostId) => {
     const fault = [...store.getState().tables.faults.values()].find((active) =>

@@ -27,7 +27,7 @@ const policiesIn = ({ retryPeriodMs, ...policies }: Partial<ResourcePolicies>): 
 
 const timed = <T extends { at: SimMs }>({ at, ...rest }: T) => ({ at: formatDuration(at), ...rest });
 
-const orderIn = (order: ScenarioOrder): Plain => {
+export const orderIn = (order: ScenarioOrder): Plain => {
   if (order.do === 'configureResource') {
     const { policies, ...rest } = order;
     return { ...timed(rest), ...(policies && { policies: policiesIn(policies) }) };

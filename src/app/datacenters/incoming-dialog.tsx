@@ -1,20 +1,20 @@
 /** Describes a datacenter from a file or link, or its problems, before it replaces the open one. */
-import { use, useEffect, useState } from 'react';
+import { use, useCallback } from 'react';
 import { useOpening } from '../../client/opening.ts';
 import { momentText } from '../../store/clock.ts';
-import type { ReadFile } from '../../runs/files/saved-file.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { later } from '../../ui/later.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import type { DatacenterFiles, Found, Incoming } from './datacenter-files.ts';
 import type { FilesLater } from './files-later.ts';
+import { Reading, Refused, useRead } from './reading.tsx';
 import './datacenters.css';
 
-/** How many problems are listed; a longer list would not be read. */
-const MOST_PROBLEMS = 8;
+const IncomingDrill = later(async () => (await import('../learn/trainer/incoming-drill.tsx')).IncomingDrill);
+const Results = later(async () => (await import('../learn/trainer/results.tsx')).Results);
 
-type Problems = Extract<ReadFile, { ok: false }>['problems'];
-type Props = { files: FilesLater; from: Incoming; showMap: () => void; onClose: () => void };
+type Props = { files: FilesLater; from: Incoming; others?: File[]; showMap: () => void; onClose: () => void };
 
 const describe = ({ scenario, past, replayFrom }: Found): string => {
   const size = `${formatQuantity(scenario.hosts.length, 'host')}, ${formatQuantity(scenario.vms.length, 'virtual machine')}`;
@@ -25,52 +25,17 @@ const describe = ({ scenario, past, replayFrom }: Found): string => {
   return `${size}. Saved at ${when} in simulated time, after ${formatQuantity(past.actions.length, 'action')}. The simulation is paused when you open the datacenter.`;
 };
 
-const notRead = (error: unknown): ReadFile => ({
-  ok: false,
-  problems: [
-    {
-      field: '',
-      reason: `Reading failed: ${error instanceof Error ? error.message : String(error)}`,
-      next: 'Check that the web server for this console is running, then try again.',
-    },
-  ],
-});
-
-const useRead = (files: DatacenterFiles, from: Incoming): ReadFile | null => {
-  const [read, setRead] = useState<ReadFile | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    void files
-      .read(from)
-      .catch(notRead)
-      .then((found) => isWanted && setRead(found));
-    return () => {
-      isWanted = false;
-    };
-  }, [files, from]);
-  return read;
-};
-
-export function IncomingDialog({ files: load, from, showMap, onClose }: Props) {
+/** Several files at once are the results of a class, unless the first one is a datacenter. */
+export function IncomingDialog({ files: load, from, others = [], showMap, onClose }: Props) {
   const files = use(load());
-  const read = useRead(files, from);
-  const source = from.type === 'link' ? 'link' : 'file';
-  if (read === null)
-    return (
-      <Dialog
-        title="Open datacenter"
-        open
-        onClose={onClose}
-        buttons={<Button onClick={onClose}>Cancel</Button>}
-      >
-        <p role="status">Reading the {source}…</p>
-      </Dialog>
-    );
-  return read.ok ? (
-    <Confirm files={files} found={read} showMap={showMap} onClose={onClose} />
-  ) : (
-    <Refused source={source} problems={read.problems} onClose={onClose} />
-  );
+  const read = useRead(useCallback(() => files.read(from), [files, from]));
+  if (read === null) return <Reading from={from} onClose={onClose} />;
+  if (read.ok) return <Confirm files={files} found={read} showMap={showMap} onClose={onClose} />;
+  const is = 'is' in read ? read.is : undefined;
+  if (from.type === 'read' && from.bytes instanceof File && (is === 'result' || others.length > 0))
+    return <Results dropped={[from.bytes, ...others]} onClose={onClose} />;
+  if (is === 'drill') return <IncomingDrill exercises={files.exercises} from={from} onClose={onClose} />;
+  return <Refused from={from} problems={read.problems} onClose={onClose} />;
 }
 
 type ConfirmProps = { files: DatacenterFiles; found: Found } & Pick<Props, 'showMap' | 'onClose'>;
@@ -105,33 +70,6 @@ function Confirm({ files, found, showMap, onClose }: ConfirmProps) {
           {problem}
         </p>
       )}
-    </Dialog>
-  );
-}
-
-function Refused({ source, problems, onClose }: { source: string; problems: Problems; onClose: () => void }) {
-  const shown = problems.slice(0, MOST_PROBLEMS);
-  const more = problems.length - shown.length;
-  return (
-    <Dialog
-      title={`The ${source} cannot be opened`}
-      open
-      wide
-      onClose={onClose}
-      description="The current datacenter remains open and was not changed."
-      buttons={<Button onClick={onClose}>Close</Button>}
-    >
-      <div role="alert" className="app-problem">
-        <ul>
-          {shown.map(({ field, reason, next }, i) => (
-            <li key={i}>
-              {field !== '' && <strong>{field}: </strong>}
-              {reason} {next}
-            </li>
-          ))}
-          {more > 0 && <li>and {formatQuantity(more, 'more problem', 'more problems')}</li>}
-        </ul>
-      </div>
     </Dialog>
   );
 }

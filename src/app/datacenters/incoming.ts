@@ -5,13 +5,13 @@ import type { Opened } from '../dialogs.tsx';
 
 const filesIn = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
-export const useDroppedFile = (take: (file: File) => void): void => {
+export const useDroppedFile = (take: (...files: File[]) => void): void => {
   const onDrag = useEffectEvent((event: DragEvent) => {
     if (!filesIn(event)) return;
     // Without this the browser leaves the page and shows the file.
     event.preventDefault();
-    const [file] = event.dataTransfer!.files;
-    if (event.type === 'drop' && file) take(file);
+    const { files } = event.dataTransfer!;
+    if (event.type === 'drop' && files.length > 0) take(...files);
   });
   useEffect(() => {
     addEventListener('dragover', onDrag);

@@ -8,8 +8,9 @@ import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { keepTurn } from './items.ts';
 import type { SideProps } from './side.tsx';
+import { SaveResult } from './trainer/save-result.tsx';
 
-export function DrillSide({ go, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
+export function DrillSide({ go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const [id, turn] = [drill?.id ?? drill?.identity, drill?.turn ?? 0];
@@ -34,7 +35,9 @@ export function DrillSide({ go, onOpen, onLeave }: SideProps & { onLeave: () => 
         onShow={(moment) => void show(moment)}
         onLearn={() => onOpen({ kind: 'learn' })}
         onLeave={onLeave}
-      />
+      >
+        <SaveResult files={files} />
+      </DrillPanel>
     )
   );
 }

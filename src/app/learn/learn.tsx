@@ -2,18 +2,19 @@
 import { use } from 'react';
 import { CourseDialog } from '../../features/learn/course/course-dialog.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
-import type { Action } from '../../ui/action.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs.tsx';
 import { beginItem, titleOf } from './items.ts';
+import { OwnDrills } from './trainer/own-drills.tsx';
+import { useTrainerActions } from './trainer/use-trainer-actions.ts';
 
 type LearnProps = { asked?: string; files: FilesLater; onOpen: (dialog: Opened | null) => void };
 
 export function Learn({ asked, files, onOpen }: LearnProps) {
   const { exercises } = use(files());
   const openTitle = useDatacenter(({ exercise }) => exercise && titleOf(exercise));
-  const forTrainers: Action[] = [];
+  const { actions: forTrainers, showEditor } = useTrainerActions(exercises, onOpen);
   return (
     <CourseDialog
       asked={asked}
@@ -23,6 +24,8 @@ export function Learn({ asked, files, onOpen }: LearnProps) {
       forTrainers={forTrainers}
       chooseFile={chooseFile}
       onClose={() => onOpen(null)}
-    />
+    >
+      <OwnDrills exercises={exercises} onEdit={showEditor} onClose={() => onOpen(null)} />
+    </CourseDialog>
   );
 }

@@ -1,5 +1,6 @@
-/** The panel beside the console, while a lesson or a drill is open. */
+/** The panel beside the console, while a lesson, a drill or the editor of a drill is open. */
 import { useReplacement } from '../../client/commands.ts';
+import { useDraft } from '../../features/learn/trainer/draft-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { later } from '../../ui/later.tsx';
 import { useNotify } from '../../ui/notices.tsx';
@@ -7,6 +8,7 @@ import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs.tsx';
 import type { Place } from '../routing.ts';
 
+const EditorSide = later(async () => (await import('./trainer/editor.tsx')).EditorSide);
 const LessonSide = later(async () => (await import('./lesson.tsx')).LessonSide);
 const DrillSide = later(async () => (await import('./drill.tsx')).DrillSide);
 
@@ -19,6 +21,7 @@ export type SideProps = {
 
 export function Side(props: SideProps) {
   const kind = useDatacenter(({ exercise }) => exercise?.kind);
+  const isEditing = useDraft().isOpen;
   const notify = useNotify();
   const leaving = useReplacement(async () => (await props.files()).exercises.leave());
   const leave = async () => {
@@ -29,5 +32,6 @@ export function Side(props: SideProps) {
   };
   const onLeave = () => void leave();
   if (kind === 'drill') return <DrillSide {...props} onLeave={onLeave} />;
-  return kind === 'lesson' && <LessonSide {...props} onLeave={onLeave} />;
+  if (kind === 'lesson') return <LessonSide {...props} onLeave={onLeave} />;
+  return isEditing && <EditorSide files={props.files} />;
 }

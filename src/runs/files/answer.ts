@@ -18,8 +18,16 @@ export type FileQuestion =
 
 export type FileAnswers = { read: ReadFile; check: ReadFile; link: ReadFile; write: Blob };
 
+/** Returns null unless the file is a drill or a learner's result, which have their own readers. */
+const otherKind = (file: unknown): ReadFile | null => {
+  const format = String(Reflect.get(new Object(file), 'format'));
+  const is = (['drill', 'result'] as const).find((kind) => format.startsWith(`failover-lab-${kind}/`));
+  const next = 'Open it in the console with File, Open.';
+  return is ? { ok: false, is, problems: [{ field: '', reason: `The file is a ${is}.`, next }] } : null;
+};
+
 const readContent = async (content: JsonFile): Promise<ReadFile> =>
-  content.ok ? readFile(datacenterAsMeant(content.file)) : content;
+  content.ok ? (otherKind(content.file) ?? readFile(datacenterAsMeant(content.file))) : content;
 
 const NO_SUCH_TIME: ReadFile = {
   ok: false,

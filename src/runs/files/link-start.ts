@@ -1,7 +1,9 @@
 /** Marks a link to a datacenter. In its own file, because every visit checks for it but few need the reader of links. */
 export const LINK_START = '#datacenter=';
 
-export const isLink = (hash: string): boolean => hash.startsWith(LINK_START);
+export const DRILL_START = '#drill=';
+
+export const isLink = (hash: string): boolean => hash.startsWith(LINK_START) || hash.startsWith(DRILL_START);
 
 /** Followed by the id of a question. */
 export const QUESTION_START = '#question=';

@@ -1,4 +1,4 @@
-/** Converts a datacenter to a link and back. It is compressed and follows the `#`, so it is never sent to a server. */
+/** Converts a datacenter or a drill to a link and back. It is compressed and follows the `#`, so it is never sent to a server. */
 import type { JsonFile } from '../../scenario/json-file.ts';
 import { readBytes } from './file-bytes.ts';
 import { LINK_START } from './link-start.ts';
@@ -18,9 +18,9 @@ const fromLetters = (letters: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(letters.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
 
 /** Returns the part of a link that follows the address of the app, or null if it would be too long. */
-export const linkText = async (bytes: Blob): Promise<string | null> => {
+export const linkText = async (bytes: Blob, start = LINK_START): Promise<string | null> => {
   const letters = toLetters(new Uint8Array(await bytes.arrayBuffer()));
-  return letters.length + LINK_START.length > MOST_LETTERS ? null : LINK_START + letters;
+  return letters.length + start.length > MOST_LETTERS ? null : start + letters;
 };
 
 const DAMAGED: JsonFile = {
@@ -29,7 +29,7 @@ const DAMAGED: JsonFile = {
     {
       field: '',
       reason: 'The link is damaged or incomplete.',
-      next: 'Copy the whole link, or ask the sender for the datacenter as a file.',
+      next: 'Copy the whole link, or ask the sender for a file.',
     },
   ],
 };
@@ -54,7 +54,7 @@ const unescaped = (hash: string): string =>
  * space is a wrapped line or the end of the link, and a last `-` or `_` may belong to the text around it.
  */
 function* candidatesIn(hash: string): Generator<string> {
-  const [body] = unescaped(hash.slice(LINK_START.length)).split(/[^\w\-\s>\u00AD\u200B]/, 1);
+  const [body] = unescaped(hash.slice(hash.indexOf('=') + 1)).split(/[^\w\-\s>\u00AD\u200B]/, 1);
   const lines = body.split(LINE_BREAK, MOST_LINES);
   for (; lines.length > 0; lines.pop()) {
     const letters = lines.join('');

@@ -16,7 +16,8 @@ export const SAVED_FORMAT = 'failover-lab/saved-1';
 export type ReadFile =
   /** `replayFrom`: where the link of a report begins to play. */
   | { ok: true; scenario: Scenario; past: Saved | null; replayFrom?: number }
-  | { ok: false; problems: ScenarioProblem[] };
+  /** `is`: the file is of this other kind. */
+  | { ok: false; problems: ScenarioProblem[]; is?: 'drill' | 'result' };
 
 type SavedFile = { format: string; datacenter: object } & Saved;
 
@@ -35,7 +36,7 @@ export const isSavedFile = (file: unknown): file is SavedFile =>
 
 let misfit: Misfit | null = null;
 /** Loaded only when a saved datacenter is opened, because the description of its fields is larger than the reader. */
-const shapes = async (): Promise<Misfit> =>
+export const shapes = async (): Promise<Misfit> =>
   (misfit ??= createMisfit(
     (await import('../../engine/stored/shape.json', { with: { type: 'json' } })).default.shape,
   ));

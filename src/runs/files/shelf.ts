@@ -4,12 +4,16 @@
  */
 import type { Speed } from '../../protocol/frames.ts';
 
-export type Kept = {
+/** What every entry has. Drills and results are kept on shelves, too. */
+export type Entry = {
   id: number;
   /** It takes precedence over the name in the file. */
   name: string;
   /** When it was stored, as text that sorts by time. */
   keptAt: string;
+};
+
+export type Kept = Entry & {
   /** A short text about its state. */
   state: string;
   /** The checksum of its design, actions and branches, and its simulated time. Entries of version 15 lack this. */
@@ -18,12 +22,12 @@ export type Kept = {
   resume?: { keptAs: number | null; isPlaying: boolean; speed: Speed; address: string };
 };
 
-export type Shelf = {
-  /** All stored datacenters, the latest first. */
-  list: () => Promise<Kept[]>;
-  add: (about: Omit<Kept, 'id'>, file: Blob) => Promise<number>;
+export type Shelf<T = Kept> = {
+  /** All entries, the latest first. */
+  list: () => Promise<T[]>;
+  add: (about: Omit<T, 'id'>, file: Blob) => Promise<number>;
   /** Replaces an entry as it was listed. Returns false, and changes nothing, if another window has changed it since. */
-  replace: (listed: Kept, about: Omit<Kept, 'id'>, file: Blob) => Promise<boolean>;
+  replace: (listed: T, about: Omit<T, 'id'>, file: Blob) => Promise<boolean>;
   fileOf: (id: number) => Promise<Blob | null>;
   rename: (id: number, name: string) => Promise<void>;
   remove: (id: number) => Promise<void>;
@@ -49,17 +53,13 @@ const open = (factory: () => IDBFactory, name: string): Promise<IDBDatabase> => 
 type Stores = (store: string) => IDBObjectStore;
 
 /** Files are stored as bytes, because Safari stores no Blob in a private window. */
-const put = async (
-  stores: Stores,
-  about: Omit<Kept, 'id'> & { id?: number },
-  bytes: ArrayBuffer,
-): Promise<number> => {
+const put = async (stores: Stores, about: object, bytes: ArrayBuffer): Promise<number> => {
   const id = (await settled(stores('about').put(about))) as number;
   await settled(stores('files').put(bytes, id));
   return id;
 };
 
-export const createShelf = (factory: () => IDBFactory, name: string): Shelf => {
+export const createShelf = <E extends Entry = Kept>(factory: () => IDBFactory, name: string): Shelf<E> => {
   /** Opens the database for each use, because an open database in one window can block another window. */
   const within = async <T>(mode: IDBTransactionMode, act: (stores: Stores) => Promise<T>): Promise<T> => {
     const db = await open(factory, name);
@@ -79,7 +79,7 @@ export const createShelf = (factory: () => IDBFactory, name: string): Shelf => {
   return {
     list: () =>
       within('readonly', async (stores) => {
-        const all = await settled(stores('about').getAll() as IDBRequest<Kept[]>);
+        const all = await settled(stores('about').getAll() as IDBRequest<E[]>);
         return all.toSorted((a, b) => (a.keptAt === b.keptAt ? b.id - a.id : a.keptAt < b.keptAt ? 1 : -1));
       }),
     add: async (about, file) => {

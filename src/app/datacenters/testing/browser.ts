@@ -44,6 +44,7 @@ export const openTab = async ({ clock, host }: Worker) => {
   return {
     link,
     store,
+    until,
     files: createDatacenterFiles(link, store, BASE),
     advance: async (ms: number) => {
       await until(link.transport({ kind: 'advance', ms }));

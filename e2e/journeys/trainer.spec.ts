@@ -1,0 +1,92 @@
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+import { finishDrill } from '../drills.ts';
+import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedBy } from '../trainer.ts';
+
+const TITLE = '<b>SQL</b> is down';
+const STORY = '<img src=x onerror="document.title=1"> Users call.';
+const REPAIR = 'Start the application on VM-SQL01';
+
+test('given a drill that a trainer made in the console, when it is solved in another profile, then the result is verified and edited or damaged ones are not', async ({
+  page,
+  browser,
+  baseURL,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const lab = await Lab.open(page);
+
+  await test.step('the trainer breaks and solves', async () => {
+    await forTrainers(page, 'New drill');
+    await lab.choose('Faults', /^Inject/);
+    await lab.injectChosen(
+      'application',
+      { 'Virtual machine': 'VM-SQL01' },
+      'Crash the application of VM-SQL01',
+    );
+    await expect(editorOf(page, 'Break something').getByRole('listitem')).toContainText('VM-SQL01');
+    await lab.advance(60_000);
+    await press(page, 'The learner takes over here');
+    await editorOf(page, 'Solve it').waitFor();
+    await healEverything(lab);
+    await expect(editorOf(page, 'Solve it').getByRole('listitem')).toHaveCount(1);
+    await press(page, 'This is the solution');
+    await press(editorOf(page, 'Repairs and time'), 'Next');
+    await page.getByLabel('Points for: VM-SQL01 is available').fill('60');
+    await expect(page.getByLabel('Points for: All virtual machines')).toHaveValue('10');
+    await press(page, 'Next');
+  });
+
+  const link = await test.step('the draft survives a reload, is tried out and becomes a link', async () => {
+    await page.getByLabel('Title').fill(TITLE);
+    await page.getByLabel('Story').fill(STORY);
+    await page.reload();
+    await page.getByLabel('Task').fill('Bring it back.');
+    await press(page, 'Try out');
+    await expect(page.getByRole('list', { name: 'Scores' })).toHaveText(
+      'Your solution: 100 of 100Doing nothing: 0 of 100',
+    );
+    await press(page, 'Finish the drill');
+    await press(page, 'Copy link');
+    await page.getByText('Copied').waitFor();
+    return page.evaluate(() => navigator.clipboard.readText());
+  });
+
+  const result =
+    await test.step('a learner solves it in another profile, where its markup is text', async () => {
+      const other = await (await browser.newContext({ baseURL })).newPage();
+      await other.goto(link);
+      await expect(other.getByRole('dialog', { name: `Drill: ${TITLE}` })).toContainText(STORY);
+      await press(other, 'Open the drill');
+      const panel = other.getByRole('complementary', { name: TITLE });
+      await expect(panel).toContainText(STORY);
+      await press(panel, 'Start');
+      await panel.getByRole('button', { name: REPAIR }).press('Enter');
+      await finishDrill(panel);
+      await panel.getByLabel('Your name').fill('Ada');
+      const saved = await savedBy(panel, 'Save result');
+      await press(other, 'Learn');
+      await expect(other.getByRole('listitem', { name: TITLE })).toContainText('Best score: 100');
+      await other.context().close();
+      return saved;
+    });
+
+  await test.step('the trainer drops results, and they last over a reload', async () => {
+    const dialog = page.getByRole('dialog', { name: 'Results' });
+    await dropFiles(page, {
+      'cut.json': result.slice(0, 100),
+      'ada.json': result,
+      'bob.json': edited(result.replace(/"repairs": \[[^\]]*\]/, '"repairs": []'), { learner: 'Bob' }),
+    });
+    await expect(dialog.getByRole('alert')).toContainText('cut.json was not read');
+    await expect(dialog).toContainText('The file says 100 points, but playing the attempt again gives 0.');
+    await page.reload();
+    await forTrainers(page, 'Results');
+    await expect(dialog.getByRole('row')).toHaveText([
+      /Learner/,
+      /^Ada<b>.*100Yes.*Verified/,
+      /^Bob.*Failed/,
+    ]);
+    expect(await savedBy(dialog, 'Save as CSV')).toContain(`Ada,${TITLE},100,Yes,0,`);
+  });
+});

@@ -1,0 +1,102 @@
+import { test } from '@playwright/test';
+import { finishDrill } from '../drills.ts';
+import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedBy } from '../trainer.ts';
+import { tour, type Tour } from './tour.ts';
+import { PHONE } from './windows.ts';
+
+const TITLE = 'A node is silent';
+
+const makeDrill = async ({ page, lab, look }: Tour) => {
+  await forTrainers(page, 'New drill');
+  await lab.killNode('HVNODE01');
+  await lab.advance(240_000);
+  await editorOf(page, 'Break something').getByRole('listitem').waitFor();
+  await look('trainer-break');
+  await press(page, 'The learner takes over here');
+  await editorOf(page, 'Solve it').waitFor();
+  await healEverything(lab);
+  await lab.advance(400_000);
+  await lab.quickMigrate('VM-SQL01', 'HVNODE01');
+  await editorOf(page, 'Solve it').getByRole('listitem').nth(1).waitFor();
+  await look('trainer-solve');
+  await press(page, 'This is the solution');
+  await editorOf(page, 'Repairs and time').waitFor();
+  await look('trainer-repairs');
+  await press(page, 'Next');
+  await editorOf(page, 'Tick what counts').waitFor();
+  await look('trainer-checks');
+  await press(page, 'Next');
+  await page.getByLabel('Title').fill(TITLE);
+  await page.getByLabel('Story').fill('Monitoring reports that a node no longer responds.');
+  await press(page, 'Try out');
+  await page.getByText('The drill has no task.').waitFor();
+  await look('trainer-not-ready');
+  await press(page, 'Write the texts');
+  await page.getByLabel('Task').fill('Bring the node back into the cluster.');
+  await press(page, 'Add a question');
+  await page.getByRole('textbox', { name: 'Question', exact: true }).fill('What happened?');
+  await page.getByLabel('Answer 1', { exact: true }).fill('The host lost power.');
+  await page.getByLabel('Answer 2', { exact: true }).fill('The cluster service stopped.');
+  await look('trainer-texts');
+  await press(page, 'Try out');
+  await press(page, 'Play a typical mistake');
+  await editorOf(page, 'Play a typical mistake').waitFor();
+  await lab.quickMigrate('VM-SQL01', 'HVNODE02');
+  await press(page, 'This is the mistake');
+  await page.getByLabel('What went wrong').fill('The node stayed down');
+  await page.getByLabel('Feedback').fill('A migration does not bring a node back.');
+  await page.getByText('The drill is ready.').waitFor();
+  await look('trainer-try');
+};
+
+const collect = async ({ page, look }: Tour, result: string, name: string) => {
+  const drill = { identity: 'unknown', title: 'The drill of a colleague' };
+  await dropFiles(page, {
+    'ada.json': result,
+    'bob.json': edited(result, { learner: 'Bob Miller', score: 100 }),
+    'cleo.json': edited(result, { learner: 'Cleo', drill }),
+    'ada (1).json': result,
+    'dan.json': result.slice(0, 90),
+  });
+  await page.getByText('Added 3 results.').waitFor();
+  await look(name);
+};
+
+tour('trainer: make, send and collect', async (given) => {
+  const { page, look } = given;
+  test.slow();
+  await makeDrill(given);
+  await press(page, 'Try it as a learner');
+  const panel = page.getByRole('complementary', { name: TITLE });
+  await press(panel, 'Start');
+  await finishDrill(panel);
+  await panel.getByLabel('Your name').fill('Ada');
+  const result = await savedBy(panel, 'Save result');
+  await look('trainer-save-result');
+  await panel
+    .getByRole('button', { name: /^Leave/ })
+    .first()
+    .click();
+  await press(page, 'Finish the drill');
+  const file = await savedBy(editorOf(page, 'Send the drill'), 'Save to a file');
+  await look('trainer-send');
+  await press(page, 'Done');
+  await dropFiles(page, { 'drill.json': file });
+  await page.getByRole('dialog', { name: `Drill: ${TITLE}` }).waitFor();
+  await look('trainer-received');
+  await press(page, 'Cancel');
+  await press(page, 'Learn');
+  await press(page, 'Send');
+  await page.getByRole('button', { name: 'Copy link' }).waitFor();
+  await look('trainer-my-drills');
+  await collect(given, result, 'trainer-results');
+
+  await page.setViewportSize(PHONE);
+  await look('phone-trainer-results');
+  await press(page, 'Close');
+  await page.goto('./#/learn');
+  await press(page, 'Edit');
+  await press(editorOf(page, 'Try out'), 'Back');
+  await press(editorOf(page, 'Write the texts'), 'Back');
+  await look('phone-trainer-checks');
+});

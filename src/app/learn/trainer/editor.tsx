@@ -1,0 +1,12 @@
+import { use, useMemo } from 'react';
+import { DrillEditor } from '../../../features/learn/trainer/drill-editor.tsx';
+import type { FilesLater } from '../../datacenters/files-later.ts';
+import { SendDrill } from './send.tsx';
+import { createWorkshop } from './workshop.ts';
+
+/** The editor of a drill, with the means to record the open datacenter. */
+export function EditorSide({ files: load }: { files: FilesLater }) {
+  const files = use(load());
+  const workshop = useMemo(() => createWorkshop(files), [files]);
+  return <DrillEditor workshop={workshop} Send={SendDrill} />;
+}

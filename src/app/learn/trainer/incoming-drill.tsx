@@ -1,0 +1,62 @@
+/** Describes a drill from a file or a link, before it begins. */
+import { useCallback } from 'react';
+import { useOpening } from '../../../client/opening.ts';
+import type { Drill } from '../../../domain/learn/drill.ts';
+import { Prose } from '../../../features/learn/prose.tsx';
+import { askTrainer } from '../../../runs/trainer/ask.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import type { Incoming } from '../../datacenters/datacenter-files.ts';
+import { Reading, Refused, useRead } from '../../datacenters/reading.tsx';
+import type { Exercises } from '../exercises.ts';
+import { beginDrill } from './begin-drill.ts';
+import { keepDrill } from './kept-drills.ts';
+
+type IncomingDrillProps = { exercises: Exercises; from: Incoming; onClose: () => void };
+
+export function IncomingDrill({ exercises, from, onClose }: IncomingDrillProps) {
+  const read = useRead(
+    useCallback(
+      () => (from.type === 'link' ? askTrainer('readLink', from.hash) : askTrainer('readDrill', from.bytes)),
+      [from],
+    ),
+  );
+  if (read === null) return <Reading from={from} onClose={onClose} />;
+  if (!read.ok) return <Refused from={from} problems={read.problems} onClose={onClose} />;
+  return <Confirm {...read} exercises={exercises} onClose={onClose} />;
+}
+
+function Confirm(props: Omit<IncomingDrillProps, 'from'> & { drill: Drill; file: object }) {
+  const { drill, file, exercises, onClose } = props;
+  const { start, problem, isLost, isPending } = useOpening(async (_: null, keep) => {
+    await keepDrill(props);
+    return beginDrill(exercises, file, keep);
+  }, onClose);
+  return (
+    <Dialog
+      title={`Drill: ${drill.title}`}
+      open
+      onClose={onClose}
+      description="The drill is added to Learn. Your datacenter is kept, and comes back when you leave."
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button onClick={() => void keepDrill(props).finally(onClose)}>Keep for later</Button>
+          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter opens the drill */}
+          <Button
+            look="primary"
+            autoFocus
+            aria-disabled={isPending}
+            onClick={() => !isPending && void start(null)}
+          >
+            Open the drill{isLost && ' anyway'}
+          </Button>
+        </>
+      }
+    >
+      <Prose text={drill.story} />
+      {problem !== null && <FormProblem>{problem}</FormProblem>}
+    </Dialog>
+  );
+}

@@ -1,0 +1,23 @@
+import { useQuery } from '@tanstack/react-query';
+import { OwnDrillList } from '../../../features/learn/trainer/own-drill-list.tsx';
+import type { Exercises } from '../exercises.ts';
+import { beginDrill } from './begin-drill.ts';
+import { keptDrills } from './kept-drills.ts';
+import { SendDrill } from './send.tsx';
+
+type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () => void };
+
+/** The drills that were made or received in this browser. */
+export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
+  const { data = [], refetch } = useQuery({ queryKey: ['kept drills'], queryFn: keptDrills.list, gcTime: 0 });
+  return (
+    <OwnDrillList
+      drills={data}
+      begin={(file, keep) => beginDrill(exercises, file, keep)}
+      remove={(id) => void keptDrills.remove(id).finally(() => void refetch())}
+      Send={SendDrill}
+      onEdit={onEdit}
+      onClose={onClose}
+    />
+  );
+}

@@ -1,0 +1,152 @@
+/** The trainer's check, from the bytes of files to the lines of the table. */
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Attempt } from '../../../domain/learn/attempt.ts';
+import type { Drill } from '../../../domain/learn/drill.ts';
+import { scenarioOf } from '../../../domain/learn/drill.ts';
+import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
+import { solutionOf } from '../../../runs/drill/judge.ts';
+import { nightFile } from '../../../runs/drill/on-call/night.ts';
+import { bundledDrill, drillFrom, drillJson } from '../../../runs/drill/testing/drills.ts';
+import { writeResult } from '../../../runs/trainer/result-file.ts';
+import { tableOf } from '../../../ui/grid/grid-table.ts';
+import { createProfile } from '../../datacenters/testing/browser.ts';
+import { resultsDesk } from './results-desk.ts';
+
+const ID = 'sql-is-unreachable';
+const DRILL = bundledDrill(ID);
+/** In this variant, the solution is one request for a repair. */
+const SOLVED = solutionOf(DRILL, 1);
+
+beforeEach(() => {
+  createProfile();
+  vi.stubGlobal('document', { baseURI: 'http://127.0.0.1/' });
+  vi.stubGlobal('fetch', async (path: string) => new Response(readFileSync(`public/${path}`)));
+});
+afterEach(() => vi.unstubAllGlobals());
+
+type Given = { learner?: string; score?: number; drill?: Drill; attempt?: Partial<Attempt> };
+
+const resultOf = ({ learner = 'Ada', score = 100, drill = DRILL, attempt }: Given = {}) =>
+  writeResult({
+    learner,
+    savedAt: '2026-03-01T10:00:00.000Z',
+    drill: { identity: drill.identity, title: drill.title },
+    score,
+    attempt: { ...SOLVED, ...attempt },
+    scenario: scenarioOf(drill, 0),
+  });
+
+const fileOf = (content: object, name = 'result.json') => new File([JSON.stringify(content)], name);
+const rows = async () => (await resultsDesk.list()).rows;
+const checkOf = async (given: Given) => {
+  await resultsDesk.add([fileOf(resultOf(given))]);
+  return (await rows())[0].check;
+};
+
+it('given the solution with one hint, when its result is added, then it is verified with 90 points', async () => {
+  expect(await checkOf({ score: 90, attempt: { hints: 1 } })).toMatchObject({
+    outcome: 'verified',
+    played: { score: 90, passed: true, timeMs: SOLVED.finishedAt! - DRILL.takeoverMs },
+  });
+});
+
+const action = (name: string, args: object, at = DRILL.takeoverMs) => ({ actions: [{ at, name, args }] });
+
+it.each<[string, Partial<Attempt>, string]>([
+  ['a score that was edited', { hints: 2 }, 'says 100 points, but playing the attempt again gives 80'],
+  ['a heal in place of a repair', action('healEverything', {}), 'a repair takes time'],
+  ['an injected fault', action('injectFault', {}), 'injects a fault'],
+  ['an unknown action', action('constructor', {}), 'cannot send'],
+  ['an action with a wrong field', action('resetVm', { vm: 7 }), 'cannot send'],
+  ['an action before the takeover', action('resetVm', { vm: 'vm:1' }, 0), 'before the takeover'],
+  ['a repair before the takeover', { repairs: [{ at: 0, repair: 'service' }] }, 'before the takeover'],
+  [
+    'a repair that is not offered',
+    { repairs: [{ at: DRILL.takeoverMs, repair: 'magic' }] },
+    'does not offer',
+  ],
+  ['a negative number of hints', { hints: -1 }, '-1 hints'],
+  ['an answer that does not exist', { answers: [9] }, 'an answer'],
+  ['a variant that does not exist', { variant: 9 }, 'hidden cause'],
+  ['no end', { finishedAt: null }, 'not finished'],
+])(
+  'given a result with %s, when it is added, then it fails the check with the reason',
+  async (_, attempt, reason) => {
+    expect(await checkOf({ attempt })).toMatchObject({
+      outcome: 'failed',
+      reason: expect.stringContaining(reason),
+    });
+  },
+);
+
+it('given damaged files and a duplicate among results, when all are added, then each is named and the others are read', async () => {
+  const good = resultOf();
+  const intake = await resultsDesk.add([
+    new File([JSON.stringify(good).slice(0, 80)], 'cut.json'),
+    fileOf(good),
+    fileOf({ ...good, attempt: null }, 'emptied.json'),
+    fileOf({ ...good, format: 'failover-lab-result/2' }, 'newer.json'),
+    fileOf({ ...good, savedAt: '2026-03-02T10:00:00.000Z' }, 'again.json'),
+    fileOf(resultOf({ learner: 'Bob' })),
+  ]);
+
+  expect(intake).toMatchObject({
+    added: 2,
+    duplicates: ['again.json'],
+    refused: [
+      { name: 'cut.json' },
+      { name: 'emptied.json', reason: expect.stringContaining('"attempt"') },
+      { name: 'newer.json', reason: expect.stringContaining('newer version') },
+    ],
+  });
+  expect((await rows()).map(({ result, sameAs }) => [result.learner, sameAs])).toEqual([
+    ['Bob', ['Ada']],
+    ['Ada', ['Bob']],
+  ]);
+});
+
+it.each([
+  ['an unknown drill', { title: 'Of another trainer' }, 'waiting'],
+  ['another version of a drill', { task: 'An easier task.' }, 'failed'],
+])(
+  'given a result of %s, when the file of that drill follows, then the result is verified',
+  async (_, changes, outcome) => {
+    const file = { ...drillJson(ID), ...changes };
+    expect(await checkOf({ drill: drillFrom(file) })).toMatchObject({
+      outcome,
+      reason: expect.stringContaining('file'),
+    });
+
+    await resultsDesk.add([fileOf(file)]);
+    expect(await rows()).toMatchObject([{ check: { outcome: 'verified' } }]);
+  },
+);
+
+it('given a night on call that this browser has never seen, when its result is added, then it is verified', async () => {
+  const night = nightFile(DRILL.scenario, 7);
+  const drill = drillFrom(night.ok && night.file);
+
+  expect(await checkOf({ drill, attempt: solutionOf(drill, 0) })).toMatchObject({ outcome: 'verified' });
+});
+
+it('given a name that is a formula and an edited score, when the table is exported, then the name is text and the score is the true one', async () => {
+  await checkOf({ learner: '=1+1', attempt: { hints: 3 } });
+  const [, line] = tableOf({
+    label: '',
+    rows: await rows(),
+    columns: EXPORTED_COLUMNS,
+    getRowId: ({ id }) => String(id),
+  });
+
+  expect(line.slice(0, 8)).toEqual(["'=1+1", DRILL.title, '70', '', '3', '0:02:00', '', 'Failed']);
+});
+
+it('given a browser that stores nothing, when a result is added, then it is listed as not stored until it is removed', async () => {
+  vi.stubGlobal('indexedDB', undefined);
+  await resultsDesk.add([fileOf(resultOf())]);
+  const { rows: listed, isStored } = await resultsDesk.list();
+  await resultsDesk.remove(listed.map(({ id }) => id));
+
+  expect([listed.length, isStored, await rows()]).toEqual([1, false, []]);
+});

@@ -1,0 +1,92 @@
+/** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
+import { DRILLS } from '../../../domain/learn/drills.ts';
+import { resultKey, rowsOf, type CheckedResult, type Intake } from '../../../domain/learn/result.ts';
+import type { ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
+import { askTrainer } from '../../../runs/trainer/ask.ts';
+import { keepDrill, keptDrills } from './kept-drills.ts';
+import { createKeptList, isUnstored } from './kept-list.ts';
+
+/** `id` is that of its entry, if it has one. */
+type Unchecked = Omit<CheckedResult, 'check'> & { id?: number };
+
+const results = createKeptList<CheckedResult>('results');
+
+const bundledFile = async (id: string): Promise<unknown> => {
+  const response = await fetch(`./drills/${id}.json`);
+  if (!response.ok) throw new Error(`The server returned status ${response.status}.`);
+  return response.json();
+};
+
+/** Every version of these drills that the browser has. */
+const drillFilesFor = async (unchecked: readonly Unchecked[]): Promise<unknown[]> => {
+  const named = new Set(unchecked.flatMap(({ result: { drill } }) => [drill.title, drill.identity]));
+  const kept = (await keptDrills.list()).filter(
+    ({ name, identity }) => named.has(name) || named.has(identity),
+  );
+  const bundled = DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(id));
+  return [...kept.map(({ file }) => file), ...(await Promise.all(bundled))];
+};
+
+const checkAndKeep = async (unchecked: readonly Unchecked[]): Promise<void> => {
+  if (unchecked.length === 0) return;
+  const checks = await askTrainer(
+    'checkResults',
+    unchecked.map(({ result }) => result),
+    await drillFilesFor(unchecked),
+  );
+  for (const [place, { id, fileName, result }] of unchecked.entries()) {
+    await results.add(fileName, { fileName, result, check: checks[place] });
+    if (id !== undefined) await results.remove(id);
+  }
+};
+
+/** Results that were not played, and whose drill has arrived since. */
+const playableNow = async (): Promise<Unchecked[]> => {
+  const arrived = new Map((await keptDrills.list()).map(({ identity, keptAt }) => [identity, keptAt]));
+  return (await results.list()).filter(
+    ({ check, result, keptAt }) =>
+      check.played === null && (arrived.get(result.drill.identity) ?? '') >= keptAt,
+  );
+};
+
+const takeIn = async (files: readonly File[]): Promise<Intake> => {
+  const received = files.length === 0 ? [] : await askTrainer('receive', files);
+  const keys = new Set((await results.list()).map(({ result }) => resultKey(result)));
+  const intake: Intake = { added: 0, drills: [], duplicates: [], refused: [] };
+  const fresh: Unchecked[] = [];
+  for (const [place, one] of received.entries()) {
+    const { name } = files[place];
+    if (one.kind === 'refused') intake.refused.push({ name, reason: one.reason });
+    else if (one.kind === 'drill') {
+      await keepDrill(one);
+      intake.drills.push(name);
+    } else if (keys.has(resultKey(one.result))) intake.duplicates.push(name);
+    else {
+      keys.add(resultKey(one.result));
+      fresh.push({ fileName: name, result: one.result });
+    }
+  }
+  await checkAndKeep([...(await playableNow()), ...fresh]);
+  return { ...intake, added: fresh.length };
+};
+
+let last: Promise<unknown> = Promise.resolve();
+
+/** Files that arrive while others are checked wait, or a duplicate among them would go unnoticed. */
+const inTurn = <T>(act: () => Promise<T>): Promise<T> => {
+  const done = last.then(act);
+  last = done.catch(() => {});
+  return done;
+};
+
+export const resultsDesk: ResultsDesk = {
+  add: (files) => inTurn(() => takeIn(files)),
+  list: async () => {
+    const all = await results.list();
+    return { rows: rowsOf(all), isStored: !all.some(isUnstored) };
+  },
+  remove: (ids) =>
+    inTurn(async () => {
+      for (const id of ids) await results.remove(id);
+    }),
+};

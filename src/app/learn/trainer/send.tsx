@@ -1,0 +1,42 @@
+/** Sends a drill as a link or as a file. */
+import { useQuery } from '@tanstack/react-query';
+import { formatCount } from '../../../format/format.ts';
+import { writeBytes } from '../../../runs/files/file-bytes.ts';
+import { DRILL_START } from '../../../runs/files/link-start.ts';
+import { linkText, MOST_LETTERS } from '../../../runs/files/link-text.ts';
+import { Button } from '../../../ui/button.tsx';
+import { CopyButton } from '../../../ui/copy-button.tsx';
+import { download } from '../../../ui/download.ts';
+import { jsonBlob } from './kept-drills.ts';
+import '../../../features/learn/trainer/trainer.css';
+
+const LOCAL = /^(localhost|127\.[\d.]+|\[::1\])$/;
+
+/** Returns null if the link would be too long. */
+const linkOf = async (file: object): Promise<string | null> => {
+  const hash = await linkText(await writeBytes(file), DRILL_START);
+  return hash && new URL(hash, document.baseURI).href;
+};
+
+const aboutLink = (link: string | null): string => {
+  if (link === null)
+    return `This drill is too large for a link, which can have ${formatCount(MOST_LETTERS)} characters. Send it as a file.`;
+  const reach = LOCAL.test(location.hostname)
+    ? 'It opens Failover Lab on the same computer only. For other computers, send the file.'
+    : `Learners must be able to reach ${location.host}.`;
+  return `The link contains the whole drill in ${formatCount(link.length)} characters. ${reach}`;
+};
+
+export function SendDrill({ file }: { file: object }) {
+  const { data: link } = useQuery({ queryKey: ['drill link', file], queryFn: () => linkOf(file), gcTime: 0 });
+  const save = () => download(String(Reflect.get(file, 'title')), jsonBlob(file), 'drill.json');
+  return (
+    <div className="trainer-stack">
+      <div className="trainer-buttons">
+        <Button onClick={save}>Save to a file</Button>
+        {link && <CopyButton text={link}>Copy link</CopyButton>}
+      </div>
+      {link !== undefined && <p className="ui-muted">{aboutLink(link)}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+import { useReplacement } from '../../../client/commands.ts';
+import { NEW_DRAFT } from '../../../domain/learn/draft.ts';
+import { openDraft, useDraft } from '../../../features/learn/trainer/draft-store.ts';
+import type { Action } from '../../../ui/action.ts';
+import { chooseFile } from '../../datacenters/choose-file.ts';
+import type { Opened } from '../../dialogs.tsx';
+import type { Exercises } from '../exercises.ts';
+
+/** The menu For trainers. `showEditor` closes Learn, and leaves a lesson or a drill, whose panel takes the same place. */
+export const useTrainerActions = (exercises: Exercises, onOpen: (dialog: Opened | null) => void) => {
+  const { draft } = useDraft();
+  const leaving = useReplacement(exercises.leave);
+  const showEditor = () => {
+    leaving.mutate();
+    onOpen(null);
+  };
+  const unfinished = draft?.step === 'send' ? null : draft;
+  const actions: Action[] = [
+    {
+      id: 'new-drill',
+      label: unfinished ? 'Continue my draft' : 'New drill',
+      run: () => {
+        openDraft(unfinished ?? NEW_DRAFT);
+        showEditor();
+      },
+    },
+    {
+      id: 'open-drill',
+      label: 'Open a drill file…',
+      run: () => chooseFile((bytes) => onOpen({ kind: 'read', from: { type: 'read', bytes } })),
+    },
+    { id: 'results', label: 'Results…', run: () => onOpen({ kind: 'results' }) },
+  ];
+  return { actions, showEditor };
+};

@@ -1,0 +1,63 @@
+/** What the editor of a drill asks about the open datacenter, and does with it. */
+import type { Recording, Takeover } from '../../../domain/learn/draft.ts';
+import { FNV_START, fold } from '../../../domain/text-hash.ts';
+import type { Workshop } from '../../../features/learn/trainer/workshop.ts';
+import { askTrainer } from '../../../runs/trainer/ask.ts';
+import type { History } from '../../../runs/trainer/record.ts';
+import type { DatacenterFiles } from '../../datacenters/datacenter-files.ts';
+import { valueOf } from '../../datacenters/my-datacenters.ts';
+import { beginDrill } from './begin-drill.ts';
+import { jsonBlob, keepDrill } from './kept-drills.ts';
+
+const NOT_REPEATABLE =
+  'A part of the history of this datacenter is missing or comes from another version, so it cannot be played again. Choose File, Start over.';
+const LOST_TAKEOVER =
+  'The open datacenter no longer contains the moment at which the learner takes over. Choose Return to the takeover.';
+
+const takeoverIn = ({ scenario, actions }: History, at: number, count: number): Takeover => {
+  const names = [...scenario.hosts, ...scenario.vms].map(({ name }) => name);
+  const text = JSON.stringify([scenario.seed, names, actions.slice(0, count)]);
+  return { at, actions: count, sum: fold(text, FNV_START) };
+};
+
+const contains = (history: History, { at, actions, sum }: Takeover): boolean =>
+  takeoverIn(history, at, actions).sum === sum &&
+  history.at >= at &&
+  (history.actions[actions]?.at ?? at) >= at;
+
+export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop => {
+  const { link } = exercises;
+  const history = async (): Promise<History> => {
+    const { scenario, past } = valueOf(await link.ask('saved', { withState: false, testsActions: true }));
+    if (!past.exact) throw new Error(NOT_REPEATABLE);
+    return { scenario, at: past.at, actions: past.actions.filter(({ order }) => order === undefined) };
+  };
+  const pause = async () => void valueOf(await link.transport({ kind: 'pause' }));
+  const returnTo = async ({ scenario, takeoverMs }: Recording): Promise<Takeover> => {
+    const untilMs = Math.max(scenario.untilMs, ...scenario.orders.map(({ at }) => at));
+    valueOf(await mine.open({ scenario: { ...scenario, untilMs }, past: null }, true));
+    await pause();
+    const opened = await history();
+    if (takeoverMs > opened.at)
+      valueOf(await link.transport({ kind: 'advance', ms: takeoverMs - opened.at }));
+    return takeoverIn(opened, takeoverMs, 0);
+  };
+  return {
+    pause,
+    returnTo,
+    record: async (given) => {
+      const now = await history();
+      const takeover = given ?? takeoverIn(now, now.at, now.actions.length);
+      if (!contains(now, takeover)) throw new Error(LOST_TAKEOVER);
+      return { takeover, recording: await askTrainer('record', now, takeover) };
+    },
+    proposeChecks: (draft) => askTrainer('proposeChecks', draft),
+    proposeSigns: (draft, moves) => askTrainer('proposeSigns', draft, moves),
+    tryOut: (draft) => askTrainer('tryDraft', draft),
+    begin: (file, keep) => beginDrill(exercises, file, keep),
+    keep: async (file, draft) => {
+      const read = await askTrainer('readDrill', jsonBlob(file));
+      if (read.ok) await keepDrill(read, draft);
+    },
+  };
+};

@@ -1,0 +1,117 @@
+/** A drill while a trainer makes it in the console. */
+import { formatCount, formatDuration } from '../../format/format.ts';
+import type { Condition } from '../condition.ts';
+import type { Scenario, ScenarioOrder } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
+import type { Verdict } from './attempt.ts';
+import type { Check, Repair } from './drill.ts';
+
+export const DRAFT_FORMAT = 'failover-lab-draft/1';
+
+/** The place in the history of the open datacenter: after so many `actions` of the user, which have this checksum. */
+export type Takeover = { at: SimMs; actions: number; sum: number };
+
+/** An action of the trainer, or a heal with the ids of the repairs that stand for it. */
+export type RecordedMove = { at: SimMs; text: string } & ({ order: ScenarioOrder } | { repairs: string[] });
+
+export type OfferedRepair = Repair & { isOn: boolean };
+
+export type Recording = {
+  /** Its timed actions are all that is hidden. */
+  scenario: Scenario;
+  takeoverMs: SimMs;
+  hidden: { at: SimMs; text: string }[];
+  moves: RecordedMove[];
+  repairs: OfferedRepair[];
+};
+
+/** The figure of a limit, which is set as `field` in each of its conditions. `reached` is that of the solution. */
+export type Figure = {
+  field: 'longest' | 'lostMemory' | 'count';
+  value: number;
+  reached: number;
+  isEdited: boolean;
+};
+
+/** `fixed` is what the trainer typed. With null, it gets its share of the remaining points. */
+type Scored = { id: string; fixed: number | null };
+
+/** In `text`, `{}` stands for the figure. */
+export type ProposedCheck = Scored &
+  Pick<Check, 'kind' | 'text' | 'conditions'> & { figure: Figure | null; isOn: boolean };
+
+export type DraftQuestion = Scored & {
+  text: string;
+  answers: { text: string; feedback: string }[];
+  right: number;
+};
+
+/** What tells a mistake from the solution. */
+export type Sign = { text: string; conditions: Condition[] };
+
+export type DraftMistake = {
+  id: string;
+  title: string;
+  feedback: string;
+  moves: RecordedMove[];
+  signs: Sign[];
+  sign: number;
+};
+
+export const DRAFT_STEPS = ['break', 'solve', 'repairs', 'checks', 'texts', 'try', 'send'] as const;
+export type DraftStep = (typeof DRAFT_STEPS)[number] | 'mistake';
+
+export type Draft = {
+  format: typeof DRAFT_FORMAT;
+  step: DraftStep;
+  takeover: Takeover | null;
+  recording: Recording | null;
+  /** From the takeover to the end; null: what the solution suggests. */
+  lengthMs: SimMs | null;
+  checks: ProposedCheck[];
+  title: string;
+  story: string;
+  task: string;
+  hints: string[];
+  debrief: string;
+  questions: DraftQuestion[];
+  mistakes: DraftMistake[];
+};
+
+export type RecordedDraft = Draft & { recording: Recording };
+
+export const NEW_DRAFT: Draft = {
+  format: DRAFT_FORMAT,
+  step: 'break',
+  takeover: null,
+  recording: null,
+  lengthMs: null,
+  checks: [],
+  title: '',
+  story: '',
+  task: '',
+  hints: ['', '', ''],
+  debrief: '',
+  questions: [],
+  mistakes: [],
+};
+
+/** What a trainer must change, and in which step. */
+export type DraftProblem = { step: DraftStep; text: string };
+
+/** `file` is null until the draft is a valid drill. `scores` is null if it cannot be played at all. */
+export type TriedDraft = {
+  problems: DraftProblem[];
+  scores: { solution: Verdict; idle: Verdict; mistakes: Verdict[] } | null;
+  file: object | null;
+};
+
+export const figureText = ({ field }: Figure, value: number): string =>
+  field === 'longest' ? formatDuration(value) : formatCount(value);
+
+export const checkText = ({ text, figure }: ProposedCheck): string =>
+  figure ? text.replace('{}', figureText(figure, figure.value)) : text;
+
+/** Returns an id that none of the items has. */
+export const nextId = (prefix: string, items: readonly { id: string }[]): string =>
+  prefix + String(Math.max(0, ...items.map(({ id }) => Number(id.slice(prefix.length)))) + 1);

@@ -1,0 +1,94 @@
+/** The fields of the editor, with their labels above them, because the panel is narrow. */
+import { useId, useState, type ReactNode } from 'react';
+import { FormProblem } from '../../../ui/form-row.tsx';
+
+/** Returns the list with changes to the item at one place. */
+export const changedAt = <T,>(list: readonly T[], place: number, changes: Partial<T>): T[] =>
+  list.with(place, { ...list[place], ...changes });
+
+type TextFieldProps = {
+  label: string;
+  hint?: string;
+  value: string;
+  most: number;
+  /** Without it, the text is one line. */
+  rows?: number;
+  onChange: (text: string) => void;
+};
+
+export function TextField({ label, hint, value, most, rows, onChange }: TextFieldProps) {
+  const id = useId();
+  const control = {
+    id,
+    value,
+    maxLength: most,
+    'aria-describedby': hint && `${id}-hint`,
+    onChange: ({ target }: { target: { value: string } }) => onChange(target.value),
+  };
+  return (
+    <div className="trainer-field">
+      <label htmlFor={id}>{label}</label>
+      {rows ? <textarea {...control} rows={rows} /> : <input {...control} />}
+      {hint && (
+        <p id={`${id}-hint`} className="ui-form-hint">
+          {hint}
+        </p>
+      )}
+    </div>
+  );
+}
+
+type NumberFieldProps = {
+  /** Its name for a screen reader. */
+  label: string;
+  /** The text after it. */
+  unit: ReactNode;
+  value: number;
+  least: number;
+  most: number;
+  onChange: (value: number) => void;
+};
+
+/** A whole number. What is typed stays until the field is left; only a valid number is passed on. */
+export function NumberField({ label, unit, value, least, most, onChange }: NumberFieldProps) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const isValid = (text: string) => /^\s*\d+\s*$/.test(text) && Number(text) >= least && Number(text) <= most;
+  const isWrong = typed !== null && typed !== '' && !isValid(typed);
+  return (
+    <div className="trainer-number">
+      <input
+        aria-label={label}
+        aria-invalid={isWrong}
+        inputMode="numeric"
+        value={typed ?? value}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (isValid(target.value)) onChange(Number(target.value));
+        }}
+        onBlur={() => setTyped(null)}
+      />{' '}
+      {unit}
+      {isWrong && (
+        <FormProblem>
+          Enter a whole number from {least} to {most}.
+        </FormProblem>
+      )}
+    </div>
+  );
+}
+
+type TickProps = { isOn: boolean; isFixed?: boolean; onChange: (isOn: boolean) => void; children: ReactNode };
+
+export function Tick({ isOn, isFixed, onChange, children }: TickProps) {
+  return (
+    <label className="trainer-tick">
+      <input
+        type="checkbox"
+        checked={isOn}
+        disabled={isFixed}
+        onChange={({ target }) => onChange(target.checked)}
+      />
+      <span>{children}</span>
+    </label>
+  );
+}

@@ -1,0 +1,54 @@
+/** The typical mistakes that a trainer has played, with their feedback. */
+import type { Verdict } from '../../../domain/learn/attempt.ts';
+import type { DraftMistake } from '../../../domain/learn/draft.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+import { changeDraft } from './draft-store.ts';
+import { changedAt, TextField } from './fields.tsx';
+
+export function Mistakes({ mistakes, verdicts }: { mistakes: DraftMistake[]; verdicts?: Verdict[] }) {
+  return mistakes.map(({ id, title, feedback, signs, sign }, place) => {
+    const change = (changes: Partial<DraftMistake>) =>
+      changeDraft({ mistakes: changedAt(mistakes, place, changes) });
+    const score = verdicts?.at(place)?.score;
+    return (
+      <fieldset key={id} className="trainer-stack trainer-card">
+        <legend>
+          Mistake {place + 1}
+          {score !== undefined && `: ${formatQuantity(score, 'point')}`}
+        </legend>
+        <TextField
+          label="What went wrong"
+          most={200}
+          value={title}
+          onChange={(text) => change({ title: text })}
+        />
+        <TextField
+          label="Feedback"
+          hint="{downtime} and {longest} are filled in from the learner’s attempt."
+          most={2_000}
+          rows={3}
+          value={feedback}
+          onChange={(text) => change({ feedback: text })}
+        />
+        <fieldset className="trainer-stack">
+          <legend>Show it when</legend>
+          {signs.map(({ text }, option) => (
+            <label key={text} className="trainer-tick">
+              <input
+                type="radio"
+                name={id}
+                checked={option === sign}
+                onChange={() => change({ sign: option })}
+              />
+              <span>{text}</span>
+            </label>
+          ))}
+        </fieldset>
+        <Button onClick={() => changeDraft({ mistakes: mistakes.toSpliced(place, 1) })}>
+          Remove the mistake
+        </Button>
+      </fieldset>
+    );
+  });
+}

@@ -1,0 +1,117 @@
+/** The questions of a draft. Their points come out of those of the checks. */
+import { useId, useRef } from 'react';
+import { nextId, type Draft, type DraftQuestion } from '../../../domain/learn/draft.ts';
+import { pointsOf } from '../../../domain/learn/draft-points.ts';
+import { FULL_SCORE } from '../../../domain/learn/drill.ts';
+import { Button } from '../../../ui/button.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { changeDraft } from './draft-store.ts';
+import { changedAt, NumberField, TextField } from './fields.tsx';
+
+const MOST_QUESTIONS = 10;
+const MOST_ANSWERS = 12;
+const NO_ANSWER = { text: '', feedback: '' };
+
+type QuestionProps = { question: DraftQuestion; onChange: (changes: Partial<DraftQuestion>) => void };
+
+function Answers({ question: { answers, right }, onChange }: QuestionProps) {
+  const group = useId();
+  const remove = (place: number) =>
+    onChange({
+      answers: answers.toSpliced(place, 1),
+      right: right === place ? 0 : right - Number(right > place),
+    });
+  return answers.map(({ text, feedback }, place) => (
+    <div key={place} className="trainer-stack trainer-answer">
+      <TextField
+        label={`Answer ${place + 1}`}
+        most={300}
+        value={text}
+        onChange={(next) => onChange({ answers: changedAt(answers, place, { text: next }) })}
+      />
+      <TextField
+        label={`Feedback on answer ${place + 1}`}
+        most={1_000}
+        value={feedback}
+        onChange={(next) => onChange({ answers: changedAt(answers, place, { feedback: next }) })}
+      />
+      <div className="trainer-buttons">
+        <label>
+          <input
+            type="radio"
+            name={group}
+            checked={right === place}
+            onChange={() => onChange({ right: place })}
+          />
+          Answer {place + 1} is right
+        </label>
+        {answers.length > 2 && (
+          <LinkButton onClick={() => remove(place)}>Remove answer {place + 1}</LinkButton>
+        )}
+      </div>
+    </div>
+  ));
+}
+
+function Question(props: QuestionProps & { name: string; points: number; onRemove: () => void }) {
+  const { question, name, points, onChange, onRemove } = props;
+  const { text, answers } = question;
+  return (
+    <fieldset className="trainer-stack trainer-card">
+      <legend>{name}</legend>
+      <TextField label="Question" most={300} value={text} onChange={(next) => onChange({ text: next })} />
+      <NumberField
+        label={`Points for: ${name}`}
+        unit="points"
+        value={points}
+        least={1}
+        most={FULL_SCORE}
+        onChange={(fixed) => onChange({ fixed })}
+      />
+      <Answers question={question} onChange={onChange} />
+      <div className="trainer-buttons">
+        {answers.length < MOST_ANSWERS && (
+          <Button onClick={() => onChange({ answers: [...answers, NO_ANSWER] })}>Add an answer</Button>
+        )}
+        <Button onClick={onRemove}>Remove the question</Button>
+      </div>
+    </fieldset>
+  );
+}
+
+export function Questions({ draft }: { draft: Draft }) {
+  const { questions } = draft;
+  const points = pointsOf(draft);
+  const adder = useRef<HTMLButtonElement>(null);
+  const add = () => {
+    const question = {
+      id: nextId('question', questions),
+      fixed: null,
+      text: '',
+      answers: [NO_ANSWER, NO_ANSWER],
+      right: 0,
+    };
+    changeDraft({ questions: [...questions, question] });
+  };
+  const remove = (place: number) => {
+    changeDraft({ questions: questions.toSpliced(place, 1) });
+    adder.current?.focus();
+  };
+  return (
+    <>
+      <Button ref={adder} disabled={questions.length >= MOST_QUESTIONS} onClick={add}>
+        Add a question
+      </Button>
+      {questions.map((question, place) => (
+        <Question
+          key={question.id}
+          question={question}
+          name={`Question ${place + 1}`}
+          points={points.get(question.id)!}
+          onChange={(changes) => changeDraft({ questions: changedAt(questions, place, changes) })}
+          onRemove={() => remove(place)}
+        />
+      ))}
+    </>
+  );
+}

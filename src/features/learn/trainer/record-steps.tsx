@@ -1,0 +1,134 @@
+/** The steps in which the trainer works in the console, and the editor lists what it has recorded. */
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
+import { FACTS } from '../../../domain/facts.ts';
+import { nextId, type Draft, type Takeover } from '../../../domain/learn/draft.ts';
+import { withEarlierRepairs } from '../../../domain/learn/draft-moves.ts';
+import { useTimeText } from '../../../store/clock.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import { changeDraft } from './draft-store.ts';
+import { StepPanel } from './step-panel.tsx';
+import type { StepProps, Workshop } from './workshop.ts';
+
+/** Records again after each action, and when another history is opened. */
+const useRecording = (workshop: Workshop, takeover: Takeover | null) => {
+  const latest = useDatacenter(({ datacenter, epoch, facts }) =>
+    [datacenter?.run, epoch, facts.findLast(({ kind }) => FACTS[kind].area === 'order')?.id].join(),
+  );
+  return useQuery({
+    queryKey: ['recording', takeover, latest],
+    queryFn: async () => (await workshop.record(takeover)).recording,
+    placeholderData: keepPreviousData,
+    retry: false,
+    gcTime: 0,
+  });
+};
+
+type RecordedProps = { title: string; lines?: readonly { at: number; text: string }[]; none: string };
+
+function Recorded({ title, lines = [], none }: RecordedProps) {
+  const timeText = useTimeText();
+  return (
+    <section className="trainer-stack">
+      <h3>{title}</h3>
+      {lines.length === 0 && <p className="ui-muted">{none}</p>}
+      <ol className="trainer-lines" aria-label={title} aria-live="polite">
+        {lines.map(({ at, text }, place) => (
+          <li key={place}>
+            <span className="ui-muted">{timeText(at)}</span> {text}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export function BreakStep({ draft, workshop }: StepProps<Draft>) {
+  const { data, error } = useRecording(workshop, null);
+  const takeOver = async () => {
+    await workshop.pause();
+    changeDraft({ ...(await workshop.record(null)), mistakes: [], step: 'solve' });
+  };
+  return (
+    <StepPanel
+      step="break"
+      intro="Prepare the open datacenter: inject a fault from the Faults menu, and let the clock run until the learner should take over. Faults stay hidden from the learner. A drill about maintenance needs no fault."
+      next={{ label: 'The learner takes over here', run: takeOver }}
+      error={error}
+    >
+      <Recorded title="Before the learner takes over" lines={data?.hidden} none="Nothing yet." />
+      {draft.recording && (
+        <>
+          <p>A new takeover replaces your solution and your typical mistakes. Your texts stay.</p>
+          <Button onClick={() => changeDraft({ step: 'solve' })}>Keep the earlier takeover</Button>
+        </>
+      )}
+    </StepPanel>
+  );
+}
+
+function ReturnButton({ draft, workshop }: StepProps) {
+  const { mutate, error } = useMutation({
+    mutationFn: async () => changeDraft({ takeover: await workshop.returnTo(draft.recording) }),
+  });
+  return (
+    <>
+      <Button onClick={() => mutate()}>Return to the takeover</Button>
+      {error && <FormProblem>{error.message}</FormProblem>}
+    </>
+  );
+}
+
+export function SolveStep({ draft, workshop }: StepProps) {
+  const { data, error } = useRecording(workshop, draft.takeover);
+  const solved = async () => {
+    await workshop.pause();
+    const { recording } = await workshop.record(draft.takeover);
+    if (recording.moves.length === 0)
+      throw new Error('The solution has no action yet. Solve the problem in the console first.');
+    changeDraft({ recording: withEarlierRepairs(recording, draft.recording), step: 'repairs' });
+  };
+  const later = data?.hidden.slice(
+    draft.recording.hidden.filter(({ at }) => at <= draft.recording.takeoverMs).length,
+  );
+  return (
+    <StepPanel
+      step="solve"
+      intro="The clock is paused. Start it, and do what a learner should do. Your actions are recorded as the solution. If you heal a fault, the learner must request a repair for it."
+      next={{ label: 'This is the solution', run: solved }}
+      error={error}
+    >
+      <Recorded title="Your solution" lines={data?.moves} none="No action yet." />
+      {!!later?.length && <Recorded title="Hidden, during the drill" lines={later} none="" />}
+      <ReturnButton draft={draft} workshop={workshop} />
+      {draft.recording.moves.length > 0 && (
+        <Button onClick={() => changeDraft({ step: 'repairs' })}>Keep the earlier solution</Button>
+      )}
+    </StepPanel>
+  );
+}
+
+export function MistakeStep({ draft, workshop }: StepProps) {
+  const { data, error } = useRecording(workshop, draft.takeover);
+  const made = async () => {
+    await workshop.pause();
+    const { moves } = (await workshop.record(draft.takeover)).recording;
+    const signs = await workshop.proposeSigns(draft, moves);
+    if (signs.length === 0)
+      throw new Error('So far, this does not differ from your solution. Make the mistake first.');
+    const mistake = { id: nextId('mistake', draft.mistakes), title: '', feedback: '', moves, signs, sign: 0 };
+    changeDraft({ mistakes: [...draft.mistakes, mistake], step: 'try' });
+  };
+  return (
+    <StepPanel
+      step="mistake"
+      intro="The datacenter is at the takeover again, and the clock is paused. Do what learners often do wrong. The previous datacenter is under File, My datacenters."
+      next={{ label: 'This is the mistake', run: made }}
+      error={error}
+    >
+      <Recorded title="The mistake" lines={data?.moves} none="No action yet." />
+      <ReturnButton draft={draft} workshop={workshop} />
+    </StepPanel>
+  );
+}

@@ -1,0 +1,106 @@
+import type { ResultCheck, ResultRow } from '../../../domain/learn/result.ts';
+import { listed } from '../../../domain/listed.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { GridColumn } from '../../../ui/grid/grid-types.ts';
+import { StatusBadge, type Status } from '../../../ui/status-badge.tsx';
+import { localTime } from './local-time.ts';
+
+const OUTCOMES: Record<ResultCheck['outcome'], { status: Status; text: string }> = {
+  verified: { status: 'good', text: 'Verified' },
+  failed: { status: 'error', text: 'Failed' },
+  waiting: { status: 'warning', text: 'Drill missing' },
+};
+
+const outcomeOf = ({ check, sameAs }: ResultRow) =>
+  check.outcome === 'verified' && sameAs.length > 0
+    ? ({ status: 'warning', text: 'Same as another' } as const)
+    : OUTCOMES[check.outcome];
+
+/** Returns what the trainer should know about the check; empty if all is well. */
+export const remarkOf = ({ check, sameAs }: ResultRow): string =>
+  [check.reason, sameAs.length > 0 && `The same actions at the same times as ${listed(sameAs)}.`]
+    .filter(Boolean)
+    .join(' ');
+
+/** Hours, minutes and seconds, which a spreadsheet reads as a duration. */
+const clockOf = (ms: number): string => {
+  const seconds = Math.round(ms / SECOND);
+  const padded = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3_600)}:${padded(seconds / 60)}:${padded(seconds)}`;
+};
+
+/** Scores are those of playing again, never those that a file claims. A result that fails the check does not pass. */
+export const COLUMNS: readonly GridColumn<ResultRow>[] = [
+  {
+    id: 'learner',
+    title: 'Learner',
+    value: ({ result }) => result.learner,
+    width: 110,
+    narrow: 100,
+    grow: 2,
+  },
+  { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title, width: 150, grow: 3 },
+  {
+    id: 'score',
+    title: 'Score',
+    value: ({ check }) => check.played?.score,
+    numeric: true,
+    width: 68,
+    narrow: 60,
+    grow: 0,
+  },
+  {
+    id: 'passed',
+    title: 'Passed',
+    value: ({ check }) => (check.outcome === 'verified' ? check.played?.passed : null),
+    width: 76,
+    grow: 0,
+  },
+  {
+    id: 'hints',
+    title: 'Hints',
+    value: ({ result }) => result.attempt.hints,
+    numeric: true,
+    width: 66,
+    grow: 0,
+  },
+  {
+    id: 'time',
+    title: 'Time',
+    hint: 'Simulated time from the takeover to Finish',
+    value: ({ check }) => check.played?.timeMs,
+    text: ({ check }) => (check.played ? clockOf(check.played.timeMs) : ''),
+    numeric: true,
+    width: 76,
+    grow: 0,
+  },
+  {
+    id: 'mistakes',
+    title: 'Mistakes',
+    value: ({ check }) => check.played?.mistakes.join('; '),
+    width: 110,
+    grow: 3,
+  },
+  {
+    id: 'check',
+    title: 'Check',
+    value: (row) => outcomeOf(row).text,
+    render: (row) => <StatusBadge {...outcomeOf(row)} />,
+    width: 146,
+    narrow: 140,
+    grow: 0,
+  },
+];
+
+/** The table shows these below it, for the selected result. */
+export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
+  ...COLUMNS,
+  { id: 'remark', title: 'Reason', value: remarkOf },
+  {
+    id: 'saved',
+    title: 'Saved',
+    value: ({ result }) => Date.parse(result.savedAt),
+    text: ({ result }) => localTime(result.savedAt),
+  },
+  { id: 'file', title: 'File', value: ({ fileName }) => fileName },
+];

@@ -1,0 +1,36 @@
+import { useMutation } from '@tanstack/react-query';
+import { useState } from 'react';
+import { LONGEST_NAME } from '../../../domain/learn/result.ts';
+import { cleanLine, isReadable } from '../../../domain/names.ts';
+import { Button } from '../../../ui/button.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import { TextField } from './fields.tsx';
+import './trainer.css';
+
+/** Asks for the learner's name, and saves the result. The name is not kept, because classrooms share computers. */
+export function ResultForm({ save }: { save: (learner: string) => Promise<void> }) {
+  const [name, setName] = useState('');
+  const { mutate, error, isSuccess } = useMutation({
+    mutationFn: async () => {
+      if (!isReadable(cleanLine(name)))
+        throw new Error('Enter your name, so that your trainer knows whose result it is.');
+      await save(name);
+    },
+  });
+  return (
+    <form
+      className="trainer-stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate();
+      }}
+    >
+      <div className="trainer-save">
+        <TextField label="Your name, for a trainer" most={LONGEST_NAME} value={name} onChange={setName} />
+        <Button submit>Save result</Button>
+      </div>
+      {error && <FormProblem>{error.message}</FormProblem>}
+      {isSuccess && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}
+    </form>
+  );
+}

@@ -1,0 +1,146 @@
+/** The trainer's table of results. */
+import { useState } from 'react';
+import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
+import { listed } from '../../../domain/listed.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import { DataGrid } from '../../../ui/grid/data-grid.tsx';
+import { useListExport } from '../../../ui/grid/export-button.tsx';
+import type { GridSort } from '../../../ui/grid/grid-types.ts';
+import { localTime } from './local-time.ts';
+import { COLUMNS, EXPORTED_COLUMNS, remarkOf } from './result-columns.tsx';
+import { useResults, type ResultsDesk } from './use-results.ts';
+import './trainer.css';
+
+type ResultsDialogProps = {
+  desk: ResultsDesk;
+  dropped: readonly File[];
+  chooseFiles: (take: (files: File[]) => void) => void;
+  onClose: () => void;
+};
+
+const ABOUT =
+  'Drop the result files of your learners here. Each attempt is played again, which reveals an edited score. This is practice, not a secure exam: a drill contains its solution, and a learner can enter any name.';
+const NOT_STORED = 'This browser cannot store the results. Choose Save as CSV before you close this page.';
+
+const idOf = ({ id }: ResultRow): string => String(id);
+
+const intakeText = ({ added, drills, duplicates }: Intake): string =>
+  [
+    added > 0 && `Added ${formatQuantity(added, 'result')}.`,
+    drills.length > 0 && `Added to My drills: ${listed(drills)}.`,
+    duplicates.length > 0 && `Already in the table: ${listed(duplicates)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+function RefusedFiles({ refused }: Pick<Intake, 'refused'>) {
+  return (
+    refused.length > 0 && (
+      <div role="alert" className="ui-form-problem trainer-wrap">
+        <ul>
+          {refused.map(({ name, reason }, place) => (
+            <li key={place}>
+              <strong>{name}</strong> was not read. {reason}
+            </li>
+          ))}
+        </ul>
+      </div>
+    )
+  );
+}
+
+function Details({ row }: { row: ResultRow }) {
+  const { result, check, fileName } = row;
+  const mistakes = check.played?.mistakes ?? [];
+  return (
+    <p className="trainer-wrap">
+      <strong>
+        {result.learner}, {result.drill.title}:
+      </strong>{' '}
+      {remarkOf(row) || 'Playing the attempt again gives the same score.'}{' '}
+      {mistakes.length > 0 && `Mistakes: ${mistakes.join('; ')}. `}
+      <span className="ui-muted">
+        Saved {localTime(result.savedAt)} as {fileName}
+      </span>
+    </p>
+  );
+}
+
+export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDialogProps) {
+  const { rows, isStored, adding, removing } = useResults(desk, dropped);
+  const [selection, select] = useState<ReadonlySet<string>>(new Set());
+  const [sort, setSort] = useState<GridSort | null>({ column: 'learner', descending: false });
+  const [isClearing, setClearing] = useState(false);
+  const { save } = useListExport();
+  const selected = rows.filter((row) => selection.has(idOf(row)));
+  const shown = selected.at(0) ?? rows.find((row) => remarkOf(row) !== '');
+  const remove = (gone: readonly ResultRow[]) => removing.mutate(gone.map(({ id }) => id));
+  const clear = () => {
+    if (isClearing) remove(rows);
+    setClearing(!isClearing);
+  };
+  const error = adding.error ?? removing.error;
+  return (
+    <Dialog
+      title="Results"
+      open
+      wide
+      onClose={onClose}
+      description={ABOUT}
+      buttons={
+        <>
+          <Button disabled={selected.length === 0} onClick={() => remove(selected)}>
+            Remove selected
+          </Button>
+          <Button
+            look={isClearing ? 'danger' : 'plain'}
+            disabled={rows.length === 0}
+            onClick={clear}
+            onBlur={() => setClearing(false)}
+          >
+            {isClearing ? `Remove ${formatQuantity(rows.length, 'result')} permanently` : 'Clear the table'}
+          </Button>
+          <Button
+            disabled={rows.length === 0}
+            onClick={() => save({ label: 'Results', rows, columns: EXPORTED_COLUMNS, getRowId: idOf, sort })}
+          >
+            Save as CSV
+          </Button>
+          <Button onClick={onClose}>Close</Button>
+          <Button look="primary" onClick={() => chooseFiles(adding.mutate)}>
+            Add files…
+          </Button>
+        </>
+      }
+    >
+      <p role="status" className="trainer-wrap">
+        {adding.isPending ? 'Playing the results again…' : adding.data && intakeText(adding.data)}
+      </p>
+      {adding.data && <RefusedFiles refused={adding.data.refused} />}
+      {error && (
+        <FormProblem>
+          The table was not changed. {error.message} Check that the server is running, and try again.
+        </FormProblem>
+      )}
+      {!isStored && <FormProblem>{NOT_STORED}</FormProblem>}
+      <div className="trainer-results">
+        <DataGrid
+          label="Results"
+          noun="result"
+          rows={rows}
+          columns={COLUMNS}
+          getRowId={idOf}
+          selection={selection}
+          onSelectionChange={select}
+          sort={sort}
+          onSortChange={setSort}
+          emptyText="No results yet. Learners save theirs in the debrief of a drill."
+        />
+      </div>
+      <div aria-live="polite">{shown && <Details row={shown} />}</div>
+    </Dialog>
+  );
+}

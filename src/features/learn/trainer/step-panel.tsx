@@ -1,0 +1,94 @@
+/** The frame of each step of the editor. */
+import { useMutation } from '@tanstack/react-query';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { DRAFT_STEPS, type DraftStep } from '../../../domain/learn/draft.ts';
+import { Button } from '../../../ui/button.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { LearnPanel } from '../panel.tsx';
+import { changeDraft, closeDraft, discardDraft, useDraft } from './draft-store.ts';
+import './trainer.css';
+
+export const STEP_TITLES: Record<DraftStep, string> = {
+  break: 'Break something',
+  solve: 'Solve it',
+  repairs: 'Repairs and time',
+  checks: 'Tick what counts',
+  texts: 'Write the texts',
+  try: 'Try out',
+  mistake: 'Play a typical mistake',
+  send: 'Send the drill',
+};
+
+const NOT_STORED =
+  'This browser cannot store the draft. Finish it and save the drill before you close this page.';
+
+type StepPanelProps = {
+  step: DraftStep;
+  intro: string;
+  /** The main button. If `run` rejects, its message is shown. */
+  next: { label: string; run: () => unknown };
+  /** An error in what the step shows. */
+  error?: Error | null;
+  children: ReactNode;
+};
+
+function Discard() {
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <p>
+      {isAsking && 'The draft cannot be brought back. '}
+      <LinkButton onClick={() => setAsking(!isAsking)}>
+        {isAsking ? 'Keep the draft' : 'Discard the draft…'}
+      </LinkButton>{' '}
+      {isAsking && (
+        <Button look="danger" onClick={discardDraft}>
+          Discard the draft
+        </Button>
+      )}
+    </p>
+  );
+}
+
+export function StepPanel({ step, intro, next, error, children }: StepPanelProps) {
+  const { isStored } = useDraft();
+  const going = useMutation({ mutationFn: async () => next.run() });
+  const place = DRAFT_STEPS.indexOf(step === 'mistake' ? 'try' : step);
+  const back = step === 'mistake' ? 'try' : DRAFT_STEPS[place - 1];
+  const problem = (going.error ?? error)?.message;
+  const start = useRef<HTMLParagraphElement>(null);
+  // The button that led here is gone with its step.
+  useEffect(() => start.current?.focus(), []);
+  return (
+    <LearnPanel
+      kicker={`New drill, step ${place + 1} of ${DRAFT_STEPS.length}`}
+      title={STEP_TITLES[step]}
+      leaveLabel="Close, and keep the draft"
+      onLeave={closeDraft}
+      footer={
+        <>
+          {problem && (
+            <div className="trainer-foot-problem">
+              <FormProblem>{problem}</FormProblem>
+            </div>
+          )}
+          {back && <Button onClick={() => changeDraft({ step: back })}>Back</Button>}
+          <Button
+            look="primary"
+            aria-disabled={going.isPending}
+            onClick={() => !going.isPending && going.mutate()}
+          >
+            {next.label}
+          </Button>
+        </>
+      }
+    >
+      <p ref={start} tabIndex={-1} className="trainer-intro">
+        {intro}
+      </p>
+      {!isStored && <FormProblem>{NOT_STORED}</FormProblem>}
+      {children}
+      {step !== 'send' && <Discard />}
+    </LearnPanel>
+  );
+}

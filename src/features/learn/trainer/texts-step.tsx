@@ -1,0 +1,58 @@
+import type { Draft } from '../../../domain/learn/draft.ts';
+import { HINT_PRICE } from '../../../domain/learn/drill.ts';
+import { changeDraft } from './draft-store.ts';
+import { TextField } from './fields.tsx';
+import { Questions } from './questions.tsx';
+import { StepPanel } from './step-panel.tsx';
+import type { StepProps } from './workshop.ts';
+
+const HINTS = ['Where to look.', 'What to look for.', 'What to do.'];
+
+export function TextsStep({ draft }: StepProps) {
+  const of = (field: 'title' | 'story' | 'task' | 'debrief') => ({
+    value: draft[field],
+    onChange: (text: string) => changeDraft({ [field]: text } as Partial<Draft>),
+  });
+  return (
+    <StepPanel
+      step="texts"
+      intro="A drill needs a title, a story and a task. An empty line begins a paragraph, and *stars* make a label bold."
+      next={{ label: 'Try out', run: () => changeDraft({ step: 'try' }) }}
+    >
+      <TextField label="Title" most={100} {...of('title')} />
+      <TextField
+        label="Story"
+        hint="Read before the clock starts. Do not name the cause."
+        most={4_000}
+        rows={4}
+        {...of('story')}
+      />
+      <TextField
+        label="Task"
+        hint="Stays in the panel during the drill."
+        most={2_000}
+        rows={3}
+        {...of('task')}
+      />
+      {HINTS.map((hint, place) => (
+        <TextField
+          key={hint}
+          label={`Hint ${place + 1}`}
+          hint={`${hint} It costs ${HINT_PRICE} points.`}
+          most={1_000}
+          rows={2}
+          value={draft.hints[place]}
+          onChange={(text) => changeDraft({ hints: draft.hints.with(place, text) })}
+        />
+      ))}
+      <TextField
+        label="Debrief"
+        hint="What to remember. Shown after Finish."
+        most={4_000}
+        rows={3}
+        {...of('debrief')}
+      />
+      <Questions draft={draft} />
+    </StepPanel>
+  );
+}

@@ -1,0 +1,122 @@
+/** The last steps: the draft is played, and sent once it is a valid drill. */
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
+import { useOpening } from '../../../client/opening.ts';
+import type { RecordedDraft, TriedDraft } from '../../../domain/learn/draft.ts';
+import { FULL_SCORE } from '../../../domain/learn/drill.ts';
+import { Button } from '../../../ui/button.tsx';
+import { FormProblem } from '../../../ui/form-row.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { useSettled } from '../../../ui/use-settled.ts';
+import { changeDraft, discardDraft } from './draft-store.ts';
+import { Mistakes } from './mistakes.tsx';
+import { STEP_TITLES, StepPanel } from './step-panel.tsx';
+import type { SendDrill, StepProps } from './workshop.ts';
+
+const MOST_MISTAKES = 20;
+const NOT_VALID = 'The drill is not ready yet. Make the changes that are listed.';
+
+const useTried = ({ draft, workshop }: StepProps) => {
+  const text = useSettled(JSON.stringify(draft));
+  return useQuery({
+    queryKey: ['tried draft', text],
+    queryFn: () => workshop.tryOut(JSON.parse(text) as RecordedDraft),
+    placeholderData: keepPreviousData,
+    retry: false,
+    gcTime: 0,
+  });
+};
+
+function Outcome({ tried: { scores, problems } }: { tried: TriedDraft }) {
+  return (
+    <>
+      {scores && (
+        <ul className="trainer-stack" aria-label="Scores">
+          <li>
+            <StatusBadge
+              status={scores.solution.score === FULL_SCORE ? 'good' : 'error'}
+              text={`Your solution: ${scores.solution.score} of ${FULL_SCORE}`}
+            />
+          </li>
+          <li>
+            <StatusBadge
+              status={scores.idle.passed ? 'error' : 'good'}
+              text={`Doing nothing: ${scores.idle.score} of ${FULL_SCORE}`}
+            />
+          </li>
+        </ul>
+      )}
+      {problems.length === 0 && <p>The drill is ready.</p>}
+      {problems.map(({ step, text }) => (
+        <p key={text} className="ui-form-problem">
+          {text}{' '}
+          {step !== 'try' && (
+            <LinkButton onClick={() => changeDraft({ step })}>{STEP_TITLES[step]}</LinkButton>
+          )}
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function TryStep({ draft, workshop }: StepProps) {
+  const { data, error } = useTried({ draft, workshop });
+  const learner = useOpening(workshop.begin, () => {});
+  /** What is shown may be older than the last key that was pressed. */
+  const validFile = async () => {
+    const { file } = await workshop.tryOut(draft);
+    if (file === null) throw new Error(NOT_VALID);
+    return file;
+  };
+  const side = useMutation({ mutationFn: (act: () => Promise<void>) => act() });
+  const playMistake = async () =>
+    changeDraft({ takeover: await workshop.returnTo(draft.recording), step: 'mistake' });
+  const finish = async () => {
+    await workshop.keep(await validFile(), draft);
+    changeDraft({ step: 'send' });
+  };
+  const problem = side.error?.message ?? learner.problem;
+  return (
+    <StepPanel
+      step="try"
+      intro={`The drill is played twice. Your solution must score ${FULL_SCORE}, and doing nothing must not pass.`}
+      next={{ label: 'Finish the drill', run: finish }}
+      error={error}
+    >
+      <div role="status" className="trainer-stack">
+        {data ? <Outcome tried={data} /> : !error && <p>Playing…</p>}
+      </div>
+      <div className="trainer-buttons">
+        <Button onClick={() => side.mutate(async () => learner.start(await validFile()))}>
+          Try it as a learner{learner.isLost && ' anyway'}
+        </Button>
+        {draft.mistakes.length < MOST_MISTAKES && (
+          <Button onClick={() => side.mutate(playMistake)}>Play a typical mistake</Button>
+        )}
+      </div>
+      {problem && <FormProblem>{problem}</FormProblem>}
+      <Mistakes mistakes={draft.mistakes} verdicts={data?.scores?.mistakes} />
+    </StepPanel>
+  );
+}
+
+export function SendStep({ draft, workshop, Send }: StepProps & { Send: SendDrill }) {
+  const { data, error } = useTried({ draft, workshop });
+  return (
+    <StepPanel
+      step="send"
+      intro={`“${draft.title}” is listed in Learn, where you can edit and send it again.`}
+      next={{ label: 'Done', run: discardDraft }}
+      error={error}
+    >
+      {data?.file && <Send file={data.file} />}
+      <p>
+        Learners open the link, or drop the file on Failover Lab. After the drill, they choose Save result and
+        send you that file. Drop their files on this window to see the results.
+      </p>
+      <p className="ui-muted">
+        The file and the link contain the solution. This is practice, not a secure exam.
+      </p>
+    </StepPanel>
+  );
+}

@@ -1,0 +1,92 @@
+/** Checks results by playing their attempts again. */
+import type { Verdict } from '../../domain/learn/attempt.ts';
+import type { Drill } from '../../domain/learn/drill.ts';
+import type { Result, ResultCheck } from '../../domain/learn/result.ts';
+import { FNV_START, fold } from '../../domain/text-hash.ts';
+import { WORLD_VERSION } from '../../engine/kernel/world.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { judge } from '../drill/judge.ts';
+import { nightFile } from '../drill/on-call/night.ts';
+import { readDrill } from '../drill/read.ts';
+import { shapes } from '../files/saved-file.ts';
+import type { Misfit } from '../timeline/misfit.ts';
+import { impossibleIn } from './impossible.ts';
+import { nightNumber } from './result-file.ts';
+
+const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
+  outcome,
+  reason,
+  played: null,
+  trace: null,
+});
+
+const UNKNOWN = notPlayed('waiting', 'This browser does not have the drill. Add the file of the drill.');
+const OTHER_VERSION = notPlayed(
+  'failed',
+  'The learner had another version of the drill than this browser. If you sent that version, add its file.',
+);
+
+const drillsIn = (files: readonly unknown[]): Drill[] =>
+  files.map(readDrill).flatMap((read) => (read.ok ? read.drill : []));
+
+const nightOf = ({ title, datacenter }: Result['drill']): Drill[] => {
+  const number = nightNumber(title);
+  const read = parseScenario(datacenter);
+  const night = number !== null && read.ok ? nightFile(read.scenario, number) : null;
+  return night?.ok ? drillsIn([night.file]) : [];
+};
+
+/** Learners who act without starting the clock can agree to the millisecond by chance. */
+const traceOf = ({ identity, takeoverMs }: Drill, { attempt: { actions, repairs } }: Result): string | null =>
+  [...actions, ...repairs].some(({ at }) => at > takeoverMs)
+    ? `${identity} ${fold(JSON.stringify([actions, repairs]), FNV_START)}`
+    : null;
+
+const mismatchOf = ({ score, version }: Result, played: Verdict): string =>
+  `The file says ${score} points, but playing the attempt again gives ${played.score}.` +
+  (version === WORLD_VERSION ? '' : ' The learner used another version of Failover Lab.');
+
+const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => {
+  const { attempt } = result;
+  const impossible = impossibleIn(drill, attempt, misfit);
+  if (impossible !== null) return notPlayed('failed', impossible);
+  const verdict = judge(drill, attempt);
+  const { score, passed, mistakes } = verdict;
+  const isSame = score === result.score;
+  return {
+    outcome: isSame ? 'verified' : 'failed',
+    reason: isSame ? '' : mismatchOf(result, verdict),
+    played: {
+      score,
+      passed,
+      timeMs: attempt.finishedAt! - drill.takeoverMs,
+      mistakes: mistakes.map(({ title }) => title),
+    },
+    trace: traceOf(drill, result),
+  };
+};
+
+/** `files` are the drills that the browser has. */
+export const checkResults = async (
+  results: readonly Result[],
+  files: readonly unknown[],
+): Promise<ResultCheck[]> => {
+  const misfit = await shapes();
+  const drills = drillsIn(files);
+  const check = (result: Result): ResultCheck => {
+    const { identity, title, datacenter } = result.drill;
+    const find = () => drills.find((drill) => drill.identity === identity);
+    if (!find() && datacenter) drills.push(...nightOf(result.drill));
+    const drill = find();
+    if (drill) return replayed(drill, result, misfit);
+    return drills.some((one) => one.title === title) ? OTHER_VERSION : UNKNOWN;
+  };
+  return results.map((result) => {
+    try {
+      return check(result);
+    } catch {
+      // Values that the console never sends can stop the engine. The other results must still be checked.
+      return notPlayed('failed', 'The attempt cannot be played again.');
+    }
+  });
+};

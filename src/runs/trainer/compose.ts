@@ -1,0 +1,73 @@
+/** Writes a draft as a drill file. */
+import { timeText } from '../../domain/clock-text.ts';
+import { checkText } from '../../domain/learn/draft.ts';
+import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
+import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
+import { pointsOf } from '../../domain/learn/draft-points.ts';
+import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { cleanLine } from '../../domain/names.ts';
+import { formatDuration } from '../../scenario/duration.ts';
+import { orderIn, toFile } from '../../scenario/to-file.ts';
+
+/** Beyond its figure, a limit on downtime or steps loses its points gradually, and all of them at twice the figure. */
+const limitOf = ({ field, value }: Figure): string => {
+  const text = field === 'longest' ? formatDuration : String;
+  return field === 'lostMemory' || value === 0 ? `<=${text(value)}` : `${text(value)}..${text(2 * value)}`;
+};
+
+const conditionsOf = ({ conditions, figure }: ProposedCheck): object[] =>
+  figure ? conditions.map((one) => ({ ...one, [figure.field]: limitOf(figure) })) : conditions;
+
+export const composeDrill = (draft: RecordedDraft): object => {
+  const { recording, story, task, debrief, questions } = draft;
+  const { scenario, takeoverMs } = recording;
+  const title = cleanLine(draft.title);
+  const points = pointsOf(draft);
+  const untilMs = takeoverMs + lengthOf(draft);
+  const written = (recorded: readonly RecordedMove[]) =>
+    timedMoves(recording, recorded)
+      .moves.filter(({ at }) => at <= untilMs)
+      .map((move) => ('do' in move ? orderIn(move) : { ...move, at: formatDuration(move.at) }));
+  return {
+    format: DRILL_FORMAT,
+    title,
+    story: story.trim(),
+    task: task.trim(),
+    takeover: formatDuration(takeoverMs),
+    questions: questions.map(({ id, text, answers }) => ({
+      text: cleanLine(text),
+      points: points.get(id),
+      answers: answers.map((answer) => ({ text: cleanLine(answer.text), feedback: answer.feedback.trim() })),
+    })),
+    checks: draft.checks
+      .filter(({ isOn }) => isOn)
+      .map((check) => ({
+        kind: check.kind,
+        points: points.get(check.id),
+        text: checkText(check),
+        conditions: conditionsOf(check),
+      })),
+    repairs: recording.repairs
+      .filter(({ isOn }) => isOn)
+      .map(({ id, text, takes, heals }) => ({ id, text, takes: formatDuration(takes), heals })),
+    hints: draft.hints.map((hint) => hint.trim()).filter((hint) => hint !== ''),
+    mistakes: draft.mistakes.map((mistake) => ({
+      title: cleanLine(mistake.title),
+      feedback: mistake.feedback.trim(),
+      conditions: mistake.signs[mistake.sign].conditions,
+      example: { moves: written(mistake.moves) },
+    })),
+    variants: [
+      {
+        answers: questions.map(({ right }) => right),
+        solution: written(recording.moves),
+        steps: timedMoves(recording, recording.moves).steps.map(
+          ({ at, text }) => `${timeText(scenario.startsAt, at)}: ${text}.`,
+        ),
+      },
+    ],
+    debrief: debrief.trim(),
+    // The name and the description of the trainer's datacenter may tell what goes wrong in it.
+    datacenter: toFile({ ...scenario, name: title, description: '', untilMs }),
+  };
+};

@@ -1,0 +1,50 @@
+/** Finds what the console would not have allowed in an attempt, which shows that its file was edited. */
+import { ACTION_NAMES } from '../../domain/actions.ts';
+import { timeText } from '../../domain/clock-text.ts';
+import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
+import { isForbidden, type Drill } from '../../domain/learn/drill.ts';
+import { shown } from '../../domain/shown.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { Misfit } from '../timeline/misfit.ts';
+
+const ofChoices = (drill: Drill, { variant, hints, answers, repairs }: Attempt): string | null => {
+  if (variant >= drill.variants.length)
+    return 'The attempt names a hidden cause that the drill does not have.';
+  if (hints < 0 || hints > drill.hints.length) return `The drill has no way to take ${hints} hints.`;
+  if (answers.some((answer, place) => answer !== null && !drill.questions[place]?.answers[answer]))
+    return 'The attempt has an answer that the drill does not offer.';
+  const unknown = repairs.find(({ repair }) => !drill.repairs.some(({ id }) => id === repair));
+  return unknown ? `The drill does not offer the repair ${shown(unknown.repair)}.` : null;
+};
+
+const ofTimes = (
+  { takeoverMs, scenario }: Drill,
+  { actions, repairs, finishedAt }: Attempt,
+): string | null => {
+  if (finishedAt === null) return 'The attempt was not finished.';
+  const isInOrder = (list: readonly { at: SimMs }[]) =>
+    [takeoverMs, ...list.map(({ at }) => at), finishedAt, scenario.untilMs].every(
+      (at, place, times) => place === 0 || times[place - 1] <= at,
+    );
+  if (!isInOrder([])) return 'The attempt was finished outside the time of the drill.';
+  if (!isInOrder(actions)) return 'An action lies before the takeover, after Finish or out of order.';
+  return isInOrder(repairs)
+    ? null
+    : 'A repair was requested before the takeover, after Finish or out of order.';
+};
+
+const ofAction = ({ scenario }: Drill, { at, name, args }: TakenAction, misfit: Misfit): string | null => {
+  const when = `At ${timeText(scenario.startsAt, at)}`;
+  if (name === 'injectFault') return `${when}, the attempt injects a fault, which a drill does not allow.`;
+  if (isForbidden(name)) return `${when}, the attempt heals a fault at once, but a repair takes time.`;
+  const isKnown =
+    ACTION_NAMES.some((known) => known === name) && misfit(`Commands.${name}.args`, args) === null;
+  return isKnown ? null : `${when}, the attempt has an action that the console cannot send: ${shown(name)}.`;
+};
+
+/** Returns the first reason, or null if the attempt is possible. */
+export const impossibleIn = (drill: Drill, attempt: Attempt, misfit: Misfit): string | null =>
+  ofChoices(drill, attempt) ??
+  ofTimes(drill, attempt) ??
+  attempt.actions.map((action) => ofAction(drill, action, misfit)).find((reason) => reason !== null) ??
+  null;

@@ -1,0 +1,15 @@
+/** Plays recorded moves to the end of a draft, as a learner would make them. */
+import type { RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
+import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
+import { openRun, type Run } from '../drill/run.ts';
+
+export const playDraft = (draft: RecordedDraft, recorded: readonly RecordedMove[]): Run => {
+  const { recording } = draft;
+  const { moves } = timedMoves(recording, recorded);
+  const run = openRun(recording, []);
+  run.catchUp(
+    { actions: moves.filter((move) => 'do' in move), repairs: moves.filter((move) => 'repair' in move) },
+    recording.takeoverMs + lengthOf(draft),
+  );
+  return run;
+};

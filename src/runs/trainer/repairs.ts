@@ -1,0 +1,66 @@
+/** The repairs that a drill can offer. Useless ones stand among them, because a single repair would name the cause. */
+import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { FAULT_CATALOGUE, faultFields, isTarget, type Fault, type FaultKind } from '../../domain/faults.ts';
+import type { TargetKind } from '../../domain/faults.ts';
+import type { OfferedRepair } from '../../domain/learn/draft.ts';
+import type { HealOrder, Repair } from '../../domain/learn/drill.ts';
+import { FNV_START, fold } from '../../domain/text-hash.ts';
+import { MINUTE } from '../../domain/units.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { nameIn } from '../../engine/names.ts';
+import { namedOrder } from '../drill/named-order.ts';
+
+/** All begin with the same time, which therefore tells nothing. */
+const USUAL_MS = MINUTE;
+const MOST_USELESS = 6;
+
+/** For each kind of object: its table, and faults that any such object can have. */
+const ALIKE = {
+  host: ['hosts', ['nodePowerLoss', 'hostStorageLoss', 'virtualNetworkMissing']],
+  vm: ['vms', ['appCrash', 'vmConfigCorrupt']],
+  lun: ['luns', ['lunLost', 'lunFill']],
+  array: ['arrays', ['arrayDown']],
+  network: ['networks', ['networkDown']],
+  cluster: ['clusters', ['duplicateIP', 'computerObjectDeleted']],
+  server: ['servers', []],
+} as const satisfies Record<TargetKind, readonly [keyof World, readonly FaultKind[]]>;
+
+/** Returns null for a fault that leaves nothing to repair. */
+export const repairOf = (world: World, fault: Fault): Repair | null => {
+  if (FAULT_CATALOGUE[fault.kind].heal === null) return null;
+  const step = { at: 0, name: 'healFault', args: { fault: 'fault:0' }, fault } as const;
+  const [{ text }] = stagesOf([step], { nameOf: nameIn(world) });
+  const order = namedOrder(world, { at: 0, name: 'injectFault', args: { fault } }) as HealOrder;
+  const { at: _, do: __, ...heals } = order;
+  return { id: fold(JSON.stringify(heals), FNV_START).toString(36), text, takes: USUAL_MS, heals };
+};
+
+/** Other faults of the same object, and the same faults of another one. */
+const lookAlikes = (world: World, fault: Fault): Fault[] => {
+  const [[name, field], ...more] = faultFields(fault.kind);
+  if (!isTarget(field)) return [];
+  const [table, usual] = ALIKE[field.is];
+  const [own] = [Reflect.get(fault, name) as string | string[]].flat();
+  const other = Object.keys(world[table]).find((id) => id !== own);
+  const fitsAnyObject = !('many' in field) && more.every(([, one]) => !isTarget(one));
+  const usualOn = (id: string) =>
+    usual.map((kind) => {
+      const fields = faultFields(kind).map(([key, one]) => [key, isTarget(one) ? id : one.usual]);
+      return { kind, ...Object.fromEntries(fields) } as Fault;
+    });
+  if (other === undefined) return usualOn(own);
+  return [...(fitsAnyObject ? [{ ...fault, [name]: other }] : []), ...usualOn(own), ...usualOn(other)];
+};
+
+/** If the solution needs no repair, none is ticked. */
+export const repairsFor = (world: World, healed: Fault[], hidden: Fault[]): OfferedRepair[] => {
+  const of = (faults: Fault[]) => faults.flatMap((fault) => repairOf(world, fault) ?? []);
+  const real = new Map(of([...hidden, ...healed]).map((repair) => [repair.id, repair]));
+  const texts = new Set([...real.values()].map(({ text }) => text));
+  const useless = of([...healed, ...hidden].flatMap((fault) => lookAlikes(world, fault))).filter(
+    ({ text }) => !texts.has(text) && texts.add(text),
+  );
+  return [...real.values(), ...useless.slice(0, MOST_USELESS)]
+    .map((repair) => ({ ...repair, isOn: healed.length > 0 }))
+    .toSorted((a, b) => (a.text < b.text ? -1 : 1));
+};

@@ -1,0 +1,84 @@
+/** Writes and reads the file of a learner's result. */
+import { z } from 'zod';
+import { FULL_SCORE } from '../../domain/learn/drill.ts';
+import { LONGEST_NAME, RESULT_FORMAT, type Result } from '../../domain/learn/result.ts';
+import { cleanLine, isReadable } from '../../domain/names.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { WORLD_VERSION } from '../../engine/kernel/world.ts';
+import { fieldOf } from '../../scenario/problems.ts';
+import { toFile } from '../../scenario/to-file.ts';
+
+const MOST_ACTIONS = 5_000;
+
+/** Returns the number of a night on call; null for the title of another drill. */
+export const nightNumber = (title: string): number | null => {
+  const [, number] = /^On call, night (\d{1,10})$/.exec(title) ?? [];
+  return number === undefined ? null : Number(number);
+};
+
+/** `scenario` is that of the drill. */
+export type Finished = Pick<Result, 'learner' | 'savedAt' | 'drill' | 'score' | 'attempt'> & {
+  scenario: Scenario;
+};
+
+export const writeResult = ({ learner, savedAt, drill, score, attempt, scenario }: Finished): Result => ({
+  format: RESULT_FORMAT,
+  version: WORLD_VERSION,
+  learner: cleanLine(learner),
+  savedAt,
+  score,
+  drill:
+    nightNumber(drill.title) === null ? drill : { ...drill, datacenter: toFile({ ...scenario, orders: [] }) },
+  attempt,
+});
+
+const count = z.int().min(0);
+const anyObject = z.record(z.string(), z.unknown());
+
+/** It accepts attempts that are impossible, because the trainer should see those in the table. */
+const resultFile = z.object({
+  format: z.literal(RESULT_FORMAT),
+  version: count,
+  learner: z.string().max(LONGEST_NAME).transform(cleanLine).refine(isReadable),
+  savedAt: z.iso.datetime(),
+  score: z
+    .number()
+    .min(0)
+    .max(10 * FULL_SCORE),
+  drill: z.object({
+    identity: z.string().max(64),
+    title: z.string().max(200),
+    datacenter: anyObject.exactOptional(),
+  }),
+  attempt: z.object({
+    variant: count,
+    actions: z.array(z.object({ at: count, name: z.string().max(100), args: anyObject })).max(MOST_ACTIONS),
+    repairs: z.array(z.object({ at: count, repair: z.string().max(100) })).max(MOST_ACTIONS),
+    answers: z.array(count.nullable()).max(100),
+    hints: z.int(),
+    finishedAt: count.nullable(),
+  }),
+});
+
+export type ReadResult = { ok: true; result: Result } | { ok: false; reason: string };
+
+export const readResult = (file: unknown): ReadResult => {
+  const format: unknown = Reflect.get(new Object(file), 'format');
+  if (typeof format !== 'string' || !format.startsWith('failover-lab-result/'))
+    return {
+      ok: false,
+      reason: 'The file is neither a result nor a drill. Ask for the file that Save result writes.',
+    };
+  if (format !== RESULT_FORMAT)
+    return {
+      ok: false,
+      reason: 'The result was saved by a newer version of Failover Lab. Update Failover Lab.',
+    };
+  const read = resultFile.safeParse(file);
+  if (read.success) return { ok: true, result: read.data };
+  const field = fieldOf(read.error.issues[0].path as (string | number)[]);
+  return {
+    ok: false,
+    reason: `The result is damaged: "${field}" is missing or invalid. Ask the learner to save it again.`,
+  };
+};

@@ -1,0 +1,95 @@
+/** Tries a draft out, and tells its trainer what to change in the words of the editor. */
+import type { Draft, DraftProblem, DraftStep, RecordedDraft, TriedDraft } from '../../domain/learn/draft.ts';
+import { FULL_SCORE, PASSING_SCORE, type Drill } from '../../domain/learn/drill.ts';
+import type { ScenarioProblem } from '../../scenario/problems.ts';
+import { prove } from '../drill/prove.ts';
+import { readDrill } from '../drill/read.ts';
+import { composeDrill } from './compose.ts';
+
+const isBlank = (text: string): boolean => text.trim() === '';
+
+const problemsIn = (step: DraftStep, texts: readonly (string | false)[]): DraftProblem[] =>
+  texts.filter((text) => text !== false).map((text) => ({ step, text }));
+
+const missingIn = ({ checks, title, story, task, questions }: Draft): DraftProblem[] => [
+  ...problemsIn('checks', [
+    questions.length === 0 &&
+      !checks.some(({ kind, isOn }) => isOn && kind === 'goal') &&
+      'The drill has nothing to reach. Tick a goal, or add a question.',
+  ]),
+  ...problemsIn('texts', [
+    isBlank(title) && 'The drill has no title.',
+    isBlank(story) && 'The drill has no story.',
+    isBlank(task) && 'The drill has no task.',
+    ...questions.map(
+      (question, place) =>
+        [question, ...question.answers].some(({ text }) => isBlank(text)) &&
+        `Question ${place + 1} or one of its answers is empty. Fill it in, or remove it.`,
+    ),
+  ]),
+];
+
+const STEPS_OF_FIELDS: readonly [RegExp, DraftStep][] = [
+  [/^(title|story|task|hints|debrief|questions|datacenter\.name)/, 'texts'],
+  [/^(repairs|datacenter\.until)/, 'repairs'],
+  [/^checks/, 'checks'],
+  [/^mistakes/, 'try'],
+];
+
+const ofFile = ({ field, reason, next }: ScenarioProblem): DraftProblem => ({
+  step: STEPS_OF_FIELDS.find(([fields]) => fields.test(field))?.[1] ?? 'solve',
+  text: `${field}: ${reason} ${next}`,
+});
+
+const ofScores = ({ solution, idle }: NonNullable<TriedDraft['scores']>): DraftProblem[] =>
+  problemsIn('checks', [
+    ...solution.rows.map(
+      ({ points, of, text, reason }) =>
+        points < of &&
+        `Your solution misses points for "${text}". ${reason} Change the figure, or untick the check.`,
+    ),
+    idle.passed &&
+      `Doing nothing scores ${idle.score}, and ${PASSING_SCORE} points pass. Give more points to goals that need an action.`,
+  ]);
+
+const ofMistakes = ({ mistakes }: Drill, verdicts: NonNullable<TriedDraft['scores']>['mistakes']) =>
+  problemsIn(
+    'try',
+    verdicts.map(({ score, mistakes: [first] }, place) => {
+      const name = `Mistake ${place + 1}`;
+      if (score === FULL_SCORE) return `${name} costs no points. Tick a check that it breaks, or remove it.`;
+      const isOwn = first?.title === mistakes[place].title;
+      return !isOwn && `${name} does not get its own feedback first. Change when it is shown, or remove it.`;
+    }),
+  );
+
+/** A mistake is played before its texts are written, and their absence must not hide its score. */
+const withStandIns = (draft: RecordedDraft): RecordedDraft => ({
+  ...draft,
+  mistakes: draft.mistakes.map((one) => ({
+    ...one,
+    title: isBlank(one.title) ? one.id : one.title,
+    feedback: isBlank(one.feedback) ? one.id : one.feedback,
+  })),
+});
+
+export const tryDraft = (draft: RecordedDraft): TriedDraft => {
+  const missing = missingIn(draft);
+  if (missing.length > 0) return { problems: missing, scores: null, file: null };
+  const file = composeDrill(withStandIns(draft));
+  const read = readDrill(file);
+  if (!read.ok) return { problems: read.problems.map(ofFile), scores: null, file: null };
+  const { trials, examples } = prove(read.drill);
+  const [{ solution, idle }] = trials;
+  const scores = { solution, idle, mistakes: examples.map(({ verdict }) => verdict) };
+  const unwritten = draft.mistakes.map(
+    ({ title, feedback }, place) =>
+      (isBlank(title) || isBlank(feedback)) && `Mistake ${place + 1} needs a title and feedback.`,
+  );
+  const problems = [
+    ...ofScores(scores),
+    ...problemsIn('try', unwritten),
+    ...ofMistakes(read.drill, scores.mistakes),
+  ];
+  return { problems, scores, file: problems.length === 0 ? file : null };
+};

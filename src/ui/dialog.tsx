@@ -1,6 +1,7 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
 import { useState, type FormEventHandler, type ReactNode } from 'react';
 import type { ExplainedWord } from './explained.tsx';
+import { InDialogContext } from './popup-layer.ts';
 import { DiscardQuestion, useUnsavedInput } from './unsaved-input.tsx';
 import './dialog.css';
 
@@ -37,7 +38,9 @@ function OpenDialog({ onClose, hasDraft = false, ...content }: Omit<DialogProps,
     <BaseDialog.Root open onOpenChange={(next, { reason }) => !next && dismiss(reason === 'escape-key')}>
       <BaseDialog.Portal>
         <BaseDialog.Backdrop className="ui-backdrop" />
-        <Content {...content} question={question} onChange={onChange} />
+        <InDialogContext value>
+          <Content {...content} question={question} onChange={onChange} />
+        </InDialogContext>
       </BaseDialog.Portal>
     </BaseDialog.Root>
   );

@@ -1,9 +1,9 @@
 import { Menu } from '@base-ui/react/menu';
-import { Fragment, useId } from 'react';
+import { Fragment, use, useId } from 'react';
 import { runAction, type Action } from './action.ts';
 import { useIsColumn } from './column.ts';
 import { Icon, type IconName } from './icons.tsx';
-import { popupLayer } from './popup-layer.ts';
+import { InDialogContext, popupLayer } from './popup-layer.ts';
 
 /** The entries of a menu, whichever way it was opened. */
 function MenuEntries({ actions }: { actions: readonly Action[] }) {
@@ -98,7 +98,7 @@ export function MenuSurface({ actions, side = 'bottom', anchor, label }: Surface
   // One column has no room beside a menu, so a submenu opens over its parent.
   const isColumn = useIsColumn();
   return (
-    <Menu.Portal container={popupLayer()}>
+    <Menu.Portal container={use(InDialogContext) ? undefined : popupLayer()}>
       <Menu.Positioner
         className="ui-menu-positioner"
         side={isColumn ? 'bottom' : side}

@@ -39,9 +39,9 @@ test('given a drill that a trainer made in the console, when it is solved in ano
 
   const link = await test.step('the draft survives a reload, is tried out and becomes a link', async () => {
     await page.getByLabel('Title').fill(TITLE);
-    await page.getByLabel('Story').fill(STORY);
+    await page.getByRole('textbox', { name: 'Story' }).fill(STORY);
     await page.reload();
-    await page.getByLabel('Task').fill('Bring it back.');
+    await page.getByRole('textbox', { name: 'Task' }).fill('Bring it back.');
     await press(page, 'Try out');
     await expect(page.getByRole('list', { name: 'Scores' })).toHaveText(
       'Your solution: 100 of 100Doing nothing: 0 of 100',

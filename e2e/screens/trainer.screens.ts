@@ -27,12 +27,14 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await look('trainer-checks');
   await press(page, 'Next');
   await page.getByLabel('Title').fill(TITLE);
-  await page.getByLabel('Story').fill('Monitoring reports that a node no longer responds.');
+  await page
+    .getByRole('textbox', { name: 'Story' })
+    .fill('Monitoring reports that a node no longer responds.');
   await press(page, 'Try out');
   await page.getByText('The drill has no task.').waitFor();
   await look('trainer-not-ready');
   await press(page, 'Write the texts');
-  await page.getByLabel('Task').fill('Bring the node back into the cluster.');
+  await page.getByRole('textbox', { name: 'Task' }).fill('Bring the node back into the cluster.');
   await press(page, 'Add a question');
   await page.getByRole('textbox', { name: 'Question', exact: true }).fill('What happened?');
   await page.getByLabel('Answer 1', { exact: true }).fill('The host lost power.');

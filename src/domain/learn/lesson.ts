@@ -44,8 +44,8 @@ export type LessonStep = {
 export type Half = { label: string; orders: ScenarioOrder[] };
 
 export type Lesson = {
-  /** `right`: the position of the answer that the steps show. */
-  think: { question: string; answers: string[]; right: number };
+  /** `right` is the position of the answer. `shownIn`: the number of the step that shows it, if not the last. */
+  think: { question: string; answers: string[]; right: number; shownIn?: number };
   steps: LessonStep[];
   /** What would have happened otherwise. It can be asked after the last step. */
   whatIf?: { question: string; halves: Half[]; text: string };

@@ -25,7 +25,11 @@ export function LearnPanel({ kicker, title, leaveLabel, onLeave, footer, childre
   const isFolded = isBelow && wantsFolded;
   useLayoutEffect(() => {
     setCrowded(!isBelow);
-    return () => setCrowded(false);
+    document.body.toggleAttribute('data-learn-panel', true);
+    return () => {
+      setCrowded(false);
+      document.body.removeAttribute('data-learn-panel');
+    };
   }, [setCrowded, isBelow]);
   const fold = {
     id: 'fold',

@@ -13,7 +13,10 @@ export const maintenanceAndPatching: Lesson = {
   },
   steps: [
     {
-      task: 'Right-click *HVNODE03*, choose *Evacuate node*, and confirm.',
+      task: `Empty the host.
+
+- Right-click *HVNODE03* in the list of hosts, and choose *Evacuate node*.
+- Read how long each machine will be unavailable, and confirm.`,
       startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
       showMe: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [
@@ -61,8 +64,13 @@ export const aNewVirtualMachine: Lesson = {
   },
   steps: [
     {
-      task: 'Right-click any virtual machine, and choose *New virtual machine*. Keep the template and its hardware. On the page *Host*, compare the stars, and take the host that has the most. Then create the machine.',
-      startsAt: { view: 'virtual-machines' },
+      task: `Create the server from a template.
+
+- Open the search (Ctrl+K), type *new virtual machine*, and press Enter.
+- Keep the source and the hardware.
+- On the page *Host*, choose the host with the most stars.
+- On the last page, create the machine.`,
+      startsAt: { view: 'hosts' },
       showMe: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
       until: [
         { vm: NEW_VM, available: true, on: 'HVNODE03' },
@@ -109,10 +117,15 @@ export const buildingACluster: Lesson = {
       'No. A cluster needs an even number of nodes.',
     ],
     right: 0,
+    shownIn: 1,
   },
   steps: [
     {
-      task: 'Right-click *All Hosts* in the tree, and choose *Create cluster*. Read the validation: one host fails it. Clear the check box of that host, keep the witness that is proposed, and create the cluster.',
+      task: `Validate the hosts, and make a cluster of those that pass.
+
+- Above the list of hosts, choose *New*, then *Create cluster*.
+- Read the validation: one host fails it. Clear the check box of that host.
+- Keep the witness that is proposed, and create the cluster.`,
       startsAt: { view: 'hosts' },
       showMe: [
         {
@@ -132,7 +145,10 @@ export const buildingACluster: Lesson = {
       result: `${NEW_CLUSTER} is running with three votes: two nodes and a witness. HVNODE03 stays outside, because it cannot reach the array. As a node, it could not have started any machine of the others.`,
     },
     {
-      task: 'Test the cluster before users depend on it: open the *Faults* menu, choose *Kill a node*, and kill *HVNODE01*.',
+      task: `Test the cluster before users depend on it.
+
+- Open the *Faults* menu, and choose *Kill a node*.
+- Choose *Kill HVNODE01*.`,
       startsAt: { view: 'map' },
       showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],

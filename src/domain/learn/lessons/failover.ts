@@ -15,7 +15,10 @@ export const whatAFailoverCosts: Lesson = {
   },
   steps: [
     {
-      task: 'Cut the power to HVNODE02: open the *Faults* menu, choose *Kill a node*, and kill *HVNODE02*.',
+      task: `Cut the power to HVNODE02.
+
+- Open the *Faults* menu, and choose *Kill a node*.
+- Choose *Kill HVNODE02*.`,
       startsAt: { view: 'map' },
       showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
@@ -64,7 +67,10 @@ export const quickAndLiveMigration: Lesson = {
   },
   steps: [
     {
-      task: 'CLUSTER-2008 runs Windows Server 2008. Move its database server: right-click *08-SQL*, choose *Quick migrate*, and then any other node.',
+      task: `CLUSTER-2008 runs Windows Server 2008, which has only quick migration. Move its database server.
+
+- Right-click *08-SQL*, and choose *Migrate*.
+- Choose any other node, and confirm.`,
       startsAt: { view: 'virtual-machines', object: '08-SQL' },
       showMe: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
       until: [{ vm: '08-SQL', available: true, coldBoot: false, outage: '>=10s' }],
@@ -76,7 +82,10 @@ export const quickAndLiveMigration: Lesson = {
       outages: ['08-SQL'],
     },
     {
-      task: 'CLUSTER-R2 has the same hardware, but runs Windows Server 2008 R2. Move its twin of that server: right-click *R2-SQL*, choose *Live migrate*, and then any other node.',
+      task: `CLUSTER-R2 has the same hosts, but runs Windows Server 2008 R2. Move its database server, which is just as large.
+
+- Right-click *R2-SQL*, and choose *Migrate*, then *Live migrate*.
+- Choose any other node, and confirm.`,
       startsAt: { view: 'virtual-machines', object: 'R2-SQL' },
       showMe: [{ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-3' }],
       until: [
@@ -129,7 +138,10 @@ export const guestClusters: Lesson = {
   },
   steps: [
     {
-      task: 'HVNODE01 runs VM-SQL01, the active node of a guest cluster, and VM-ERP01, which has no partner. Open the *Faults* menu, choose *Kill a node*, and kill *HVNODE01*.',
+      task: `HVNODE01 runs VM-SQL01, the active node of a guest cluster, and VM-ERP01, which has no partner. Cut its power.
+
+- Open the *Faults* menu, and choose *Kill a node*.
+- Choose *Kill HVNODE01*.`,
       startsAt: { view: 'map' },
       showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [

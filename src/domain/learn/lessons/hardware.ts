@@ -16,23 +16,30 @@ export const oneDiskOneOwner: Lesson = {
   },
   steps: [
     {
-      task: 'Crash the process that runs VM-SQL01: right-click *VM-SQL01*, choose *Inject a fault*, and then *Crash the worker process of VM-SQL01*.',
+      task: `Crash the process that runs VM-SQL01 on its host.
+
+- Right-click *VM-SQL01*, and choose *Inject a fault*.
+- Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'map', object: 'VM-SQL01' },
       showMe: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', on: 'HVNODE02' }],
       events: [['vmWorkerCrashed', 'VM-SQL01']],
       seenAt: { view: 'map', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 on the Map, and its disk LUN-SQL01 on the array below.',
+      watch:
+        'Follow VM-SQL01 on the Map, and its disk on the array below. Each disk stands under the node that owns it.',
       result: 'VM-SQL01 was restarted where it was. HVNODE02 still owns its disk, LUN-SQL01.',
     },
     {
-      task: 'Crash the worker process of *VM-SQL01* once more, within 15 minutes of the first time.',
+      task: `Crash the same process again, within 15 minutes of the first time.
+
+- Right-click *VM-SQL01*, and choose *Inject a fault*.
+- Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'map', object: 'VM-SQL01' },
       showMe: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=2' }],
       events: [['groupFailingOver', 'VM-SQL01']],
       seenAt: { view: 'map', object: 'VM-SQL01' },
-      watch: 'Watch which node owns LUN-SQL01 on the Map.',
+      watch: 'Watch the disk of VM-SQL01 on the array, below the nodes.',
       result: 'This time, {host of VM-SQL01} took over LUN-SQL01, and VM-SQL01 followed its disk.',
     },
   ],
@@ -66,10 +73,15 @@ export const twoOfEverything: Lesson = {
       'They stop with the cluster.',
     ],
     right: 0,
+    shownIn: 1,
   },
   steps: [
     {
-      task: 'Open the *Faults* menu, choose *Inject a fault*, then *Take a network down*, and select the network *Heartbeat*.',
+      task: `Let the switch of the heartbeat network fail.
+
+- Open the *Faults* menu, and choose *Inject a fault*.
+- Type *network down*, and choose *Take network down*.
+- Choose the network *Heartbeat*, and confirm.`,
       startsAt: { view: 'map' },
       showMe: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
       until: [
@@ -83,13 +95,18 @@ export const twoOfEverything: Lesson = {
         'The network Heartbeat is down, but the heartbeats still arrive over the LAN. The cluster has all three votes, and users have noticed nothing.',
     },
     {
-      task: 'Now pull one of the two storage cables of a host: right-click *HVNODE02*, choose *Inject a fault*, and then *Cut one storage path of HVNODE02*. Cut the active path.',
+      task: `Now pull one of the two storage cables of HVNODE02.
+
+- Open the *Faults* menu, and choose *Inject a fault*.
+- Type *storage path*, and choose *Cut one storage path*.
+- Choose *HVNODE02* and the *active* path, and confirm.`,
       startsAt: { view: 'map', object: 'HVNODE02' },
       showMe: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
       until: [{ all: true, unavailable: 0, lostMemory: 0 }],
       events: [['storagePathSwitched', 'HVNODE02']],
-      seenAt: { view: 'hosts', object: 'HVNODE02', tab: 'storage' },
-      watch: 'Watch the storage paths of HVNODE02. Its virtual machines are waiting for their disks.',
+      seenAt: { view: 'hosts', object: 'HVNODE02', tab: 'overview' },
+      watch:
+        'Watch *Storage link* in the details of HVNODE02. Its virtual machines are waiting for their disks.',
       result:
         'The disks of HVNODE02 paused for 15 s, and continue over the other cable. No virtual machine was restarted.',
     },
@@ -136,7 +153,10 @@ export const howManyNodesMayFail: Lesson = {
         'Find the warning *Room for the loss of a node*. VM-SQL01 on HVNODE03 needs 16 GB, and no other node has that much free.',
     },
     {
-      task: 'See whether the report is right: open the *Faults* menu, choose *Kill a node*, and kill *HVNODE03*.',
+      task: `See whether the report is right.
+
+- Open the *Faults* menu, and choose *Kill a node*.
+- Choose *Kill HVNODE03*.`,
       startsAt: { view: 'map' },
       showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
       until: [

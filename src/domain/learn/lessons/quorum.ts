@@ -3,8 +3,9 @@ import { SECOND } from '../../units.ts';
 import type { Half, Lesson, LessonOrder } from '../lesson.ts';
 
 const SPLIT: LessonOrder = { do: 'injectFault', fault: 'split', hosts: ['HVNODE03', 'HVNODE04'] };
-const HOW_TO_SPLIT =
-  'open the *Faults* menu, choose *Inject a fault*, then *Split the cluster*, and select *HVNODE03* and *HVNODE04*.';
+const HOW_TO_SPLIT = `- Open the *Faults* menu, and choose *Inject a fault*.
+- Type *split*, and choose *Split the cluster*.
+- With *Add*, list *HVNODE03* and *HVNODE04* as the nodes on one side. Then confirm.`;
 
 /** The simulation never lets both halves run, so each is forced to run in a datacenter where the other one is off. */
 const alone = (label: string, host: string, others: string[]): Half => ({
@@ -28,7 +29,9 @@ export const whyQuorum: Lesson = {
   },
   steps: [
     {
-      task: `Break the network between the rooms: ${HOW_TO_SPLIT}`,
+      task: `Break the network between the rooms.
+
+${HOW_TO_SPLIT}`,
       startsAt: { view: 'map' },
       showMe: [SPLIT],
       until: [
@@ -84,8 +87,11 @@ export const theWitness: Lesson = {
   },
   steps: [
     {
-      task: 'Give a vote to a disk: right-click *HVCLUSTER01* in the tree, and choose *Configure cluster quorum settings*. Select *Node and Disk Majority*, with the LUN *Spare*.',
-      startsAt: { view: 'hosts', object: 'HVCLUSTER01' },
+      task: `Give a vote to a small disk on the array.
+
+- Open the search (Ctrl+K), type *configure quorum*, and press Enter.
+- Choose HVCLUSTER01, the model *Node and Disk Majority*, and the LUN *Spare*. Then confirm.`,
+      startsAt: { view: 'map' },
       showMe: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 5 }],
       seenAt: { view: 'map', object: 'HVCLUSTER01' },
@@ -93,7 +99,9 @@ export const theWitness: Lesson = {
       result: 'The cluster has five votes now: four nodes and the *witness*. It still needs three.',
     },
     {
-      task: `Now break the network between the rooms: ${HOW_TO_SPLIT}`,
+      task: `Now break the network between the rooms.
+
+${HOW_TO_SPLIT}`,
       startsAt: { view: 'map' },
       showMe: [SPLIT],
       until: [
@@ -143,8 +151,11 @@ export const domainControllers: Lesson = {
   },
   steps: [
     {
-      task: 'Right-click *HVNODE01* and choose *Restore power*. Then do the same for *HVNODE02*.',
-      startsAt: { view: 'map' },
+      task: `Bring the power back.
+
+- Right-click *HVNODE01*, and choose *Restore power*.
+- Do the same for *HVNODE02*.`,
+      startsAt: { view: 'hosts' },
       showMe: [
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' },
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' },

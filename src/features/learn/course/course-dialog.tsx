@@ -83,6 +83,7 @@ export function CourseDialog(props: CourseDialogProps) {
   useEffect(() => startOnce(), []);
 
   const mainButton = () => {
+    if (chosen && isPending) return { label: `Opening the ${chosen.kind}…`, run: () => {} };
     if (chosen && problem !== null)
       return { label: isLost ? `Open the ${chosen.kind} anyway` : 'Try again', run: () => onBegin(chosen) };
     if (openTitle !== null) return { label: `Continue with “${openTitle}”`, run: onClose };

@@ -8,7 +8,7 @@ type CourseListProps = { progress: Progress; onBegin: (item: Item) => void };
 
 function BestScore({ progress, id, takes }: { progress: Progress; id: string; takes: string }) {
   const best = bestScore(progress, id);
-  if (best === null) return <span className="ui-quiet">{takes.split(',', 1)[0]}</span>;
+  if (best === null) return <span className="ui-quiet">{takes.split(/[,;]/, 1)[0]}</span>;
   const text = `Best: ${best} of ${FULL_SCORE}`;
   return hasPassed(progress, id) ? <StatusBadge status="good" text={text} /> : <span>{text}</span>;
 }

@@ -54,7 +54,7 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
       .moveTo({ ...place, ...change })
       .catch(({ message }: Error) => notify({ kind: 'error', title: CANNOT_CONTINUE, text: message }));
   const why = lesson.steps.length + 1;
-  const showStart = useEffectEvent(() => place.step === 0 && onShow({ view: 'map' }));
+  const showStart = useEffectEvent(() => place.step === 0 && onShow(lesson.steps[0].startsAt));
   useEffect(() => void showStart(), []);
 
   const frame: Frame = (content, footer) => (

@@ -1,17 +1,21 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { isDialogOpen } from '../../../ui/is-dialog-open.ts';
 
+/** Where the focus is when the learner is not at work in the console: in the panel, back in the top bar, or lost. */
+const isIdle = (focused: Element | null) =>
+  !isDialogOpen() && (focused === document.body || Boolean(focused?.closest('.learn-panel, .app-top')));
+
 /**
- * One page of a lesson. It takes the focus if that was lost with the page before it, so that Tab leads to its first
- * button. While the learner works in the console, the focus stays there, and the page is only announced.
+ * One page of a lesson. It takes the focus, so that Tab leads to its first button. While the learner works in the
+ * console, the focus stays there, and the page is only announced.
  */
 export function Stage({ title, children }: { title: string; children: ReactNode }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    const panel = heading.current?.closest('.learn-panel');
-    const focused = document.activeElement;
     heading.current?.closest('.learn-panel-body')?.scrollTo?.(0, 0);
-    if (!isDialogOpen() && (focused === document.body || panel?.contains(focused))) heading.current?.focus();
+    // A dialog that has just closed returns the focus to its opener first.
+    const frame = requestAnimationFrame(() => isIdle(document.activeElement) && heading.current?.focus());
+    return () => cancelAnimationFrame(frame);
   }, [title]);
   return (
     <section className="lesson-stage" aria-live="polite">

@@ -6,6 +6,7 @@ import type { Lesson, Spot, StepResult } from '../../../domain/learn/lesson.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';
+import { useIsColumn } from '../../../ui/column.ts';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
@@ -56,6 +57,16 @@ const useStageChange = <T,>(stage: T | null, onChange: (stage: T, before: T | nu
   }, [stage]);
 };
 
+function Task({ text }: { text: string }) {
+  const instead = useIsColumn() ? 'tap the object' : 'select the object and press Shift+F10';
+  return (
+    <div className="lesson-task">
+      <Prose text={text} />
+      {text.includes('Right-click') && <p className="ui-muted">Without a mouse, {instead}.</p>}
+    </div>
+  );
+}
+
 export function Step({ lesson, place, guide, view, frame, onShow, onNext }: StepProps) {
   const step = lesson.steps[place.step - 1];
   const state = useStepState(guide, step, place.since);
@@ -89,7 +100,7 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
   if (!result)
     return frame(
       <Stage title="Do">
-        <Prose text={step.task} />
+        <Task text={step.task} />
         {state?.kind === 'to-do' && state.hasTried && (
           <p className="lesson-note">
             This step is not complete yet. You can continue from here, or{' '}
@@ -125,7 +136,9 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
     <Stage title="See">
       <Result result={result} />
       {where}
-      {isLast && place.guess !== null && <Guess think={think} guess={place.guess} />}
+      {place.step === (think.shownIn ?? steps.length) && place.guess !== null && (
+        <Guess think={think} guess={place.guess} />
+      )}
       {isLast && whatIf && (
         <WhatIf whatIf={whatIf} play={() => attempt(() => guide.playHalves(whatIf.halves))} />
       )}

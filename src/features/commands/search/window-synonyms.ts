@@ -27,6 +27,7 @@ export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   step: 'step',
   max: 'fastest',
   inject: 'break, chaos',
+  learn: 'course, lessons, drills, training, tutorial, practice, progress',
   keys: 'help, shortcuts, hotkeys',
   glossary: 'words, terms, dictionary, event ids',
   about: 'about, openapi, report a bug',

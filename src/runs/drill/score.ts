@@ -12,7 +12,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 export const rowsOf = (parts: readonly Part[], hints: number): VerdictRow[] => {
   const goals = parts.filter(({ kind }) => kind !== 'limit');
   const reached = sum(goals.map(({ of, share }) => of * share)) / sum(goals.map(({ of }) => of));
-  const scaled = `Limits count ${formatPercent(reached)}, as much as you reached of the goals.`;
+  const scaled = `A limit counts only as far as you reached the goals: ${formatPercent(reached)}.`;
   let exact = 0;
   const rows = parts.map(({ share, ...row }): VerdictRow => {
     const isScaled = row.kind === 'limit' && share > 0 && reached < 1;

@@ -67,7 +67,7 @@ const stepsOf = ({ world, takeoverMs, par }: Night): { at: SimMs; text: string }
 const variantOf = (night: Night): Variant => {
   const { world, takeoverMs, possible, faults, par } = night;
   return {
-    name: faults.map(({ cause }) => cause.sentence).join('. '),
+    name: faults.map(({ cause }) => `${cause.sentence}.`).join(' '),
     hidden: faults.map(({ fault, at }) => written(world, at, 'injectFault', { fault })),
     solution: [
       ...par.repairs.map((fault) => ({
@@ -97,7 +97,7 @@ const checksOf = ({ down, keptDown, parMs }: Night): DrillFile['checks'] => {
     {
       kind: 'limit',
       points: 33,
-      text: 'Downtime stays close to the par',
+      text: 'Downtime stays close to that of the recovery plan',
       conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
     },
     {
@@ -151,7 +151,7 @@ export const fileOf = (scenario: Scenario, number: number, night: Night): DrillF
   level: 2,
   takes: '5 to 10 minutes',
   story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. A technician can make repairs, but you must say which.`,
-  task: 'Find the causes, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair.',
+  task: 'Find the causes, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again.',
   takeover: formatDuration(night.takeoverMs),
   checks: checksOf(night),
   repairs: repairsOf(night),

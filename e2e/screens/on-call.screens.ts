@@ -12,6 +12,8 @@ for (const [name, size] of [
     await press('On call…');
     await page.setViewportSize(size);
     await page.getByLabel('Night', { exact: true }).fill('12');
+    await press('Send to a class…');
+    await page.getByRole('button', { name: 'Copy link' }).waitFor();
     await look(`${name}-dialog`);
     await press('Begin night 12');
     const panel = page.getByRole('complementary', { name: 'On call, night 12' });

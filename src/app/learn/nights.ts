@@ -1,12 +1,12 @@
 /** Draws a night on call in the user's own datacenter or in a sample, and begins it. */
-import { newSitting } from '../../domain/learn/sitting.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { NightChoice } from '../../features/learn/on-call/on-call-dialog.tsx';
-import { nightFile, type DrawnNight } from '../../runs/drill/on-call/night.ts';
-import { readDrill } from '../../runs/drill/read.ts';
+import type { DrawnNight } from '../../runs/drill/on-call/night.ts';
+import { askTrainer } from '../../runs/trainer/ask.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { fetchSample } from '../datacenters/datacenters.ts';
 import type { Begun, Exercises } from './exercises.ts';
+import { beginDrill } from './trainer/begin-drill.ts';
 
 /** The id of the user's own datacenter. Those of the samples are their files. */
 export const OWN = '';
@@ -28,7 +28,7 @@ export const drawNight = async (
   { datacenter, night }: NightChoice,
 ): Promise<DrawnNight> => {
   const scenario = await scenarioNamed(exercises, datacenter).catch(() => null);
-  return scenario ? nightFile(scenario, night) : NOT_LOADED;
+  return scenario ? askTrainer('nightFile', scenario, night) : NOT_LOADED;
 };
 
 export const beginNight = async (
@@ -37,8 +37,7 @@ export const beginNight = async (
   keep: boolean,
 ): Promise<Begun> => {
   const night = await drawNight(exercises, choice);
-  const read = night.ok ? readDrill(night.file) : { ok: false as const, problems: [night] };
-  if (read.ok) return exercises.begin(newSitting(read.drill, null, 0), keep);
-  const [{ reason, next }] = read.problems;
-  return { ok: false, message: `${reason} ${next}` };
+  return night.ok
+    ? beginDrill(exercises, night.file, keep)
+    : { ok: false, message: `${night.reason} ${night.next}` };
 };

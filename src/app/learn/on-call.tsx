@@ -1,14 +1,33 @@
 /** On call, with the means to begin a night and to send it. */
-import { use } from 'react';
-import { OnCallDialog } from '../../features/learn/on-call/on-call-dialog.tsx';
+import { use, useEffect, useState } from 'react';
+import { OnCallDialog, type NightChoice } from '../../features/learn/on-call/on-call-dialog.tsx';
+import type { DrawnNight } from '../../runs/drill/on-call/night.ts';
+import { FormProblem } from '../../ui/form-row.tsx';
 import { DATACENTERS } from '../datacenters/datacenters.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
-import { beginNight, OWN } from './nights.ts';
+import type { Exercises } from './exercises.ts';
+import { beginNight, drawNight, OWN } from './nights.ts';
+import { SendDrill } from './trainer/send.tsx';
 
 const CHOICES = [
   { id: OWN, name: 'My current datacenter' },
   ...DATACENTERS.map(({ file, name }) => ({ id: file, name })),
 ];
+
+/** It is removed whenever the choice changes. */
+function SendNight({ exercises, datacenter, night }: NightChoice & { exercises: Exercises }) {
+  const [drawn, setDrawn] = useState<DrawnNight | null>(null);
+  useEffect(
+    () => void drawNight(exercises, { datacenter, night }).then(setDrawn),
+    [exercises, datacenter, night],
+  );
+  if (drawn === null) return <p role="status">Preparing the night…</p>;
+  return drawn.ok ? (
+    <SendDrill file={drawn.file} />
+  ) : (
+    <FormProblem>{`${drawn.reason} ${drawn.next}`}</FormProblem>
+  );
+}
 
 export function OnCall({ files, onClose }: { files: FilesLater; onClose: () => void }) {
   const { exercises } = use(files());
@@ -16,6 +35,7 @@ export function OnCall({ files, onClose }: { files: FilesLater; onClose: () => v
     <OnCallDialog
       datacenters={CHOICES}
       begin={(choice, keep) => beginNight(exercises, choice, keep)}
+      share={(choice) => <SendNight exercises={exercises} {...choice} />}
       onClose={onClose}
     />
   );

@@ -1,4 +1,5 @@
 /** All that takes time in making drills and checking results. It runs in a worker if the browser supports that. */
+import { nightFile } from '../drill/on-call/night.ts';
 import { readBlob } from '../files/file-bytes.ts';
 import { contentOfLink } from '../files/link-text.ts';
 import { checkResults } from './check-results.ts';
@@ -18,6 +19,7 @@ const JOBS = {
   readLink: async (hash: string) => drillIn(await contentOfLink(hash)),
   receive: (files: readonly Blob[]) => Promise.all(files.map(receive)),
   checkResults,
+  nightFile,
 };
 
 export type Jobs = typeof JOBS;

@@ -1,5 +1,5 @@
 /** On call: choose a datacenter and a night, then begin it or send it to a class. */
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import { useOpening, type OpenOther } from '../../../client/opening.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -13,6 +13,8 @@ type OnCallDialogProps = {
   /** The first one is chosen at first. */
   datacenters: readonly { id: string; name: string }[];
   begin: OpenOther<NightChoice>;
+  /** The means to send a night. */
+  share: (choice: NightChoice) => ReactNode;
   onClose: () => void;
 };
 
@@ -24,7 +26,7 @@ const nightIn = (text: string): number | null => (/^0*[1-9]\d{0,5}$/.test(text.t
 const nextNight = (): number =>
   ((nightIn(JSON.stringify(readStored(LAST_NIGHT) ?? 0)) ?? 0) % MOST_NIGHTS) + 1;
 
-export function OnCallDialog({ datacenters, begin, onClose }: OnCallDialogProps) {
+export function OnCallDialog({ datacenters, begin, share, onClose }: OnCallDialogProps) {
   const form = useId();
   const [datacenter, setDatacenter] = useState(datacenters[0].id);
   const [typed, setTyped] = useState(() => String(nextNight()));
@@ -48,6 +50,7 @@ export function OnCallDialog({ datacenters, begin, onClose }: OnCallDialogProps)
       buttons={
         <>
           <Button onClick={onClose}>Close</Button>
+          <Button onClick={() => setAsked('share')}>Send to a class…</Button>
           {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter begins the next night */}
           <Button submit form={form} look="primary" autoFocus aria-disabled={isPending}>
             {isPending ? 'Preparing the night…' : label}
@@ -83,7 +86,7 @@ export function OnCallDialog({ datacenters, begin, onClose }: OnCallDialogProps)
         </FormRow>
         <FormRow
           label="Night"
-          hint="The same number in the same datacenter gives the same night."
+          hint="The same number always gives the same night."
           problem={asked && night === null ? 'Enter a whole number from 1 to 999999.' : undefined}
         >
           {(control) => (
@@ -100,6 +103,7 @@ export function OnCallDialog({ datacenters, begin, onClose }: OnCallDialogProps)
           <FormProblem>{problem}</FormProblem>
         )}
       </form>
+      {asked === 'share' && night !== null && share({ datacenter, night })}
     </Dialog>
   );
 }

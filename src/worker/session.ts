@@ -373,7 +373,7 @@ export const createSession = ({
           past: null,
           keptAs: keptAs ?? undefined,
           exercise,
-          ...current?.proctor?.again(),
+          ...drills?.again(exercise),
         }),
       );
     },

@@ -51,6 +51,10 @@ export const catchUp = (
   );
 };
 
+/** What Start over opens instead of a drill: a new attempt. */
+export const again = (exercise: Exercise | undefined) =>
+  exercise?.kind === 'drill' ? newSitting(exercise.drill, exercise.id, exercise.turn + 1) : null;
+
 /** The faults of a drill are hidden until the attempt is finished. */
 export const veilOf = (record: RunRecord | undefined): Veil | null =>
   record?.exercise?.kind === 'drill' && record.exercise.attempt.finishedAt === null ? VEIL : null;
@@ -76,7 +80,6 @@ export const proctorOf = (
   const judge = createJudge(first.drill);
   return {
     engine: withDrill(engine, first, { ...stage, record, entries, sitting }),
-    again: () => newSitting(first.drill, first.id, first.turn + 1),
     shown: () => shownDrill(sitting(), world.now, entries, judge.live(playedIn(sitting()), world.now)),
     refusesAction: (name: CommandName) => actionRefusal(sitting(), world.now, name),
     refusesClock: (order: TransportOrder) => clockRefusal(sitting(), world.now, order),

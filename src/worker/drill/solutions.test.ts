@@ -20,7 +20,8 @@ it.each(DRILLS.slice(0, sampleSize(3, DRILLS.length)))(
         if ('repair' in step) await room.panel({ kind: 'repair', repair: step.repair });
         else await room.window().order(step.name, step.args);
       }
-      for (const [question, answer] of answers.entries()) await room.panel({ kind: 'answer', question, answer: answer! });
+      for (const [question, answer] of answers.entries())
+        await room.panel({ kind: 'answer', question, answer: answer! });
       await room.panel({ kind: 'finish' });
       expect((await room.shown()).debrief?.verdict.score).toBe(100);
     }

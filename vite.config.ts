@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react';
 import { msw } from 'msw/vite';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, type BuildOptions, type Plugin } from 'vite';
 import { listFiles } from './scripts/list-files.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
@@ -66,6 +66,11 @@ function fetchAgainAfterFailure(): Plugin {
  */
 const chunksOfPage = new Set<string>();
 
+/** What the page or a worker needs at once is one file: twenty small ones compress worse and need more requests. */
+const oneFirstChunk: BuildOptions['rolldownOptions'] = {
+  output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+};
+
 export default defineConfig({
   // Relative, so that one build runs from any folder of any static host.
   base: './',
@@ -81,7 +86,7 @@ export default defineConfig({
     alias: { tldts: fileURLToPath(new URL('./scripts/stubs/tldts.ts', import.meta.url)) },
   },
   // The React Compiler has no business in the simulation.
-  worker: { format: 'es', plugins: () => [fetchAgainAfterFailure()] },
+  worker: { format: 'es', plugins: () => [fetchAgainAfterFailure()], rolldownOptions: oneFirstChunk },
   build: {
     target: 'es2022',
     modulePreload: {
@@ -94,8 +99,7 @@ export default defineConfig({
     },
     // Fonts and scripts as data: URLs would be refused by the policy.
     assetsInlineLimit: 0,
-    // What the page needs at once is one file: twenty small ones compress worse and need more requests.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } } },
+    rolldownOptions: oneFirstChunk,
     chunkSizeWarningLimit: 800,
     // Of the packages that are part of the build.
     license: { fileName: 'licenses.md' },

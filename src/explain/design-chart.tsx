@@ -25,7 +25,9 @@ export function DesignChart({ plan: { designs, currency } }: { plan: CostPlan })
       <ul>
         {designs.map((design) => (
           <li key={design.key} data-open={design.key === 'open' || undefined}>
-            <span>{design.name}</span>{' '}
+            <span>
+              {design.name} <small>{design.equipment}</small>
+            </span>{' '}
             <span className="design-bar" aria-hidden>
               {PARTS.map(({ id, label, of }) => (
                 <i

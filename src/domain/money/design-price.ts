@@ -1,6 +1,6 @@
 /** What a design costs to buy, set up and run. */
 import { hostDraw } from '../power.ts';
-import { INCLUDED_GB, SMALL_HOST_CORES, sumOf, type Design, type HostSize, type Pool } from './designs.ts';
+import { INCLUDED_GB, isLarge, sumOf, type Design, type HostSize, type Pool } from './designs.ts';
 import type { Money } from './money.ts';
 
 export type Price = { hardware: number; licenses: number; setup: number; runningPerYear: number };
@@ -12,8 +12,6 @@ const BUSY = { alone: 0.3, virtual: 0.2 };
 const SERVER_CORES = 4;
 const ENTERPRISE_GUESTS = 4;
 const KILOWATT_HOURS_PER_WATT = 8.76;
-
-const isLarge = ({ cores }: HostSize): boolean => cores > SMALL_HOST_CORES;
 
 const wattsOf = (logicalCpus: number, busy: number): number =>
   hostDraw(

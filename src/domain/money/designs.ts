@@ -22,7 +22,7 @@ export type Design = {
 
 /** The price of a host includes this much memory. */
 export const INCLUDED_GB = 32;
-export const SMALL_HOST_CORES = 8;
+const SMALL_HOST_CORES = 8;
 const MOST_GB = 64;
 const MEMORY_STEP_GB = 8;
 const PARENT_GB = 2;
@@ -31,6 +31,8 @@ const MOST_VCPUS = 8 * SMALL_HOST_CORES;
 
 export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): number =>
   items.reduce((sum, item) => sum + valueOf(item), 0);
+
+export const isLarge = ({ cores }: HostSize): boolean => cores > SMALL_HOST_CORES;
 
 /** As few pools of `nodes` small hosts as the workloads need. A cluster keeps one node in reserve. */
 const poolsOf = (workloads: readonly Workload[], nodes: number): Pool[] => {
@@ -79,15 +81,13 @@ export const usualDesigns = (workloads: readonly Workload[]): Design[] => {
   ];
 };
 
-/** Such as `4 hosts, 1 cluster, 1 array`. */
+/** Such as `8 large hosts, 2 clusters, 1 array`. */
 export const equipmentText = ({ pools, arrays }: Design): string => {
   if (pools.length === 0) return 'not virtualized';
+  const hosts = pools.flatMap((pool) => pool.hosts);
   const count = pools.filter(({ isCluster }) => isCluster).length;
   return [
-    formatQuantity(
-      sumOf(pools, ({ hosts }) => hosts.length),
-      'host',
-    ),
+    formatQuantity(hosts.length, hosts.every(isLarge) ? 'large host' : 'host'),
     count === 0 ? 'no cluster' : count > 1 && formatQuantity(count, 'cluster'),
     arrays.length > 0 && formatQuantity(arrays.length, 'array'),
   ]

@@ -74,7 +74,7 @@ const failures = Object.fromEntries(
 export const FIGURES: Record<FigureName, Figure> = {
   ...inGroup('Company', {
     employees: row('count', 0, 1_000_000)('Employees', 200),
-    hourOfWork: amount('Cost of an hour of work', 27.07, 'US Bureau of Labor Statistics, September 2008'),
+    hourOfWork: amount('Cost of an employee’s hour', 27.07, 'US labor statistics (BLS), 2008'),
     salesPerDay: amount('Online sales per day', 48_000),
   }),
   ...inGroup('Currency', { exchangeRate: row('number', 0.0001, 100_000)('Value of one US dollar', 1) }),
@@ -87,7 +87,7 @@ export const FIGURES: Record<FigureName, Figure> = {
   ...inGroup('Hardware', {
     server: amount('Server for one workload', 4_000),
     host: amount('Host with up to 8 cores and 32 GB', 7_500),
-    largeHost: amount('Host with more cores and 32 GB', 15_000),
+    largeHost: amount('Large host: more cores and 32 GB', 15_000),
     memoryPerGB: amount('Each further GB of memory', 60),
     localDisks: amount('Disks for a host without an array', 1_800),
     array: amount('Storage array, such as MD3000i', 18_000),

@@ -3,7 +3,7 @@ import { formatDuration, formatPercent } from '../../format/format.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
 import type { DesignKey } from './designs.ts';
-import { cheapestOf, type BreakEven, type CostPlan, type DesignCost } from './plan.ts';
+import { cheapestOf, PLAN_YEARS, type BreakEven, type CostPlan, type DesignCost } from './plan.ts';
 
 export type PlanText = { verdict: string; breakEven: string; reasons: string[] };
 
@@ -34,14 +34,31 @@ const verdictOf = (plan: CostPlan): string => {
   return `${subject} does not pay: ${less(without, own)}`;
 };
 
-const breakEvenText = (plan: CostPlan, one: BreakEven): string => {
-  const { extraPerYear, avoidedMs, perHour } = one;
+/** What an hour of downtime must cost for a cluster to pay. */
+const thresholdOf = ({ perHour, pays }: BreakEven, currency: string): string =>
+  `it pays ${pays ? '' : 'only '}if an hour of downtime costs more than ${roughText(perHour ?? 0, currency)}`;
+
+const breakEvenText = (plan: CostPlan): string => {
+  const [first] = plan.breakEvens;
+  const { extraPerYear, avoidedMs, perHour } = first;
+  const [own, without] = [designIn(plan, first.cluster), designIn(plan, first.against)];
   const amount = (value: number) => roughText(value, plan.currency);
-  const difference = `${capital(costs(designIn(plan, one.cluster)))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${phraseOf(designIn(plan, one.against))}`;
+  const difference = `${capital(costs(own))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${phraseOf(without)}`;
   if (perHour === null) return `${difference}, and does not lower the cost of downtime.`;
-  if (extraPerYear <= 0) return `${difference}, so the cluster pays whatever downtime costs.`;
-  const avoided = avoidedMs >= MINUTE ? ` for ${minutesText(avoidedMs)} less downtime a year` : '';
-  return `${difference}${avoided}, which pays once an hour of downtime costs ${amount(perHour)}; yours costs ${amount(plan.perHour)}.`;
+  if (extraPerYear <= 0) return `${difference}, so it pays whatever downtime costs.`;
+  const worth = amount((without.downtime - own.downtime) / PLAN_YEARS);
+  const avoided =
+    avoidedMs >= MINUTE ? `${minutesText(avoidedMs)} of downtime a year, worth` : 'downtime worth';
+  return `${difference} and avoids ${avoided} ${worth}: ${thresholdOf(first, plan.currency)}, and yours costs ${amount(plan.perHour)}.`;
+};
+
+const cheaperClusterText = (plan: CostPlan): string | null => {
+  const other = plan.breakEvens.at(1);
+  if (!other) return null;
+  const design = designIn(plan, other.cluster);
+  const saved = roughText(designIn(plan, 'open').total - design.total, plan.currency);
+  const threshold = other.perHour ? `; ${thresholdOf(other, plan.currency)}` : '';
+  return `${capital(phraseOf(design))} could run the same workloads for ${saved} less than ${phraseOf(designIn(plan, 'open'))}${threshold}.`;
 };
 
 const consolidationText = (plan: CostPlan): string => {
@@ -67,9 +84,10 @@ const rangeText = ({ breakEvens: [{ perHour }], currency, ...plan }: CostPlan): 
 };
 
 export const planText = (plan: CostPlan): PlanText => {
-  const [first, ...others] = plan.breakEvens.map((one) => breakEvenText(plan, one));
-  const reasons = [...others, consolidationText(plan), riskText(plan), rangeText(plan)];
-  return { verdict: verdictOf(plan), breakEven: first, reasons: reasons.filter((one) => one !== null) };
+  const reasons = [cheaperClusterText, consolidationText, riskText, rangeText].flatMap(
+    (textOf) => textOf(plan) ?? [],
+  );
+  return { verdict: verdictOf(plan), breakEven: breakEvenText(plan), reasons };
 };
 
 /** The verdict in one line for the stage. */

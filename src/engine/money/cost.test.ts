@@ -9,7 +9,7 @@ import { createEngine, type Engine } from '../engine.ts';
 import { answer } from '../queries.ts';
 import { storedForm } from '../stored/form.ts';
 import { readWorld } from '../stored/read.ts';
-import { accepted, kill, vmNamed } from '../testing/run.ts';
+import { accepted, inject, kill, vmNamed } from '../testing/run.ts';
 import { costIfDown, costIn } from './cost.ts';
 
 const [REFERENCE] = PRODUCT_DATACENTERS;
@@ -86,6 +86,16 @@ describe('the cost of downtime in the reference datacenter', () => {
     turnedOff(engine, 'VM-VDI01');
     expect(answer(engine, 'cost', {})).toMatchObject({ from: 10 * MINUTE, total: expect.closeTo(0, 1) });
     expect(answer(engine, 'cost', { from: 0, to: back }).total).toBe(over.total);
+  });
+
+  it('given that every directory service stops while all machines run, then that is an incident with a cost', () => {
+    const engine = at('10:30');
+    engine.runUntil(MINUTE);
+    for (const { id } of Object.values(engine.world.servers)) inject(engine, { kind: 'dcDown', server: id });
+    engine.runUntil(2 * MINUTE);
+    const { from, total, perHour } = answer(engine, 'cost', {});
+    expect([from, total]).toEqual([MINUTE, expect.closeTo(perHour / 60, 1)]);
+    expect(perHour).toBeGreaterThan(700);
   });
 });
 

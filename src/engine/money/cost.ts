@@ -9,6 +9,9 @@ import type { World } from '../kernel/world.ts';
 import { moneyIn } from './figures.ts';
 import { lossesIn, lossesNow, machineOutages, stakesIn, type CausedLoss } from './losses.ts';
 
+/** Services that are still slow after this time are an incident of their own. */
+const LONGEST_AFTERMATH_MS = DAY;
+
 type Only = ReadonlySet<string> | undefined;
 
 const causedBy = (losses: CausedLoss[], only: Only) =>
@@ -29,54 +32,59 @@ export const costIfDown = (world: World, down: readonly { id: VmId }[], period: 
   return costOf(losses, moneyIn(world), world.datacenter.startsAt).total;
 };
 
-/** If a period ends with the return of a virtual machine: until its services are back too, or the next outage begins. */
-const withAftermath = (world: World, { from, to }: Period): Period => {
+type Counted = Period & { losses: CausedLoss[] };
+
+const cutTo = (losses: readonly CausedLoss[], { from, to }: Period): Counted => ({
+  from,
+  to,
+  losses: losses.map((loss) => ({ ...loss, from: Math.max(loss.from, from), to: Math.min(loss.to, to) })),
+});
+
+/** If a period ends with the return of a virtual machine, it lasts until services are back too, or the next outage begins. */
+const withAftermath = (world: World, { from, to }: Period): Counted => {
   const outages = machineOutages(world);
-  if (!outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND))
-    return { from, to };
+  const isReturn = outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND);
   const latest = outages.reduce(
     (next, outage) => (outage.from >= to ? Math.min(next, outage.from) : next),
-    Math.min(world.now, to + DAY),
+    isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to,
   );
-  const end = lossesIn(world, { from: to, to: latest })
+  const losses = lossesIn(world, { from, to: latest });
+  const end = losses
     .filter(({ isAftermath }) => isAftermath)
     .sort((a, b) => a.from - b.from)
     .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), to);
-  return { from, to: end };
+  return cutTo(losses, { from, to: end });
 };
 
 /** The incident that has been costing money longest, or else the last one. */
-const incidentIn = (world: World): Period => {
+const incidentIn = (world: World, present: readonly CausedLoss[]): Counted => {
   const { now } = world;
   const incidents = incidentsOf(machineOutages(world), now);
-  const oldest = lossesNow(world).reduce((first, { since }) => Math.min(first, since), Infinity);
-  const found =
-    incidents.find(({ from, to }) => from <= oldest && to === now && oldest < Infinity) ?? incidents.at(0);
-  const last = found ? withAftermath(world, found) : { from: 0, to: 0 };
-  if (last.to === now || oldest < last.from) return last;
+  const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
+  const open =
+    present.length > 0 ? incidents.find(({ from, to }) => from <= oldest && to === now) : undefined;
+  const last = withAftermath(world, open ?? incidents.at(0) ?? { from: 0, to: 0 });
+  if (last.to === now) return last;
   // A service can also be slow, or lose its directory, while no virtual machine is down.
-  const later = lossesIn(world, { from: Math.max(last.to, now - DAY), to: now }).filter(
-    ({ since }) => since >= last.from,
-  );
-  const [other] = incidentsOf(
-    later.map(({ since, to }) => ({ from: Math.max(since, last.to), to })),
-    now,
-  );
-  return other ?? last;
+  const from = Math.max(last.to, Math.min(oldest, now - LONGEST_AFTERMATH_MS));
+  const later = lossesIn(world, { from, to: now }).filter(({ isAftermath }) => isAftermath);
+  const [other] = incidentsOf(later, now);
+  return other ? cutTo(later, other) : last;
 };
 
-export const periodCost = (world: World, { from, to }: { from?: SimMs; to?: SimMs }): PeriodCost => {
-  const { now, outages } = world;
-  const period =
-    from === undefined
-      ? incidentIn(world)
-      : withAftermath(world, { from: Math.min(from, now), to: Math.min(to ?? now, now) });
+export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): PeriodCost => {
+  const { now, outages, datacenter } = world;
+  const [money, present] = [moneyIn(world), lossesNow(world)];
+  const { from, to, losses } =
+    asked.from === undefined
+      ? incidentIn(world, present)
+      : withAftermath(world, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
   return {
-    ...costIn(world, period),
-    from: period.from,
-    to: period.to,
-    currency: moneyIn(world).currency,
-    perHour: rateIn(world),
-    isComplete: Object.keys(outages.dropped).length === 0 || period.from >= outages.past[0].to,
+    ...costOf(losses, money, datacenter.startsAt),
+    from,
+    to,
+    currency: money.currency,
+    perHour: rateAt(present, money, datacenter.startsAt, now),
+    isComplete: Object.keys(outages.dropped).length === 0 || from >= outages.past[0].to,
   };
 };

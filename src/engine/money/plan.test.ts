@@ -86,6 +86,11 @@ describe('the designs for ten workloads', () => {
     ),
   );
 
+  it('given the reference datacenter, then one sentence has the price of the cluster, its gain and the break-even', () =>
+    expect(planOf(REFERENCE).breakEven).toBe(
+      'This datacenter costs $47,300 a year more to buy and run than one host and avoids 51 min of downtime a year, worth $1,030: it pays only if an hour of downtime costs more than $55,900, and yours costs $1,220.',
+    ));
+
   it('given an hour that costs just more or less than the break-even, then the cluster pays or does not', () => {
     const withHour = (penaltyPerHour: number) =>
       ten({ employees: 0, salesPerDay: 0, penaltyPerHour }).breakEvens.at(-1)!;
@@ -105,14 +110,14 @@ it.each([
 describe('the open design', () => {
   it('given the reference datacenter, then it costs about $224,500 to buy and run', () =>
     expect(planOf(REFERENCE).designs[0]).toMatchObject({
-      equipment: '4 hosts, 1 array',
+      equipment: '4 large hosts, 1 array',
       price: near(224_500),
     }));
 
   it('given no cluster, then the verdict is about a cluster that could be built', () => {
     const vms = REFERENCE.vms.map((vm) => ({ ...vm, highlyAvailable: false }));
     const { designs, verdict, breakEvens } = planOf({ ...REFERENCE, clusters: [], vms });
-    expect(designs[0]).toMatchObject({ hasCluster: false, equipment: '4 hosts, no cluster, 1 array' });
+    expect(designs[0]).toMatchObject({ hasCluster: false, equipment: '4 large hosts, no cluster, 1 array' });
     expect(breakEvens).toMatchObject([{ cluster: 'two' }]);
     expect(verdict).toMatch(/^A cluster does not pay/);
   });

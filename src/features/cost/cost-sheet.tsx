@@ -18,7 +18,7 @@ const AMOUNTS = [
   ['setup', 'Setup'],
   ['running', 'Power, rack and administration'],
   ['downtime', 'Expected cost of downtime'],
-  ['total', 'Total for three years'],
+  ['total', 'Total'],
 ] as const;
 
 function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
@@ -38,10 +38,10 @@ function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
       <table className="ui-table">
         <thead>
           <tr>
-            <th scope="col">Design</th>
-            {designs.map(({ key, name, equipment }) => (
+            <th scope="col">In three years</th>
+            {designs.map(({ key, name }) => (
               <th key={key} scope="col" className="ui-numeric">
-                <b>{name}</b> {equipment}
+                {name}
               </th>
             ))}
           </tr>

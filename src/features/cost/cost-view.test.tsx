@@ -16,7 +16,7 @@ const type = (field: HTMLElement, value: string) => fireEvent.change(field, { ta
 
 it('given an ambiguous amount, then its field says so and nothing changes; a clear one turns the verdict', async () => {
   const world = await opened();
-  const field = screen.getByLabelText('Cost of an hour of work ($)');
+  const field = screen.getByLabelText('Cost of an employee’s hour ($)');
   type(field, '48.000');
   fireEvent.keyDown(field, { key: 'Enter' });
   expect(screen.getByRole('alert').textContent).toBe('48.000 can be read in two ways. Enter 48000 or 48.');

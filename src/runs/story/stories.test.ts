@@ -74,7 +74,7 @@ it("given a presenter's own amounts, then the repair takes that long and the tex
   });
   expect(scenario.orders.at(-1)).toEqual({ at: 48 * HOUR + 10_000, do: 'healEverything' });
   expect(beats[4].result).toBe('After 48 h 10 min, its ten services are back.');
-  expect(beats[5].screen).toBe('One server lost €0. The cluster lost €101.');
+  expect(beats[5].screen).toBe('One server lost €0. The cluster lost €103.');
 });
 
 it('given Ten workloads, then it ends on the cost of its cluster of three, with a verdict that follows the amounts', () => {

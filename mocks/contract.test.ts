@@ -170,6 +170,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   configureMoney: { path: '/cost/figures', body: { employees: 50 } },
   money: { path: '/cost/figures' },
   cost: { path: '/cost?from=0' },
+  costForecast: { path: '/virtual-machines/vm:1/downtime-cost?ms=50000' },
   costPlan: { path: '/cost/plan' },
   changeDriveLetter: { path: '/storage/luns/lun:1/drive-letter', body: { letter: 'R' } },
   createLun: { path: '/storage/luns', body: { name: 'Data', cluster: 'cluster:1' } },

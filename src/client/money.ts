@@ -1,6 +1,7 @@
 /** Loads the figures of money, and the amounts that the engine calculates from them. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useState } from 'react';
+import type { VmId } from '../domain/ids.ts';
 import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { SimMs } from '../domain/units.ts';
 import { call } from './call.ts';
@@ -11,6 +12,10 @@ import { useAsked } from './queries.ts';
 export const useMoney = (fresh: string | number) => useAsked('money', { fresh });
 
 export const useCostPlan = (fresh: string | number) => useAsked('costPlan', { fresh });
+
+/** What it would cost if a virtual machine were unavailable for so long from now on. */
+export const useCostForecast = (vm: VmId, ms: SimMs) =>
+  useAsked('costForecast', { params: { vm }, query: { ms: Math.round(ms) } }).data;
 
 const AGAIN_MS = 1_000;
 /** The simulation waits while it calculates, so a slow answer is renewed only after this many times its own duration. */

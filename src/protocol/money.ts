@@ -18,6 +18,8 @@ export type MoneyQueries = {
   money: { args: Record<string, never>; answer: Money };
   /** Without `from`: of the incident that is in progress, or else of the last one. `to` defaults to now. */
   cost: { args: { from?: SimMs; to?: SimMs }; answer: PeriodCost };
+  /** If the virtual machine were unavailable for so long from now on; null: there is no such machine. */
+  costForecast: { args: { vm: VmId; ms: SimMs }; answer: { total: number; currency: string } | null };
   /** `plan` is null without virtual machines. `amounts` are their fixed amounts per hour. */
   costPlan: {
     args: Record<string, never>;

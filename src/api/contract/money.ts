@@ -12,6 +12,7 @@ import type { FigureName } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
 import { rangeWords } from '../../domain/ranges.ts';
+import { DAY } from '../../domain/units.ts';
 import { vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
@@ -128,6 +129,16 @@ export const moneyOperations = {
         error: 'a time that is not later than "to"',
       }),
     answer: { status: 200, schema: cost },
+  }),
+  costForecast: operation({
+    method: 'GET',
+    path: '/virtual-machines/{vm}/downtime-cost',
+    tag: 'Virtual machines',
+    summary:
+      'What it would cost if this virtual machine were unavailable for so many milliseconds from now on',
+    params: z.strictObject({ vm: vmId }),
+    query: z.strictObject({ ms: queryNumber(0, 366 * DAY) }),
+    answer: { status: 200, schema: z.object({ total: amount, currency: z.string() }) },
   }),
   costPlan: operation({
     method: 'GET',

@@ -3,6 +3,7 @@ import type { MoneyQueries } from '../../protocol/money.ts';
 import type { World } from '../kernel/world.ts';
 import { periodCost } from './cost.ts';
 import { amountsIn, moneyIn } from './figures.ts';
+import { costIfDown } from './if-down.ts';
 import { planIn } from './plan.ts';
 
 export const moneyAnswers: {
@@ -10,6 +11,13 @@ export const moneyAnswers: {
 } = {
   money: moneyIn,
   cost: periodCost,
+  costForecast: (world, { vm, ms }) =>
+    Object.hasOwn(world.vms, vm)
+      ? {
+          total: costIfDown(world, [vm], { from: world.now, to: world.now + ms }),
+          currency: moneyIn(world).currency,
+        }
+      : null,
   costPlan: (world) => ({
     plan: planIn(world),
     amounts: Array.from(amountsIn(world))

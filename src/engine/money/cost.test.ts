@@ -9,8 +9,9 @@ import { createEngine, type Engine } from '../engine.ts';
 import { answer } from '../queries.ts';
 import { storedForm } from '../stored/form.ts';
 import { readWorld } from '../stored/read.ts';
-import { accepted, inject, kill, vmNamed } from '../testing/run.ts';
-import { costIfDown, costIn } from './cost.ts';
+import { accepted, hostNamed, inject, kill, vmNamed } from '../testing/run.ts';
+import { costIn } from './cost.ts';
+import { costIfDown } from './if-down.ts';
 
 const [REFERENCE] = PRODUCT_DATACENTERS;
 const ALL = REFERENCE.vms.map(({ name }) => name);
@@ -31,7 +32,7 @@ const costAfter = (engine: Engine, ms: number) => {
 const ifDown = (engine: Engine, names: string[], to: number) =>
   costIfDown(
     engine.world,
-    names.map((name) => ({ id: vmNamed(engine, name) })),
+    names.map((name) => vmNamed(engine, name)),
     { from: 0, to },
   );
 
@@ -88,8 +89,19 @@ describe('the cost of downtime in the reference datacenter', () => {
     expect(answer(engine, 'cost', { from: 0, to: back }).total).toBe(over.total);
   });
 
-  it('given that every directory service stops while all machines run, then that is an incident with a cost', () => {
+  it('given the forecast for a quick migration, then the migration costs that much', () => {
     const engine = at('10:30');
+    const vm = vmNamed(engine, 'VM-SQL01');
+    const moves = [{ vm, to: hostNamed(engine, 'HVNODE01') }];
+    const { ms } = answer(engine, 'migrationForecast', { way: 'quick', moves }).machines[0].downtime!;
+    const { total } = answer(engine, 'costForecast', { vm, ms })!;
+    accepted(engine, 'quickMigrate', moves[0]);
+    expect(total).toBeGreaterThan(10);
+    expect(costAfter(engine, 10 * MINUTE).total).toBeCloseTo(total, 1);
+  });
+
+  it('given that the only directory stops while all machines run, then that is an incident with a cost', () => {
+    const engine = at('10:30', { vms: REFERENCE.vms.filter(({ app }) => app !== 'domain-controller') });
     engine.runUntil(MINUTE);
     for (const { id } of Object.values(engine.world.servers)) inject(engine, { kind: 'dcDown', server: id });
     engine.runUntil(2 * MINUTE);

@@ -1,5 +1,4 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import type { VmId } from '../../domain/ids.ts';
 import { incidentsOf } from '../../domain/incidents.ts';
 import { costOf, rateAt, type Cost } from '../../domain/money/cost.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
@@ -7,7 +6,7 @@ import type { Period } from '../../domain/report.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import type { World } from '../kernel/world.ts';
 import { moneyIn } from './figures.ts';
-import { lossesIn, lossesNow, machineOutages, stakesIn, type CausedLoss } from './losses.ts';
+import { lossesIn, lossesNow, machineOutages, type CausedLoss } from './losses.ts';
 
 /** Services that are still slow after this time are an incident of their own. */
 const LONGEST_AFTERMATH_MS = DAY;
@@ -24,13 +23,6 @@ export const costIn = (world: World, period: Period, only?: Only): Cost =>
 /** What an hour costs at this instant. */
 export const rateIn = (world: World, only?: Only): number =>
   rateAt(causedBy(lossesNow(world), only), moneyIn(world), world.datacenter.startsAt, world.now);
-
-/** What a period would cost if these virtual machines were down in it. */
-export const costIfDown = (world: World, down: readonly { id: VmId }[], period: Period): number => {
-  const stakes = down.length === 0 ? [] : stakesIn(world)(down.map(({ id }) => id));
-  const losses = stakes.map((stake, i) => ({ ...stake, ...period, name: String(i) }));
-  return costOf(losses, moneyIn(world), world.datacenter.startsAt).total;
-};
 
 type Counted = Period & { losses: CausedLoss[] };
 

@@ -4,8 +4,7 @@ import type { Loss, Stake } from '../../domain/money/cost.ts';
 import { fixedStake, stakesOf } from '../../domain/money/stakes.ts';
 import type { Period } from '../../domain/report.ts';
 import type { MemberId, Stretch } from '../../domain/services/service.ts';
-import { stretchesWithout } from '../../domain/services/stretches.ts';
-import { HOUR, type SimMs } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../names.ts';
 import { servicesIn } from '../services/defined.ts';
@@ -23,7 +22,7 @@ export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs
   ),
 ];
 
-const ofServices = (world: World, stretches: readonly Stretch[]): CausedLoss[] => {
+export const ofServices = (world: World, stretches: readonly Stretch[]): CausedLoss[] => {
   const costly = stretches.filter(({ lost }) => lost > 0);
   if (costly.length === 0) return [];
   const stakeOf = stakesOf(servicesIn(world), moneyIn(world));
@@ -57,40 +56,3 @@ export const lossesIn = (
 
 export const lossesNow = (world: World): CausedLoss[] =>
   lossesIn(world, { from: world.now, to: world.now + 1 }, [...troubledNow(world).values()]);
-
-/** Long enough for cached names to expire, but not for the logons of users. */
-const TYPICAL_OUTAGE_MS = HOUR;
-
-/** Returns what is at stake in a typical outage of some virtual machines. That of all of them stops every service. */
-export const stakesIn = (world: World): ((down: readonly VmId[]) => Stake[]) => {
-  const services = servicesIn(world);
-  const stakeOf = stakesOf(services, moneyIn(world));
-  const amounts = amountsIn(world);
-  const count = Object.keys(world.vms).length;
-  const without = (down: readonly VmId[]): Stake[] => {
-    const lost = new Set<MemberId>(down);
-    for (const { id, members } of Object.values(world.guestClusters))
-      if (members.every(({ vm }) => lost.has(vm))) lost.add(id);
-    return stretchesWithout(
-      services,
-      (member) => down.length === count || lost.has(member),
-      TYPICAL_OUTAGE_MS,
-    )
-      .filter(({ from, to }) => from < TYPICAL_OUTAGE_MS && to >= TYPICAL_OUTAGE_MS)
-      .map(stakeOf);
-  };
-  // Machines of the same services have the same stakes, which saves thousands of calculations in a large datacenter.
-  const kinds = new Map<MemberId, string>();
-  for (const [i, { machines }] of services.entries())
-    for (const member of machines) kinds.set(member, `${kinds.get(member) ?? ''} ${i}`);
-  const known = new Map<string | undefined, Stake[]>();
-  const alone = (vm: VmId): Stake[] => {
-    const kind = kinds.get(vm);
-    if (!known.has(kind)) known.set(kind, without([vm]));
-    return known.get(kind)!;
-  };
-  return (down) => [
-    ...(down.length === 1 && count > 1 ? alone(down[0]) : without(down)),
-    ...down.flatMap((vm) => (amounts.has(vm) ? fixedStake(amounts.get(vm)!) : [])),
-  ];
-};

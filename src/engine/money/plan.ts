@@ -7,7 +7,7 @@ import { planOf, type CostPlan } from '../../domain/money/plan.ts';
 import { HOUR } from '../../domain/units.ts';
 import type { World } from '../kernel/world.ts';
 import { moneyIn } from './figures.ts';
-import { stakesIn } from './losses.ts';
+import { stakesIn } from './if-down.ts';
 import { openDesign } from './open-design.ts';
 
 /** A Tuesday, from 08:30 to 17:30. */

@@ -1,6 +1,9 @@
+import { useCostForecast } from '../../client/money.ts';
 import type { MigrationForecast } from '../../client/queries.ts';
 import { spanText, type MigrationParts } from '../../domain/forecast.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
+import type { VmId } from '../../domain/ids.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
@@ -30,6 +33,11 @@ export function GapNote({ parts, kind, forecast }: GapNoteProps) {
   );
 }
 
+function Cost({ vm, ms }: { vm: VmId; ms: number }) {
+  const cost = useCostForecast(vm, ms);
+  return cost && cost.total >= 1 ? ` That costs about ${amountText(cost.total, cost.currency)}.` : null;
+}
+
 type OutcomeProps = { forecast: MigrationForecast; several: boolean; kind: Kind };
 
 function Outcome({ forecast, several, kind }: OutcomeProps) {
@@ -45,6 +53,7 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
           <Outlook>
             {several ? ALL_DONE[kind] : `${nameOf(slowest!.vm)} will be unavailable for`}{' '}
             <strong>{spanText(several ? forecast.all : (slowest!.downtime ?? downtime), seconds)}</strong>.
+            {forecast.machines.length === 1 && <Cost vm={slowest!.vm} ms={downtime.ms} />}
           </Outlook>
           {slowest?.parts && (
             <PhaseBar label={`Migration of ${nameOf(slowest.vm)}`} phases={barOf(slowest.parts, kind)} />

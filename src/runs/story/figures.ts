@@ -9,7 +9,8 @@ import type { Figure, Side } from '../../domain/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { costIfDown, costIn, rateIn } from '../../engine/money/cost.ts';
+import { costIn, rateIn } from '../../engine/money/cost.ts';
+import { costIfDown } from '../../engine/money/if-down.ts';
 import { moneyIn } from '../../engine/money/figures.ts';
 import { planIn } from '../../engine/money/plan.ts';
 import { named } from '../../engine/names.ts';
@@ -49,7 +50,9 @@ const outagesOf = ({ services, since = -1 }: Scope) =>
 const firstOf = (outages: readonly { from: SimMs }[], now: SimMs): SimMs =>
   outages.reduce((first, { from }) => Math.min(first, from), now);
 
-const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(vms.map(({ id }) => id)));
+const idsOf = (vms: readonly Vm[]) => vms.map(({ id }) => id);
+
+const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(idsOf(vms)));
 
 const costSince = (scope: Scope, from: SimMs): number =>
   costIn(scope.world, { from, to: scope.world.now }, only(scope)).total;
@@ -63,13 +66,13 @@ const costUntilRepair = (scope: Scope): number => {
     world.now,
   );
   const rest = { from: world.now, to: Math.max(world.now, from + scope.money!.repairMs) };
-  return costSince(scope, from) + costIfDown(world, down, rest);
+  return costSince(scope, from) + costIfDown(world, idsOf(down), rest);
 };
 
 const costWithoutCluster = (scope: Scope): number => {
   const crashed = scope.vms.filter((vm) => sums(scope, [vm]).lostMemory > 0);
   const from = firstOf(outagesOf({ ...scope, services: crashed, since: -1 }), scope.world.now);
-  return costIfDown(scope.world, crashed, { from, to: from + scope.money!.repairMs });
+  return costIfDown(scope.world, idsOf(crashed), { from, to: from + scope.money!.repairMs });
 };
 
 const longest = (scope: Scope): SimMs =>

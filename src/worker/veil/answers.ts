@@ -59,6 +59,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   proTips: 'shown',
   deletion: 'shown',
   cost: 'shown',
+  costForecast: 'shown',
   costPlan: 'shown',
 
   // Settings.

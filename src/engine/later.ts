@@ -1,4 +1,16 @@
 /** What the worker loads after the first view: the rules of actions, and the rules that only an action sets off. */
+import { nodeIsAdded } from './cluster/add-node.ts';
+import { forcedForms } from './cluster/force.ts';
+import { deadlockFound, lookHangs } from './cluster/deadlock.ts';
+import { evictNode } from './cluster/evict.ts';
+import {
+  liveBreaks,
+  liveCopied,
+  liveFollows,
+  livePauses,
+  liveSwitches,
+  shellReady,
+} from './hyperv/live-migration.ts';
 import { commandRules } from './commands.ts';
 import type { Later } from './core.ts';
 import type { Rule } from './kernel/context.ts';
@@ -13,6 +25,17 @@ import { tipsChecked } from './pro/orders.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
 export const laterRules: Readonly<Record<string, Rule>> = {
+  'cluster.forcedForms': forcedForms,
+  'cluster.evictNode': evictNode,
+  'cluster.nodeIsAdded': nodeIsAdded,
+  'cluster.lookHangs': lookHangs,
+  'cluster.deadlockFound': deadlockFound,
+  'hyperv.shellReady': shellReady,
+  'hyperv.liveCopied': liveCopied,
+  'hyperv.livePauses': livePauses,
+  'hyperv.liveSwitches': liveSwitches,
+  'hyperv.liveBreaks': liveBreaks,
+  'hyperv.liveFollows': liveFollows,
   ...moveRules,
   'vmm.creationGoesOn': creationGoesOn,
   'vmm.creationBreaks': creationBreaks,

@@ -1,13 +1,10 @@
 /** The one place to read who hears what, who answers what is asked, and which rule bears which name. */
-import { nodeIsAdded } from './cluster/add-node.ts';
 import { arbitrationEnds, decideQuorum, forcedCarriesOn } from './cluster/decision.ts';
-import { forcedForms } from './cluster/force.ts';
 import { forcedMeets } from './cluster/meeting.ts';
 import { addressAlive, addressFails, watchAddress } from './cluster/address-health.ts';
 import { diskGone, diskNotAlive, diskNotFound } from './cluster/disk-health.ts';
 import { configurationAlive, configurationFails } from './cluster/configuration-health.ts';
 import { restartResource, retryGroup, retryResource } from './cluster/failure.ts';
-import { deadlockFound, lookHangs } from './cluster/deadlock.ts';
 import { failbackLook, failbackOpens } from './cluster/failback.ts';
 import { advanceGroup, ownerChanges, resourceOffline } from './cluster/group.ts';
 import { hangNoticed, serviceHangs } from './cluster/hang.ts';
@@ -16,7 +13,6 @@ import { networksChange, troubleEnds, troubleLasts } from './cluster/network-tro
 import { nodeDies, peerDown, regroupStageEnds, serviceDies } from './cluster/membership.ts';
 import { heartbeatLost } from './cluster/silence.ts';
 import { jitterBegins, jitterPauses } from './cluster/jitter.ts';
-import { evictNode } from './cluster/evict.ts';
 import { leaveGoesOn } from './cluster/leave.ts';
 import { refreshName, watchNames } from './cluster/name-registration.ts';
 import { checkBreaks, preempt, resourceOnline } from './cluster/online.ts';
@@ -74,14 +70,6 @@ import {
   takeOffline,
   terminate,
 } from './hyperv/power.ts';
-import {
-  liveBreaks,
-  liveCopied,
-  liveFollows,
-  livePauses,
-  liveSwitches,
-  shellReady,
-} from './hyperv/live-migration.ts';
 import { migrationFollows, migrationsStop } from './hyperv/quick-migration.ts';
 import { guestLinksChange } from './hyperv/virtual-machine.ts';
 import { restoreResumes, restoreTransfers, restored, saveTransfers, saved } from './hyperv/saved-state.ts';
@@ -310,7 +298,6 @@ export const wiring: Wiring = {
     'cluster.regroupStageEnds': regroupStageEnds,
     'cluster.decideQuorum': decideQuorum,
     'cluster.arbitrationEnds': arbitrationEnds,
-    'cluster.forcedForms': forcedForms,
     'cluster.forcedMeets': forcedMeets,
     'cluster.forcedCarriesOn': forcedCarriesOn,
     'cluster.witnessClaimed': witnessClaimed,
@@ -330,8 +317,6 @@ export const wiring: Wiring = {
     'cluster.formWaitEnds': formWaitEnds,
     'cluster.formed': formed,
     'cluster.leaveGoesOn': leaveGoesOn,
-    'cluster.evictNode': evictNode,
-    'cluster.nodeIsAdded': nodeIsAdded,
     'cluster.staysStopped': staysStopped,
     'cluster.advance': advanceGroup,
     'cluster.ownerChanges': ownerChanges,
@@ -344,8 +329,6 @@ export const wiring: Wiring = {
     'cluster.restartResource': restartResource,
     'cluster.retryGroup': retryGroup,
     'cluster.retryResource': retryResource,
-    'cluster.lookHangs': lookHangs,
-    'cluster.deadlockFound': deadlockFound,
     'hyperv.hostShutsDown': hostShutsDown,
     'hyperv.hostEmpties': hostEmpties,
     'hyperv.shutDownGoesOn': shutDownGoesOn,
@@ -356,12 +339,6 @@ export const wiring: Wiring = {
     'hyperv.startAfterDelay': startAfterDelay,
     'hyperv.bringOnline': bringOnline,
     'hyperv.startAgain': startAgain,
-    'hyperv.shellReady': shellReady,
-    'hyperv.liveCopied': liveCopied,
-    'hyperv.livePauses': livePauses,
-    'hyperv.liveSwitches': liveSwitches,
-    'hyperv.liveBreaks': liveBreaks,
-    'hyperv.liveFollows': liveFollows,
     'hyperv.heartbeatMissed': heartbeatMissed,
     'hyperv.takeOffline': takeOffline,
     'hyperv.started': started,

@@ -16,6 +16,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' = '2008', nodes = 4) =>
     onHeal: vi.fn<Tools['onHeal']>(),
     onResume: vi.fn<Tools['onResume']>(),
     onInject: vi.fn<Tools['onInject']>(),
+    onCommand: vi.fn<Tools['onCommand']>(),
     onFaults: vi.fn<Tools['onFaults']>(),
     readOnly,
   };
@@ -39,6 +40,20 @@ describe('what can be done with a host', () => {
     expect(lab.named(host, 'Pause node').disabled).toBe(
       'NODE2 is Down. Only a node that is Up can be paused.',
     );
+  });
+
+  it('given a node that is Up or Paused, then it can be evacuated; a node that is Down cannot', () => {
+    const lab = opened();
+    accepted(lab.engine, 'pauseNode', { host: 'host:2' });
+    kill(lab.engine, 'NODE3');
+    lab.after(10_000);
+    expect(['host:1', 'host:2', 'host:3'].map((host) => lab.named(host, 'Evacuate node…').disabled)).toEqual([
+      undefined,
+      undefined,
+      'NODE3 is Down.',
+    ]);
+    lab.named('host:2', 'Evacuate node…').run?.();
+    expect(lab.tools.onCommand).toHaveBeenCalledWith('evacuateNode', 'host:2');
   });
 
   it('given it was shut down, then it can be started', () => {

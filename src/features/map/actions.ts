@@ -14,6 +14,7 @@ export type Tools = {
   onHeal: (host: HostId) => void;
   onResume: (host: HostId) => void;
   onInject: (on: string | null) => void;
+  onCommand: (name: 'evacuateNode', on: HostId) => void;
   onFaults: () => void;
   /** The reason why this window cannot change anything. */
   readOnly: string | undefined;
@@ -39,8 +40,13 @@ const whyNotPaused = (name: string, node: HostChoices['node']): string | undefin
     : `${name} is ${node}. Only a node that is Up can be paused.`;
 };
 
+const whyNotEvacuated = (name: string, node: HostChoices['node']): string | undefined => {
+  if (node === 'Up' || node === 'Paused') return undefined;
+  return node === null ? `${name} is not a cluster node.` : `${name} is ${node}.`;
+};
+
 const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tools): Action[] => {
-  const { order, goTo, onKill, onHeal, onResume, readOnly } = tools;
+  const { order, goTo, onKill, onHeal, onResume, onCommand, readOnly } = tools;
   return [
     broken
       ? {
@@ -81,6 +87,13 @@ const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tool
       icon: 'play',
       disabled: readOnly ?? (node === 'Paused' ? undefined : `${name} is not paused.`),
       run: () => onResume(id),
+    },
+    {
+      id: 'evacuate',
+      label: 'Evacuate node…',
+      icon: 'migrate',
+      disabled: readOnly ?? whyNotEvacuated(name, node),
+      run: () => onCommand('evacuateNode', id),
     },
     injectAction(id, tools),
     {

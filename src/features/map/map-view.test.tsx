@@ -47,6 +47,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }, first: string | null
         onKill={onKill}
         onHeal={onHeal}
         onResume={vi.fn<() => void>()}
+        onCommand={vi.fn<() => void>()}
         onFaults={vi.fn<() => void>()}
         onInject={vi.fn<(on: string | null) => void>()}
       />

@@ -64,10 +64,15 @@ export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => 
   const takeover = run.tally.since.at;
   const isOwn = keyOf(run, worst) === sentence;
   const what = !isAction(root) ? sentence : `${isOwn ? 'you' : 'an administrator'} chose "${sentence}"`;
+  const more = `${formatDuration(costMs)} more downtime`;
+  const effect =
+    isOwn && needed.has(sentence)
+      ? `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`
+      : `What followed cost ${more} than the solution.`;
   return {
     at: root.at,
     event: root.id,
-    text: `${whenText(run, root.at)}, ${what}. What followed cost ${formatDuration(costMs)} more downtime than the solution.`,
+    text: `${whenText(run, root.at)}, ${what}. ${effect}`,
     costMs,
     // A fault may have needed precautions long before it came.
     retryAt: isOwn ? Math.max(takeover, root.at - SECOND) : takeover,

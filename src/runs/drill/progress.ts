@@ -26,10 +26,11 @@ const WORDS: Partial<Record<string, Words>> = {
       ? `No downtime${ofSubject(subject)}${soFar}`
       : `Longest${soFar}: ${formatDuration(Number(found))}${name ? `, ${name}` : ''}`;
   },
+  // The console counts from the beginning of an outage, so it can show more.
   downtime: ({ subject, found }, _, soFar) =>
     found === 0
       ? `No downtime${ofSubject(subject)}${soFar}`
-      : `Downtime${ofSubject(subject)}${soFar}: ${formatDuration(Number(found))}`,
+      : `Downtime${ofSubject(subject)} since you took over: ${formatDuration(Number(found))}`,
   lostMemory: ({ subject, found }) =>
     found === 0
       ? ''

@@ -40,6 +40,11 @@ const commands = {
     does: 'Prints why virtual machines are down at the end of the run, and a plan that brings them back.',
     start: runHeadless,
   },
+  years: {
+    takes: 'FILE [--years 1000] [--workers N] [--format text|ndjson] [--seed TEXT] [--set path=value …]',
+    does: 'Prints availability and cost per service over years of ordinary failures.',
+    start: runHeadless,
+  },
   story: {
     takes: 'FILE [--format text|ndjson] [--seed TEXT] [--set path=value …]',
     does: 'Plays a story, prints its sentences and checks what it expects.',

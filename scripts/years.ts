@@ -1,9 +1,16 @@
 /**
- * Cluster-years of ordinary bad luck (`npm run years -- --years 1000`): four hosts and sixteen virtual machines under
- * faults at the rates of the field. Prints what broke, how long service was lost for, and any rule that did not hold.
+ * `npm run years -- --years 1000`: the years of the reference datacenter, as `failover-lab years` plays them, but in one
+ * thread and with a check of what must always hold at every settled instant.
  */
 import { parseArgs } from 'node:util';
-import { runYear } from '../src/testing/years.ts';
+import { createEngine } from '../src/engine/engine.ts';
+import { checkInvariants } from '../src/engine/invariants.ts';
+import type { World } from '../src/engine/kernel/world.ts';
+import { storedForm } from '../src/engine/stored/form.ts';
+import { outlookLines } from '../src/lab/run-years.ts';
+import { serveYears } from '../src/runs/years/serve.ts';
+import { inThisThread, playYearsWith } from '../src/runs/years/share-out.ts';
+import { PRODUCT_DATACENTERS } from '../src/testing/product-datacenters.ts';
 
 const { values } = parseArgs({
   options: { years: { type: 'string', default: '10' }, seed: { type: 'string', default: 'year' } },
@@ -14,29 +21,24 @@ if (!Number.isInteger(years) || years < 1) {
   process.exit(2);
 }
 
-const faults = new Map<string, number>();
-let [instants, lostMs, outages, machineYears, failed] = [0, 0, 0, 0, 0];
-const began = performance.now();
-for (let i = 0; i < years; i += 1) {
-  const year = runYear(`${values.seed}-${i}`);
-  instants += year.instants;
-  lostMs += year.lostMs;
-  outages += year.outages;
-  machineYears += year.machines;
-  for (const [kind, n] of year.faults) faults.set(kind, (faults.get(kind) ?? 0) + n);
-  if (year.wrong.length === 0) continue;
-  failed += 1;
-  console.error(`seed ${year.seed}: ${year.wrong.join('; ')}`);
-}
-for (const [kind, n] of [...faults].toSorted(([, a], [, b]) => b - a))
-  console.log(`${String(n).padStart(8)}  ${kind}`);
-const minutes = lostMs / 60_000 / machineYears;
-const available = 100 * (1 - minutes / (365 * 24 * 60));
-console.log(
-  [
-    `${years} cluster-years, ${machineYears} machine-years, ${instants} settled instants checked in ${((performance.now() - began) / 1_000).toFixed(0)} s`,
-    `service lost: ${(outages / machineYears).toFixed(2)} times and ${minutes.toFixed(1)} minutes per machine and year (${available.toFixed(4)} %)`,
-    failed === 0 ? 'no invariant broken' : `${failed} years broke an invariant`,
-  ].join('\n'),
+let instants = 0;
+const check = (world: World): void => {
+  instants += 1;
+  const wrong = checkInvariants(world);
+  if (wrong.length > 0) throw new Error(wrong.join('; '));
+};
+
+const play = playYearsWith(
+  inThisThread(() => Promise.resolve(serveYears(check))),
+  1,
 );
-process.exitCode = failed === 0 ? 0 : 1;
+const job = { state: storedForm(createEngine(PRODUCT_DATACENTERS[0]).world), years, seed: values.seed };
+try {
+  const outlook = await play(job, { onProgress: () => {}, signal: new AbortController().signal });
+  console.log(
+    [...outlookLines(outlook!), `${instants} settled instants checked, no invariant broken`].join('\n'),
+  );
+} catch (error) {
+  console.error(String(error));
+  process.exitCode = 1;
+}

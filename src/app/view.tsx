@@ -24,7 +24,7 @@ const JobsView = later(async () => (await import('../features/jobs/jobs-view.tsx
 const ValidationView = later(
   async () => (await import('../features/validation/validation-view.tsx')).ValidationView,
 );
-const CostView = later(async () => (await import('../features/cost/cost-view.tsx')).CostView);
+const CostView = later(async () => (await import('./cost.tsx')).Cost);
 const EventsView = later(async () => (await import('../features/events/events-view.tsx')).EventsView);
 const OutagesView = later(async () => (await import('../features/outages/outages-view.tsx')).OutagesView);
 const EventsOf = later(async () => (await import('../features/events/events-of.tsx')).EventsOf);

@@ -5,9 +5,9 @@
 import { FAULT_CATALOGUE, faultFields, isTarget, type TargetKind } from '../domain/faults.ts';
 import type { Scenario, ScenarioOrder, ScenarioRandomFault } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
+import { YEAR_MS } from '../domain/years/outlook.ts';
 import { keyed } from './kernel/random.ts';
 
-const YEAR_MS = 365 * 24 * 3_600_000;
 /** A die is cast for each stretch of time; the longest is taken in which two faults are as good as never due. */
 const STRETCHES_MS = [24 * 3_600_000, 3_600_000, 60_000, 1_000];
 const SELDOM = 0.1;
@@ -15,6 +15,7 @@ const SELDOM = 0.1;
 const LEAST_REPAIR_MS = 1_000;
 
 type Draw = () => number;
+type Chance = Pick<ScenarioRandomFault, 'perYear' | 'repairMs' | 'spread' | 'from'>;
 
 const namesOf = (scenario: Scenario): Record<TargetKind, () => string[]> => {
   const of = (things: readonly { name: string }[]) => () => things.map(({ name }) => name);
@@ -47,11 +48,16 @@ const normal = (draw: Draw): number => {
   return sum;
 };
 
+/** The median of repair times that have this mean. */
+export const medianOf = (meanMs: number, spread: number): number =>
+  meanMs / exponential((spread * spread) / 2);
+
 /** Repairs are lognormal: most take about the median, some far longer. */
-const repairMs = ({ repairMs: median, spread }: ScenarioRandomFault, draw: Draw): SimMs =>
+const repairMs = ({ repairMs: median, spread }: Chance, draw: Draw): SimMs =>
   Math.max(LEAST_REPAIR_MS, Math.round(median * exponential(spread * normal(draw))));
 
-const happenings = (plan: ScenarioRandomFault, draw: Draw, until: SimMs): { at: SimMs; healed: SimMs }[] => {
+/** When one thing fails, and when it is repaired. */
+export const happenings = (plan: Chance, draw: Draw, until: SimMs): { at: SimMs; healed: SimMs }[] => {
   const chance = (stretch: number) => (plan.perYear * stretch) / YEAR_MS;
   const stretch = STRETCHES_MS.find((it) => chance(it) <= SELDOM) ?? STRETCHES_MS.at(-1)!;
   const found: { at: SimMs; healed: SimMs }[] = [];

@@ -30,14 +30,14 @@ const readFile = (file: unknown, { until }: RunArguments): Parsed => {
   return longer.ok && read.problems.every(({ field }) => /^orders\[\d+\]\.at$/.test(field)) ? longer : read;
 };
 
-const readGiven = (args: RunArguments, outside: Outside): Given => {
+export const readGiven = (args: RunArguments, outside: Outside): Given => {
   const file = contentOf(args, outside);
   const saved = readSaved(file);
   if (args.command === 'resume' && saved === null)
     throw new BadInput(
       `${args.file} is not a saved datacenter. To run a datacenter file, use run instead of resume.`,
     );
-  if (args.command !== 'resume' && args.command !== 'diagnose' && saved !== null)
+  if (!['resume', 'diagnose', 'years'].includes(args.command) && saved !== null)
     throw new BadInput(`${args.file} is a saved datacenter. To continue it, use resume.`);
   const read = saved ?? { past: null, ...readFile(datacenterAsMeant(file), args) };
   if (!read.ok) throw refusedFile(args.file, read.problems);

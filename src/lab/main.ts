@@ -7,4 +7,4 @@ const args = process.argv.slice(2);
 const read = readArguments(args);
 // All paths of a command line count from the same folder, and messages show them as they were typed.
 if (read.ok) process.chdir(folderOf(read.value.file));
-process.exitCode = runInTerminal(args);
+process.exitCode = await runInTerminal(args);

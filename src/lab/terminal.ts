@@ -2,7 +2,10 @@
 import './node-20.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { readArguments } from './arguments.ts';
+import type { Outside } from './input.ts';
 import { lab } from './lab.ts';
+import { runYears } from './run-years.ts';
 
 const MOST_BYTES = 256 * 1024 * 1024;
 
@@ -17,13 +20,22 @@ const readPlain = (file: string): Uint8Array => {
  * Runs a command line and returns its exit code. `program` is what the user typed before the command, for the usage
  * line: the runner is started by `npm run lab` in a checkout and by `failover-lab` where the package is installed.
  */
-export const runInTerminal = (args: readonly string[], program = 'npm run lab --'): number => {
+export const runInTerminal = (
+  args: readonly string[],
+  program = 'npm run lab --',
+): number | Promise<number> => {
   // A program that reads the output, such as `head`, may close the pipe early.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1));
-  return lab(args, {
+  const outside: Outside = {
     read: readPlain,
     write: (file, text) => writeFileSync(file, text),
     out: (line) => console.log(line),
     err: (line) => console.error(line.replace('usage: npm run lab --', `usage: ${program}`)),
-  });
+  };
+  const read = readArguments(args);
+  if (!read.ok || read.value.command !== 'years') return lab(args, outside);
+  // Years run in other threads, so this one can react to Ctrl+C.
+  const canceling = new AbortController();
+  process.once('SIGINT', () => canceling.abort());
+  return runYears(read.value, outside, canceling.signal);
 };

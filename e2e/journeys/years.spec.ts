@@ -1,0 +1,35 @@
+/** From the page Cost to a thousand years, in real workers. */
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+
+test('given the page Cost, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page, '#/cost');
+  await lab.pause();
+  const hash = await lab.hash();
+  const years = page.getByRole('region', { name: 'Years ahead' });
+  const workers = () => page.workers().filter((worker) => worker.url().includes('years'));
+
+  await test.step('figures appear while all processors work', async () => {
+    await years.getByRole('button', { name: 'Simulate 1,000 years' }).click();
+    await expect(years.getByRole('row', { name: /^Order processing/ })).toBeVisible({ timeout: 15_000 });
+    expect(workers()).toHaveLength(await page.evaluate(() => navigator.hardwareConcurrency));
+  });
+
+  await test.step('Cancel ends the workers, and the datacenter is as it was', async () => {
+    await page.keyboard.press('Enter');
+    await expect(years.getByRole('status')).toHaveText(/^Canceled after \d+ of 1,000 years/);
+    await expect.poll(workers).toEqual([]);
+    expect(await lab.hash()).toBe(hash);
+  });
+
+  await test.step('the result outlives another view, but not another figure', async () => {
+    await lab.show('Overview');
+    await page.goBack();
+    await expect(years).toContainText('the average service is');
+    await page.getByRole('textbox', { name: 'Employees' }).fill('400');
+    await page.keyboard.press('Enter');
+    await expect(years.getByRole('status')).toHaveText('The datacenter has changed since the last run.');
+  });
+});

@@ -1,0 +1,82 @@
+/** An outlook in words, for the page and the command line. */
+import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
+import { listed } from '../listed.ts';
+import { roughText } from '../money/amount-text.ts';
+import { RATES } from '../rates.ts';
+import { MINUTE } from '../units.ts';
+import { YEAR_MS, type CauseName, type Estimate, type Outlook } from './outlook.ts';
+
+const LARGEST = 3;
+
+const causeLabel = (name: CauseName): string => (name === 'other' ? 'Other causes' : RATES[name].label);
+
+const minutes = (ms: number): string => {
+  const value = ms / MINUTE;
+  return value === 0 || value >= 9.95 ? formatCount(value) : value.toFixed(value < 0.095 ? 2 : 1);
+};
+
+const availability = (downtimeMs: number): string => formatPercent(Math.max(0, 1 - downtimeMs / YEAR_MS), 3);
+
+const downtimeText = ({ mean, low, high }: Estimate): string =>
+  `${minutes(mean)} min (${minutes(low)} to ${minutes(high)})`;
+
+const costText = ({ mean, low, high }: Estimate, currency: string): string =>
+  high === 0
+    ? roughText(0, currency)
+    : `${roughText(mean, currency)} (${roughText(low, currency)} to ${roughText(high, currency)})`;
+
+export const summaryText = ({ years, downtimeMs, cost, worstYearCost, currency }: Outlook): string =>
+  [
+    `Over ${formatQuantity(years, 'year')}, the average service is ${availability(downtimeMs.mean)} available and down for ${downtimeText(downtimeMs)} a year.`,
+    `Downtime costs ${costText(cost, currency)} a year, and ${roughText(worstYearCost, currency)} in the worst year.`,
+  ].join(' ');
+
+export const SERVICE_COLUMNS = [
+  'Service',
+  'Availability',
+  'Downtime per year',
+  'Cost per year',
+  'Largest cause',
+];
+
+export const serviceCells = ({ services, currency }: Outlook): string[][] =>
+  services.map(({ name, downtimeMs, cost, cause }) => [
+    name,
+    availability(downtimeMs.mean),
+    downtimeText(downtimeMs),
+    costText(cost, currency),
+    cause === null ? 'None' : causeLabel(cause),
+  ]);
+
+export const largestCauses = ({ causes, currency }: Outlook): string[] =>
+  causes
+    .filter(({ downtimeMs, cost }) => downtimeMs + cost > 0)
+    .slice(0, LARGEST)
+    .map(
+      ({ name, downtimeMs, cost }) =>
+        `${causeLabel(name)}: ${minutes(downtimeMs)} min and ${roughText(cost, currency)} a year`,
+    );
+
+/** Names every kind of failure, also one that never occurred or did no harm. */
+export const failuresText = ({ causes }: Outlook): string => {
+  const drawn = causes.filter(({ name }) => name !== 'other');
+  const overlapped = drawn.reduce((sum, cause) => sum + cause.overlapped, 0);
+  const counts = drawn.map(
+    ({ name, failures }) => `${causeLabel(name).toLowerCase()} ${formatCount(failures)}`,
+  );
+  const also =
+    overlapped > 0 ? ` Of these, ${formatCount(overlapped)} hit something that was already down.` : '';
+  return `Failures played: ${counts.join(', ')}.${also}`;
+};
+
+export const notesOf = ({ leftOut, deadlocks, years }: Outlook): string[] => [
+  ...(deadlocks > 0
+    ? [
+        `After ${formatQuantity(deadlocks, 'repair')}, virtual machines could not be started, for example without a domain controller outside the cluster. Each time counts as a day of downtime.`,
+      ]
+    : []),
+  ...(leftOut.length > 0
+    ? [`Left out, because they are unavailable without any fault: ${listed(leftOut)}.`]
+    : []),
+  `Ranges in parentheses contain the long-term average with 95 % confidence, if the failure rates are right${years < 300 ? '; with so few years they are too narrow, because long outages are rare' : ''}.`,
+];

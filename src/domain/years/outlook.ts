@@ -1,0 +1,60 @@
+/** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
+import { RATE_NAMES } from '../rates.ts';
+import { DAY } from '../units.ts';
+
+export const YEAR_MS = 365 * DAY;
+export const USUAL_YEARS = 1_000;
+
+/** `other`: outages that no drawn failure began, such as a LUN that fills up. */
+export const CAUSE_NAMES = [...RATE_NAMES, 'other'] as const;
+export type CauseName = (typeof CAUSE_NAMES)[number];
+
+/** A mean, and the range that contains the true mean with a confidence of 95 %. */
+export type Estimate = { mean: number; low: number; high: number };
+
+export type ServiceOutlook = {
+  name: string;
+  downtimeMs: Estimate;
+  cost: Estimate;
+  /** The cause of most of its downtime; null without any. */
+  cause: CauseName | null;
+};
+
+export type CauseOutlook = {
+  name: CauseName;
+  /** In all years together: how many failures were drawn, and how many of them hit something that was already down. */
+  failures: number;
+  overlapped: number;
+  /** Of the average service. */
+  downtimeMs: number;
+  cost: number;
+};
+
+export type Outlook = {
+  years: number;
+  seed: string;
+  currency: string;
+  /** The most expensive first. */
+  services: ServiceOutlook[];
+  /** Services that are Unavailable without any fault, because their virtual machines are off. */
+  leftOut: string[];
+  /** Of the average service, and of the average virtual machine. */
+  downtimeMs: Estimate;
+  machineDowntimeMs: Estimate;
+  machineOutages: number;
+  cost: Estimate;
+  worstYearCost: number;
+  /** All causes, the most expensive first. */
+  causes: CauseOutlook[];
+  /** How often virtual machines were still down a day after the last repair. */
+  deadlocks: number;
+};
+
+/** `state`: a datacenter as it is stored. Without `seed`, its own applies. */
+export type YearsJob = { state: { version: number }; years: number; seed?: string };
+
+/** `onProgress` gets the outlook of the years so far. After `signal`, it ends with those, or with null if there are none. */
+export type PlayYears = (
+  job: YearsJob,
+  watch: { onProgress: (outlook: Outlook) => void; signal: AbortSignal },
+) => Promise<Outlook | null>;

@@ -1,0 +1,110 @@
+/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of the page Cost. */
+import { HIDDEN } from '../../domain/hidden.ts';
+import { USUAL_YEARS, type Outlook, type PlayYears } from '../../domain/years/outlook.ts';
+import { failuresText, largestCauses, notesOf, SERVICE_COLUMNS } from '../../domain/years/outlook-text.ts';
+import { serviceCells, summaryText } from '../../domain/years/outlook-text.ts';
+import { formatCount } from '../../format/format.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { Button } from '../../ui/button.tsx';
+import { ProgressBar } from '../../ui/progress-bar.tsx';
+import { useYears } from './use-years.ts';
+import '../../ui/plain-table.css';
+import './years.css';
+
+const YEARS = `${formatCount(USUAL_YEARS)} years`;
+
+/** Changes with every action but a fault or its repair, and with the datacenter that is open. */
+const designOf = ({ datacenter, branch, facts }: DatacenterState): string =>
+  `${datacenter?.run} ${branch} ${facts.findLast(({ kind }) => kind === 'ordered')?.id}`;
+
+const alignOf = (column: number) =>
+  column > 0 && column < SERVICE_COLUMNS.length - 1 ? 'ui-numeric' : undefined;
+
+function ServiceTable({ outlook }: { outlook: Outlook }) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in a narrow window.
+    <div className="years-table" role="region" aria-label="Availability and cost per service" tabIndex={0}>
+      <table className="ui-table">
+        <thead>
+          <tr>
+            {SERVICE_COLUMNS.map((title, column) => (
+              <th key={title} scope="col" className={alignOf(column)}>
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {serviceCells(outlook).map(([name, ...cells]) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              {cells.map((cell, i) => (
+                <td key={SERVICE_COLUMNS[i + 1]} className={alignOf(i + 1)}>
+                  {cell}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Result({ outlook }: { outlook: Outlook }) {
+  return (
+    <>
+      <p className="years-summary">{summaryText(outlook)}</p>
+      <div className="years-causes">
+        <h4 id="years-causes">Largest causes</h4>
+        <ol aria-labelledby="years-causes">
+          {largestCauses(outlook).map((cause) => (
+            <li key={cause}>{cause}</li>
+          ))}
+        </ol>
+      </div>
+      <ServiceTable outlook={outlook} />
+      <p className="years-notes">{[...notesOf(outlook), failuresText(outlook)].join(' ')}</p>
+    </>
+  );
+}
+
+export function YearsAhead({ play }: { play: PlayYears }) {
+  const design = useDatacenter(designOf);
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const { run, start, cancel } = useYears(play, design);
+  const { outlook = null, error = null } = run?.asOf === design ? run : {};
+  const isRunning = run?.isRunning === true;
+  const played = `${formatCount(outlook?.years ?? 0)} of ${YEARS}`;
+  const status = () => {
+    if (isVeiled) return HIDDEN.anything;
+    if (isRunning || !run || error) return '';
+    if (run.asOf !== design) return run.outlook ? 'The datacenter has changed since the last run.' : '';
+    return outlook?.years === USUAL_YEARS ? `Finished ${YEARS}.` : `Canceled after ${played}.`;
+  };
+  return (
+    <section className="years" aria-labelledby="years-title" data-has-result={outlook !== null}>
+      <h3 id="years-title">Years ahead</h3>
+      <p className="years-intro">
+        Simulates this datacenter, with everything repaired, through {YEARS} of random failures at the same
+        rates as above. The open datacenter does not change.
+      </p>
+      <div className="years-controls">
+        <Button
+          look={isRunning || outlook ? 'plain' : 'primary'}
+          disabled={isVeiled}
+          onClick={isRunning ? cancel : start}
+        >
+          {isRunning ? 'Cancel' : `Simulate ${YEARS}`}
+        </Button>
+        {isRunning && (
+          <ProgressBar fraction={(outlook?.years ?? 0) / USUAL_YEARS} label="Years simulated" text={played} />
+        )}
+        <output>{status()}</output>
+      </div>
+      {error && <p role="alert">The years could not be simulated. {error}</p>}
+      {outlook && <Result outlook={outlook} />}
+    </section>
+  );
+}

@@ -1,0 +1,45 @@
+/** The administrator of the years: after each repair, starts the virtual machines that do not come back automatically. */
+import type { VmId } from '../../domain/ids.ts';
+import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import type { Engine } from '../../engine/core.ts';
+import { blockerOf } from '../../engine/diagnosis/machines.ts';
+import { actionFor, largestFirst, lastResortFor } from '../../engine/recovery/moves.ts';
+
+const LOOK_MS = 30 * SECOND;
+/** After so long without a repair, whatever is still down is looked at only once an hour. */
+const PATIENCE_MS = HOUR;
+
+export class Administrator {
+  /** When the administrator looks next. */
+  looksAt: SimMs = Infinity;
+  repairedAt: SimMs = 0;
+  /** Turned off by mistake, which has not been noticed yet. */
+  readonly overlooked = new Set<VmId>();
+  readonly #engine: Engine;
+  readonly #wanted: readonly VmId[];
+
+  /** `wanted`: the virtual machines that should run. */
+  constructor(engine: Engine, wanted: readonly VmId[]) {
+    this.#engine = engine;
+    this.#wanted = wanted;
+  }
+
+  repaired(): void {
+    this.looksAt = this.repairedAt = this.#engine.world.now;
+  }
+
+  /** Takes the steps that a recovery plan would. Those that risk data wait until nothing is left to repair. */
+  look(): void {
+    const { world } = this.#engine;
+    const down = this.#wanted.filter((id) => !isServing(world.vms[id]) && !this.overlooked.has(id));
+    const isRepaired = Object.keys(world.faults).length === 0;
+    for (const vm of down.map((id) => world.vms[id]).sort(largestFirst)) {
+      const blocker = blockerOf(world, vm);
+      const action = actionFor(world, vm, blocker) ?? (isRepaired ? lastResortFor(world, vm, blocker) : null);
+      if (action) this.#engine.order(action.name, action.args);
+    }
+    const pause = world.now - this.repairedAt < PATIENCE_MS ? LOOK_MS : PATIENCE_MS;
+    this.looksAt = down.length === 0 ? Infinity : world.now + pause;
+  }
+}

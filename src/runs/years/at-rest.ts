@@ -1,0 +1,38 @@
+/** The datacenter with which every year begins: as it is built now, with everything repaired. */
+import type { VmId } from '../../domain/ids.ts';
+import { DAY, HOUR } from '../../domain/units.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import type { Engine } from '../../engine/core.ts';
+import { historyOf } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { repairsIn } from '../../engine/recovery/moves.ts';
+import { Administrator } from './administrator.ts';
+
+const WEEK = 7 * DAY;
+/** A repair can need another one first, as a cluster service needs its host. */
+const ROUNDS = 3;
+
+export const availableIn = ({ vms }: World): VmId[] =>
+  Object.values(vms).flatMap((vm) => (isServing(vm) ? vm.id : []));
+
+/**
+ * Uses up the engine. Virtual machines that were stopped on purpose stay off. The result is at the weekday and hour of the
+ * datacenter's start, so that the cost does not depend on when it is asked for. Its past is dropped, which every year would
+ * have to copy.
+ */
+export const atRest = (engine: Engine): World => {
+  const { world } = engine;
+  const failed = Object.values(world.vms).flatMap(({ id, outage }) => (outage?.planned === false ? id : []));
+  const administrator = new Administrator(engine, failed);
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const { name, args } of repairsIn(world)) engine.order(name, args);
+    engine.runUntil(world.now + HOUR);
+    administrator.look();
+  }
+  engine.runUntil(Math.ceil((world.now + DAY) / WEEK) * WEEK);
+  return {
+    ...world,
+    history: historyOf([], world.nextFact),
+    outages: { ...world.outages, past: [], others: [] },
+  };
+};

@@ -1,0 +1,74 @@
+/** Adds up the downtime and the cost of one year, by service and by cause. */
+import { costByName } from '../../domain/money/cost.ts';
+import { isUnavailable } from '../../domain/services/stretches.ts';
+import { HOUR, type SimMs } from '../../domain/units.ts';
+import { CAUSE_NAMES, type CauseName } from '../../domain/years/outlook.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { moneyIn } from '../../engine/money/figures.ts';
+import { lossesIn, machineOutages } from '../../engine/money/losses.ts';
+import { stretchesIn } from '../../engine/services/states.ts';
+import type { Failure } from './failures.ts';
+
+export type ByCause = Record<CauseName, number>;
+
+export const noneByCause = (): ByCause => Object.fromEntries(CAUSE_NAMES.map((name) => [name, 0])) as ByCause;
+
+export type Year = {
+  /** By name. Those without downtime or cost are left out. */
+  services: Map<string, { downtimeMs: ByCause; cost: number }>;
+  /** Includes the fixed amounts of virtual machines, which belong to no service. */
+  cost: ByCause;
+  failures: ByCause;
+  overlapped: ByCause;
+  /** Of all virtual machines together. */
+  machineDowntimeMs: number;
+  machineOutages: number;
+  deadlocks: number;
+};
+
+export const emptyYear = (): Year => ({
+  services: new Map(),
+  cost: noneByCause(),
+  failures: noneByCause(),
+  overlapped: noneByCause(),
+  machineDowntimeMs: 0,
+  machineOutages: 0,
+  deadlocks: 0,
+});
+
+/** An outage belongs to the latest failure that had begun and was not long repaired. */
+const causeAt = (failures: readonly Failure[], since: SimMs): CauseName =>
+  failures.findLast(({ at, until }) => at <= since && since <= until + HOUR)?.name ?? 'other';
+
+/** `begin`: when the year began. What was down before then was stopped on purpose. */
+type Booking = { world: World; begin: SimMs; from: SimMs; failures: readonly Failure[] };
+
+const serviceOf = ({ services }: Year, name: string) =>
+  services.get(name) ?? services.set(name, { downtimeMs: noneByCause(), cost: 0 }).get(name)!;
+
+const bookMachines = (year: Year, { world, begin, from }: Booking): void => {
+  for (const outage of machineOutages(world)) {
+    const to = outage.to ?? world.now;
+    if (outage.from < begin || to <= from) continue;
+    year.machineDowntimeMs += to - Math.max(from, outage.from);
+    year.machineOutages += Number(outage.from >= from);
+  }
+};
+
+/** Adds what happened from an instant until now. */
+export const book = (year: Year, booking: Booking): void => {
+  const { world, begin, from, failures } = booking;
+  const stretches = stretchesIn(world, from, world.now, { contention: false }).filter(
+    ({ cause }) => cause.since >= begin,
+  );
+  for (const { service, cause, ...stretch } of stretches.filter(isUnavailable))
+    serviceOf(year, service).downtimeMs[causeAt(failures, cause.since)] += stretch.to - stretch.from;
+  const losses = lossesIn(world, { from, to: world.now }, stretches).filter(({ since }) => since >= begin);
+  const numbered = losses.map((loss, i) => ({ ...loss, name: String(i) }));
+  for (const [i, cost] of costByName(numbered, moneyIn(world), world.datacenter.startsAt)) {
+    const { name, since } = losses[Number(i)];
+    year.cost[causeAt(failures, since)] += cost;
+    serviceOf(year, name).cost += cost;
+  }
+  bookMachines(year, booking);
+};

@@ -1,0 +1,45 @@
+/** What a worker of the years does: it opens a datacenter once, and then plays the years that it is given. */
+import { isUnavailable } from '../../domain/services/stretches.ts';
+import type { YearsJob } from '../../domain/years/outlook.ts';
+import { reopenEngine } from '../../engine/engine.ts';
+import { copy } from '../../engine/kernel/copy.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { moneyIn } from '../../engine/money/figures.ts';
+import { servicesIn } from '../../engine/services/defined.ts';
+import { troubledNow } from '../../engine/services/states.ts';
+import { atRest, availableIn } from './at-rest.ts';
+import type { Year } from './books.ts';
+import { playYear } from './play-year.ts';
+import type { Setting } from './tally.ts';
+
+/** First the job, then the numbers of years. */
+export type Question = YearsJob | number;
+export type Answer = { setting: Setting } | { number: number; year: Year } | { error: string };
+
+const settingOf = (base: World, seed: string): Setting => {
+  const leftOut = [...troubledNow(base).values()].filter(isUnavailable).map(({ service }) => service);
+  const present = servicesIn(base).flatMap(({ name, until }) => (until === undefined ? name : []));
+  const services = present.filter((name) => !leftOut.includes(name));
+  return { seed, services, leftOut, currency: moneyIn(base).currency, machines: availableIn(base).length };
+};
+
+/** `check` is called at every settled instant, and may throw. */
+export const serveYears = (check?: (world: World) => void): ((question: Question) => Answer) => {
+  let base: World;
+  let seed: string;
+  const answer = (question: Question): Answer => {
+    if (typeof question === 'number')
+      return { number: question, year: playYear(base, `${seed}-${question}`, check) };
+    base = atRest(reopenEngine(copy(question.state), null));
+    seed = question.seed ?? base.seed;
+    return { setting: settingOf(base, seed) };
+  };
+  return (question) => {
+    try {
+      return answer(question);
+    } catch (error) {
+      const where = typeof question === 'number' ? `Year ${question + 1} of seed ${seed}: ` : '';
+      return { error: `${where}${error instanceof Error ? error.message : String(error)}` };
+    }
+  };
+};

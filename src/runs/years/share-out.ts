@@ -1,0 +1,81 @@
+/** Shares years out among workers, and adds them up in their order, so that the number of workers changes nothing. */
+import type { PlayYears } from '../../domain/years/outlook.ts';
+import type { Year } from './books.ts';
+import type { Answer, Question } from './serve.ts';
+import { Tally } from './tally.ts';
+
+/** Starts a worker, which answers its questions in order, and never during `send`. */
+export type StartWorker = (receive: (answer: Answer) => void) => {
+  send: (question: Question) => void;
+  close: () => void;
+};
+
+/** A worker has its next years waiting, so that it does not idle while the thread that asks is busy. */
+const AHEAD = 4;
+
+/** Returns a function that takes years in any order. Only those that overtook an earlier one are kept. */
+const inOrder = (tally: Tally) => {
+  const early = new Map<number, Year>();
+  return (number: number, year: Year): void => {
+    early.set(number, year);
+    for (let next = early.get(tally.years); next; next = early.get(tally.years)) {
+      early.delete(tally.years);
+      tally.add(next);
+    }
+  };
+};
+
+export const playYearsWith =
+  (start: StartWorker, count: number): PlayYears =>
+  (job, { onProgress, signal }) =>
+    new Promise((resolve, reject) => {
+      if (signal.aborted) return resolve(null);
+      let sums: { tally: Tally; add: ReturnType<typeof inOrder> } | undefined;
+      let [given, isOver] = [0, false];
+      const end = (error?: string) => {
+        isOver = true;
+        signal.removeEventListener('abort', cancel);
+        for (const worker of workers) worker.close();
+        if (error === undefined) resolve(sums && sums.tally.years > 0 ? sums.tally.outlook() : null);
+        else reject(new Error(error));
+      };
+      const cancel = () => end();
+      const receive = (place: number, answer: Answer): void => {
+        if (isOver) return;
+        if ('error' in answer) return end(answer.error);
+        const wanted = 'setting' in answer ? AHEAD : 1;
+        for (let i = 0; i < wanted && given < job.years; i += 1) workers[place].send(given++);
+        if ('setting' in answer) {
+          const tally = new Tally(answer.setting);
+          sums ??= { tally, add: inOrder(tally) };
+          return;
+        }
+        const { tally, add } = sums!;
+        const before = tally.years;
+        add(answer.number, answer.year);
+        if (tally.years === job.years) end();
+        else if (tally.years > before) onProgress(tally.outlook());
+      };
+      const workers = Array.from({ length: Math.min(count, Math.ceil(job.years / AHEAD)) }, (_, place) =>
+        start((answer) => receive(place, answer)),
+      );
+      signal.addEventListener('abort', cancel);
+      for (const worker of workers) worker.send(job);
+    });
+
+/** A worker in the caller's own thread, which lets other work in between two years. */
+export const inThisThread =
+  (serving: () => Promise<(question: Question) => Answer>): StartWorker =>
+  (receive) => {
+    let isClosed = false;
+    let queue = serving();
+    const send = (question: Question) => {
+      queue = queue.then(async (answer) => {
+        await new Promise((resolve) => setTimeout(resolve));
+        if (!isClosed) receive(answer(question));
+        return answer;
+      });
+      queue.catch((error: unknown) => receive({ error: String(error) }));
+    };
+    return { send, close: () => void (isClosed = true) };
+  };

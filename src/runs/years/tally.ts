@@ -1,0 +1,111 @@
+/** Sums over years, which take the same memory however many there are. */
+import { CAUSE_NAMES, type CauseOutlook, type Estimate, type Outlook } from '../../domain/years/outlook.ts';
+import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
+
+/** What all years have in common. */
+export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut'> & {
+  services: string[];
+  machines: number;
+};
+
+/** 95 % of a normal distribution lie within so many standard deviations. */
+const Z_95 = 1.96;
+
+class Sample {
+  #sum = 0;
+  #squares = 0;
+
+  add(value: number): void {
+    this.#sum += value;
+    this.#squares += value * value;
+  }
+
+  estimate(count: number): Estimate {
+    const mean = this.#sum / count;
+    const variance = Math.max(0, this.#squares - this.#sum * mean) / Math.max(1, count - 1);
+    const margin = Z_95 * Math.sqrt(variance / count);
+    return { mean, low: Math.max(0, mean - margin), high: mean + margin };
+  }
+}
+
+const total = (values: ByCause): number => CAUSE_NAMES.reduce((sum, name) => sum + values[name], 0);
+
+const addTo = (sums: ByCause, values: ByCause): void => {
+  for (const name of CAUSE_NAMES) sums[name] += values[name];
+};
+
+export class Tally {
+  years = 0;
+  readonly #setting: Setting;
+  readonly #services;
+  readonly #all = { downtimeMs: new Sample(), machineDowntimeMs: new Sample(), cost: new Sample() };
+  readonly #sums = emptyYear();
+  #worstYearCost = 0;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+    this.#services = setting.services.map((name) => ({
+      name,
+      downtimeMs: new Sample(),
+      cost: new Sample(),
+      byCause: noneByCause(),
+    }));
+  }
+
+  /** The order of the years decides the last digits of the sums. */
+  add(year: Year): void {
+    this.years += 1;
+    let downtimeMs = 0;
+    for (const service of this.#services) {
+      const own = year.services.get(service.name);
+      if (!own) continue;
+      service.downtimeMs.add(total(own.downtimeMs));
+      service.cost.add(own.cost);
+      addTo(service.byCause, own.downtimeMs);
+      downtimeMs += total(own.downtimeMs) / this.#services.length;
+    }
+    this.#all.downtimeMs.add(downtimeMs);
+    this.#all.machineDowntimeMs.add(year.machineDowntimeMs / Math.max(1, this.#setting.machines));
+    this.#all.cost.add(total(year.cost));
+    this.#worstYearCost = Math.max(this.#worstYearCost, total(year.cost));
+    for (const part of ['cost', 'failures', 'overlapped'] as const) addTo(this.#sums[part], year[part]);
+    for (const part of ['machineOutages', 'deadlocks'] as const) this.#sums[part] += year[part];
+  }
+
+  outlook(): Outlook {
+    const { years } = this;
+    const { seed, currency, leftOut, machines } = this.#setting;
+    const services = this.#services.map(({ name, downtimeMs, cost, byCause }) => ({
+      name,
+      downtimeMs: downtimeMs.estimate(years),
+      cost: cost.estimate(years),
+      cause: total(byCause) === 0 ? null : CAUSE_NAMES.reduce((a, b) => (byCause[b] > byCause[a] ? b : a)),
+    }));
+    return {
+      years,
+      seed,
+      currency,
+      services: services.sort((a, b) => b.cost.mean - a.cost.mean),
+      leftOut,
+      downtimeMs: this.#all.downtimeMs.estimate(years),
+      machineDowntimeMs: this.#all.machineDowntimeMs.estimate(years),
+      machineOutages: this.#sums.machineOutages / Math.max(1, machines) / years,
+      cost: this.#all.cost.estimate(years),
+      worstYearCost: this.#worstYearCost,
+      causes: this.#causes().sort((a, b) => b.cost - a.cost || b.downtimeMs - a.downtimeMs),
+      deadlocks: this.#sums.deadlocks,
+    };
+  }
+
+  #causes(): CauseOutlook[] {
+    const { cost, failures, overlapped } = this.#sums;
+    const serviceYears = Math.max(1, this.#services.length) * this.years;
+    return CAUSE_NAMES.map((name) => ({
+      name,
+      failures: failures[name],
+      overlapped: overlapped[name],
+      downtimeMs: this.#services.reduce((sum, { byCause }) => sum + byCause[name], 0) / serviceYears,
+      cost: cost[name] / this.years,
+    }));
+  }
+}

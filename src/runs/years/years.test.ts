@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import type { OwnMoney } from '../../domain/money/money.ts';
+import { downtimeMs, RATE_NAMES, RATES, type RateName } from '../../domain/rates.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { HOUR, MINUTE } from '../../domain/units.ts';
+import type { Outlook } from '../../domain/years/outlook.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
+import { storedForm } from '../../engine/stored/form.ts';
+import { datacenter } from '../../engine/testing/datacenters.ts';
+import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
+import { referenceAt } from '../../testing/reference.ts';
+import { serveYears, type Question } from './serve.ts';
+import { playYearsWith, type StartWorker } from './share-out.ts';
+
+/** Workers in this thread. The nth one takes n² turns for an answer, so that years overtake each other. */
+const unevenWorkers = (): StartWorker => {
+  let started = 0;
+  return (receive) => {
+    const [answer, place] = [serveYears(), (started += 1)];
+    let queue = Promise.resolve();
+    const send = (question: Question) => {
+      for (let turn = 0; turn < place * place; turn += 1) queue = queue.then();
+      queue = queue.then(() => receive(answer(question)));
+    };
+    return { send, close: () => {} };
+  };
+};
+
+const unwatched = { onProgress: () => {}, signal: new AbortController().signal };
+
+const played = async ({ world }: Engine, years: number, workers = 1): Promise<Outlook> =>
+  (await playYearsWith(unevenWorkers(), workers)({ state: storedForm(world), years }, unwatched))!;
+
+/** One file server, on a host that is in no cluster. */
+const oneHost = (more: Partial<Scenario> = {}): Engine =>
+  createEngine({
+    ...datacenter({ nodes: 1, vmsPerNode: 1, quorumModel: 'NM', profile: 'calibrated', install: 'Core' }),
+    clusters: [],
+    ...more,
+  });
+
+/** Only one kind of failure, so often a year. */
+const only = (name: RateName, perYear: number, more: OwnMoney = {}): OwnMoney => ({
+  ...Object.fromEntries(RATE_NAMES.map((other) => [`${other}PerYear`, other === name ? perYear : 0])),
+  ...more,
+});
+
+const causeIn = ({ causes }: Outlook, name: RateName) => causes.find((cause) => cause.name === name)!;
+
+describe('years ahead', () => {
+  it('given one host, then its downtime agrees with the closed formula within its range, and no failure is dropped', async () => {
+    const years = 1_000;
+    const outlook = await played(oneHost(), years);
+    // 81 min of the host, and 6.6 min of the array that holds its disks.
+    const formula = RATE_NAMES.reduce(
+      (sum, name) => sum + downtimeMs(name, name === 'arrayFails' ? 'cluster' : 'host'),
+      0,
+    );
+    expect(outlook.machineDowntimeMs.low).toBeLessThan(formula);
+    expect(outlook.machineDowntimeMs.high).toBeGreaterThan(formula);
+    expect(outlook.machineDowntimeMs.high - outlook.machineDowntimeMs.low).toBeLessThan(formula / 2);
+    const isAsExpected = (name: RateName) => {
+      const [expected, cause] = [RATES[name].perYear * years, causeIn(outlook, name)];
+      return Math.abs(cause.failures - expected) < 4 * Math.sqrt(expected) && cause.downtimeMs > 0;
+    };
+    expect(RATE_NAMES.filter(isAsExpected)).toEqual(RATE_NAMES);
+  });
+
+  it('given one worker or three, then the result is the same to the last digit', async () => {
+    expect(await played(referenceAt(), 14, 3)).toEqual(await played(referenceAt(), 14, 1));
+  });
+
+  it('given a node without power and a later time, then the years begin with everything repaired', async () => {
+    const engine = referenceAt(undefined, { money: only('sitePower', 0) });
+    kill(engine, 'HVNODE02');
+    accepted(engine, 'turnOffVm', { vm: vmNamed(engine, 'VM-EX01') });
+    engine.runUntil(30_000);
+    const { leftOut, services, cost, downtimeMs: down } = await played(engine, 2);
+    expect([leftOut, cost.mean, down.mean]).toEqual([['Mail'], 0, 0]);
+    expect(services.map(({ name }) => name)).toContain('Order processing');
+  });
+
+  it('given a longer repair and a fixed amount per hour, then crashes last that long and cost that amount', async () => {
+    const money = only('parentCrash', 12, {
+      parentCrashMinutes: 60,
+      employees: 0,
+      salesPerDay: 0,
+      perHour: { VM01: 100 },
+    });
+    const outlook = await played(oneHost({ money }), 5);
+    const each = (outlook.machineDowntimeMs.mean * 5) / causeIn(outlook, 'parentCrash').failures;
+    // The guest boots after the repair.
+    expect(each / MINUTE).toBeGreaterThan(60);
+    expect(each / MINUTE).toBeLessThan(63);
+    expect(outlook.cost.mean).toBeCloseTo((100 * outlook.machineDowntimeMs.mean) / HOUR);
+    expect(outlook.causes[0]).toMatchObject({ name: 'parentCrash', cost: expect.closeTo(outlook.cost.mean) });
+  });
+
+  it('given teamed ports, when one fails, then no service notices', async () => {
+    const outlook = await played(referenceAt(undefined, { money: only('networkPath', 2) }), 3);
+    expect(causeIn(outlook, 'networkPath').failures).toBeGreaterThan(10);
+    expect(outlook.downtimeMs.mean).toBe(0);
+  });
+
+  it('given only a clustered domain controller, when the site loses power, then each deadlock counts as a day', async () => {
+    const engine = createEngine({
+      ...datacenter({ nodes: 2, vmsPerNode: 1, vm: (i) => (i === 0 ? { app: 'domain-controller' } : {}) }),
+      servers: [{ name: 'VM01', roles: ['directory', 'dns'], vm: 'VM01', reachableAtMs: 0 }],
+      money: only('sitePower', 2, { sitePowerMinutes: 10 }),
+    });
+    const outlook = await played(engine, 3);
+    expect(outlook.deadlocks).toBe(causeIn(outlook, 'sitePower').failures);
+    expect((outlook.machineDowntimeMs.mean * 3) / outlook.deadlocks / HOUR).toBeCloseTo(24.2, 0);
+  });
+
+  it('given a run, when it is canceled, then it ends with the years so far', async () => {
+    const canceling = new AbortController();
+    const onProgress = ({ years }: Outlook) => void (years === 5 && canceling.abort());
+    const job = { state: storedForm(oneHost().world), years: 1_000 };
+    const outlook = await playYearsWith(unevenWorkers(), 1)(job, { onProgress, signal: canceling.signal });
+    expect(outlook).toEqual(await played(oneHost(), 5));
+  });
+});

@@ -10,7 +10,7 @@ import { beginNight, drawNight, OWN } from './nights.ts';
 import { SendDrill } from './trainer/send.tsx';
 
 const CHOICES = [
-  { id: OWN, name: 'My current datacenter' },
+  { id: OWN, name: 'My own datacenter' },
   ...DATACENTERS.map(({ file, name }) => ({ id: file, name })),
 ];
 

@@ -11,6 +11,12 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   const button = (name: string | RegExp) => panel.getByRole('button', { name });
   const cause = panel.getByRole('radio', { name: 'The guest of VM-SQL01 hangs.' });
 
+  await test.step('the clock waits for Start, and says so without covering that button', async () => {
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await expect(page.getByRole('alert')).toContainText('Choose Start in the drill panel.');
+    await button('Start').click({ trial: true });
+  });
+
   await test.step('answers, a hint and a repair are given by keyboard', async () => {
     await button('Start').press('Enter');
     await expect(panel.getByRole('group', { name: 'Task' })).toBeFocused();
@@ -32,7 +38,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   });
 
   await test.step('the goal follows an action in the console', async () => {
-    await lab.chooseCommand('Reset');
+    await lab.chooseCommand('Reset virtual machine');
     await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-SQL01');
     await page
       .getByRole('dialog')

@@ -50,10 +50,12 @@ const useLabOrder = <N extends OperationName, V>(
   name: N,
   parts: (value: V) => { body?: BodyInput<N>; params?: ParamsOf<N> },
 ) => {
-  const { transporter } = useClient();
+  const { transporter, report } = useClient();
   const queries = useQueryClient();
   return useMutation<AnswerOf<N>, ApiProblem, V>({
     mutationFn: (value) => call(transporter, name, parts(value)),
+    // Only a drill refuses the clock.
+    onError: (problem) => problem.status === 409 && report?.(problem),
     onSettled: () => queries.invalidateQueries(),
   });
 };

@@ -9,6 +9,7 @@ export type ViewTitle =
   | 'Library'
   | 'Map'
   | 'Jobs'
+  | 'Services'
   | 'Cost'
   | 'Validation'
   | 'Events'
@@ -21,6 +22,7 @@ const SHARED = { 'Jobs and Events': ['Jobs', 'Events', 'Outages'], Plan: ['Cost'
 const GRIDS = {
   Hosts: 'Hosts',
   'Virtual Machines': 'Virtual machines',
+  Services: 'Services',
   Storage: 'Storage',
   Library: 'Library',
   Jobs: 'Jobs',

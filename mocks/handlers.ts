@@ -17,6 +17,7 @@ import { moves } from './moves.ts';
 import { changed, linkProblem, problem, refused, reversedPeriod, type Problem } from './problem.ts';
 import { lifecycle } from './lifecycle.ts';
 import { load } from './load.ts';
+import { services } from './services.ts';
 import { money } from './money.ts';
 import { placement } from './placement.ts';
 import { provisioning } from './provisioning.ts';
@@ -246,6 +247,7 @@ export const HANDLERS = {
   ...recovery,
   ...exercise,
   ...provisioning,
+  ...services,
   ...money,
   ...placement,
   ...updates,

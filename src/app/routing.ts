@@ -7,6 +7,7 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'overview', title: 'Overview', key: '1', icon: 'overview' },
   { name: 'hosts', title: 'Hosts', key: '2', icon: 'host' },
   { name: 'virtual-machines', title: 'Virtual Machines', key: '3', icon: 'vm' },
+  { name: 'services', title: 'Services', key: 'S', icon: 'user' },
   { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
   { name: 'library', title: 'Library', key: '0', icon: 'library' },
   { name: 'map', title: 'Map', key: '5', icon: 'map' },

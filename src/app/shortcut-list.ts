@@ -4,6 +4,7 @@ export const SHORTCUTS: readonly { keys: string; does: string }[] = [
     keys: 'Alt+1 … Alt+9',
     does: 'Overview, Hosts, Virtual Machines, Storage, Map, Jobs, Validation, Events, Outages',
   },
+  { keys: 'Alt+S', does: 'Show the services' },
   { keys: 'Alt+C', does: 'Show the cost of this design beside others' },
   { keys: 'Ctrl+Space', does: 'Pause or resume the simulation' },
   { keys: 'Ctrl+.', does: 'Step to the next event' },

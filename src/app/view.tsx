@@ -25,6 +25,7 @@ const ValidationView = later(
   async () => (await import('../features/validation/validation-view.tsx')).ValidationView,
 );
 const CostView = later(async () => (await import('./cost.tsx')).Cost);
+const ServicesView = later(async () => (await import('../features/services/services-view.tsx')).ServicesView);
 const EventsView = later(async () => (await import('../features/events/events-view.tsx')).EventsView);
 const OutagesView = later(async () => (await import('../features/outages/outages-view.tsx')).OutagesView);
 const EventsOf = later(async () => (await import('../features/events/events-of.tsx')).EventsOf);
@@ -44,6 +45,7 @@ const VIEW_PARTS = {
   storage: StorageView,
   library: LibraryView,
   jobs: JobsView,
+  services: ServicesView,
   cost: CostView,
   validation: ValidationView,
   map: MapView,
@@ -145,6 +147,8 @@ function Chosen({ name, props, doors }: ViewSwitchProps) {
       return <LibraryView {...props} onCommand={onCommand} />;
     case 'jobs':
       return <JobsView {...props} onCommand={onCommand} />;
+    case 'services':
+      return <ServicesView {...props} />;
     case 'cost':
       return <CostView goTo={props.goTo} />;
     case 'validation':

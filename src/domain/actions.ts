@@ -25,12 +25,13 @@ export type ObjectKind =
   | 'lun'
   | 'array'
   | 'libraryItem'
+  | 'server'
   | 'fault'
   | 'job';
 
 type Action = {
   /** The kind of its object, which is also the name of the field that holds the object. */
-  on: ObjectKind | null;
+  on: Exclude<ObjectKind, 'server'> | null;
   /** What follows the object in its path in the API. Without an object: its whole path, or null for that of the faults. */
   path: string | null;
   /** The label of its job. An action without a job takes effect at once. */
@@ -38,7 +39,7 @@ type Action = {
   /** The fields that name other objects, one or a list, and the kind of those. */
   names?: Readonly<Record<string, ObjectKind>>;
   /** The fields that give a name to a new or renamed object, and its kind. Later actions of a file may use that name. */
-  creates?: Readonly<Record<string, ObjectKind>>;
+  creates?: Readonly<Record<string, ObjectKind | 'service'>>;
   /** Whether it has fields that name no object, such as a size. */
   values?: true;
   /** The fields that are null if a datacenter file leaves them out. */
@@ -54,6 +55,13 @@ type FieldOf<N, Order = ScenarioOrder> = Order extends { do: infer Names }
 type Row<N> = Action & { on: FieldOf<N> | null; orNull?: readonly FieldOf<N>[] } & (N extends JobKind
     ? { job: string }
     : { job?: never });
+
+const ON_SERVICE = {
+  on: null,
+  names: { vms: 'vm', guestClusters: 'guestCluster', servers: 'server' },
+  creates: { name: 'service' },
+  values: true,
+} as const;
 
 export const ACTIONS = {
   quickMigrate: {
@@ -183,6 +191,9 @@ export const ACTIONS = {
     names: { to: 'vm' },
     orNull: ['to'],
   },
+  addService: { ...ON_SERVICE, path: 'services' },
+  changeService: { ...ON_SERVICE, path: 'services/change' },
+  removeService: { on: null, path: 'services/remove', values: true },
   configureMoney: { on: null, path: 'cost/figures', names: { vm: 'vm' }, values: true },
   changeDriveLetter: { on: 'lun', path: 'drive-letter', values: true },
   rebalanceLuns: { on: 'array', path: 'rebalance' },

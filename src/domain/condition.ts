@@ -56,6 +56,7 @@ export type Condition =
       result?: ValidationResult;
       test?: ValidationTestName;
     }
+  | { service: string; state?: string; downtime?: string; longest?: string; exists?: boolean }
   | { group: string; state?: string; owner?: string | null }
   | {
       guestCluster: string;

@@ -7,6 +7,7 @@ import { infrastructureRefusals } from './refusals/infrastructure.ts';
 import { memoryRefusals } from './refusals/memory.ts';
 import { lifecycleRefusals } from './refusals/lifecycle.ts';
 import { placementRefusals } from './refusals/placement.ts';
+import { serviceRefusals } from './refusals/services.ts';
 import { storageRefusals } from './refusals/storage.ts';
 import { updateRefusals } from './refusals/updates.ts';
 import { proRefusals } from './refusals/pro.ts';
@@ -28,6 +29,7 @@ const refusals = {
   ...memoryRefusals,
   ...lifecycleRefusals,
   ...placementRefusals,
+  ...serviceRefusals,
   ...storageRefusals,
   ...lunRefusals,
   ...moveRefusals,

@@ -7,6 +7,7 @@ import type { VmId } from './ids.ts';
 import type { PeriodCost } from './money/period-cost.ts';
 import type { ExplainedOutage } from './records/outages.ts';
 import type { Scenario } from './scenario.ts';
+import type { ServiceOutage } from './services/status.ts';
 import type { SimMs } from './units.ts';
 
 export type Period = { from: SimMs; to: SimMs };
@@ -52,6 +53,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** Comes from the datacenter itself, so that figures that were changed after the period apply. */
   cost?: PeriodCost;
+  /** From the datacenter too. */
+  services?: { items: ServiceOutage[]; total: number };
   /** When the incident began. A cause can precede its outage, and so the period. */
   beganAt: SimMs;
   /** False if the history led to another result than it did when it was written. */

@@ -39,6 +39,7 @@ import type { PowerPlan } from './power.ts';
 import type { ProOrder } from './pro.ts';
 import type { ResourcePolicies } from './policies.ts';
 import type { ProvisioningOrder } from './provisioning.ts';
+import type { ScenarioService, ServiceOrder } from './services/settings.ts';
 import type { SimMs } from './units.ts';
 import type { AfterUpdate, UpdateChoice } from './updates.ts';
 import type { DiskPlan, OwnDiskType } from './virtual-disks.ts';
@@ -300,6 +301,7 @@ export type ScenarioOrder =
       ramMB?: number | undefined;
       dynamicMemory?: MemorySettings | null | undefined;
     }
+  | ServiceOrder
   | MoneyOrder
   | { at: SimMs; do: 'changeDriveLetter'; lun: string; letter: string | null }
   | { at: SimMs; do: 'healEverything' }
@@ -344,6 +346,8 @@ export type Scenario = {
   servers?: ScenarioServer[];
   /** Left out: the default figures. */
   money?: OwnMoney;
+  /** Left out: they follow from the roles of the virtual machines. */
+  services?: ScenarioService[];
   /** Besides the usual items. */
   library?: ScenarioLibraryItem[];
   orders: ScenarioOrder[];

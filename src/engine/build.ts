@@ -17,6 +17,7 @@ import { fitMemoryFiles } from './build/memory-files.ts';
 import { moneyByIds } from './build/money.ts';
 import { found, newNumber, type Names } from './build/names.ts';
 import { addServers } from './build/servers.ts';
+import { serviceByIds } from './build/services.ts';
 import { addVm } from './build/virtual-machines.ts';
 import { stateClass } from './hyperv/virtual-machine.ts';
 import { newHistory } from './kernel/history.ts';
@@ -79,6 +80,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
   addLibrary(world, scenario.library);
+  if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
   startSeries(world);
   awaitWindows(world);

@@ -30,6 +30,7 @@ import { changePowerPlan } from './orders/power-plan.ts';
 import { bringWitnessOnline, changeQuorum, forceQuorum } from './orders/quorum.ts';
 import { updateCluster } from './orders/update-cluster.ts';
 import { proOrders } from './pro/orders.ts';
+import { serviceOrders } from './services/orders.ts';
 import { configureMoney } from './money/figures.ts';
 import { changeDriveLetter } from './orders/volumes.ts';
 import { vmOrders } from './orders/virtual-machines.ts';
@@ -93,6 +94,7 @@ export const commandRules: CommandRules = {
   forceQuorum,
   ...infrastructureOrders,
   failOverApplication,
+  ...serviceOrders,
   configureMoney,
   changeDriveLetter,
   rebalanceLuns,

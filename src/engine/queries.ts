@@ -19,6 +19,7 @@ import { forecastAction } from './forecast/actions.ts';
 import { departures } from './forecast/departures.ts';
 import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
+import { serviceAnswers } from './services/answers.ts';
 import { moneyAnswers } from './money/answers.ts';
 import { forecastMove } from './moving/forecast.ts';
 import { numberOf, type World } from './kernel/world.ts';
@@ -88,6 +89,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
       .sort((a, b) => numberOf(a.id) - numberOf(b.id))
       .map(({ id }) => ({ host: id, ...drawOf(world, id) })),
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
+  ...serviceAnswers,
   ...moneyAnswers,
   ...lifecycleQueries,
   validation: (world, { cluster }) => validate(world, cluster),

@@ -44,6 +44,7 @@ import type {
 import type { MoneyCommands } from './money.ts';
 import type { PlacementCommands } from './placement.ts';
 import type { ProCommands } from './pro.ts';
+import type { ServiceCommands } from './services.ts';
 import type { StorageCommands } from './storage-commands.ts';
 import type { ProvisioningCommands } from './provisioning-commands.ts';
 
@@ -434,6 +435,7 @@ type BasicCommands = {
 export type Commands = BasicCommands &
   InfrastructureCommands &
   LifecycleCommands &
+  ServiceCommands &
   MoneyCommands &
   PlacementCommands &
   ProCommands &

@@ -27,6 +27,7 @@ import type { PlacementQueries } from './placement.ts';
 import type { ProQueries } from './pro.ts';
 import type { LifecycleQueries } from './lifecycle-commands.ts';
 import type { Saved } from './saved.ts';
+import type { ServiceQueries } from './services.ts';
 import type { StorageQueries } from './storage-commands.ts';
 
 /** A measured quantity over time: a step function, value `values[i]` holds from `at[i]` on. */
@@ -235,6 +236,7 @@ type BasicQueries = {
 
 export type Queries = BasicQueries &
   ProQueries &
+  ServiceQueries &
   MoneyQueries &
   LifecycleQueries &
   InfrastructureQueries &

@@ -1,5 +1,6 @@
 /** What the stage needs to show stories. They run on engines of their own, so the open datacenter stays as it is. */
 import type { Scenario } from '../domain/scenario.ts';
+import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { StoryAmounts } from '../domain/story.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
@@ -12,6 +13,8 @@ export type Reel = {
    * that lasted beyond that time count.
    */
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
+  /** At the instant of the last frame. */
+  services: () => ServiceTroubles;
   /** The instants with events, up to the end of the scenario. */
   marks: readonly SimMs[];
 };

@@ -19,6 +19,7 @@ import { BAD_ORDERS } from './testing/bad-orders.ts';
 import { BAD_RANGES } from './testing/bad-ranges.ts';
 import { BAD_HOST_GROUPS } from './testing/bad-host-groups.ts';
 import { BAD_SERVERS } from './testing/bad-servers.ts';
+import { BAD_SERVICES } from './testing/bad-services.ts';
 import { BAD_TEXTS } from './testing/bad-texts.ts';
 import { BAD_VMS } from './testing/bad-vms.ts';
 import { SENTENCES } from './testing/sentences.ts';
@@ -41,6 +42,7 @@ const BAD_FILES = [
   ...BAD_ORDERS,
   ...BAD_GUEST_CLUSTERS,
   ...BAD_SERVERS,
+  ...BAD_SERVICES,
   ...BAD_HOST_GROUPS,
   ...BAD_LIMITS,
 ];

@@ -1,4 +1,5 @@
 /** Checks that a condition has one subject, only the fields of that subject, and names that are defined. */
+import { SERVICE_STATES } from '../domain/services/service.ts';
 import { known } from './check-names.ts';
 import { inTime, knownGroup, onlyFields } from './check-orders.ts';
 import type { Tell } from './check.ts';
@@ -15,6 +16,7 @@ const SUBJECTS = [
   'cluster',
   'group',
   'guestCluster',
+  'service',
   'fact',
   'refused',
   'all',
@@ -45,6 +47,7 @@ const FIELDS: Record<Subject, readonly (keyof Expectation)[]> = {
   cluster: ['up', 'votes', 'result', 'test', 'spareVotes', 'nodes', 'exists'],
   group: ['state', 'owner'],
   guestCluster: ['application', 'active', 'votes', 'outage', 'longest'],
+  service: ['state', 'downtime', 'longest', 'exists'],
   fact: ['count'],
   refused: ['order', 'times'],
   all: ['unavailable', 'hostsOn', 'downtime', 'longest', 'lostMemory'],
@@ -58,6 +61,7 @@ const NAMES: Record<Subject, string> = {
   cluster: 'cluster',
   group: 'group',
   guestCluster: 'guest cluster',
+  service: 'service',
   fact: 'fact',
   refused: 'refusal',
   all: 'whole datacenter',
@@ -74,6 +78,20 @@ const subjectOf = (expectation: Expectation): Subject | null => {
   return subjects.length === 1 ? subjects[0] : null;
 };
 
+const checkService = ({ service, state }: Expectation, path: Path, names: Names, tell: Tell): void => {
+  const isOfService = SERVICE_STATES.some((it) => it === state);
+  if (service !== undefined) known(service, names.of('service'), 'service', [...path, 'service'], tell);
+  if (state === undefined || isOfService === (service !== undefined)) return;
+  if (isOfService)
+    tell([...path, 'state'], `Only a service can be ${state}.`, 'Use "service", or choose another state.');
+  else
+    tell(
+      [...path, 'state'],
+      `${state} is no state of a service.`,
+      `Use one of: ${SERVICE_STATES.join(', ')}.`,
+    );
+};
+
 const checkSubject = (e: Expectation, path: Path, names: Names, tell: Tell): void => {
   for (const field of ['vm', 'active', 'apartFrom', 'togetherWith'] as const) {
     const vm = e[field];
@@ -84,6 +102,7 @@ const checkSubject = (e: Expectation, path: Path, names: Names, tell: Tell): voi
   if (e.group !== undefined) knownGroup(e.group, names, [...path, 'group'], tell);
   if (e.guestCluster !== undefined)
     known(e.guestCluster, names.of('guestCluster'), 'guest cluster', [...path, 'guestCluster'], tell);
+  checkService(e, path, names, tell);
   if (typeof e.on === 'string') known(e.on, names.of('host'), 'host', [...path, 'on'], tell);
   if (typeof e.owner === 'string') known(e.owner, names.of('host'), 'host', [...path, 'owner'], tell);
   if (e.test !== undefined && e.result === undefined)

@@ -11,6 +11,7 @@ import { checkArrays, checkHosts, checkNetworks } from './check-hardware.ts';
 import { checkGuestClusters } from './check-guest-clusters.ts';
 import { checkHostGroups } from './check-host-groups.ts';
 import { checkServers } from './check-servers.ts';
+import { checkServices, serviceNames } from './check-services.ts';
 import { checkLibrary } from './check-library.ts';
 import { checkLimits } from './check-limits.ts';
 import { known } from './check-names.ts';
@@ -32,6 +33,7 @@ export type Index = {
   vms: Map<string, DatacenterFile['vms'][number]>;
   guestClusters: Map<string, DatacenterFile['guestClusters'][number]>;
   servers: Map<string, DatacenterFile['servers'][number]>;
+  services: Map<string, unknown>;
   library: Map<string, { name: string }>;
   clusterOf: Map<string, string>;
   witnesses: Map<string, string>;
@@ -74,6 +76,7 @@ export const indexOf = (file: DatacenterFile): Index => {
     vms: byName(file.vms),
     guestClusters: byName(file.guestClusters),
     servers: byName(file.servers),
+    services: serviceNames(file),
     library: byName([...(file.library ?? []), ...USUAL_LIBRARY]),
     clusterOf: new Map(
       file.clusters.toReversed().flatMap(({ name, nodes }) => nodes.map((node) => [node, name] as const)),
@@ -104,6 +107,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkDevices(file, index, tell);
   checkGuestClusters(file, index, tell);
   checkServers(file, index, tell);
+  checkServices(file, index, tell);
   checkLibrary(file, tell);
   const names = namesIn(index, file.orders);
   checkOrders(file, names, tell);

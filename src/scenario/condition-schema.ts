@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { FACTS, type FactName } from '../domain/facts.ts';
 import { REFUSALS, type RefusalCode } from '../domain/refusals.ts';
+import { SERVICE_STATES } from '../domain/services/service.ts';
 import { VALIDATION_RESULTS, VALIDATION_TEST_NAMES, type ValidationTestName } from '../domain/validation.ts';
 import { LIMITS } from './limits.ts';
 import { amount, timeAmount } from './comparison.ts';
@@ -34,6 +35,7 @@ export const condition = z
     cluster: name.optional(),
     group: name.optional(),
     guestCluster: name.optional(),
+    service: name.optional(),
     fact: oneOf(Object.keys(FACTS) as [FactName, ...FactName[]]).optional(),
     refused: oneOf([...(Object.keys(REFUSALS) as [RefusalCode, ...RefusalCode[]]), ...ORDERS])
       .optional()
@@ -44,12 +46,12 @@ export const condition = z
       .optional()
       .meta({ description: 'The accepted actions with this name' }),
     state: z
-      .union([z.enum(VM_STATES), z.enum(GROUP_STATES)], {
-        error: `a state is needed; of a VM: ${VM_STATES.join(', ')}; of a group: ${GROUP_STATES.join(', ')}`,
+      .union([z.enum(VM_STATES), z.enum(GROUP_STATES), z.enum(SERVICE_STATES)], {
+        error: `a state is needed; of a VM: ${VM_STATES.join(', ')}; of a group: ${GROUP_STATES.join(', ')}; of a service: ${SERVICE_STATES.join(', ')}`,
       })
       .optional(),
     exists: z.boolean().optional().meta({
-      description: 'For a VM, host or cluster: whether an object with this name exists',
+      description: 'For a VM, host, cluster or service: whether an object with this name exists',
     }),
     on: name.nullable().optional().meta({ description: 'For a VM: the host that it is running on' }),
     guest: oneOf([
@@ -72,10 +74,12 @@ export const condition = z
       .meta({ description: 'For a VM with Dynamic Memory: its memory status' }),
     coldBoot: z.boolean().optional().meta({ description: 'For a VM: whether it restarted after a failure' }),
     available: z.boolean().optional().meta({ description: 'For a VM: whether users can reach it' }),
-    downtime: timeAmount.optional().meta({ description: 'For a VM or all: the sum of all outages' }),
+    downtime: timeAmount
+      .optional()
+      .meta({ description: 'For a VM, a service or all: the sum of all outages' }),
     longest: timeAmount
       .optional()
-      .meta({ description: 'For a VM, a guest cluster or all: the longest outage' }),
+      .meta({ description: 'For a VM, a guest cluster, a service or all: the longest outage' }),
     lostMemory: count.optional().meta({ description: 'For a VM or all: outages in which memory was lost' }),
     offlineAction: oneOf(['turnOff', 'save', 'shutDown', 'shutDownForced'])
       .optional()
@@ -124,7 +128,7 @@ export const condition = z
   })
   .meta({
     description:
-      'Exactly one of vm, host, cluster, group, guestCluster, fact, refused, all, steps or used, and the values expected for it',
+      'Exactly one of vm, host, cluster, group, guestCluster, service, fact, refused, all, steps or used, and the values expected for it',
   });
 
 export const expectation = z

@@ -33,11 +33,12 @@ const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> =
   libraryItem: index.library,
   vm: index.vms,
   cluster: index.clusters,
+  service: index.services,
   server: index.servers,
   guestCluster: index.guestClusters,
 });
 
-const givenBy = (order: Order): [ObjectKind, string][] =>
+const givenBy = (order: Order): [ObjectKind | 'service', string][] =>
   Object.entries(actionOf(order.do).creates ?? {}).flatMap(([field, kind]) => {
     const name: unknown = Reflect.get(order, field);
     return typeof name === 'string' ? [[kind, name]] : [];

@@ -14,6 +14,7 @@ import { vmDevices } from './lifecycle-schema.ts';
 import { load } from './load-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
+import { serviceList } from './service-schema.ts';
 import { money } from './money-schema.ts';
 import { order, randomFault } from './order-schema.ts';
 import { failbackWindow, policies } from './policies.ts';
@@ -406,6 +407,7 @@ export const datacenterFile = z.strictObject({
       description:
         'Domain controllers and DNS servers; default: one separate computer that is both and always available',
     }),
+  services: serviceList.optional(),
   money: money.optional(),
   library: list(libraryItem, LIMITS.library).optional().meta({
     description:

@@ -33,6 +33,7 @@ import { LIMITS } from './limits.ts';
 import { lifecycleOrders } from './lifecycle-schema.ts';
 import { storageOrders } from './storage-schema.ts';
 import { memorySettings, ramMB } from './memory.ts';
+import { serviceOrders } from './service-schema.ts';
 import { moneyOrder } from './money-schema.ts';
 import { placementOrders } from './placement-schema.ts';
 import { proOrders } from './pro-schema.ts';
@@ -130,6 +131,7 @@ export const order = z.discriminatedUnion(
     ...lifecycleOrders,
     plain('host'),
     z.strictObject({ at, do: z.literal('changePowerPlan'), host: name, plan: oneOf(POWER_PLANS) }),
+    ...serviceOrders,
     moneyOrder,
     ...placementOrders,
     ...proOrders,

@@ -103,6 +103,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
     quorumModel: quorumModel ?? usualModel(cluster),
   })),
   servers: file.servers.map(({ reachableAt, ...server }) => ({ ...server, reachableAtMs: reachableAt })),
+  ...(file.services && { services: file.services }),
   ...(file.money && { money: file.money }),
   ...(file.library && { library: file.library }),
   orders: file.orders.map(toOrder),

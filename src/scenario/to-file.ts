@@ -27,11 +27,17 @@ const policiesIn = ({ retryPeriodMs, ...policies }: Partial<ResourcePolicies>): 
 
 const timed = <T extends { at: SimMs }>({ at, ...rest }: T) => ({ at: formatDuration(at), ...rest });
 
+const withNeeds = <S extends { needs?: object[] | undefined }>({ needs, ...service }: S): Plain => ({
+  ...service,
+  ...(needs && { needs: needs.map(withTimes) }),
+});
+
 export const orderIn = (order: ScenarioOrder): Plain => {
   if (order.do === 'configureResource') {
     const { policies, ...rest } = order;
     return { ...timed(rest), ...(policies && { policies: policiesIn(policies) }) };
   }
+  if (order.do === 'addService' || order.do === 'changeService') return withNeeds(timed(order));
   const hasTimes = order.do === 'configureGroup' || order.do === 'configureHeartbeat';
   return hasTimes ? withTimes(timed(order)) : timed(order);
 };
@@ -58,6 +64,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   vms: scenario.vms.map(({ policies = {}, ...vm }) => ({ ...withTimes(vm), policies: policiesIn(policies) })),
   guestClusters: scenario.guestClusters ?? [],
   ...(scenario.servers && { servers: scenario.servers.map(withTimes) }),
+  ...(scenario.services && { services: scenario.services.map(withNeeds) }),
   ...(scenario.money && { money: scenario.money }),
   ...(scenario.library && { library: scenario.library }),
   orders: scenario.orders.map(orderIn),

@@ -18,6 +18,7 @@ import { REFUSED_OF_MACHINES } from './refused/machines.ts';
 import { REFUSED_OF_PLACEMENT } from './refused/placement.ts';
 import { REFUSED_OF_PROVISIONING } from './refused/provisioning.ts';
 import type { FileOrder, RefusedOrder } from './refused/row.ts';
+import { REFUSED_OF_SERVICES } from './refused/services.ts';
 import { REFUSED_OF_MONEY } from './refused/money.ts';
 import { REFUSED_UPDATES } from './refused/updates.ts';
 import { REFUSED_TIPS } from './refused/pro.ts';
@@ -28,6 +29,7 @@ const REFUSED = [
   ...REFUSED_OF_CLUSTERS,
   ...REFUSED_OF_STORAGE,
   ...REFUSED_OF_INFRASTRUCTURE,
+  ...REFUSED_OF_SERVICES,
   ...REFUSED_OF_MONEY,
   ...REFUSED_UPDATES,
   ...REFUSED_TIPS,

@@ -1,6 +1,7 @@
 /** What every view gets from the window: its part of the address, and how to go elsewhere. */
 export type ViewName =
   | 'overview'
+  | 'services'
   | 'hosts'
   | 'virtual-machines'
   | 'storage'

@@ -15,6 +15,7 @@ import { newName } from './names.ts';
 import { PROVISIONING_DETAILS } from './provisioning.ts';
 import type { Operation } from './operation.ts';
 import { operation } from './operation.ts';
+import { SERVICE_DETAILS } from './services.ts';
 import { MONEY_DETAILS } from './money.ts';
 import { PLACEMENT_DETAILS } from './placement.ts';
 import { PRO_DETAILS } from './pro.ts';
@@ -241,6 +242,7 @@ const DETAILS = {
       to: vmId.nullable().default(null).meta({ description: 'Target node; null: next node' }),
     }),
   },
+  ...SERVICE_DETAILS,
   ...MONEY_DETAILS,
   changeDriveLetter: {
     summary: 'Change drive letter: possible only while all virtual machines that use the volume are off',
@@ -275,7 +277,7 @@ const DETAILS = {
 } as const satisfies Record<CommandName, Pick<Operation, 'summary'> & Partial<Operation>>;
 
 /** Where the objects of each kind are in the API. */
-const PLACES: Record<ObjectKind, readonly [path: string, tag: string]> = {
+const PLACES: Record<Exclude<ObjectKind, 'server'>, readonly [path: string, tag: string]> = {
   vm: ['/virtual-machines', 'Virtual machines'],
   guestCluster: ['/guest-clusters', 'Virtual machines'],
   host: ['/hosts', 'Hosts'],

@@ -22,6 +22,8 @@ import type {
 import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
 import { MAINTENANCE_CHOICES, type MaintenanceChoice } from '../../domain/maintenance.ts';
 import type { MoneyChange } from '../../domain/money/money.ts';
+import type { ServiceArgs } from '../../domain/services/settings.ts';
+import { serviceArgs } from './services.ts';
 import { moneyArgs } from './money.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { quorumModel } from './failover-cluster.ts';
@@ -95,6 +97,9 @@ type BasicArgs = {
     policies?: Partial<ResourcePolicies> | undefined;
   };
   failOverApplication: { guestCluster: GuestClusterId; to: VmId | null };
+  addService: ServiceArgs['addService'];
+  changeService: ServiceArgs['changeService'];
+  removeService: ServiceArgs['removeService'];
   configureMoney: MoneyChange<VmId>;
   changeDriveLetter: { lun: LunId; letter: string | null };
   injectFault: { fault: Fault };
@@ -159,6 +164,7 @@ const ownSchemas = {
   configureGroup: z.object({ group: groupId, ...groupSettings.shape }),
   configureResource: z.object({ resource: resourceId, ...resourceSettings.shape }),
   failOverApplication: z.object({ guestCluster: guestClusterId, to: vmId.nullable() }),
+  ...serviceArgs,
   ...moneyArgs,
   changeDriveLetter: z.object({ lun: lunId, letter: letter.nullable() }),
   ...storageArgs,

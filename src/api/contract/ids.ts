@@ -64,6 +64,7 @@ export const OBJECT_IDS = {
   lun: lunId,
   array: arrayId,
   libraryItem: libraryItemId,
+  server: serverId,
   fault: faultId,
   job: jobId,
 } satisfies Record<ObjectKind, z.ZodType>;

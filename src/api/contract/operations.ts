@@ -28,6 +28,7 @@ import { loadOperations } from './load.ts';
 import { operation } from './operation.ts';
 import { lifecycleOperations } from './lifecycle.ts';
 import { deploymentForecast } from './deployment-forecast.ts';
+import { serviceOperations } from './services.ts';
 import { moneyOperations } from './money.ts';
 import { placementOperations } from './placement.ts';
 import { presentOperations } from './present-operations.ts';
@@ -313,6 +314,7 @@ export const OPERATIONS = {
   ...timelineOperations,
   ...recoveryOperations,
   ...exerciseOperations,
+  ...serviceOperations,
   ...moneyOperations,
   ...placementOperations,
   ...updateOperations,

@@ -99,4 +99,6 @@ export const repairOrder = ({ heals, takes }: Repair, at: SimMs): HealOrder => (
 
 /** The actions that a learner cannot use during a drill. */
 export const isForbidden = (action: string): boolean =>
-  action === 'injectFault' || action === 'healFault' || action === 'healEverything';
+  ['injectFault', 'healFault', 'healEverything', 'addService', 'changeService', 'removeService'].includes(
+    action,
+  );

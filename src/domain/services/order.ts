@@ -22,3 +22,15 @@ export const inOrder = <S extends Depending>(services: readonly S[]): S[] => {
   for (const { name } of services) visit(name);
   return ordered;
 };
+
+/** The shortest way from a service through its dependencies back to itself, with its name at both ends; null if there is none. */
+export const circleThrough = (start: string, services: readonly Depending[]): string[] | null => {
+  const byName = new Map(services.map((service) => [service.name, dependenciesOf(service)]));
+  const ways = new Map([[start, [start]]]);
+  for (const [name, way] of ways)
+    for (const next of byName.get(name) ?? []) {
+      if (next === start) return [...way, start];
+      if (!ways.has(next)) ways.set(next, [...way, next]);
+    }
+  return null;
+};

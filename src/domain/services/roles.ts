@@ -7,6 +7,7 @@ import type { CurveKey } from '../load/curves.ts';
 import type { ServerRole } from '../records/hardware.ts';
 import { HOUR, MINUTE } from '../units.ts';
 import type { MemberId, Need, Service } from './service.ts';
+import { USUAL_SERVICE } from './settings.ts';
 import type { Span } from './stretches.ts';
 
 /** `roles`: those of a server that the hosts ask. */
@@ -26,17 +27,6 @@ const LOGONS = need('Directory', 10 * HOUR);
 const NAMES = need('DNS', 20 * MINUTE);
 const ORDERS = need('Order database', 0, MINUTE);
 const CATALOG = need('Shop database', 0, MINUTE);
-
-export const USUAL_SERVICE: Omit<Service, 'name' | 'machines'> = {
-  split: false,
-  needs: [],
-  uses: [],
-  users: 50,
-  curve: 'office',
-  client: 'browser',
-  workLostPercent: 10,
-  salesLostPercent: 0,
-};
 
 const SHOP = { users: 90, curve: 'shop', workLostPercent: 0 } as const;
 
@@ -61,6 +51,8 @@ const SERVICES = {
 } satisfies Record<string, Partial<Service>>;
 
 type Name = keyof typeof SERVICES;
+
+export const ROLE_SERVICES = Object.keys(SERVICES);
 
 const BY_APP: Record<AppKey, Name[]> = {
   none: [],
@@ -92,7 +84,7 @@ const shopDatabases = (candidates: readonly Candidate[]): Set<Candidate> => {
 
 const membersByService = (candidates: readonly Candidate[]): Map<string, Candidate[]> => {
   const ofShop = shopDatabases(candidates);
-  const members = new Map<string, Candidate[]>(Object.keys(SERVICES).map((name) => [name, []]));
+  const members = new Map<string, Candidate[]>(ROLE_SERVICES.map((name) => [name, []]));
   for (const candidate of candidates) {
     const { app, guest, roles = [] } = candidate;
     const isLegacy = app === 'line-of-business' && guest === 'windows-2000';

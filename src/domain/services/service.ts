@@ -18,14 +18,14 @@ export type MemberId = VmId | GuestClusterId | ServerId;
 /** The service lasts `holdsMs` without the other one, and follows `recoversMs` after its return. */
 export type Need = { service: string; holdsMs: SimMs; recoversMs: SimMs };
 
-/** A service is known by its name. In a datacenter file, `Member` is a name too. */
-export type Service<Member = MemberId> = {
+/** A service is known by its name. */
+export type Service = {
   name: string;
-  machines: Member[];
+  machines: MemberId[];
   /** True: each machine has its own part of the users. False: any machine can stand in for the others. */
   split: boolean;
   /** Of a directory or DNS service: the role that its servers must have running. */
-  role?: ServerRole;
+  role?: ServerRole | undefined;
   needs: Need[];
   /** Without one of these it is only Degraded. */
   uses: string[];

@@ -44,6 +44,7 @@ export const stateHash = (world: World): string => {
       queue,
       links,
       unheard,
+      ...(world.services ?? []),
       ...(world.money ? [world.money] : []),
       ...(world.placement ? [world.placement] : []),
     ]),

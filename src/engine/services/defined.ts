@@ -47,3 +47,6 @@ const candidatesIn = (world: ReadWorld): Candidate[] => [
 /** Including those that have ended (`until`), whose outages still count. */
 export const servicesIn = (world: ReadWorld): Service[] =>
   world.services ?? servicesByRole(candidatesIn(world));
+
+export const presentServices = (world: ReadWorld): Service[] =>
+  servicesIn(world).filter(({ until }) => until === undefined);

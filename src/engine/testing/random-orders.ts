@@ -20,6 +20,7 @@ import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { MONEY_ORDERS } from './random-money.ts';
 import { LIFECYCLE_ORDERS } from './random-lifecycle.ts';
 import { PLACEMENT_ORDERS } from './random-placement.ts';
+import { SERVICE_ORDERS } from './random-services.ts';
 import { STORAGE_ORDERS } from './random-storage.ts';
 
 const TABLES = {
@@ -315,6 +316,7 @@ export const ORDERS: Record<CommandName, Order> = {
     name: 'changePowerPlan',
     args: { host: dice.pick(Object.keys(world.hosts)) as HostId, plan: dice.pick(POWER_PLANS) },
   }),
+  ...SERVICE_ORDERS,
   ...MONEY_ORDERS,
   changeDriveLetter: ({ world }, dice) => ({
     name: 'changeDriveLetter',

@@ -20,6 +20,7 @@ import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { outageColumns } from './outage-columns.tsx';
 import { OutageSum } from './outage-sum.tsx';
+import { ServiceOutages } from './service-outages.tsx';
 import './outages.css';
 
 type OutagesViewProps = ViewProps & {
@@ -34,6 +35,7 @@ const TYPES = {
   failures: { text: 'Unplanned', passes: ({ planned }: ListedOutage) => !planned },
   planned: { text: 'Planned', passes: ({ planned }: ListedOutage) => planned },
   ongoing: { text: 'Ongoing', passes: ({ to }: ListedOutage) => to === null },
+  services: { text: 'Outages of services', passes: () => false },
 } as const;
 type TypeName = keyof typeof TYPES;
 
@@ -71,7 +73,9 @@ export function OutagesView(props: OutagesViewProps) {
   const columns = outageColumns(clock, (vm) => goTo('virtual-machines', vm), useGoToTime());
   const memory = useGridMemory('outages', columns);
   const selection = useOneSelected(selected, onSelect);
-  const outage = rows.find(({ id }) => id === selected);
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const isOfServices = type === 'services';
+  const outage = isOfServices ? undefined : rows.find(({ id }) => id === selected);
   const { vms } = useStore().getState().tables;
   const ifDeleted = (row: ListedOutage) => (vms.has(row.vm) ? undefined : `${row.name} was deleted.`);
   const actionsOf = (row: ListedOutage | undefined): Action[] =>
@@ -106,7 +110,7 @@ export function OutagesView(props: OutagesViewProps) {
             run: () => goTo('events', null, null, row.vm),
           },
         ];
-  const isUnknown = selected !== null && within === null && !isLoading && problem === null;
+  const isUnknown = !isOfServices && selected !== null && within === null && !isLoading && problem === null;
   const showAll = () => {
     setType('all');
     goTo('outages');
@@ -122,7 +126,7 @@ export function OutagesView(props: OutagesViewProps) {
       <EmptyState
         icon="clock"
         title="No outages yet"
-        action={{ label: 'Kill a node…', run: () => onKill(null) }}
+        action={isVeiled ? undefined : { label: 'Kill a node…', run: () => onKill(null) }}
       >
         Each planned or unplanned outage of a virtual machine is listed here, with its cause.
       </EmptyState>
@@ -146,42 +150,46 @@ export function OutagesView(props: OutagesViewProps) {
             ))}
           </select>
           <SearchBox value={query} onChange={onQuery} />
-          <ColumnsButton memory={memory} />
+          {!isOfServices && <ColumnsButton memory={memory} />}
         </>
       }
       main={
-        <div className="outages">
-          {rows.length > 0 && (
-            <p className="outages-note ui-muted">
-              {where !== '' && <strong>Only {where}: </strong>}
-              <span>{isLoading ? 'Loading outages…' : <OutageSum sum={sum} rows={rows} />}</span>{' '}
-              {where !== '' && <LinkButton onClick={showAll}>Show all outages</LinkButton>}
-            </p>
-          )}
-          {problem !== null && (
-            <p role="alert" className="outages-note">
-              The outages could not be read. {problem.detail} <Button onClick={retry}>Try again</Button>
-            </p>
-          )}
-          <div className="outages-grid">
-            <PersistentGrid
-              label="Outages"
-              memory={memory}
-              rows={shown}
-              getRowId={rowId}
-              {...selection}
-              filterText={query}
-              actionsOf={([id]) => actionsOf(rows.find((row) => row.id === id))}
-              onActivate={(row) => {
-                if (vms.has(row.vm)) goTo('virtual-machines', row.vm, `why-${row.from}`);
-              }}
-              selectFirst={!isLoading}
-              noun="outage"
-              onClearFilter={() => onQuery('')}
-              emptyText={isLoading ? 'Loading outages…' : empty}
-            />
+        isOfServices ? (
+          <ServiceOutages {...props} />
+        ) : (
+          <div className="outages">
+            {rows.length > 0 && (
+              <p className="outages-note ui-muted">
+                {where !== '' && <strong>Only {where}: </strong>}
+                <span>{isLoading ? 'Loading outages…' : <OutageSum sum={sum} rows={rows} />}</span>{' '}
+                {where !== '' && <LinkButton onClick={showAll}>Show all outages</LinkButton>}
+              </p>
+            )}
+            {problem !== null && (
+              <p role="alert" className="outages-note">
+                The outages could not be read. {problem.detail} <Button onClick={retry}>Try again</Button>
+              </p>
+            )}
+            <div className="outages-grid">
+              <PersistentGrid
+                label="Outages"
+                memory={memory}
+                rows={shown}
+                getRowId={rowId}
+                {...selection}
+                filterText={query}
+                actionsOf={([id]) => actionsOf(rows.find((row) => row.id === id))}
+                onActivate={(row) => {
+                  if (vms.has(row.vm)) goTo('virtual-machines', row.vm, `why-${row.from}`);
+                }}
+                selectFirst={!isLoading}
+                noun="outage"
+                onClearFilter={() => onQuery('')}
+                emptyText={isLoading ? 'Loading outages…' : empty}
+              />
+            </div>
           </div>
-        </div>
+        )
       }
       details={
         outage ? (

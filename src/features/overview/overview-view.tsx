@@ -21,6 +21,7 @@ import { Section } from './section.tsx';
 import './overview.css';
 
 const RecoveryPlan = later(async () => (await import('./recovery-plan.tsx')).RecoveryPlan);
+const ServiceList = later(async () => (await import('./service-list.tsx')).ServiceList);
 
 type OverviewProps = ViewProps & {
   map: ReactNode;
@@ -89,6 +90,9 @@ export function OverviewView({ goTo, map, charts, onKill, onInject, onFaults, on
             <div className="overview-column">
               {!isColumn && plan}
               <ProblemList goTo={goTo} onFaults={onFaults} onResume={onResume} readOnly={readOnly} />
+              <Part name="The list of services" look="line" loading={null}>
+                <ServiceList goTo={goTo} />
+              </Part>
               <ClusterList goTo={goTo} />
               {isLarge && <RecentEvents goTo={goTo} />}
               <JobList goTo={goTo} />

@@ -10,6 +10,7 @@ import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { COST_ASSUMED, costText } from './cost-text.ts';
 import { stampOf } from './periods.ts';
+import { servicesSection } from './services-text.ts';
 
 export type Table = { columns: string[]; rows: string[][] };
 export type Section = { title: string; table?: Table; items?: string[]; note?: string };
@@ -170,6 +171,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
     ),
     sections: [
       { title: 'What happened', ...happened(report, clock) },
+      ...(report.services?.total ? [servicesSection(report.services, clock)] : []),
       ...(machines.length > 0 ? ofOutages : []),
       { title: 'What was assumed', items: assumed(report) },
     ],

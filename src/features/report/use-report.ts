@@ -27,9 +27,11 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     if (period === null) return null;
     const { branch, tables, past, at } = store.getState();
-    const cost = await call(transporter, 'cost', { query: period, view: { branch, asOf: past?.now ?? at } });
+    const asked = { query: period, view: { branch, asOf: past?.now ?? at } };
+    const cost = await call(transporter, 'cost', asked);
+    const services = await call(transporter, 'serviceOutages', asked);
     const history = await fetchHistory(transporter, branch, period.to);
-    const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost };
+    const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost, services };
     const link = await linkTo({ from: Math.max(0, report.beganAt - SECOND), to: period.to });
     setDrafts((known) => ({ ...known, [key]: { report, link } }));
     const changes = changesFor(report, tables);

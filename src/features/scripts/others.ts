@@ -43,6 +43,8 @@ const failOverApplication: Writer<'failOverApplication'> = ({ tables }, { guestC
   return [{ shell: 'exchange', on: null, lines: [`Move-ClusteredMailboxServer ${what}`] }];
 };
 
+const ONLY_HERE = 'These services exist only in Failover Lab.';
+
 export const OTHER_SCRIPTS = {
   changeDriveLetter,
   failOverApplication,
@@ -52,6 +54,9 @@ export const OTHER_SCRIPTS = {
 export const NO_SCRIPTS = {
   startHost:
     'A host that is off cannot run commands. Turn it on with its power button or its remote management card.',
+  addService: ONLY_HERE,
+  changeService: ONLY_HERE,
+  removeService: ONLY_HERE,
   configureMoney: 'These figures exist only in Failover Lab.',
   rebalanceLuns: 'Windows has no command for this. Use the management software of the array vendor.',
   injectFault: 'Faults exist only in this simulation.',

@@ -6,6 +6,7 @@ import { useIncidentCost } from '../../client/money.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Bars, Figures, Plan } from './figures.tsx';
 import { Picture } from './picture/picture.tsx';
+import { Services } from './services.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
 import { useCaption, type ShownFigure } from './use-caption.ts';
@@ -81,6 +82,7 @@ export function Stage({ show, children }: { show: Show; children?: ReactNode }) 
       ) : (
         <Picture camera={camera} selected={selected} onSelect={select} />
       )}
+      {!plan && !bars && <Services position={position} />}
       {talk && position ? (
         <StoryFoot talk={talk} position={position} />
       ) : (

@@ -20,6 +20,7 @@ import type { ViewProps } from '../../ui/view-props.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { OtherOutages } from './other-outages.tsx';
 import { OutageBar } from './outage-bar.tsx';
+import { WhatUsersNoticed } from './what-users-noticed.tsx';
 import { whySummary } from './why-summary.ts';
 import './why.css';
 
@@ -100,6 +101,7 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
           )}
         </p>
       )}
+      <WhatUsersNoticed vm={id} outage={outage} goTo={goTo} />
       {goTo && <OtherOutages vm={id} shown={outage.from} goTo={goTo} />}
       {truncated && (
         <p className="ui-muted">Older events are no longer stored, so the first causes may be missing.</p>

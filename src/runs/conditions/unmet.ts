@@ -5,6 +5,7 @@ import { named } from '../../engine/names.ts';
 import { shareWithin } from '../../scenario/comparison.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { ofAll, ofCluster, ofGroup, ofGuestCluster, ofHost, ofVm, type Value } from './readings.ts';
+import { ofNamedService } from './service-readings.ts';
 import type { Tally } from './tally.ts';
 
 const TIMES = new Set(['outage', 'downtime', 'longest']);
@@ -46,6 +47,14 @@ export const findingsOf = (world: World, tally: Tally, c: Condition): Finding[] 
   if ('cluster' in c) return ofObject(world, ['clusters', c.cluster], c, () => ofCluster(world, c));
   if ('group' in c) return compare(c.group, c, ofGroup(world, c.group));
   if ('guestCluster' in c) return compare(c.guestCluster, c, ofGuestCluster(world, tally, c.guestCluster));
+  if ('service' in c) {
+    const readings = ofNamedService(world, tally, c.service);
+    return compare(
+      c.service,
+      readings ? c : { exists: c.exists ?? true },
+      readings ?? { exists: () => false },
+    );
+  }
   if ('all' in c) return compare('all', c, ofAll(world, tally));
   if ('fact' in c) {
     const count = tally.facts.get(c.fact) ?? 0;

@@ -5,6 +5,7 @@ import type { StoryAmounts } from '../../domain/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { diagnose, forFrames } from '../../engine/diagnosis/diagnose.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
+import { serviceTroubles } from '../../engine/services/outages.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import type { ReelOf } from '../../protocol/reel.ts';
 import { fullContent, replayedInfo } from '../play/frames.ts';
@@ -50,5 +51,10 @@ export const reelOf: ReelOf = (scenario, money) => {
       datacenter: full ? replayedInfo(world, seq) : null,
     });
   };
-  return { frameAt, measure: (figure, since) => measured(figure, run.take, since), marks: [...run.marks] };
+  return {
+    frameAt,
+    measure: (figure, since) => measured(figure, run.take, since),
+    services: () => serviceTroubles(run.take.engine.world),
+    marks: [...run.marks],
+  };
 };

@@ -142,7 +142,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'an expectation of nothing',
     changes: [['expect[0]', { at: '1m' }]],
     field: 'expect[0]',
-    says: 'An expectation must have exactly one subject. Use one of: vm, host, cluster, group, guestCluster, fact, refused, all, steps, used.',
+    says: 'An expectation must have exactly one subject. Use one of: vm, host, cluster, group, guestCluster, service, fact, refused, all, steps, used.',
   },
   {
     given: 'an expectation of a test without its result',
@@ -196,7 +196,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'an expectation of two things',
     changes: [['expect[0]', { at: '1m', vm: 'SQL01', host: 'NODE1' }]],
     field: 'expect[0]',
-    says: 'An expectation must have exactly one subject. Use one of: vm, host, cluster, group, guestCluster, fact, refused, all, steps, used.',
+    says: 'An expectation must have exactly one subject. Use one of: vm, host, cluster, group, guestCluster, service, fact, refused, all, steps, used.',
   },
   {
     given: 'an expectation of what its thing does not have',
@@ -208,7 +208,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'a state that there is not',
     changes: [['expect[0].state', 'Happy']],
     field: 'expect[0].state',
-    says: 'The value is "Happy". A state is needed; of a VM: Running, Stopped, Stopping, Saved State, Saving, Restoring, Paused, Paused-Critical, Under Migration, Starting, Under Creation; of a group: Online, Offline, Failed, Pending, Partial Online.',
+    says: 'The value is "Happy". A state is needed; of a VM: Running, Stopped, Stopping, Saved State, Saving, Restoring, Paused, Paused-Critical, Under Migration, Starting, Under Creation; of a group: Online, Offline, Failed, Pending, Partial Online; of a service: Available, Degraded, Unavailable.',
   },
   {
     given: 'an expectation of a virtual machine that is not there',

@@ -39,6 +39,7 @@ export const IN_PHASE: Record<DrillPhase, LinkError> = {
   ),
 };
 
+const NO_SERVICES = refusal('Services cannot be changed during a drill.', 'Leave the drill first.');
 const NO_FAULTS = refusal(
   'Faults cannot be injected or healed during a drill.',
   'Request a repair in the drill panel if it offers one, or leave the drill.',
@@ -65,7 +66,7 @@ export const stepRefusal = (sitting: Sitting, now: SimMs): LinkError | null => {
 };
 
 export const actionRefusal = (sitting: Sitting, now: SimMs, name: CommandName): LinkError | null =>
-  isForbidden(name) ? NO_FAULTS : stepRefusal(sitting, now);
+  isForbidden(name) ? (name.endsWith('Service') ? NO_SERVICES : NO_FAULTS) : stepRefusal(sitting, now);
 
 export const clockRefusal = (sitting: Sitting, now: SimMs, { kind }: TransportOrder): LinkError | null => {
   const phase = phaseOf(sitting, now);

@@ -5,6 +5,7 @@ import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
 import { veiledRecords } from './records.ts';
 import { hiddenError, withoutDiagnosis } from './refusals.ts';
+import { SERVICE_ANSWERS } from './services.ts';
 
 /** `hidden` is the text of the error that replaces the answer. */
 type Rule<N extends QueryName> =
@@ -33,6 +34,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   entities: (records, { kind }) => veiledRecords(kind, records),
   facts: (page) => ({ ...page, facts: veiledEvents(page.facts) }),
   outages: (all) => ({ ...all, outages: all.outages.map((one) => ({ ...one, cause: HIDDEN.short })) }),
+  ...SERVICE_ANSWERS,
   outline: (all) => ({ ...all, marks: all.marks.filter(({ kind }) => kind !== 'fault') }),
   migrationTargets: (targets) =>
     targets?.map(({ refusal, live, ...target }) => ({

@@ -1,0 +1,50 @@
+/** What users notice of a failover, and services of one's own. */
+import { expect, test } from '@playwright/test';
+import { Lab } from '../console.ts';
+
+test('given the reference datacenter, when its database fails over, then the services that need it say so everywhere', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  const onOverview = page.getByRole('region', { name: 'Services' });
+  const graph = page.getByRole('figure', { name: 'Dependencies' });
+  const dialog = page.getByRole('dialog');
+
+  await test.step('Overview names the first cause, and leads to the service', async () => {
+    await lab.pause();
+    await expect(onOverview).toBeHidden();
+    await lab.killNode('HVNODE02');
+    await lab.advance(20_000);
+    await expect(onOverview).toContainText('Intranet is unavailable: VM-SQL01 is down');
+    await onOverview.getByRole('button', { name: 'Intranet' }).click();
+    await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is down.');
+    await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
+    await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();
+  });
+
+  await test.step('a circle is refused at its field, and a change survives a reload', async () => {
+    await page.getByRole('button', { name: 'Change service…' }).first().click();
+    await dialog.getByLabel('Depends on').selectOption('Intranet');
+    await dialog.getByRole('button', { name: 'Change Order database' }).click();
+    await expect(dialog.getByLabel('Depends on')).toBeFocused();
+    await expect(dialog.getByRole('alert')).toContainText('Order database → Intranet → Order database');
+    await dialog.getByRole('button', { name: 'Remove Intranet' }).click();
+    await dialog.getByLabel('Name').fill('ERP');
+    await dialog.getByLabel('Name').press('Enter');
+    await expect(lab.row('Services', 'ERP')).toContainText('Unavailable');
+    await page.reload();
+    await expect(lab.row('Services', 'ERP')).toContainText('Unavailable');
+  });
+
+  await test.step('afterward, Why? and the list of outages tell what users noticed', async () => {
+    await lab.advance(600_000);
+    await expect(graph.getByRole('button', { name: 'Intranet: Available' })).toBeVisible();
+    await lab.show('Outages');
+    await lab.select('Outages', 'VM-SQL01');
+    await expect(lab.details.getByRole('region', { name: 'What users noticed' })).toContainText(
+      /Order processing: Unavailable for .* Sessions lost/,
+    );
+    await page.getByRole('combobox', { name: 'Type' }).selectOption('Outages of services');
+    await expect(page.getByRole('row', { name: /^Intranet/ }).first()).toContainText('VM-SQL01 was down');
+  });
+});

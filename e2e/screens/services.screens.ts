@@ -1,0 +1,54 @@
+import { test } from '@playwright/test';
+import { showView } from '../phone.ts';
+import { tour } from './tour.ts';
+import { PHONE } from './windows.ts';
+
+tour('services: at rest, in a failover, and their dialog', async ({ page, lab, look }) => {
+  const dialog = page.getByRole('dialog');
+  await lab.pause();
+  await lab.show('Services');
+  await lab.details.getByText('since the start').waitFor();
+  await look('services');
+  await lab.show('Overview');
+  await lab.killNode('HVNODE02');
+  await lab.advance(40_000);
+  await page.getByRole('region', { name: 'Services' }).waitFor();
+  await look('services-overview');
+  await page.getByRole('button', { name: 'Present' }).click();
+  await page.getByText('Unavailable:', { exact: true }).waitFor();
+  await look('services-stage');
+  await page.keyboard.press('Escape');
+  await lab.show('Services');
+  await lab.select('Services', 'Intranet');
+  await look('services-failover');
+  await page.getByRole('button', { name: 'Change service…' }).first().click();
+  await dialog.getByLabel('Users', { exact: true }).fill('-4');
+  await dialog.getByRole('button', { name: 'Change Intranet' }).click();
+  await look('services-dialog');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await lab.advance(600_000);
+  await lab.openTab('Outages');
+  await lab.details.getByText('VM-SQL01 was down').waitFor();
+  await look('services-outages');
+  await lab.show('Outages');
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('Outages of services');
+  await page.getByText('VM-SQL01 was down').first().waitFor();
+  await look('outages-of-services');
+});
+
+test.describe(() => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+  tour('phone: services', async ({ page, look }) => {
+    await showView(page, 'Services');
+    const graph = page.getByRole('figure', { name: 'Dependencies' });
+    await graph.waitFor();
+    await look('phone-services');
+    await graph.scrollIntoViewIfNeeded();
+    await look('phone-services-graph');
+    await page.getByRole('row', { name: /^Intranet/ }).tap();
+    await page.getByRole('button', { name: 'Change service…' }).tap();
+    await page.getByLabel('Depends on').waitFor();
+    await look('phone-services-dialog');
+  });
+});

@@ -1,0 +1,51 @@
+/** How many people use a service, and what a gap does to their connections. docs/services.md has the sources. */
+import { calendarAt, CURVES, localMs, multiplierAt } from '../load/curves.ts';
+import { MINUTE, SECOND, type SimMs } from '../units.ts';
+import type { ClientKind, Service } from './service.ts';
+
+/** `startsAt`: the local date and time at 0. */
+export const sessionsAt = (
+  { users, curve }: Pick<Service, 'users' | 'curve'>,
+  startsAt: string,
+  at: SimMs,
+): number => {
+  const { time, isWeekend } = calendarAt(localMs(startsAt) + at);
+  const { peak, weekend } = CURVES[curve];
+  return Math.round(((users * multiplierAt(curve, time)) / peak) * (isWeekend ? weekend : 1));
+};
+
+/** Windows repeats a packet for the last time after so long. */
+const LAST_RETRY_MS = 15_500;
+
+/** The mean time between two requests of a session: our own model. A browser keeps no connection open. */
+const REQUEST_MS: Record<ClientKind, SimMs> = {
+  documents: MINUTE,
+  outlook: 30 * SECOND,
+  sql: SECOND,
+  'remote-desktop': SECOND,
+  browser: Infinity,
+  none: Infinity,
+};
+
+/** e^-x by squaring, because Math.exp may differ between browsers in the last bit. */
+const decay = (x: number): number => {
+  let result = 1 / (1 + x / 1_048_576);
+  for (let i = 0; i < 20; i += 1) result *= result;
+  return result;
+};
+
+/** The part of the open connections that breaks in a gap after which the guest continues with its memory. */
+export const brokenShare = (client: ClientKind, gapMs: SimMs): number =>
+  1 - decay(Math.max(0, gapMs - LAST_RETRY_MS) / REQUEST_MS[client]);
+
+const ATTEMPTS_MS = [0, 3 * SECOND, 9 * SECOND];
+const GIVES_UP_MS = 21 * SECOND;
+
+/** The fate of a connection that is opened during a gap. Times count from the start of the gap. */
+export const newConnection = (openedAt: SimMs, gapMs: SimMs): { connects: boolean; at: SimMs } => {
+  const attempt = ATTEMPTS_MS.find((ms) => openedAt + ms >= gapMs);
+  return { connects: attempt !== undefined, at: openedAt + (attempt ?? GIVES_UP_MS) };
+};
+
+/** How long Windows waits for each attempt to resolve a name. */
+export const NAME_WAITS_MS = [1, 1, 2, 4, 4].map((seconds) => seconds * SECOND);

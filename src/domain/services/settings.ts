@@ -1,0 +1,49 @@
+/** What can be set of a service, in files and actions, and its limits. */
+import type { GuestClusterId, ServerId, VmId } from '../ids.ts';
+import { DAY, type SimMs } from '../units.ts';
+import type { Service } from './service.ts';
+
+export const SERVICE_LIMITS = { services: 100, machines: 10_000, users: 1_000_000, waitMs: 7 * DAY };
+
+export type MachineLists<Vm = VmId, Guests = GuestClusterId, Server = ServerId> = {
+  vms: Vm[];
+  guestClusters: Guests[];
+  servers: Server[];
+};
+
+type Own = Omit<Service, 'machines' | 'from' | 'until'>;
+
+export type ServiceSettings = Own & MachineLists;
+export type ScenarioService = Own & MachineLists<string, string, string>;
+
+type Optional<T> = { [K in keyof T]?: T[K] | undefined };
+
+export type ServiceArgs<Settings extends Own = ServiceSettings> = {
+  /** What is left out is as in `USUAL_SERVICE`. */
+  addService: { name: string } & Optional<Omit<Settings, 'name'>>;
+  changeService: { service: string } & Optional<Settings>;
+  removeService: { service: string };
+};
+
+export type ServiceOrder =
+  | ({ at: SimMs; do: 'addService' } & ServiceArgs<ScenarioService>['addService'])
+  | ({ at: SimMs; do: 'changeService' } & ServiceArgs<ScenarioService>['changeService'])
+  | { at: SimMs; do: 'removeService'; service: string };
+
+export const USUAL_SERVICE: Omit<Own, 'name'> = {
+  split: false,
+  needs: [],
+  uses: [],
+  users: 50,
+  curve: 'office',
+  client: 'browser',
+  workLostPercent: 10,
+  salesLostPercent: 0,
+};
+
+/** Sorts machines into the lists that an action takes. */
+export const listsOf = (machines: readonly string[]): MachineLists => ({
+  vms: machines.filter((id): id is VmId => id.startsWith('vm:')),
+  guestClusters: machines.filter((id): id is GuestClusterId => id.startsWith('guestCluster:')),
+  servers: machines.filter((id): id is ServerId => id.startsWith('server:')),
+});

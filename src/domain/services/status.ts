@@ -1,0 +1,49 @@
+/** Services as the console, the stage and reports show them. */
+import type { SimMs } from '../units.ts';
+import type { MemberId, Service, ServiceState } from './service.ts';
+
+/** `cause` can follow "because", and is empty during a drill; `member` is the machine that it names. */
+export type Told = {
+  cause: string;
+  member: MemberId | null;
+  planned: boolean;
+  notice: string;
+  sessionsLost: number;
+};
+
+export type TroubledService = Told & { name: string; state: Exclude<ServiceState, 'Available'> };
+
+/** The worst first. */
+export type ServiceTroubles = { total: number; troubled: TroubledService[] };
+
+/** A time in which a service was not Available, told by its worst part. `to` is null while it lasts. */
+export type ServiceOutage = TroubledService & {
+  from: SimMs;
+  to: SimMs | null;
+  unavailableMs: SimMs;
+  degradedMs: SimMs;
+};
+
+export type ServiceStatus = Omit<Service, 'from' | 'until'> & {
+  state: ServiceState;
+  /** null: since the start. */
+  since: SimMs | null;
+  trouble: Told | null;
+  sessions: number;
+  /** Those of its machines that are down. */
+  down: MemberId[];
+  unavailableMs: SimMs;
+  /** What its outages have cost, and what an hour without it and its dependents would cost at this time of day. */
+  cost: number;
+  stakePerHour: number;
+};
+
+export const serviceSentence = ({
+  name,
+  state,
+  cause,
+}: {
+  name: string;
+  state: ServiceState;
+  cause: string;
+}): string => `${name} is ${state.toLowerCase()}${cause && ` because ${cause}`}.`;

@@ -1,0 +1,113 @@
+/** The outages of services, including those of guest clusters and those that only followed from another service. */
+import { useMemo } from 'react';
+import { useServiceOutages } from '../../client/services.ts';
+import type { ServiceOutage } from '../../domain/services/status.ts';
+import { capitalized, ServiceBadge } from '../../explain/service-state.tsx';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import type { ClockText } from '../../store/clock.ts';
+import { useDateTimeText } from '../../store/date-clock.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
+import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
+import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { LinkButton } from '../../ui/link-button.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+
+const rowId = ({ name, from }: ServiceOutage): string => `${name}@${from}`;
+const msOf = ({ unavailableMs, degradedMs }: ServiceOutage): number => unavailableMs || degradedMs;
+
+const columnsOf = (clock: ClockText, open: (row: ServiceOutage) => void): GridColumn<ServiceOutage>[] => [
+  {
+    id: 'service',
+    title: 'Service',
+    width: 130,
+    narrow: 130,
+    names: true,
+    value: ({ name }) => name,
+    render: (row) => (
+      <LinkButton inGrid onClick={() => open(row)}>
+        {row.name}
+      </LinkButton>
+    ),
+  },
+  {
+    id: 'from',
+    title: 'Began',
+    width: 144,
+    grow: 0,
+    value: ({ from }) => from,
+    text: ({ from }) => clock(from),
+  },
+  {
+    id: 'state',
+    title: 'State',
+    width: 116,
+    narrow: 116,
+    grow: 0,
+    value: ({ state }) => state,
+    render: ({ state, planned, to }) =>
+      to === null ? <ServiceBadge state={state} planned={planned} /> : state,
+  },
+  {
+    id: 'length',
+    title: 'For',
+    width: 90,
+    narrow: 90,
+    grow: 0,
+    numeric: true,
+    value: msOf,
+    text: (row) => formatDuration(msOf(row)),
+  },
+  {
+    id: 'sessions',
+    title: 'Sessions Lost',
+    width: 112,
+    grow: 0,
+    numeric: true,
+    value: ({ sessionsLost }) => sessionsLost,
+  },
+  {
+    id: 'cause',
+    title: 'First Cause',
+    width: 200,
+    grow: 6,
+    value: ({ cause }) => capitalized(cause),
+    render: ({ cause }) => (
+      <span className="outages-cause" data-may-cut>
+        {capitalized(cause)}
+      </span>
+    ),
+  },
+];
+
+export function ServiceOutages({ query, onQuery, goTo }: Pick<ViewProps, 'query' | 'onQuery' | 'goTo'>) {
+  const found = useServiceOutages(
+    useDatacenter((state) => state),
+    {},
+  );
+  const rows = useMemo(() => found?.items.toSorted((a, b) => b.from - a.from) ?? [], [found]);
+  const open = ({ name }: ServiceOutage) => goTo('services', name, 'outages');
+  const memory = useGridMemory('service-outages', columnsOf(useDateTimeText(), open));
+  return (
+    <div className="outages">
+      {found && found.total > rows.length && (
+        <p className="outages-note ui-muted">
+          The longest {formatCount(rows.length)} of {formatCount(found.total)} outages
+        </p>
+      )}
+      <div className="outages-grid">
+        <PersistentGrid
+          label="Outages of services"
+          memory={memory}
+          rows={rows}
+          getRowId={rowId}
+          filterText={query}
+          onActivate={open}
+          noun="outage"
+          onClearFilter={() => onQuery('')}
+          emptyText={found ? 'All services have always been available.' : 'Loading outages…'}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+/** What users notice. While every service is available, there is nothing to show. */
+import { useServiceTroubles } from '../../client/services.ts';
+import { statusOfService } from '../../explain/service-state.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { Section } from './section.tsx';
+
+const MOST = 4;
+
+export function ServiceList({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const { troubled = [], total = 0 } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
+  if (troubled.length === 0) return null;
+  const label = `${troubled.length} of ${total} affected`;
+  return (
+    <Section title="Services" link={{ label, run: () => goTo('services', troubled[0].name) }}>
+      <ul>
+        {troubled.slice(0, MOST).map(({ name, state, planned, cause }) => (
+          <li key={name} className="overview-row">
+            <StatusShape status={statusOfService(state, planned)} title={state} />
+            <span className="overview-text">
+              <LinkButton onClick={() => goTo('services', name)}>{name}</LinkButton> is {state.toLowerCase()}
+              {cause && <span className="ui-muted">: {cause}</span>}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,113 @@
+/** A service as it is typed in its dialog, and the settings that this means. */
+import { readAmount, typedText } from '../../domain/money/typed-amount.ts';
+import type { MemberId, Service } from '../../domain/services/service.ts';
+import {
+  listsOf,
+  SERVICE_LIMITS,
+  USUAL_SERVICE,
+  type ServiceSettings,
+} from '../../domain/services/settings.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+
+/** `holds` is in minutes, and `recovers` in seconds. */
+export type Dependency = { service: string; isNeeded: boolean; holds: string; recovers: string };
+
+export const NUMBERS = {
+  users: { unit: 'count', least: 0, most: SERVICE_LIMITS.users },
+  workLostPercent: { unit: 'percent', least: 0, most: 100 },
+  salesLostPercent: { unit: 'percent', least: 0, most: 100 },
+} as const;
+
+export type Draft = Pick<Service, 'name' | 'split' | 'curve' | 'client'> &
+  Record<keyof typeof NUMBERS, string> & {
+    machines: readonly MemberId[];
+    dependencies: readonly Dependency[];
+  };
+
+export type Field = 'name' | 'machines' | 'dependencies' | keyof typeof NUMBERS;
+export type Problems = Partial<Record<Field, string>>;
+
+export const newDependency = (service: string, isNeeded = true): Dependency => ({
+  service,
+  isNeeded,
+  holds: '0',
+  recovers: '0',
+});
+
+export const draftOf = (given: Service | null): Draft => {
+  const { name, machines, split, curve, client, needs, uses, ...numbers } = given ?? {
+    ...USUAL_SERVICE,
+    name: '',
+    machines: [],
+  };
+  const needed = needs.map(({ service, holdsMs, recoversMs }) => ({
+    ...newDependency(service),
+    holds: typedText(holdsMs / MINUTE),
+    recovers: typedText(recoversMs / SECOND),
+  }));
+  return {
+    name,
+    machines,
+    split,
+    curve,
+    client,
+    users: typedText(numbers.users),
+    workLostPercent: typedText(numbers.workLostPercent),
+    salesLostPercent: typedText(numbers.salesLostPercent),
+    dependencies: [...needed, ...uses.map((service) => newDependency(service, false))],
+  };
+};
+
+/** The settings are to be used only if there are no problems. */
+export const readDraft = (draft: Draft): { settings: ServiceSettings; problems: Problems } => {
+  const { name, machines, split, curve, client, dependencies } = draft;
+  const problems: Problems = name.trim() === '' ? { name: 'Enter a name.' } : {};
+  const read = (field: Field, text: string, figure: Parameters<typeof readAmount>[1], about = ''): number => {
+    const typed = readAmount(text, figure, '');
+    if ('value' in typed) return typed.value;
+    problems[field] ??= about + typed.problem;
+    return 0;
+  };
+  const whole = (field: keyof typeof NUMBERS): number => {
+    const value = read(field, draft[field], NUMBERS[field]);
+    if (!Number.isInteger(value)) problems[field] = 'Enter a whole number.';
+    return value;
+  };
+  const time = (service: string, text: string, unitMs: number): number =>
+    Math.round(
+      unitMs *
+        read(
+          'dependencies',
+          text,
+          { unit: 'number', least: 0, most: SERVICE_LIMITS.waitMs / unitMs },
+          `${service}: `,
+        ),
+    );
+  const settings = {
+    name: name.trim(),
+    ...listsOf(machines),
+    split,
+    curve,
+    client,
+    needs: dependencies
+      .filter(({ isNeeded }) => isNeeded)
+      .map(({ service, holds, recovers }) => ({
+        service,
+        holdsMs: time(service, holds, MINUTE),
+        recoversMs: time(service, recovers, SECOND),
+      })),
+    uses: dependencies.filter(({ isNeeded }) => !isNeeded).map(({ service }) => service),
+    users: whole('users'),
+    workLostPercent: whole('workLostPercent'),
+    salesLostPercent: whole('salesLostPercent'),
+  };
+  return { settings, problems };
+};
+
+/** The field of the dialog at which a refusal of the API belongs. */
+export const fieldOf = (field: string | null): Field | null => {
+  const [first] = (field ?? '').split(/[.[]/);
+  if (['vms', 'guestClusters', 'servers'].includes(first)) return 'machines';
+  if (first === 'needs' || first === 'uses') return 'dependencies';
+  return first === 'name' || first in NUMBERS ? (first as Field) : null;
+};

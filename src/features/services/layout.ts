@@ -1,0 +1,72 @@
+/** Places services in columns, each to the left of what it depends on, and routes the lines between them. */
+import { dependenciesOf, inOrder } from '../../domain/services/order.ts';
+import type { Service } from '../../domain/services/service.ts';
+
+type Depending = Pick<Service, 'name' | 'needs' | 'uses'>;
+
+/** `row` counts in heights of a box, to its middle. */
+export type Spot = { column: number; row: number };
+export type Line = { from: string; to: string; isNeeded: boolean; spots: Spot[] };
+export type Layout = { columns: number; rows: number; boxes: Map<string, Spot>; lines: Line[] };
+
+/** A service, or the lane in which the lines to a service pass a column. */
+type Slot = Spot & { name: string; height: number; before: Slot[] };
+
+const LANE_HEIGHT = 0.35;
+
+const columnsOf = (services: readonly Depending[]): Map<string, number> => {
+  const columns = new Map(services.map(({ name }) => [name, 0]));
+  for (const service of inOrder(services).reverse())
+    for (const name of dependenciesOf(service))
+      columns.set(name, Math.max(columns.get(name)!, columns.get(service.name)! + 1));
+  return columns;
+};
+
+const average = (slots: readonly Slot[]): number =>
+  slots.reduce((sum, { row }) => sum + row, 0) / slots.length;
+
+/** Each slot is as near to the row that it wants as those above it allow. Returns the height that they take. */
+const stack = (slots: readonly Slot[], wanted: (slot: Slot) => number): number => {
+  let free = 0;
+  for (const [slot, row] of slots.map((it) => [it, wanted(it)] as const).sort((a, b) => a[1] - b[1])) {
+    slot.row = Math.max(free + slot.height / 2, row);
+    free = slot.row + slot.height / 2;
+  }
+  return free;
+};
+
+export const layoutOf = (services: readonly Depending[]): Layout => {
+  const columnOf = columnsOf(services);
+  const slots = new Map<string, Slot>();
+  const slotAt = (name: string, column: number): Slot => {
+    const [key, height] = [`${column} ${name}`, column === columnOf.get(name) ? 1 : LANE_HEIGHT];
+    if (!slots.has(key)) slots.set(key, { name, column, row: 0, height, before: [] });
+    return slots.get(key)!;
+  };
+  const boxes = new Map(services.map(({ name }) => [name, slotAt(name, columnOf.get(name)!)]));
+  const lines = services.flatMap((service) =>
+    dependenciesOf(service).map((to) => {
+      const spots = [boxes.get(service.name)!];
+      for (let column = spots[0].column + 1; column <= columnOf.get(to)!; column += 1) {
+        slotAt(to, column).before.push(spots.at(-1)!);
+        spots.push(slotAt(to, column));
+      }
+      return { from: service.name, to, isNeeded: !service.uses.includes(to), spots };
+    }),
+  );
+  const columns = [...Map.groupBy(slots.values(), ({ column }) => column)].sort(([a], [b]) => a - b);
+  const placeOthers = () => columns.slice(1).map(([, own]) => stack(own, ({ before }) => average(before)));
+  const first = columns[0]?.[1] ?? [];
+  stack(first, () => 0);
+  placeOthers();
+  // Services that depend on the same ones become neighbors, so that fewer lines cross.
+  const next = (slot: Slot) => [...slots.values()].filter(({ before }) => before.includes(slot));
+  const order = new Map(
+    first.map((slot) => [slot, next(slot).length > 0 ? average(next(slot)) : slots.size]),
+  );
+  stack(
+    first.toSorted((a, b) => order.get(a)! - order.get(b)!),
+    () => 0,
+  );
+  return { columns: columns.length, rows: Math.max(first.length, ...placeOthers()), boxes, lines };
+};

@@ -1,0 +1,74 @@
+/** The columns of the Services grid. */
+import { amountText } from '../../domain/money/amount-text.ts';
+import { SERVICE_STATES } from '../../domain/services/service.ts';
+import type { ServiceStatus } from '../../domain/services/status.ts';
+import { capitalized, ServiceBadge } from '../../explain/service-state.tsx';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import type { GridColumn } from '../../ui/grid/grid-types.ts';
+
+const figure = { grow: 0, numeric: true, unsearchable: true } as const;
+const causeOf = ({ trouble }: ServiceStatus): string => (trouble ? capitalized(trouble.cause) : '');
+
+export const serviceColumns = (currency: string): readonly GridColumn<ServiceStatus>[] => [
+  { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
+  {
+    id: 'state',
+    title: 'State',
+    width: 116,
+    narrow: 116,
+    grow: 0,
+    value: ({ state }) => -SERVICE_STATES.indexOf(state),
+    text: ({ state }) => state,
+    render: ({ state, trouble }) => <ServiceBadge state={state} planned={trouble?.planned} />,
+  },
+  {
+    id: 'users',
+    title: 'Users',
+    width: 64,
+    hint: 'At this time of day',
+    value: ({ sessions }) => sessions,
+    text: ({ sessions }) => formatCount(sessions),
+    ...figure,
+  },
+  {
+    id: 'cost',
+    title: 'Cost',
+    width: 76,
+    narrow: 76,
+    hint: 'What the outages of this service have cost so far',
+    value: ({ cost }) => cost,
+    text: ({ cost }) => amountText(cost, currency),
+    ...figure,
+  },
+  {
+    id: 'cause',
+    title: 'First Cause',
+    width: 160,
+    value: causeOf,
+    render: (service) => (
+      <span className="services-cause" title={causeOf(service)} data-may-cut>
+        {causeOf(service)}
+      </span>
+    ),
+  },
+  {
+    id: 'downtime',
+    title: 'Downtime',
+    width: 100,
+    optional: 1,
+    hint: 'How long it has been Unavailable in total',
+    value: ({ unavailableMs }) => unavailableMs,
+    text: ({ unavailableMs }) => (unavailableMs === 0 ? '' : formatDuration(unavailableMs)),
+    ...figure,
+  },
+  {
+    id: 'stake',
+    title: 'An Hour Down',
+    width: 116,
+    optional: 2,
+    hint: 'What an hour without it and its dependents would cost at this time of day',
+    value: ({ stakePerHour }) => stakePerHour,
+    text: ({ stakePerHour }) => amountText(stakePerHour, currency),
+    ...figure,
+  },
+];

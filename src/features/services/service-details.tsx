@@ -1,0 +1,153 @@
+/** The details of a service: its state in words, what it is made of, and its outages. */
+import { Fragment, type ReactNode } from 'react';
+import { useServiceOutages } from '../../client/services.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
+import { dependenciesOf } from '../../domain/services/order.ts';
+import type { MemberId, Need } from '../../domain/services/service.ts';
+import { serviceSentence, type ServiceStatus } from '../../domain/services/status.ts';
+import { capitalized, lengthText } from '../../explain/service-state.tsx';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import { useDateTimeText } from '../../store/date-clock.ts';
+import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
+import { PlainTable } from '../../ui/plain-table.tsx';
+import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
+import { Tabs } from '../../ui/tabs.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+
+type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
+  service: ServiceStatus;
+  all: readonly ServiceStatus[];
+  currency: string;
+};
+
+const MOST_MACHINES = 12;
+
+const inLine = (items: readonly ReactNode[]): ReactNode =>
+  items.length === 0
+    ? 'None'
+    : items.map((item, i) => (
+        <Fragment key={i}>
+          {i > 0 && ', '}
+          {item}
+        </Fragment>
+      ));
+
+/** A guest cluster is shown with its active node, and a server outside nowhere. */
+function Machine({ id, isDown, goTo }: { id: MemberId; isDown: boolean } & Pick<ViewProps, 'goTo'>) {
+  const name = useNameOf()(id);
+  const { vms, guestClusters } = useStore().getState().tables;
+  const vm = vms.get(id as never)?.id ?? guestClusters.get(id as never)?.lastActive;
+  return (
+    <>
+      {vm ? <LinkButton onClick={() => goTo('virtual-machines', vm)}>{name}</LinkButton> : name}
+      {isDown && ' (down)'}
+    </>
+  );
+}
+
+const holdsText = ({ holdsMs }: Need): string => (holdsMs === 0 ? '' : ` (after ${formatDuration(holdsMs)})`);
+
+function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
+  const { name, state, since, trouble, machines, down, split, needs, uses } = service;
+  const clock = useDateTimeText();
+  const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
+  const isDown = new Set(down);
+  const shown = [...down, ...machines.filter((id) => !isDown.has(id))].slice(0, MOST_MACHINES);
+  const more =
+    machines.length > shown.length ? [`and ${formatCount(machines.length - shown.length)} more`] : [];
+  const dependents = all.filter((other) => dependenciesOf(other).includes(name));
+  return (
+    <>
+      {trouble && (
+        <p className="services-sentence">
+          <strong>{serviceSentence({ name, state, ...trouble })}</strong> {trouble.notice}
+        </p>
+      )}
+      <PropertyColumns>
+        <PropertyList
+          properties={[
+            { name: state, value: since === null ? 'since the start' : `since ${clock(since)}` },
+            {
+              name: 'Users',
+              value: `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
+            },
+            { name: 'An hour down', value: `${amountText(service.stakePerHour, currency)} at this time` },
+          ]}
+        />
+        <PropertyList
+          properties={[
+            {
+              name: 'Runs on',
+              value: inLine([
+                ...shown.map((id) => <Machine key={id} id={id} isDown={isDown.has(id)} goTo={goTo} />),
+                ...more,
+              ]),
+            },
+            {
+              name: 'Redundancy',
+              value: machines.length < 2 || split ? 'None' : 'Any machine can take over',
+            },
+          ]}
+        />
+        <PropertyList
+          properties={[
+            {
+              name: 'Needs',
+              value: inLine(
+                needs.map((it) => (
+                  <Fragment key={it.service}>
+                    {link(it.service)}
+                    {holdsText(it)}
+                  </Fragment>
+                )),
+              ),
+            },
+            ...(uses.length > 0 ? [{ name: 'Uses', value: inLine(uses.map(link)) }] : []),
+            { name: 'Needed by', value: inLine(dependents.map((other) => link(other.name))) },
+          ]}
+        />
+      </PropertyColumns>
+    </>
+  );
+}
+
+function Outages({ name }: { name: string }) {
+  const found = useServiceOutages(
+    useDatacenter((state) => state),
+    { service: name },
+  );
+  const clock = useDateTimeText();
+  return (
+    <PlainTable
+      title={
+        found && found.total > found.items.length ? `The latest ${found.items.length} outages` : 'Outages'
+      }
+      rows={found?.items ?? []}
+      rowId={({ from }) => String(from)}
+      emptyText={found ? `${name} has always been available.` : 'Loading outages…'}
+      columns={[
+        { title: 'Began', cell: ({ from }) => clock(from) },
+        { title: 'State', cell: lengthText },
+        { title: 'First cause', cell: ({ cause }) => capitalized(cause) },
+        { title: 'What users noticed', cell: ({ notice }) => notice },
+      ]}
+    />
+  );
+}
+
+export function ServiceDetails(props: DetailsProps) {
+  const { name } = props.service;
+  return (
+    <Tabs
+      label={`Details of ${name}`}
+      subject={name}
+      value={props.tab}
+      onChange={props.onTab}
+      tabs={[
+        { id: 'overview', title: 'Overview', content: () => <Overview {...props} /> },
+        { id: 'outages', title: 'Outages', content: () => <Outages name={name} /> },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,147 @@
+/** What users get from the datacenter: each service with its state, and how they depend on each other. */
+import { useMemo, useState, type CSSProperties } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { useServices } from '../../client/services.ts';
+import type { ServiceStatus } from '../../domain/services/status.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/action.ts';
+import { EmptyState } from '../../ui/empty-state.tsx';
+import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
+import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
+import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
+import { SearchBox } from '../../ui/search-box.tsx';
+import { ToolButton } from '../../ui/tool-button.tsx';
+import { useIsColumn } from '../../ui/column.ts';
+import { useOneSelected } from '../../ui/use-one-selected.ts';
+import { ViewLayout } from '../../ui/view-layout.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { DependencyGraph } from './dependency-graph.tsx';
+import { serviceColumns } from './service-columns.tsx';
+import { ServiceDetails } from './service-details.tsx';
+import { ServiceDialog } from './service-dialog.tsx';
+import './services.css';
+
+const NONE: readonly ServiceStatus[] = [];
+const rowId = ({ name }: ServiceStatus): string => name;
+
+export function ServicesView(props: ViewProps) {
+  const { selected, onSelect, query, onQuery, goTo } = props;
+  const { data, error, refetch } = useServices(useDatacenter((state) => state));
+  const { items = NONE, currency = '' } = data ?? {};
+  const columns = useMemo(() => serviceColumns(currency), [currency]);
+  const memory = useGridMemory('services', columns);
+  const selection = useOneSelected(selected, onSelect);
+  const isColumn = useIsColumn();
+  const readOnly = useReadOnly();
+  const order = useOrder();
+  const [edited, setEdited] = useState<ServiceStatus | 'new' | null>(null);
+  const service = items.find(({ name }) => name === selected);
+
+  const add = {
+    id: 'add',
+    label: 'Add service…',
+    icon: 'add',
+    disabled: readOnly,
+    run: () => setEdited('new'),
+  } satisfies Action;
+  const remove = async (name: string) => (await order('removeService', { service: name })) && onSelect(null);
+  const actionsOf = (one: ServiceStatus | undefined): Action[] =>
+    one === undefined
+      ? []
+      : [
+          {
+            id: 'change',
+            label: 'Change service…',
+            icon: 'settings',
+            disabled: readOnly,
+            run: () => setEdited(one),
+          },
+          {
+            id: 'remove',
+            label: 'Remove service',
+            icon: 'remove',
+            disabled: readOnly,
+            run: () => void remove(one.name),
+          },
+        ];
+  const outages: Action = { id: 'outages', label: 'All outages', icon: 'clock', run: () => goTo('outages') };
+
+  const empty = error ? (
+    <EmptyState
+      icon="warning"
+      title="The services could not be read"
+      action={{ label: 'Try again', run: () => void refetch() }}
+    >
+      {error.detail} {error.next}
+    </EmptyState>
+  ) : data ? (
+    <EmptyState icon="user" title="No services" action={readOnly === undefined ? add : undefined}>
+      A service is what users get from one or more virtual machines, such as mail or a web shop.
+    </EmptyState>
+  ) : (
+    'Loading services…'
+  );
+  return (
+    <>
+      <ViewLayout
+        title="Services"
+        count={data && items.length}
+        rows={14}
+        foldActions
+        tools={
+          <>
+            <SearchBox value={query} onChange={onQuery} />
+            {!isColumn &&
+              [...actionsOf(service).slice(0, 1), add].map((it) => <ToolButton key={it.id} action={it} />)}
+          </>
+        }
+        main={
+          <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
+            <div className="services-grid">
+              <PersistentGrid
+                label="Services"
+                memory={memory}
+                rows={items}
+                getRowId={rowId}
+                {...selection}
+                filterText={query}
+                actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
+                onActivate={(row) => readOnly === undefined && setEdited(row)}
+                selectFirst={data !== undefined}
+                noun="service"
+                onClearFilter={() => onQuery('')}
+                emptyText={empty}
+              />
+            </div>
+            {items.length > 0 && <DependencyGraph services={items} selected={selected} onSelect={onSelect} />}
+          </div>
+        }
+        details={
+          service ? (
+            <ServiceDetails {...props} service={service} all={items} currency={currency} />
+          ) : data && selected !== null ? (
+            <NotInDatacenter noun="service" onShowAll={() => onSelect(null)} />
+          ) : null
+        }
+        sections={[
+          {
+            title: service?.name ?? 'Service',
+            actions: actionsOf(service),
+            emptyText: 'Select a service to see the available actions.',
+          },
+          { title: 'Services', actions: [add, outages] },
+        ]}
+      />
+      {edited && (
+        <ServiceDialog
+          service={edited === 'new' ? null : edited}
+          all={items}
+          fromRoles={data?.fromRoles ?? false}
+          onDone={onSelect}
+          onClose={() => setEdited(null)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+/** The services that are not available, in one line below the picture. */
+import { useServiceTroubles } from '../../client/services.ts';
+import { listed } from '../../domain/listed.ts';
+import { statusOfService } from '../../explain/service-state.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
+import type { Position } from './talk.ts';
+
+const MOST_NAMED = 4;
+
+export function Services({ position }: { position: Position | null }) {
+  const open = useServiceTroubles(
+    useDatacenter((state) => state),
+    position === null,
+  );
+  // Designs that stand side by side have no services in common.
+  const isCompared = position !== null && position.scene.camera.sides.length > 1;
+  const troubled = isCompared ? [] : ((position?.reel.services() ?? open)?.troubled ?? []);
+  const worst = troubled.filter(({ state }) => state === troubled[0].state);
+  if (worst.length === 0) return null;
+  const { state } = worst[0];
+  const status = statusOfService(
+    state,
+    worst.every(({ planned }) => planned),
+  );
+  return (
+    <p className="stage-services" data-tone={status}>
+      <StatusShape status={status} title={state} /> <b>{state}:</b>{' '}
+      {listed(
+        worst.map(({ name }) => name),
+        MOST_NAMED,
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,35 @@
+/** What an outage of a virtual machine did to services, including those that only depend on it. */
+import { useServiceOutages } from '../../client/services.ts';
+import type { VmId } from '../../domain/ids.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import { lengthText } from '../../explain/service-state.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+
+type NoticedProps = { vm: VmId; outage: Outage; goTo: ViewProps['goTo'] | undefined };
+
+export function WhatUsersNoticed({ vm, outage: { from, to }, goTo }: NoticedProps) {
+  const found = useServiceOutages(
+    useDatacenter((state) => state),
+    { vm, from, to: to ?? undefined },
+  );
+  if (!found?.total) return null;
+  return (
+    <section aria-label="What users noticed">
+      <h3 className="why-title">What users noticed</h3>
+      <ul className="why-lessons">
+        {found.items.map((outage) => (
+          <li key={`${outage.name} ${outage.from}`}>
+            {goTo ? (
+              <LinkButton onClick={() => goTo('services', outage.name)}>{outage.name}</LinkButton>
+            ) : (
+              outage.name
+            )}
+            : {lengthText(outage)}. {outage.notice}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,25 @@
+/** The values that a condition can ask of a service. */
+import type { ServiceState } from '../../domain/services/service.ts';
+import { isUnavailable, runsOf } from '../../domain/services/stretches.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { presentServices } from '../../engine/services/defined.ts';
+import { lengthOf } from '../../engine/services/outages.ts';
+import { stretchesIn, troubledNow } from '../../engine/services/states.ts';
+import type { Tally } from './tally.ts';
+
+/** Null if there is no such service. */
+export const ofNamedService = (world: World, { since }: Tally, name: string) => {
+  if (!presentServices(world).some((service) => service.name === name)) return null;
+  const lengths = () => {
+    const stretches = stretchesIn(world, since.at, world.now, { contention: false });
+    return runsOf(stretches, (it) => it.service === name && isUnavailable(it)).map((run) =>
+      lengthOf(world, run),
+    );
+  };
+  return {
+    exists: () => true,
+    state: (): ServiceState => troubledNow(world).get(name)?.state ?? 'Available',
+    downtime: () => lengths().reduce((sum, ms) => sum + ms, 0),
+    longest: () => Math.max(0, ...lengths()),
+  };
+};

@@ -43,7 +43,7 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await press(page, 'Try out');
   await press(page, 'Play a typical mistake');
   await editorOf(page, 'Play a typical mistake').waitFor();
-  await lab.quickMigrate('VM-SQL01', 'HVNODE02');
+  await lab.quickMigrate('VM-SQL01', 'HVNODE03');
   await press(page, 'This is the mistake');
   await page.getByLabel('What went wrong').fill('The node stayed down');
   await page.getByLabel('Feedback').fill('A migration does not bring a node back.');

@@ -48,6 +48,8 @@ const mismatchOf = ({ score, version }: Result, played: Verdict): string =>
 
 const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => {
   const { attempt } = result;
+  if (result.drill.title !== drill.title)
+    return notPlayed('failed', `The attempt belongs to another drill, "${drill.title}".`);
   const impossible = impossibleIn(drill, attempt, misfit);
   if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);

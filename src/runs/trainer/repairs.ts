@@ -37,8 +37,8 @@ export const repairOf = (world: World, fault: Fault): Repair | null => {
 
 /** Other faults of the same object, and the same faults of another one. */
 const lookAlikes = (world: World, fault: Fault): Fault[] => {
-  const [[name, field], ...more] = faultFields(fault.kind);
-  if (!isTarget(field)) return [];
+  const [[name, field] = [], ...more] = faultFields(fault.kind);
+  if (!name || !field || !isTarget(field)) return [];
   const [table, usual] = ALIKE[field.is];
   const [own] = [Reflect.get(fault, name) as string | string[]].flat();
   const other = Object.keys(world[table]).find((id) => id !== own);

@@ -40,7 +40,7 @@ const resultFile = z.object({
   format: z.literal(RESULT_FORMAT),
   version: count,
   learner: z.string().max(LONGEST_NAME).transform(cleanLine).refine(isReadable),
-  savedAt: z.iso.datetime(),
+  savedAt: z.iso.datetime({ offset: true }),
   score: z
     .number()
     .min(0)

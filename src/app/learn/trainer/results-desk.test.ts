@@ -150,3 +150,12 @@ it('given a browser that stores nothing, when a result is added, then it is list
 
   expect([listed.length, isStored, await rows()]).toEqual([1, false, []]);
 });
+
+it('given a result that was relabeled as one of a harder drill, when both are known, then it fails the check', async () => {
+  await resultsDesk.add([fileOf(drillJson(ID))]);
+
+  expect(await checkOf({ drill: { ...DRILL, title: 'Two hosts left' } })).toMatchObject({
+    outcome: 'failed',
+    reason: expect.stringContaining(DRILL.title),
+  });
+});

@@ -43,10 +43,10 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await press(page, 'Try out');
   await press(page, 'Play a typical mistake');
   await editorOf(page, 'Play a typical mistake').waitFor();
-  await lab.quickMigrate('VM-SQL01', 'HVNODE03');
+  await lab.pauseVm('VM-SQL01');
   await press(page, 'This is the mistake');
   await page.getByLabel('What went wrong').fill('The node stayed down');
-  await page.getByLabel('Feedback').fill('A migration does not bring a node back.');
+  await page.getByLabel('Feedback').fill('Pausing a virtual machine does not bring a node back.');
   await page.getByText('The drill is ready.').waitFor();
   await look('trainer-try');
 };

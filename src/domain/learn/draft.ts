@@ -109,8 +109,10 @@ export type TriedDraft = {
 export const figureText = ({ field }: Figure, value: number): string =>
   field === 'longest' ? formatDuration(value) : formatCount(value);
 
-export const checkText = ({ text, figure }: ProposedCheck): string =>
-  figure ? text.replace('{}', figureText(figure, figure.value)) : text;
+export const checkText = ({ text, figure }: ProposedCheck): string => {
+  if (figure?.field === 'lostMemory' && figure.value === 0) return 'No virtual machine loses its memory';
+  return figure ? text.replace('{}', figureText(figure, figure.value)) : text;
+};
 
 /** Returns an id that none of the items has. */
 export const nextId = (prefix: string, items: readonly { id: string }[]): string =>

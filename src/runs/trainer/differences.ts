@@ -2,7 +2,7 @@
 import { actionOf } from '../../domain/actions.ts';
 import type { Condition } from '../../domain/condition.ts';
 import type { Sign } from '../../domain/learn/draft.ts';
-import { listed } from '../../domain/listed.ts';
+import { counted, listed } from '../../domain/listed.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { isServing, statusOfVm, vmHost } from '../../domain/vm-status.ts';
 import { ofCluster, ofHost } from '../conditions/readings.ts';
@@ -52,33 +52,32 @@ const ofMachines = ({ world }: Run, other: Run): Sign[] => {
   ];
 };
 
-const ofOneHost = ({ world, tally }: Run, host: string): Sign[] => {
+const ofOneHost = ({ world, tally }: Run, other: Run, host: string): Sign[] => {
   const { power, node, machines, restarted } = ofHost(world, tally, host);
   if (power() === 'off') return [sign(`${host} is off`, { host, power: 'off' })];
   const state = String(node());
-  return [
+  const ofState =
     state === 'none'
       ? sign(`${host} is on and belongs to no cluster`, { host, power: 'on', node: state })
-      : sign(`The node ${host} is ${state}`, { host, node: state }),
+      : sign(`The node ${host} is ${state}`, { host, node: state });
+  // A host that was down needs no second goal for its start.
+  const isRestart = restarted() !== 0 && holdsIn(other, ofState.conditions);
+  return [
+    ofState,
     ...(machines() === 0 ? [sign(`No virtual machine runs on ${host}`, { host, machines: 0 })] : []),
-    ...(restarted() === 0 ? [] : [sign(`${host} was started again`, { host, restarted: '>=1' })]),
+    ...(isRestart ? [sign(`${host} was restarted`, { host, restarted: '>=1' })] : []),
   ];
 };
 
 const ofOneCluster = ({ world }: Run, cluster: string): Sign[] => {
-  const { up, nodes, spareVotes } = ofCluster(world, { cluster });
-  if (!up()) return [sign(`${cluster} is down`, { cluster, up: false })];
+  const readings = ofCluster(world, { cluster });
+  if (!readings.up()) return [sign(`${cluster} is down`, { cluster, up: false })];
+  const [nodes, spare] = [Number(readings.nodes()), Number(readings.spareVotes())];
+  const canLose = `${cluster} can lose ${counted(spare, 'vote')} and stay up`;
   return [
     sign(`${cluster} is up`, { cluster, up: true }),
-    sign(`Nodes of ${cluster}: ${nodes()}`, { cluster, nodes: Number(nodes()) }),
-    ...(Number(spareVotes()) > 0
-      ? [
-          sign(`Votes that ${cluster} can lose: ${spareVotes()} or more`, {
-            cluster,
-            spareVotes: `>=${spareVotes()}`,
-          }),
-        ]
-      : []),
+    sign(`${cluster} has ${counted(nodes, 'node')}`, { cluster, nodes }),
+    ...(spare > 0 ? [sign(canLose, { cluster, spareVotes: `>=${spare}` })] : []),
   ];
 };
 
@@ -86,7 +85,7 @@ const ofOneCluster = ({ world }: Run, cluster: string): Sign[] => {
 export const statesOf = (run: Run, other: Run): Sign[] => [
   ...ofMachines(run, other),
   ...lacking(other, [
-    ...Object.values(run.world.hosts).flatMap(({ name }) => ofOneHost(run, name)),
+    ...Object.values(run.world.hosts).flatMap(({ name }) => ofOneHost(run, other, name)),
     ...Object.values(run.world.clusters).flatMap(({ name }) => ofOneCluster(run, name)),
   ]),
 ];

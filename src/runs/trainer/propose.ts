@@ -85,7 +85,7 @@ const limitsOf = (solution: Run, idle: Run): ProposedCheck[] => {
       isOn: true,
     },
     ...downtimeLimit(solution, idle),
-    limit('Memory is lost {} times at most', [{ all: true }], {
+    limit('Losses of memory: {} at most', [{ all: true }], {
       field: 'lostMemory',
       value: lost,
       reached: lost,

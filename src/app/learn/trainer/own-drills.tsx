@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { OwnDrillList } from '../../../features/learn/trainer/own-drill-list.tsx';
+import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import type { Exercises } from '../exercises.ts';
 import { beginDrill } from './begin-drill.ts';
 import { keptDrills } from './kept-drills.ts';
@@ -9,7 +10,7 @@ type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () =>
 
 /** The drills that were made or received in this browser. */
 export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
-  const { data = [], refetch } = useQuery({ queryKey: ['kept drills'], queryFn: keptDrills.list, gcTime: 0 });
+  const { data = [], refetch } = useQuery({ queryKey: ['kept drills'], queryFn: keptDrills.list, ...OWN_QUERY });
   return (
     <OwnDrillList
       drills={data}

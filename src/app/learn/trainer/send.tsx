@@ -1,5 +1,6 @@
 /** Sends a drill as a link or as a file. */
 import { useQuery } from '@tanstack/react-query';
+import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import { formatCount } from '../../../format/format.ts';
 import { writeBytes } from '../../../runs/files/file-bytes.ts';
 import { DRILL_START } from '../../../runs/files/link-start.ts';
@@ -28,7 +29,7 @@ const aboutLink = (link: string | null): string => {
 };
 
 export function SendDrill({ file }: { file: object }) {
-  const { data: link } = useQuery({ queryKey: ['drill link', file], queryFn: () => linkOf(file), gcTime: 0 });
+  const { data: link } = useQuery({ queryKey: ['drill link', file], queryFn: () => linkOf(file), ...OWN_QUERY });
   const save = () => download(String(Reflect.get(file, 'title')), jsonBlob(file), 'drill.json');
   return (
     <div className="trainer-stack">

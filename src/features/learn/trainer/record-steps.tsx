@@ -8,6 +8,7 @@ import { useDatacenter } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { FormProblem } from '../../../ui/form-row.tsx';
 import { changeDraft } from './draft-store.ts';
+import { OWN_QUERY } from './own-query.ts';
 import { StepPanel } from './step-panel.tsx';
 import type { StepProps, Workshop } from './workshop.ts';
 
@@ -20,8 +21,7 @@ const useRecording = (workshop: Workshop, takeover: Takeover | null) => {
     queryKey: ['recording', takeover, latest],
     queryFn: async () => (await workshop.record(takeover)).recording,
     placeholderData: keepPreviousData,
-    retry: false,
-    gcTime: 0,
+    ...OWN_QUERY,
   });
 };
 
@@ -97,7 +97,7 @@ export function SolveStep({ draft, workshop }: StepProps) {
   return (
     <StepPanel
       step="solve"
-      intro="The clock is paused. Start it, and do what a learner should do. Your actions are recorded as the solution. If you heal a fault, the learner must request a repair for it."
+      intro="Start the clock, and do what a learner should do. Your actions are recorded as the solution. If you heal a fault, the learner must request a repair for it."
       next={{ label: 'This is the solution', run: solved }}
       error={error}
     >
@@ -125,7 +125,7 @@ export function MistakeStep({ draft, workshop }: StepProps) {
   return (
     <StepPanel
       step="mistake"
-      intro="The datacenter is at the takeover again, and the clock is paused. Do what learners often do wrong. The previous datacenter is under File, My datacenters."
+      intro="The datacenter was opened again at the takeover. Do what learners often do wrong. The previous datacenter is under File, My datacenters."
       next={{ label: 'This is the mistake', run: made }}
       error={error}
     >

@@ -10,6 +10,7 @@ import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { useSettled } from '../../../ui/use-settled.ts';
 import { changeDraft, discardDraft } from './draft-store.ts';
 import { Mistakes } from './mistakes.tsx';
+import { OWN_QUERY } from './own-query.ts';
 import { STEP_TITLES, StepPanel } from './step-panel.tsx';
 import type { SendDrill, StepProps } from './workshop.ts';
 
@@ -22,8 +23,7 @@ const useTried = ({ draft, workshop }: StepProps) => {
     queryKey: ['tried draft', text],
     queryFn: () => workshop.tryOut(JSON.parse(text) as RecordedDraft),
     placeholderData: keepPreviousData,
-    retry: false,
-    gcTime: 0,
+    ...OWN_QUERY,
   });
 };
 

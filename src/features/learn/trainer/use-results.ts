@@ -2,6 +2,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
+import { OWN_QUERY } from './own-query.ts';
 
 export type ResultsDesk = {
   list: () => Promise<{ rows: ResultRow[]; isStored: boolean }>;
@@ -11,7 +12,7 @@ export type ResultsDesk = {
 };
 
 export const useResults = (desk: ResultsDesk, dropped: readonly File[]) => {
-  const { data, refetch } = useQuery({ queryKey: ['results'], queryFn: desk.list, gcTime: 0 });
+  const { data, refetch } = useQuery({ queryKey: ['results'], queryFn: desk.list, ...OWN_QUERY });
   const adding = useMutation({ mutationFn: desk.add, onSettled: () => refetch() });
   const removing = useMutation({
     mutationFn: desk.remove,

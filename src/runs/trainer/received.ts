@@ -38,7 +38,7 @@ export const receive = async (blob: Blob): Promise<Received> => {
   const bytes = await blob.arrayBuffer().catch(() => null);
   if (bytes === null) return refused('The browser cannot read it. If it is a folder, add the files in it.');
   const content = await readBytes(new Uint8Array(bytes), MOST_BYTES);
-  if (!content.ok) return refused(`${content.problems[0].reason} Ask for the file that Save result writes.`);
+  if (!content.ok) return refused(`${content.problems[0].reason} Ask the sender for the file again.`);
   if (isDrill(content.file)) return ofDrill(drillIn(content));
   const read = readResult(content.file);
   return read.ok ? { kind: 'result', result: read.result } : refused(read.reason);

@@ -10,7 +10,11 @@ type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () =>
 
 /** The drills that were made or received in this browser. */
 export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
-  const { data = [], refetch } = useQuery({ queryKey: ['kept drills'], queryFn: keptDrills.list, ...OWN_QUERY });
+  const { data = [], refetch } = useQuery({
+    queryKey: ['kept drills'],
+    queryFn: keptDrills.list,
+    ...OWN_QUERY,
+  });
   return (
     <OwnDrillList
       drills={data}

@@ -29,7 +29,11 @@ const aboutLink = (link: string | null): string => {
 };
 
 export function SendDrill({ file }: { file: object }) {
-  const { data: link } = useQuery({ queryKey: ['drill link', file], queryFn: () => linkOf(file), ...OWN_QUERY });
+  const { data: link } = useQuery({
+    queryKey: ['drill link', file],
+    queryFn: () => linkOf(file),
+    ...OWN_QUERY,
+  });
   const save = () => download(String(Reflect.get(file, 'title')), jsonBlob(file), 'drill.json');
   return (
     <div className="trainer-stack">

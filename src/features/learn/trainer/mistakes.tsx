@@ -15,7 +15,7 @@ export function Mistakes({ mistakes, verdicts }: { mistakes: DraftMistake[]; ver
       <fieldset key={id} className="trainer-stack trainer-card">
         <legend>
           Mistake {place + 1}
-          {score !== undefined && `: ${formatQuantity(score, 'point')}`}
+          {score !== undefined && ` scores ${formatQuantity(score, 'point')}`}
         </legend>
         <TextField
           label="What went wrong"

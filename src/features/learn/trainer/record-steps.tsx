@@ -48,7 +48,8 @@ export function BreakStep({ draft, workshop }: StepProps<Draft>) {
   const { data, error } = useRecording(workshop, null);
   const isPast = useDatacenter(({ past }) => past !== null);
   const takeOver = async () => {
-    if (isPast) throw new Error('The console shows the past. Choose Continue from here, or return to the present.');
+    if (isPast)
+      throw new Error('The console shows the past. Choose Continue from here, or return to the present.');
     await workshop.pause();
     changeDraft({ ...(await workshop.record(null)), mistakes: [], step: 'solve' });
   };

@@ -35,8 +35,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
     id: 'learner',
     title: 'Learner',
     value: ({ result }) => result.learner,
-    width: 110,
-    narrow: 100,
+    width: 90,
     grow: 2,
   },
   { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title, width: 150, grow: 3 },
@@ -45,8 +44,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
     title: 'Score',
     value: ({ check }) => check.played?.score,
     numeric: true,
-    width: 68,
-    narrow: 60,
+    width: 64,
     grow: 0,
   },
   {
@@ -59,6 +57,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
   {
     id: 'hints',
     title: 'Hints',
+    optional: 1,
     value: ({ result }) => result.attempt.hints,
     numeric: true,
     width: 66,
@@ -67,6 +66,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
   {
     id: 'time',
     title: 'Time',
+    optional: 2,
     hint: 'Simulated time from the takeover to Finish',
     value: ({ check }) => check.played?.timeMs,
     text: ({ check }) => (check.played ? clockOf(check.played.timeMs) : ''),
@@ -77,6 +77,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
   {
     id: 'mistakes',
     title: 'Mistakes',
+    optional: 3,
     value: ({ check }) => check.played?.mistakes.join('; '),
     width: 110,
     grow: 3,
@@ -86,8 +87,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
     title: 'Check',
     value: (row) => outcomeOf(row).text,
     render: (row) => <StatusBadge {...outcomeOf(row)} />,
-    width: 146,
-    narrow: 140,
+    width: 140,
     grow: 0,
   },
 ];

@@ -4,6 +4,7 @@ import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
 import { listed } from '../../../domain/listed.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
+import { useIsColumn } from '../../../ui/column.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { FormProblem } from '../../../ui/form-row.tsx';
 import { DataGrid } from '../../../ui/grid/data-grid.tsx';
@@ -24,6 +25,8 @@ type ResultsDialogProps = {
 const ABOUT =
   'Drop the result files of your learners here. Each attempt is played again, which reveals an edited score. This is practice, not a secure exam: a drill contains its solution, and a learner can enter any name.';
 const NOT_STORED = 'This browser cannot store the results. Choose Save as CSV before you close this page.';
+
+const HIDDEN_ON_PHONE = ['drill', 'passed'];
 
 const idOf = ({ id }: ResultRow): string => String(id);
 
@@ -74,6 +77,7 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
   const [selection, select] = useState<ReadonlySet<string>>(new Set());
   const [sort, setSort] = useState<GridSort | null>({ column: 'learner', descending: false });
   const [isClearing, setClearing] = useState(false);
+  const isColumn = useIsColumn();
   const { save } = useListExport();
   const selected = rows.filter((row) => selection.has(idOf(row)));
   const shown = selected.at(0) ?? rows.find((row) => remarkOf(row) !== '');
@@ -110,7 +114,8 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
             Save as CSV
           </Button>
           <Button onClick={onClose}>Close</Button>
-          <Button look="primary" onClick={() => chooseFiles(adding.mutate)}>
+          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter adds more results */}
+          <Button look="primary" autoFocus onClick={() => chooseFiles(adding.mutate)}>
             Add files…
           </Button>
         </>
@@ -132,6 +137,7 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
           noun="result"
           rows={rows}
           columns={COLUMNS}
+          hiddenColumns={isColumn ? HIDDEN_ON_PHONE : undefined}
           getRowId={idOf}
           selection={selection}
           onSelectionChange={select}

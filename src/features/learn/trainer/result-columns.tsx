@@ -38,7 +38,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
     width: 90,
     grow: 2,
   },
-  { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title, width: 150, grow: 3 },
+  { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title, width: 220, grow: 3 },
   {
     id: 'score',
     title: 'Score',

@@ -19,7 +19,7 @@ const lessonThree =
     await lookAt('Think first', 'think');
     await click(/^Both continue/);
     await lookAt('Do', 'do');
-    await click('Show me');
+    await click('Do it for me');
     await click('What if they had continued?');
     await panel.getByRole('figure').waitFor();
     await lookAt('See', 'see');

@@ -3,7 +3,7 @@ import type { LessonId } from '../../domain/learn/course.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Guide } from '../../features/learn/lesson/guide.ts';
-import { afterSteps, playHalf, showMeOf, stateOf } from '../../runs/lesson/follow.ts';
+import { afterSteps, playHalf, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
 import type { History } from '../../runs/lesson/run.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { fastForward } from '../datacenters/fast-forward.ts';
@@ -36,9 +36,9 @@ export const createGuide = (id: LessonId, { link, begin }: Exercises, store: Dat
   return {
     moveTo: async (place) => void valueOf(await link.timeline('exercise', { kind: 'place', place })),
     stateOf: async (step, since) => stateOf(step, await history(), since),
-    showMe: async (step) => {
+    solve: async (step) => {
       await toPresent();
-      for (const { name, args } of showMeOf(step, await history())) {
+      for (const { name, args } of solutionOf(step, await history())) {
         const reply = await link.send(name, args);
         if ('error' in reply) throw new Error(reply.message);
       }

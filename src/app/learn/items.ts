@@ -1,6 +1,7 @@
 /** The lessons and drills that come with the app: loads their files, and begins them. */
 import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { ShownExercise } from '../../domain/learn/exercise.ts';
+import { RIGHT_ANSWER } from '../../domain/learn/lesson.ts';
 import { newSitting } from '../../domain/learn/sitting.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Item } from '../../features/learn/course/next-up.ts';
@@ -62,5 +63,9 @@ export const beginItem = async (exercises: Exercises, item: Item, keep: boolean)
   };
 };
 
-export const titleOf = (exercise: ShownExercise): string | null =>
-  exercise.kind === 'drill' ? exercise.title : (COURSE.find(({ id }) => id === exercise.id)?.title ?? null);
+/** Returns null once the lesson or drill is over. */
+export const unfinishedTitle = (exercise: ShownExercise): string | null => {
+  if (exercise.kind === 'drill') return exercise.debrief ? null : exercise.title;
+  const lesson = COURSE.find(({ id }) => id === exercise.id);
+  return lesson && !exercise.place.answers.includes(RIGHT_ANSWER) ? lesson.title : null;
+};

@@ -5,7 +5,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs.tsx';
-import { beginItem, titleOf } from './items.ts';
+import { beginItem, unfinishedTitle } from './items.ts';
 import { OwnDrills } from './trainer/own-drills.tsx';
 import { useTrainerActions } from './trainer/use-trainer-actions.ts';
 
@@ -13,7 +13,7 @@ type LearnProps = { asked?: string; files: FilesLater; onOpen: (dialog: Opened |
 
 export function Learn({ asked, files, onOpen }: LearnProps) {
   const { exercises } = use(files());
-  const openTitle = useDatacenter(({ exercise }) => exercise && titleOf(exercise));
+  const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
   const { actions: forTrainers, showEditor } = useTrainerActions(exercises, onOpen);
   return (
     <CourseDialog

@@ -12,6 +12,9 @@ import type { SimMs } from '../units.ts';
 export const NEW_VM = '<new vm>';
 export const NEW_CLUSTER = '<new cluster>';
 
+/** The position of the right answer in the check of every lesson. */
+export const RIGHT_ANSWER = 0;
+
 type WithoutTime<Order> = Order extends unknown ? Omit<Order, 'at'> : never;
 export type LessonOrder = WithoutTime<ScenarioOrder>;
 
@@ -26,8 +29,8 @@ export type LessonStep = {
   task: string;
   /** Where the task is done. */
   startsAt: Spot;
-  /** What Show me does. A step without actions ends when the learner opens `seenAt`. */
-  showMe: LessonOrder[];
+  /** What Do it for me does. A step without actions ends when the learner opens `seenAt`. */
+  solution: LessonOrder[];
   /** The result is there once these conditions hold and the events have occurred. They make `result` true. */
   until: Condition[];
   events?: [kind: FactName, about: string][];
@@ -61,7 +64,8 @@ export type StepState =
   | { kind: 'done'; result: StepResult }
   /** `hasTried`: the learner has done something else since the step began. */
   | { kind: 'to-do'; hasTried: boolean }
-  /** Not even Show me would lead to the result any more. */
+  /** Not even Do it for me would lead to the result any more. */
   | { kind: 'astray' };
 
-export type PlayedHalf = { label: string; running: { vm: string; host: string }[] };
+/** `isCopy`: the virtual machine ran in the other half before. */
+export type PlayedHalf = { label: string; running: { vm: string; isCopy: boolean }[] };

@@ -1,5 +1,6 @@
 import { use, useId, useLayoutEffect, useState, type ReactNode } from 'react';
 import { CrowdedContext } from '../../ui/column.ts';
+import { Icon } from '../../ui/icons.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { useMedia } from '../../ui/use-media.ts';
 import './panel.css';
@@ -8,7 +9,7 @@ type LearnPanelProps = {
   /** Above the title, such as "Lesson 2 of 12". */
   kicker: string;
   title: string;
-  /** Names the button in the corner, such as "Leave the lesson". */
+  /** Names the button in the corner, such as "Leave the lesson". The button shows the first word. */
   leaveLabel: string;
   onLeave: () => void;
   /** Buttons that stay in sight while the content scrolls, the main one last. */
@@ -47,7 +48,10 @@ export function LearnPanel({ kicker, title, leaveLabel, onLeave, footer, childre
             <ToolButton iconOnly action={fold} />
           </span>
         )}
-        <ToolButton iconOnly action={{ id: 'leave', label: leaveLabel, icon: 'close', run: onLeave }} />
+        <button type="button" className="ui-tool-button" aria-label={leaveLabel} onClick={onLeave}>
+          {leaveLabel.split(/\W/, 1)}
+          <Icon name="close" />
+        </button>
       </header>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keys must be able to scroll a long text */}
       <div className="learn-panel-body" role="group" aria-labelledby={titleId} tabIndex={0} hidden={isFolded}>

@@ -32,7 +32,7 @@ it('lesson 1: the cluster needs seconds, Windows more than half of the time, and
   const id = 'what-a-failover-costs';
   says(id, 'runs four virtual machines', 'within seconds', 'More than half of the time', 'Server Core');
   expect(untrue(new Learner(id), { host: 'HVNODE02', machines: 4 })).toEqual([]);
-  const phasesIn = (learner: Learner) => learner.showMe().next().outages[0].phases;
+  const phasesIn = (learner: Learner) => learner.solve().next().outages[0].phases;
   const phases = phasesIn(new Learner(id));
   const [detection, disk, boot] = phases;
   expect(phases.map(({ label }) => label)).toEqual(['Detection', 'Disk', 'Boot', 'App']);
@@ -42,7 +42,7 @@ it('lesson 1: the cluster needs seconds, Windows more than half of the time, and
   const start = datacenterOf(id);
   const core = { ...start, vms: start.vms.map((vm) => ({ ...vm, guest: 'windows-2008-core' as const })) };
   expect(
-    untrue(new Learner(id, core).showMe().wait(5 * MINUTE), {
+    untrue(new Learner(id, core).solve().wait(5 * MINUTE), {
       vm: 'VM-SQL01',
       available: true,
       outage: '<=80s',
@@ -56,19 +56,19 @@ it('lesson 2: the twins have 4 GB, and a live migration pauses for about a secon
   const twins = datacenterOf(id).vms.filter(({ name }) => name.endsWith('-SQL'));
   expect(twins.map(({ ramMB }) => ramMB)).toEqual([4 * GB, 4 * GB]);
   const learner = new Learner(id);
-  learner.showMe().next();
-  expect(learner.showMe().next().text).toContain('waited for only 1 s');
+  learner.solve().next();
+  expect(learner.solve().next().text).toContain('waited for only 1 s');
 });
 
 it('lesson 3: both halves stop within seconds, and if they had continued, each would run every machine', () => {
   const id = 'why-quorum';
   says(id, 'Within seconds', 'Every machine runs twice', 'Of four votes, three are needed');
-  expect(new Learner(id).showMe().next().at).toBeLessThan(10 * SECOND);
+  expect(new Learner(id).solve().next().at).toBeLessThan(10 * SECOND);
   const start = datacenterOf(id);
   const [a, b] = LESSONS[id].whatIf!.halves.map((half) => playHalf(start, half).running);
   for (const half of [a, b]) expect(half.map(({ vm }) => vm)).toEqual(start.vms.map(({ name }) => name));
-  expect(a.every(({ host }) => ['HVNODE01', 'HVNODE02'].includes(host))).toBe(true);
-  expect(b.every(({ host }) => ['HVNODE03', 'HVNODE04'].includes(host))).toBe(true);
+  expect(a.map(({ isCopy }) => isCopy)).toEqual(start.vms.map(({ on }) => on >= 'HVNODE03'));
+  expect(b.map(({ isCopy }) => isCopy)).toEqual(a.map(({ isCopy }) => !isCopy));
   expect([
     countVotes('NM', 4, 2, false).need,
     hasQuorum('NM', 5, 3, false),
@@ -92,9 +92,9 @@ it.each([
   expect(
     untrue(
       new Learner('one-disk-one-owner')
-        .showMe()
+        .solve()
         .wait(wait)
-        .showMe()
+        .solve()
         .wait(5 * MINUTE),
       { vm: 'VM-SQL01', on },
     ),
@@ -104,9 +104,9 @@ it.each([
 it('lesson 6: the path switches after 15 s, and the loss of the last one restarts the machines elsewhere', () => {
   says('two-of-everything', 'paused for 15 s', 'restart on other nodes');
   const learner = new Learner('two-of-everything');
-  learner.showMe().next();
+  learner.solve().next();
   const from = learner.wait(4_321).history.now;
-  expect(learner.showMe().next().at - from).toBe(15 * SECOND);
+  expect(learner.solve().next().at - from).toBe(15 * SECOND);
   const last = new Learner('two-of-everything').act({
     do: 'injectFault',
     fault: 'hostStorageLoss',
@@ -131,7 +131,7 @@ it('lesson 7: the node has four machines, keeps its vote, and is still paused af
   const learner = new Learner('maintenance-and-patching');
   expect(untrue(learner, { host: 'HVNODE03', machines: 4 })).toEqual([]);
   learner
-    .showMe()
+    .solve()
     .wait(5 * MINUTE)
     .act({ do: 'restartHost', host: 'HVNODE03' })
     .wait(15 * MINUTE);
@@ -143,7 +143,7 @@ it('lesson 7: the node has four machines, keeps its vote, and is still paused af
 it('lesson 8: each node logs event 1092 once a minute, and a running cluster fails over without a domain controller', () => {
   const id = 'domain-controllers';
   says(id, 'once a minute', 'event 1092', 'can still fail over');
-  const { facts } = new Learner(id).showMe().wait(10 * MINUTE).run;
+  const { facts } = new Learner(id).solve().wait(10 * MINUTE).run;
   const logged = facts.filter(
     (fact) => fact.ids.node === 'node:1' && eventsOf(fact).some((event) => event.id === 1092),
   );

@@ -24,8 +24,8 @@ describe.each(COURSE)('$title', ({ id }) => {
       const learner = new Learner(id).wait(wait);
       for (const step of lesson.steps) {
         // A step without actions waits for a view, which is the panel's to know.
-        expect(learner.state.kind).toBe(step.showMe.length > 0 ? 'to-do' : 'done');
-        expect(learner.showMe().next().text).not.toMatch(/[{}<>]/);
+        expect(learner.state.kind).toBe(step.solution.length > 0 ? 'to-do' : 'done');
+        expect(learner.solve().next().text).not.toMatch(/[{}<>]/);
         learner.wait(wait % (10 * MINUTE));
       }
     },
@@ -41,7 +41,7 @@ describe.each(COURSE)('$title', ({ id }) => {
 });
 
 describe('another way to the same result', () => {
-  it('given lesson 2, when the machines move to other nodes than Show me takes, then the texts name those', () => {
+  it('given lesson 2, when the machines move to other nodes than Do it for me takes, then the texts name those', () => {
     const learner = new Learner('quick-and-live-migration');
     expect(learner.act({ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-2' }).next().text).toContain(
       'HV2008-2',
@@ -53,7 +53,7 @@ describe('another way to the same result', () => {
     'given %s, when the other room is cut off, then it counts',
     (id) => {
       const learner = new Learner(id);
-      if (id === 'the-witness') learner.showMe().next();
+      if (id === 'the-witness') learner.solve().next();
       learner.act({ do: 'injectFault', fault: 'split', hosts: ['HVNODE01', 'HVNODE02'] });
       expect(learner.state.kind).toBe('done');
     },
@@ -79,21 +79,21 @@ describe('another way to the same result', () => {
       ignoreFailedTests: false,
     });
     expect(learner.next().text).toMatch(/^MINE is running/);
-    expect(learner.showMe().state.kind).toBe('done');
+    expect(learner.solve().state.kind).toBe('done');
   });
 
   it('given lesson 1, when power is restored before VM-SQL01 is back, then the result still comes', () => {
-    const learner = new Learner('what-a-failover-costs').showMe().wait(20 * SECOND);
+    const learner = new Learner('what-a-failover-costs').solve().wait(20 * SECOND);
     learner.act({ do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' });
     expect(learner.state.kind).toBe('done');
   });
 });
 
 describe('a learner who does something else', () => {
-  it('given the wrong node was killed, then the step stays open, and Show me still completes it', () => {
+  it('given the wrong node was killed, then the step stays open, and Do it for me still completes it', () => {
     const learner = new Learner('what-a-failover-costs').wait(SECOND).act(kill('HVNODE04'));
     expect(learner.wait(3 * MINUTE).state).toEqual({ kind: 'to-do', hasTried: true });
-    expect(learner.showMe().state.kind).toBe('done');
+    expect(learner.solve().state.kind).toBe('done');
   });
 
   it('given the cluster was stopped, then the step is astray instead of waiting forever', () => {
@@ -114,11 +114,11 @@ describe('a learner who does something else', () => {
     expect(learner.state.kind).not.toBe('done');
   });
 
-  it('given one of two hosts has power again, then Show me restores only the other', () => {
+  it('given one of two hosts has power again, then Do it for me restores only the other', () => {
     const learner = new Learner('domain-controllers').wait(SECOND);
     learner.act({ do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' }).wait(MINUTE);
     expect(learner.state.kind).toBe('to-do');
-    expect(learner.showMe().history.actions).toHaveLength(2);
+    expect(learner.solve().history.actions).toHaveLength(2);
     expect(learner.state.kind).toBe('done');
   });
 });

@@ -12,7 +12,8 @@ import type {
 } from '../../domain/learn/lesson.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing, vmHost } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/vm-status.ts';
+import { named } from '../../engine/names.ts';
 import { giveOrder } from '../../engine/orders/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { isReached, resultOf } from './result.ts';
@@ -21,8 +22,8 @@ import { runOf, type History, type LessonRun } from './run.ts';
 /** No result of a lesson takes longer. */
 const HORIZON_MS = 30 * MINUTE;
 
-const timed = ({ showMe }: LessonStep, at: SimMs) =>
-  showMe.map((order) => ({ ...order, at }) as ScenarioOrder);
+const timed = ({ solution }: LessonStep, at: SimMs) =>
+  solution.map((order) => ({ ...order, at }) as ScenarioOrder);
 
 /** Returns the first result between two times. */
 const resultIn = (run: LessonRun, step: LessonStep, from: SimMs, to: SimMs): StepResult | null => {
@@ -36,7 +37,7 @@ const resultIn = (run: LessonRun, step: LessonStep, from: SimMs, to: SimMs): Ste
 /** `since`: when the step began. A step without actions is about the present. */
 export const stateOf = (step: LessonStep, history: History, since: SimMs): StepState => {
   const { now, actions } = history;
-  const isLook = step.showMe.length === 0;
+  const isLook = step.solution.length === 0;
   const [from, to] = isLook ? [now, now] : [since, Math.max(now, since) + HORIZON_MS];
   const result = resultIn(runOf(history), step, from, to);
   if (result) return { kind: 'done', result };
@@ -44,8 +45,8 @@ export const stateOf = (step: LessonStep, history: History, since: SimMs): StepS
   return { kind: 'to-do', hasTried: actions.some(({ at }) => at > since) };
 };
 
-/** The actions of Show me with the ids that they have now, without those that would be refused. */
-export const showMeOf = (step: LessonStep, history: History): JournalEntry[] => {
+/** The actions of Do it for me with the ids that they have now, without those that would be refused. */
+export const solutionOf = (step: LessonStep, history: History): JournalEntry[] => {
   const { engine, player } = runOf(history);
   player.runUntil(history.now);
   const accepted: JournalEntry[] = [];
@@ -74,10 +75,8 @@ export const afterSteps = ({ steps }: Lesson, start: Scenario, count: number) =>
 export const playHalf = (scenario: Scenario, { label, orders }: Half): PlayedHalf => {
   const { engine, player } = runOf({ scenario: { ...scenario, orders }, actions: [] });
   player.runUntil(HORIZON_MS);
-  const { vms, hosts } = engine.world;
-  const running = Object.values(vms).filter(isServing);
-  return {
-    label,
-    running: running.map(({ name, phase }) => ({ vm: name, host: hosts[vmHost(phase)!].name })),
-  };
+  const { world } = engine;
+  const running = scenario.vms.filter(({ name }) => isServing(named(world, 'vms', name)!));
+  const isOff = (host: string) => named(world, 'hosts', host)!.power.kind === 'off';
+  return { label, running: running.map(({ name, on }) => ({ vm: name, isCopy: isOff(on) })) };
 };

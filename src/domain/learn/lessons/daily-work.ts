@@ -18,7 +18,7 @@ export const maintenanceAndPatching: Lesson = {
 - Right-click *HVNODE03* in the list of hosts, and choose *Evacuate node*.
 - Read how long each machine will be unavailable, and confirm.`,
       startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
-      showMe: [{ do: 'evacuateNode', host: 'HVNODE03' }],
+      solution: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [
         { host: 'HVNODE03', node: 'Paused', machines: 0 },
         { all: true, unavailable: 0, lostMemory: 0 },
@@ -71,7 +71,7 @@ export const aNewVirtualMachine: Lesson = {
 - On the page *Host*, choose the host with the most stars.
 - On the last page, create the machine.`,
       startsAt: { view: 'hosts' },
-      showMe: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
+      solution: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
       until: [
         { vm: NEW_VM, available: true, on: 'HVNODE03' },
         { group: NEW_VM, state: 'Online' },
@@ -127,7 +127,7 @@ export const buildingACluster: Lesson = {
 - Read the validation: one host fails it. Clear the check box of that host.
 - Keep the witness that is proposed, and create the cluster.`,
       startsAt: { view: 'hosts' },
-      showMe: [
+      solution: [
         {
           do: 'createCluster',
           name: 'HVCLUSTER01',
@@ -150,7 +150,7 @@ export const buildingACluster: Lesson = {
 - Open the *Faults* menu, and choose *Kill a node*.
 - Choose *Kill HVNODE01*.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
+      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],
       events: [['hostPowerLost', 'HVNODE01']],
       seenAt: { view: 'map' },

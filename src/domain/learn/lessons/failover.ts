@@ -20,7 +20,7 @@ export const whatAFailoverCosts: Lesson = {
 - Open the *Faults* menu, and choose *Kill a node*.
 - Choose *Kill HVNODE02*.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
+      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
       events: [['hostPowerLost', 'HVNODE02']],
       seenAt: { view: 'map', object: 'VM-SQL01' },
@@ -70,13 +70,14 @@ export const quickAndLiveMigration: Lesson = {
       task: `CLUSTER-2008 runs Windows Server 2008, which has only quick migration. Move its database server.
 
 - Right-click *08-SQL*, and choose *Migrate*.
-- Choose any other node, and confirm.`,
+- Choose any other node, and confirm. The stars show how much room a node has.`,
       startsAt: { view: 'virtual-machines', object: '08-SQL' },
-      showMe: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
+      solution: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
       until: [{ vm: '08-SQL', available: true, coldBoot: false, outage: '>=10s' }],
       events: [['migrationCompleted', '08-SQL']],
       seenAt: { view: 'map', object: '08-SQL' },
-      watch: 'Follow 08-SQL on the Map. It is saved, moves, and is restored.',
+      watch:
+        'Follow 08-SQL on the Map. Its memory is saved to its disk on the array, which the console calls a *LUN*. The other node takes over that disk, and reads the memory from it.',
       result:
         '08-SQL runs on {host of 08-SQL}, without a restart. But its users waited for {outage of 08-SQL}:',
       outages: ['08-SQL'],
@@ -87,7 +88,7 @@ export const quickAndLiveMigration: Lesson = {
 - Right-click *R2-SQL*, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm.`,
       startsAt: { view: 'virtual-machines', object: 'R2-SQL' },
-      showMe: [{ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-3' }],
+      solution: [{ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-3' }],
       until: [
         { vm: 'R2-SQL', available: true, coldBoot: false, outage: '>=1ms <=3s' },
         { vm: '08-SQL', outage: '>=10s' },
@@ -143,7 +144,7 @@ export const guestClusters: Lesson = {
 - Open the *Faults* menu, and choose *Kill a node*.
 - Choose *Kill HVNODE01*.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
+      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [
         { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02', outage: '>=1s <=40s' },
         { vm: 'VM-ERP01', available: true, lostMemory: '>=1' },

@@ -21,7 +21,7 @@ export const oneDiskOneOwner: Lesson = {
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'map', object: 'VM-SQL01' },
-      showMe: [CRASH],
+      solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', on: 'HVNODE02' }],
       events: [['vmWorkerCrashed', 'VM-SQL01']],
       seenAt: { view: 'map', object: 'VM-SQL01' },
@@ -35,7 +35,7 @@ export const oneDiskOneOwner: Lesson = {
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'map', object: 'VM-SQL01' },
-      showMe: [CRASH],
+      solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=2' }],
       events: [['groupFailingOver', 'VM-SQL01']],
       seenAt: { view: 'map', object: 'VM-SQL01' },
@@ -83,7 +83,7 @@ export const twoOfEverything: Lesson = {
 - Type *network down*, and choose *Take network down*.
 - Choose the network *Heartbeat*, and confirm.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
+      solution: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true, votes: 3 },
         { all: true, unavailable: 0, lostMemory: 0 },
@@ -101,7 +101,7 @@ export const twoOfEverything: Lesson = {
 - Type *storage path*, and choose *Cut one storage path*.
 - Choose *HVNODE02* and the *active* path, and confirm.`,
       startsAt: { view: 'map', object: 'HVNODE02' },
-      showMe: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
+      solution: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
       until: [{ all: true, unavailable: 0, lostMemory: 0 }],
       events: [['storagePathSwitched', 'HVNODE02']],
       seenAt: { view: 'hosts', object: 'HVNODE02', tab: 'overview' },
@@ -142,7 +142,7 @@ export const howManyNodesMayFail: Lesson = {
     {
       task: 'Nothing has failed yet. Let the cluster be tested: open the *View* menu, and choose *Validation*.',
       startsAt: { view: 'map' },
-      showMe: [],
+      solution: [],
       until: [
         { cluster: 'HVCLUSTER01', result: 'Warning', test: 'Room for the loss of a node' },
         { vm: 'VM-SQL01', on: 'HVNODE03' },
@@ -158,7 +158,7 @@ export const howManyNodesMayFail: Lesson = {
 - Open the *Faults* menu, and choose *Kill a node*.
 - Choose *Kill HVNODE03*.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
+      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true },
         { vm: 'VM-APP01', available: true, lostMemory: '>=1' },

@@ -4,8 +4,8 @@ import type { Half, Lesson, LessonOrder } from '../lesson.ts';
 
 const SPLIT: LessonOrder = { do: 'injectFault', fault: 'split', hosts: ['HVNODE03', 'HVNODE04'] };
 const HOW_TO_SPLIT = `- Open the *Faults* menu, and choose *Inject a fault*.
-- Type *split*, and choose *Split the cluster*.
-- With *Add*, list *HVNODE03* and *HVNODE04* as the nodes on one side. Then confirm.`;
+- Type *split HVNODE03*, and press Enter.
+- Choose *Add*, and select *HVNODE04* in the new row, so that both are on one side. Then confirm.`;
 
 /** The simulation never lets both halves run, so each is forced to run in a datacenter where the other one is off. */
 const alone = (label: string, host: string, others: string[]): Half => ({
@@ -33,15 +33,17 @@ export const whyQuorum: Lesson = {
 
 ${HOW_TO_SPLIT}`,
       startsAt: { view: 'map' },
-      showMe: [SPLIT],
+      solution: [SPLIT],
       until: [
         { fact: 'quorumLost', count: 2 },
         { cluster: 'HVCLUSTER01', up: false },
         { all: true, hostsOn: 4, unavailable: 4 },
       ],
       seenAt: { view: 'map', object: 'HVCLUSTER01' },
-      watch: 'Watch the votes of the cluster on the Map. Each half counts the nodes that it can still reach.',
-      result: 'Within seconds, both halves have stopped. Four healthy hosts run nothing.',
+      watch:
+        'Room A is HVNODE01 and HVNODE02, and room B the two others. Each half misses the heartbeats of the other one, and then counts its own votes.',
+      result:
+        'Within seconds, both halves have stopped, because each has only two of the four votes. The Cluster service has ended on every node, and four healthy hosts run nothing.',
     },
   ],
   whatIf: {
@@ -77,7 +79,7 @@ Each node has one vote, and the total includes nodes that are off. Of four votes
 export const theWitness: Lesson = {
   think: {
     question:
-      'Four nodes are in two rooms. When the network between the rooms breaks, each half has two of four votes, and both stop. What is the cheapest safe way to let one half continue?',
+      'Four nodes are in two rooms, and share one array. When the network between the rooms breaks, each half has two of four votes, and both stop. What is the cheapest safe way to let one half continue?',
     answers: [
       'Give a fifth vote to something small that both halves can reach.',
       'Buy a fifth server.',
@@ -87,23 +89,24 @@ export const theWitness: Lesson = {
   },
   steps: [
     {
-      task: `Give a vote to a small disk on the array.
+      task: `Give a vote to a small disk on the array. The console calls such a disk a *LUN*.
 
-- Open the search (Ctrl+K), type *configure quorum*, and press Enter.
-- Choose HVCLUSTER01, the model *Node and Disk Majority*, and the LUN *Spare*. Then confirm.`,
+- Open the search (Ctrl+K), type *configure quorum HVCLUSTER01*, and press Enter.
+- Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
       startsAt: { view: 'map' },
-      showMe: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
+      solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 5 }],
       seenAt: { view: 'map', object: 'HVCLUSTER01' },
-      watch: 'Watch the votes of the cluster on the Map.',
-      result: 'The cluster has five votes now: four nodes and the *witness*. It still needs three.',
+      watch: 'Watch the number of votes, beside the name of the cluster.',
+      result:
+        'The cluster has five votes now: four nodes and the *witness*. It still needs three. On the Map, a witness disk stands below the node that owns it, here under its name Spare.\n\nWithout the search, you find this setting in *Hosts*: select the cluster in the tree, and look in its *Actions*.',
     },
     {
       task: `Now break the network between the rooms.
 
 ${HOW_TO_SPLIT}`,
       startsAt: { view: 'map' },
-      showMe: [SPLIT],
+      solution: [SPLIT],
       until: [
         { fact: 'quorumLost' },
         { cluster: 'HVCLUSTER01', up: true, votes: 3 },
@@ -112,16 +115,17 @@ ${HOW_TO_SPLIT}`,
         { all: true, hostsOn: 4, unavailable: 0 },
       ],
       seenAt: { view: 'map', object: 'HVCLUSTER01' },
-      watch: 'Watch the votes on the Map. Both rooms try to reserve the witness, and only one can own it.',
+      watch:
+        'Watch the number of votes, beside the name of the cluster. Both rooms try to reserve the witness, and only one can own it.',
       result:
-        'Room A, with HVNODE01 and HVNODE02, has the witness: three of five votes. Room B has stopped, and room A has restarted its machines. All {available} are available.',
+        'Room A, with HVNODE01 and HVNODE02, has the witness: three of five votes. Room B has stopped, and room A has restarted its machines. All {available} are available.\n\nThe nodes of room B show *Joining* whenever they try to come back. They fail until the network is repaired.',
     },
   ],
   why: `A *witness* has a vote and no other work. Usually it is a small disk on the array, which one node at a time can reserve. Choose the quorum model by the number of nodes:
 
 - An odd number: *Node Majority*, without a witness.
-- An even number in one place: *Node and Disk Majority*.
-- An even number in two places: *Node and File Share Majority*, with the share in a third place.
+- An even number that shares one array, as here: *Node and Disk Majority*.
+- An even number at two sites, each with its own array: *Node and File Share Majority*, with the share at a third site.
 
 Avoid *No Majority: Disk Only*. Everything stops when that one disk fails.`,
   check: {
@@ -155,8 +159,8 @@ export const domainControllers: Lesson = {
 
 - Right-click *HVNODE01*, and choose *Restore power*.
 - Do the same for *HVNODE02*.`,
-      startsAt: { view: 'hosts' },
-      showMe: [
+      startsAt: { view: 'hosts', object: 'HVNODE01' },
+      solution: [
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' },
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' },
       ],

@@ -19,7 +19,7 @@ import './course.css';
 type CourseDialogProps = {
   /** The lesson or drill that an address named. */
   asked?: string;
-  /** The title of the lesson or drill that is open. */
+  /** The title of the lesson or drill that is in progress. */
   openTitle: string | null;
   begin: OpenOther<Item>;
   onCall?: () => void;

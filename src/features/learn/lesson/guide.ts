@@ -7,7 +7,7 @@ export type Guide = {
   /** Stores the place with the datacenter. It comes back with the next frame. */
   moveTo: (place: LessonPlace) => Promise<void>;
   stateOf: (step: LessonStep, since: SimMs) => Promise<StepState>;
-  showMe: (step: LessonStep) => Promise<void>;
+  solve: (step: LessonStep) => Promise<void>;
   /** Starts the clock, and speeds it up until this time. */
   playTo: (at: SimMs) => Promise<void>;
   skipTo: (at: SimMs) => Promise<void>;

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { COURSE, lessonNumber, type LessonId } from '../../../domain/learn/course.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
-import type { Spot } from '../../../domain/learn/lesson.ts';
+import { RIGHT_ANSWER, type Spot } from '../../../domain/learn/lesson.ts';
 import { LESSONS } from '../../../domain/learn/lessons/all.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
@@ -12,7 +12,7 @@ import { LearnPanel } from '../panel.tsx';
 import { recordLesson } from '../progress-store.ts';
 import { Prose } from '../prose.tsx';
 import type { Guide } from './guide.ts';
-import { Check, RIGHT_ANSWER, Think } from './questions.tsx';
+import { Check, Think } from './questions.tsx';
 import { Stage } from './stage.tsx';
 import { CANNOT_CONTINUE, Step, type Frame } from './step.tsx';
 import './lesson.css';
@@ -29,12 +29,10 @@ type LessonPanelProps = {
   onLeave: () => void;
 };
 
-const revealed = (element: HTMLElement | null) => element?.scrollIntoView?.({ block: 'nearest' });
-
 function Completed({ number, onLearn }: { number: number; onLearn: (id: string) => void }) {
   const drills = drillsOf(number);
   return (
-    <section className="lesson-stage" ref={revealed}>
+    <section className="lesson-stage">
       <h3>Lesson completed</h3>
       {drills.map(({ id, title }) => (
         <p key={id}>
@@ -69,6 +67,12 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
     </LearnPanel>
   );
 
+  const back = (label: string, step: number) => (
+    <p>
+      <LinkButton onClick={() => move({ step })}>{label}</LinkButton>
+    </p>
+  );
+
   if (place.step === 0)
     return frame(<Think think={lesson.think} onGuess={(guess) => move({ step: 1, guess })} />);
   if (place.step < why)
@@ -76,13 +80,14 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
       <Step
         key={place.step}
         {...{ lesson, place, guide, view, frame, onShow }}
-        onNext={({ at }) => move({ step: place.step + 1, since: at })}
+        onNext={({ at }) => move({ step: place.step + 1, since: place.step + 1 < why ? at : place.since })}
       />
     );
   if (place.step === why)
     return frame(
       <Stage title="Why">
         <Prose text={lesson.why} />
+        {back('Back to what you saw', why - 1)}
       </Stage>,
       <Button look="primary" onClick={() => move({ step: why + 1 })}>
         Next: one question
@@ -99,14 +104,12 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
     <>
       <Check check={lesson.check} given={place.answers} onAnswer={answer} />
       {isCompleted && <Completed number={number} onLearn={onLearn} />}
+      {back('Back to the explanation', why)}
     </>,
-    <>
-      <Button onClick={() => move({ step: why })}>Back</Button>
-      {isCompleted && (
-        <Button look="primary" onClick={() => onLearn(next?.id)}>
-          {next ? `Start lesson ${number + 1}` : 'Show the course'}
-        </Button>
-      )}
-    </>,
+    isCompleted && (
+      <Button look="primary" onClick={() => onLearn(next?.id)}>
+        {next ? `Start lesson ${number + 1}` : 'Show the course'}
+      </Button>
+    ),
   );
 }

@@ -1,8 +1,8 @@
 /** The two questions of a lesson: the guess at its start, and the check at its end. */
 import { useState } from 'react';
-import type { Lesson } from '../../../domain/learn/lesson.ts';
+import { RIGHT_ANSWER, type Lesson } from '../../../domain/learn/lesson.ts';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
-import { Stage } from './stage.tsx';
+import { revealed, Stage } from './stage.tsx';
 
 type ThinkProps = { think: Lesson['think']; onGuess: (answer: number) => void };
 
@@ -35,8 +35,6 @@ export function Guess({ think: { answers, right }, guess }: { think: Lesson['thi
   );
 }
 
-export const RIGHT_ANSWER = 0;
-
 const shuffled = (count: number): number[] =>
   Array.from({ length: count }, (_, answer) => ({ answer, rank: Math.random() }))
     .toSorted((a, b) => a.rank - b.rank)
@@ -60,7 +58,7 @@ export function Check({ check: { question, answers }, given, onAnswer }: CheckPr
                 {answers[answer].text}
               </button>
               {isGiven && (
-                <p>
+                <p ref={revealed}>
                   <StatusBadge status={isRight ? 'good' : 'error'} text={isRight ? 'Right.' : 'Not right.'} />{' '}
                   {answers[answer].feedback}
                 </p>

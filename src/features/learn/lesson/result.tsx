@@ -4,6 +4,7 @@ import type { Lesson, PlayedHalf, StepResult } from '../../../domain/learn/lesso
 import { formatDuration } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Prose } from '../prose.tsx';
+import { revealed } from './stage.tsx';
 
 /** The words of the console's bars, with what they mean. */
 const MEANINGS: Partial<Record<string, string>> = {
@@ -47,8 +48,6 @@ type WhatIfProps = {
   play: () => Promise<PlayedHalf[] | null>;
 };
 
-const revealed = (element: HTMLElement | null) => element?.scrollIntoView?.({ block: 'nearest' });
-
 export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
   const [halves, setHalves] = useState<PlayedHalf[] | null>(null);
   return (
@@ -66,9 +65,9 @@ export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
             <div key={label}>
               <strong>{label} runs</strong>
               <ul aria-label={label}>
-                {running.map(({ vm, host }) => (
-                  <li key={vm}>
-                    {vm} <small>on {host}</small>
+                {running.map(({ vm, isCopy }) => (
+                  <li key={vm} data-copy={isCopy || undefined}>
+                    {vm} <small>{isCopy ? 'second copy' : 'as before'}</small>
                   </li>
                 ))}
               </ul>

@@ -26,3 +26,7 @@ export function Stage({ title, children }: { title: string; children: ReactNode 
     </section>
   );
 }
+
+/** As a `ref`, scrolls to an element when it appears. */
+export const revealed = (element: HTMLElement | null): void =>
+  element?.scrollIntoView?.({ block: 'nearest' });

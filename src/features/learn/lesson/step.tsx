@@ -6,7 +6,6 @@ import type { Lesson, Spot, StepResult } from '../../../domain/learn/lesson.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { useIsColumn } from '../../../ui/column.ts';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
@@ -15,6 +14,7 @@ import type { Guide } from './guide.ts';
 import { Guess } from './questions.tsx';
 import { Result, WhatIf } from './result.tsx';
 import { Stage } from './stage.tsx';
+import { Task } from './task.tsx';
 import { useStepState } from './use-step-state.ts';
 
 export type Frame = (content: ReactNode, footer?: ReactNode) => ReactNode;
@@ -57,21 +57,11 @@ const useStageChange = <T,>(stage: T | null, onChange: (stage: T, before: T | nu
   }, [stage]);
 };
 
-function Task({ text }: { text: string }) {
-  const instead = useIsColumn() ? 'tap the object' : 'select the object and press Shift+F10';
-  return (
-    <div className="lesson-task">
-      <Prose text={text} />
-      {text.includes('Right-click') && <p className="ui-muted">Without a mouse, {instead}.</p>}
-    </div>
-  );
-}
-
 export function Step({ lesson, place, guide, view, frame, onShow, onNext }: StepProps) {
   const step = lesson.steps[place.step - 1];
   const state = useStepState(guide, step, place.since);
   const attempt = useAttempt();
-  const isLook = step.showMe.length === 0;
+  const isLook = step.solution.length === 0;
   const [hasLooked, setLooked] = useState(false);
   if (isLook && !hasLooked && view === step.seenAt.view) setLooked(true);
   const result = state?.kind === 'done' && (!isLook || hasLooked) ? state.result : null;
@@ -108,8 +98,8 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
           </p>
         )}
       </Stage>,
-      <Button onClick={() => (isLook ? onShow(step.seenAt) : void attempt(() => guide.showMe(step)))}>
-        Show me
+      <Button onClick={() => (isLook ? onShow(step.seenAt) : void attempt(() => guide.solve(step)))}>
+        Do it for me
       </Button>,
     );
 
@@ -123,11 +113,12 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
       <Stage title="Watch">
         <Prose text={step.watch} />
         <StatusBadge status="busy" text="Waiting for the result" />
+        {/* Not in the footer: a late click would hit the button that leaves the result. */}
+        <Button icon="step" onClick={() => void attempt(() => guide.skipTo(result.at))}>
+          Skip to the result
+        </Button>
         {where}
       </Stage>,
-      <Button key="skip" icon="step" onClick={() => void attempt(() => guide.skipTo(result.at))}>
-        Skip to the result
-      </Button>,
     );
 
   const { think, whatIf, steps } = lesson;
@@ -143,7 +134,7 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
         <WhatIf whatIf={whatIf} play={() => attempt(() => guide.playHalves(whatIf.halves))} />
       )}
     </Stage>,
-    <Button key="next" look="primary" onClick={() => onNext(result)}>
+    <Button look="primary" onClick={() => onNext(result)}>
       {isLast ? 'Next: why?' : 'Next step'}
     </Button>,
   );

@@ -6,13 +6,11 @@ import { LESSONS } from '../../../domain/learn/lessons/all.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
-import { showMeOf, stateOf } from '../follow.ts';
+import { solutionOf, stateOf } from '../follow.ts';
 import { runOf, type History } from '../run.ts';
 
 export const datacenterOf = (id: LessonId): Scenario => {
-  const read = parseScenarioText(
-    readFileSync(new URL(`../../../../public/lessons/${id}.json`, import.meta.url), 'utf8'),
-  );
+  const read = parseScenarioText(readFileSync(`public/lessons/${id}.json`, 'utf8'));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.scenario;
 };
@@ -44,15 +42,15 @@ export class Learner {
   }
 
   /** Throws if an action is refused. */
-  act(...showMe: LessonOrder[]): this {
+  act(...solution: LessonOrder[]): this {
     const before = this.history.actions.length;
-    this.#take(showMe);
-    if (this.history.actions.length !== before + showMe.length) throw new Error('An action was refused.');
+    this.#take(solution);
+    if (this.history.actions.length !== before + solution.length) throw new Error('An action was refused.');
     return this;
   }
 
-  showMe(): this {
-    return this.#take(this.#steps[0].showMe);
+  solve(): this {
+    return this.#take(this.#steps[0].solution);
   }
 
   /** Waits for the result of the step, and goes on to the next one. */
@@ -65,8 +63,8 @@ export class Learner {
     return state.result;
   }
 
-  #take(showMe: LessonOrder[]): this {
-    const taken = showMeOf({ ...this.#steps[0], showMe }, this.history);
+  #take(solution: LessonOrder[]): this {
+    const taken = solutionOf({ ...this.#steps[0], solution }, this.history);
     this.history = { ...this.history, actions: [...this.history.actions, ...taken] };
     return this;
   }

@@ -37,7 +37,7 @@ export const RATES: Record<RateName, RateInfo> = {
     repairMs: 540 * MINUTE,
     spread: 0.9,
     basis:
-      'About 8% of servers lose a part in a year (Vishwanath and Nagappan, 2010); not every part stops one',
+      'About 8 % of servers lose a part in a year (Vishwanath and Nagappan, 2010); not every part stops one',
   },
   parentCrash: {
     label: 'Parent partition crash',
@@ -53,7 +53,7 @@ export const RATES: Record<RateName, RateInfo> = {
     perYear: 0.3,
     repairMs: 74.2 * MINUTE,
     spread: 1,
-    basis: 'Operators cause 40% of unplanned downtime (Gartner)',
+    basis: 'Operators cause 40 % of unplanned downtime (Gartner)',
   },
   networkPath: {
     label: 'Network path failure',

@@ -34,6 +34,12 @@ describe('faults that are left to chance', () => {
     expect(median).toBeLessThan(3_600_000 * 1.1);
   });
 
+  it('given a fault of the whole site, when a year is drawn, then it comes at its rate, however many hosts there are', () => {
+    const faults = (nodes: number) => drawn('site', [plan({ fault: 'sitePowerLoss' })], nodes);
+    expect(faults(2)[0]).toEqual({ at: expect.any(Number), do: 'injectFault', fault: 'sitePowerLoss' });
+    expect(faults(8)).toEqual(faults(2));
+  });
+
   it('given another plan beside it, when the year is drawn, then the first one draws what it drew before', () => {
     const alone = drawn('same', [plan()]);
     const both = drawn('same', [plan(), plan({ fault: 'blueScreen', perYear: 50 })]);

@@ -45,6 +45,9 @@ describe('contention', () => {
 
   it('given a slow database, then its service feels 40 % of the delay, and names the same bottleneck', () => {
     const { factor, by } = serviceSlowdown(AT_REST, { factor: 11, by: ARRAY });
-    expect([factor, bottleneckText(by!, () => 'MD3000i')]).toEqual([5, 'MD3000i is at 95% of its I/O limit']);
+    expect([factor, bottleneckText(by!, () => 'MD3000i')]).toEqual([
+      5,
+      'MD3000i is at 95 % of its I/O limit',
+    ]);
   });
 });

@@ -2,6 +2,7 @@
  * How much slower an application responds when processors, an array or network ports are busy (rule R-887). The factors
  * are queueing formulas, and the weights are our own model: little happens below 70 %, and a lot above 95 %.
  */
+import { formatPercent } from '../../format/format.ts';
 import type { AppKey } from '../guests.ts';
 import type { ArrayId, HostId } from '../ids.ts';
 
@@ -91,7 +92,7 @@ export const serviceSlowdown = (own: Slowdown, database: Slowdown): Slowdown => 
 
 /** A clause that can follow "because". */
 export const bottleneckText = (by: Bottleneck, nameOf: (id: HostId | ArrayId) => string): string => {
-  const level = `${Math.round(by.percent)}%`;
+  const level = formatPercent(by.percent / 100);
   if (by.kind === 'storage') return `${nameOf(by.array)} is at ${level} of its I/O limit`;
   const what = by.kind === 'network' ? 'guest network ports' : 'processors';
   return `the ${what} of ${nameOf(by.host)} are at ${level} of their capacity`;

@@ -53,8 +53,14 @@ export type Outlook = {
 /** `state`: a datacenter as it is stored. Without `seed`, its own applies. */
 export type YearsJob = { state: { version: number }; years: number; seed?: string };
 
+/** What is needed of an AbortSignal, which this folder does not know. */
+type Signal = { readonly aborted: boolean } & Record<
+  'addEventListener' | 'removeEventListener',
+  (type: 'abort', listener: () => void) => void
+>;
+
 /** `onProgress` gets the outlook of the years so far. After `signal`, it ends with those, or with null if there are none. */
 export type PlayYears = (
   job: YearsJob,
-  watch: { onProgress: (outlook: Outlook) => void; signal: AbortSignal },
+  watch: { onProgress: (outlook: Outlook) => void; signal: Signal },
 ) => Promise<Outlook | null>;

@@ -14,13 +14,13 @@ const CASES: [string, () => Engine, Fault, string][] = [
     'twelve machines on the one port that is left',
     () => createEngine(sharedPorts(70)),
     { kind: 'nicFailure', host: 'host:1', network: 'network:3', adapter: '1' },
-    'the guest network ports of NODE1 are at 89% of their capacity',
+    'the guest network ports of NODE1 are at 89 % of their capacity',
   ],
   [
     'an array that rebuilds at the end of a month',
     () => referenceAt('2008-11-28T10:10:00'),
     { kind: 'diskFailure', array: 'array:1', rebuildMs: 240 * MINUTE },
-    'MD3000i is at 83% of its I/O limit',
+    'MD3000i is at 83 % of its I/O limit',
   ],
   [
     'a crowded host after a failover',

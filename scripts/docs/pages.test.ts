@@ -65,7 +65,7 @@ const pathsIn = (text: string): string[] => {
     .filter((path) => TOP_FOLDERS.has(path.split('/')[0]));
   // The names of file formats look like paths.
   return [...new Set([...alone, ...within])].filter(
-    (path) => ![...GENERATED, 'failover-lab'].includes(path.split('/')[0]),
+    (path) => !/^failover-lab[\w-]*\//.test(path) && ![...GENERATED].includes(path.split('/')[0]),
   );
 };
 

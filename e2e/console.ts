@@ -217,7 +217,7 @@ export class Lab {
   async chooseCommand(name: string): Promise<void> {
     await this.page.keyboard.press('Control+k');
     await this.search.fill(name);
-    await this.page.getByRole('option', { name: new RegExp(`^${name}`) }).click();
+    await this.page.getByRole('option', { name: new RegExp(`^${name}(?!.*Glossary$)`) }).click();
     await this.form.waitFor();
   }
 

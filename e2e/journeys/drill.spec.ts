@@ -38,7 +38,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   });
 
   await test.step('the goal follows an action in the console', async () => {
-    await lab.chooseCommand('Reset virtual machine');
+    await lab.chooseCommand('Reset');
     await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-SQL01');
     await page
       .getByRole('dialog')
@@ -47,6 +47,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
     await lab.form.waitFor({ state: 'hidden' });
     await lab.advance(180_000);
     await expect(panel.getByRole('status')).toContainText('Reached: VM-SQL01 is available.');
+    await expect(panel).toContainText('All goals are reached for now.');
   });
 
   await test.step('the debrief has the score, which the solution does not change', async () => {

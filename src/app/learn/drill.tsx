@@ -1,16 +1,18 @@
 /** The open drill, with the means to show its moments in the console. */
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { CostliestMoment } from '../../domain/learn/attempt.ts';
+import { NIGHT_TITLE } from '../../domain/learn/drill.ts';
 import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
+import type { ViewName } from '../../ui/view-props.ts';
 import { keepTurn } from './items.ts';
 import type { SideProps } from './side.tsx';
 import { SaveResult } from './trainer/save-result.tsx';
 
-export function DrillSide({ go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
+export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const [id, turn] = [drill?.id ?? drill?.identity, drill?.turn ?? 0];
@@ -18,13 +20,18 @@ export function DrillSide({ go, files, onOpen, onLeave }: SideProps & { onLeave:
   useEffect(() => void (id && keepTurn(id, turn)), [id, turn]);
   const goToTime = useGoToTime();
   const { transporter, report } = useClient();
-  const showOverview = () => go({ view: 'overview', selected: null, tab: null, query: '', within: null });
-  const onSolution = useEffectEvent(showOverview);
+  const showView = (view: ViewName) => go({ view, selected: null, tab: null, query: '', within: null });
+  const viewBefore = useRef<ViewName | null>(null);
+  const follow = useEffectEvent((isShown: boolean) => {
+    const view = isShown ? 'map' : viewBefore.current;
+    viewBefore.current = isShown ? place.view : null;
+    if (view) showView(view);
+  });
   const isSolution = drill?.phase === 'solution';
-  useEffect(() => void (isSolution && onSolution()), [isSolution]);
+  useEffect(() => follow(isSolution), [isSolution]);
   const show = async ({ at }: CostliestMoment) => {
     await goToTime(at);
-    showOverview();
+    showView('overview');
     await call(transporter, 'replay', { body: { kind: 'play' } }).catch(report);
   };
   return (
@@ -33,7 +40,11 @@ export function DrillSide({ go, files, onOpen, onLeave }: SideProps & { onLeave:
         key={run}
         drill={drill}
         onShow={(moment) => void show(moment)}
-        onLearn={() => onOpen({ kind: 'learn' })}
+        next={
+          drill.title.startsWith(NIGHT_TITLE)
+            ? { label: 'Next night…', run: () => onOpen({ kind: 'on-call' }) }
+            : { label: 'Show the course', run: () => onOpen({ kind: 'learn' }) }
+        }
         onLeave={onLeave}
       >
         <SaveResult files={files} />

@@ -8,6 +8,9 @@ import type { SimMs } from '../units.ts';
 
 export const DRILL_FORMAT = 'failover-lab-drill/1';
 
+/** The title of a night on call, before its number. */
+export const NIGHT_TITLE = 'On call, night';
+
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;

@@ -85,7 +85,7 @@ function ProblemLine({ trouble, goTo, onRepair, readOnly }: ProblemLineProps) {
   const state = useDatacenter((all) => all);
   const progress = progressOf(trouble, state);
   const { name, text, severity, since, reason, remedy } = trouble;
-  const link = <LinkButton onClick={() => goTo(...placeOfProblem(trouble))}>{name}</LinkButton>;
+  const link = <LinkButton onClick={() => goTo(...placeOfProblem(trouble, state.veiled))}>{name}</LinkButton>;
   if (progress)
     return (
       <li className="overview-row">

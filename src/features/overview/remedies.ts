@@ -24,5 +24,6 @@ export const remedyLabel = (remedy: Remedy, { faults }: Tables): string => {
   return (active && FAULT_CATALOGUE[active.fault.kind].heal) ?? 'Repair';
 };
 
-export const placeOfProblem = ({ on }: Trouble): Parameters<ViewProps['goTo']> =>
-  on.startsWith('vm:') ? ['virtual-machines', on, 'why'] : placeOf(on);
+/** During a drill, Why has nothing to show. */
+export const placeOfProblem = ({ on }: Trouble, isVeiled: boolean): Parameters<ViewProps['goTo']> =>
+  on.startsWith('vm:') ? ['virtual-machines', on, isVeiled ? null : 'why'] : placeOf(on);

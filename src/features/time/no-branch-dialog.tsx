@@ -37,7 +37,13 @@ export function NoBranchDialog({ drill, onClose }: { drill: ShownDrill; onClose:
         <>
           <Button onClick={onClose}>Close</Button>
           {past && (
-            <Button look="primary" onClick={() => void run().then(onClose)}>
+            <Button
+              look="primary"
+              onClick={() => {
+                onClose();
+                void run();
+              }}
+            >
               {label}
             </Button>
           )}

@@ -13,9 +13,10 @@ import { LinkButton } from '../../ui/link-button.tsx';
 import { elapsedText } from '../../explain/recovery.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import { PropertyColumns, PropertyList } from '../../ui/property-list.tsx';
+import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { ActivityLine } from './activity-line.tsx';
-import { heartbeatText } from './guest-heartbeat.ts';
+import { heartbeatText, NO_CONTACT } from './guest-heartbeat.ts';
 import { IfHostFails } from './if-host-fails.tsx';
 import { LastMigration } from './last-migration.tsx';
 import { LastOutage } from './last-outage.tsx';
@@ -26,6 +27,12 @@ import { VmMemory } from './vm-memory.tsx';
 import { VmService } from './vm-service.tsx';
 
 type VmOverviewProps = Pick<ViewProps, 'goTo'> & { vm: Vm };
+
+function Heartbeat({ vm }: { vm: Vm }) {
+  const beat = heartbeatText(vm);
+  const text = `${beat}${vm.checkHeartbeat ? '; monitored by the cluster' : ''}`;
+  return beat === NO_CONTACT ? <StatusBadge status="warning" text={text} /> : text;
+}
 
 /** The first three blocks are in sight without scrolling. They answer what an administrator asks next. */
 export function VmOverview({ vm, goTo, onTab }: VmOverviewProps & Pick<ViewProps, 'onTab'>) {
@@ -82,7 +89,7 @@ function VmState({ vm, row, goTo }: VmOverviewProps & { row: VmRow }) {
         {
           name: 'Heartbeat',
           word: 'guestHeartbeat',
-          value: `${heartbeatText(vm)}${vm.checkHeartbeat ? '; monitored by the cluster' : ''}`,
+          value: <Heartbeat vm={vm} />,
         },
         ...(row.mark === '' ? [] : [{ name: 'Notes', value: explained('memoryLost', row.mark) }]),
         {

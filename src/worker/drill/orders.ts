@@ -9,8 +9,8 @@ import { IN_PHASE, PAUSED, phaseOf, refusal, stepRefusal } from './rules.ts';
 import { repairsOf } from './shown.ts';
 import { playedIn } from './steps.ts';
 
-/** Fast enough for a host that boots, and slow enough to follow a move. */
-const SOLUTION_SPEED = 20;
+/** Slow enough to follow a move. The learner can skip the time between two steps. */
+const SOLUTION_SPEED = 5;
 
 type Asked = Context & { sitting: Sitting; now: SimMs; entries: readonly StoredEntry[] };
 

@@ -25,15 +25,22 @@ function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
           <StatusBadge status={passed ? 'good' : 'error'} text={passed ? 'Passed' : 'Not passed'} />
         </Figure>
       </dl>
-      {!passed && <p className="ui-muted">{PASSING_SCORE} points pass.</p>}
-      {isRetry && <p className="ui-muted">You had seen the debrief, so this score is not recorded.</p>}
+      <p className="ui-muted">
+        {!passed && `${PASSING_SCORE} points pass. `}
+        {isRetry
+          ? 'You had seen the debrief, so this score is not recorded.'
+          : 'Learn keeps your best score.'}
+      </p>
       {downtimeMs + parMs > 0 && (
         <>
           <dl className="drill-figures" data-small>
             <Figure name="Your downtime">{downtimeText(downtimeMs)}</Figure>
-            <Figure name="Par (the solution)">{downtimeText(parMs)}</Figure>
+            <Figure name="Par">{downtimeText(parMs)}</Figure>
           </dl>
-          <p className="drill-detail">All virtual machines together, since you took over.</p>
+          <p className="drill-detail">
+            All virtual machines together, since you took over. The par is that of the model solution, which
+            is not always the fastest way.
+          </p>
         </>
       )}
     </PageTop>
@@ -75,12 +82,6 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
   return (
     <>
       <Score verdict={verdict} isRetry={drill.isRetry} />
-      <div>
-        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
-          Play the solution
-        </Button>
-      </div>
-      {!drill.isRetry && children}
       {cause && (
         <Section title="The hidden cause">
           <Prose text={cause} />
@@ -93,6 +94,16 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           </Section>
         </div>
       ))}
+      {text && (
+        <Section title="What to remember">
+          <Prose text={text} />
+        </Section>
+      )}
+      <div>
+        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
+          Play the solution
+        </Button>
+      </div>
       {costliest && (
         <Section title="The moment that cost most">
           <p>{costliest.text}</p>
@@ -131,10 +142,8 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           </ul>
         </Section>
       )}
-      {text && (
-        <Section title="What to remember">
-          <Prose text={text} />
-        </Section>
+      {!drill.isRetry && children && (
+        <Section title="Only if a trainer asks for your result">{children}</Section>
       )}
     </>
   );

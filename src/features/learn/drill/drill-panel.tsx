@@ -12,6 +12,7 @@ import { Briefing } from './briefing.tsx';
 import { Confirm, type Asked } from './confirm.tsx';
 import { Debrief } from './debrief.tsx';
 import { News } from './news.tsx';
+import { Reached } from './reached.tsx';
 import { Running, Solution } from './running.tsx';
 import './drill.css';
 
@@ -19,10 +20,10 @@ type DrillPanelProps = {
   drill: ShownDrill;
   /** Shows a moment of the attempt in the console. */
   onShow: (moment: CostliestMoment) => void;
-  /** Opens the course. */
-  onLearn: () => void;
+  /** Where the learner can go on after the debrief. */
+  next: { label: string; run: () => void };
   onLeave: () => void;
-  /** More that can be done with a finished attempt, below its score. */
+  /** More that can be done with a finished attempt, at the end of its debrief. */
   children?: ReactNode;
 };
 
@@ -34,7 +35,7 @@ const KICKERS: Record<DrillPhase, string> = {
   solution: 'Solution',
 };
 
-export function DrillPanel({ drill, onShow, onLearn, onLeave, children }: DrillPanelProps) {
+export function DrillPanel({ drill, onShow, next, onLeave, children }: DrillPanelProps) {
   const { phase, isRetry, debrief } = drill;
   const id = drill.id ?? drill.identity;
   const order = useExerciseOrder();
@@ -63,11 +64,11 @@ export function DrillPanel({ drill, onShow, onLearn, onLeave, children }: DrillP
   const again = (look?: 'primary') => button('Start again', ask('again'), look);
   const footers: Record<DrillPhase, ReactNode> = {
     briefing: button('Start', () => void order({ kind: 'start' }), 'primary'),
-    running: [again(), button('Finish', ask('finish'), 'primary')],
+    running: [<Reached key="reached" drill={drill} />, again(), button('Finish', ask('finish'), 'primary')],
     finishing: null,
     debrief: debrief?.verdict.passed
-      ? [again(), button('Show the course', onLearn, 'primary')]
-      : [button('Show the course', onLearn), again('primary')],
+      ? [again(), button(next.label, next.run, 'primary')]
+      : [button(next.label, next.run), again('primary')],
     solution: [again(), button('Back to the debrief', () => void order({ kind: 'review' }), 'primary')],
   };
 

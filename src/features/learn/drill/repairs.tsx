@@ -45,7 +45,7 @@ function Repair({ id, text, takes, endsAt, outcome, endMs, canRequest }: ShownRe
           aria-disabled={isUnderWay}
           onClick={() => !isUnderWay && void order({ kind: 'repair', repair: id })}
         >
-          Request
+          {outcome ? 'Request again' : 'Request'}
         </Button>
       )}
     </li>

@@ -3,7 +3,7 @@ import type { Cause } from '../../../domain/causes.ts';
 import { timeText } from '../../../domain/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT } from '../../../domain/learn/drill.ts';
+import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
 import { listed } from '../../../domain/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
@@ -147,7 +147,7 @@ const debriefOf = ({ world, faults }: Night): string =>
 
 export const fileOf = (scenario: Scenario, number: number, night: Night): DrillFile => ({
   format: DRILL_FORMAT,
-  title: `On call, night ${number}`,
+  title: `${NIGHT_TITLE} ${number}`,
   level: 2,
   takes: '5 to 10 minutes',
   story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. A technician can make repairs, but you must say which.`,

@@ -78,7 +78,22 @@ type DebriefProps = {
 export function Debrief({ drill, debrief: { verdict, text }, onShow, children }: DebriefProps) {
   const order = useExerciseOrder();
   const clockText = useClockText();
-  const { cause, mistakes, costliest, rows, repairs } = verdict;
+  const { passed, cause, mistakes, costliest, rows, repairs } = verdict;
+  // A learner who failed asks first where the points went.
+  const lesson = (
+    <>
+      {text && (
+        <Section title="What to remember">
+          <Prose text={text} />
+        </Section>
+      )}
+      <div>
+        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
+          Play the solution
+        </Button>
+      </div>
+    </>
+  );
   return (
     <>
       <Score verdict={verdict} isRetry={drill.isRetry} />
@@ -94,16 +109,7 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           </Section>
         </div>
       ))}
-      {text && (
-        <Section title="What to remember">
-          <Prose text={text} />
-        </Section>
-      )}
-      <div>
-        <Button icon="play" onClick={() => void order({ kind: 'solution' })}>
-          Play the solution
-        </Button>
-      </div>
+      {passed && lesson}
       {costliest && (
         <Section title="The moment that cost most">
           <p>{costliest.text}</p>
@@ -142,6 +148,7 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           </ul>
         </Section>
       )}
+      {!passed && lesson}
       {!drill.isRetry && children && (
         <Section title="Only if a trainer asks for your result">{children}</Section>
       )}

@@ -17,7 +17,7 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await page.getByRole('button', { name: 'Present' }).click();
   await page.getByText('Unavailable:', { exact: true }).waitFor();
   await look('services-stage');
-  await page.keyboard.press('Escape');
+  await page.keyboard.press('q');
   await lab.show('Services');
   await lab.select('Services', 'Intranet');
   await look('services-failover');

@@ -17,7 +17,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     const figure = page.locator('.overview-figures > div', { hasText: 'Cost of downtime' });
     await expect(figure).toContainText('more each hour');
     await lab.advance(300_000);
-    await expect(figure).toContainText('Does a cluster pay?');
+    await expect(figure).toContainText('services needed 1 min more');
     const amount = await figure.locator('b').innerText();
     await expect(await openReport(lab)).toContainText(`The downtime cost ${amount} in lost work`);
     await page.keyboard.press('Escape');

@@ -65,7 +65,7 @@ it('given random incidents, then Overview, stage and report have the same amount
     const slow = stretchesIn(engine.world).filter(({ cause }) => cause.kind === 'slow');
     const isSlow = (name: string, at: number) =>
       slow.some((one) => one.service === name && one.from <= at && at < one.to);
-    expect.soft(costText(answer(engine, 'cost', period)), file.seed).toMatch(new RegExp(` \\${shown}[ .]`));
+    expect.soft(costText(answer(engine, 'cost', period)), file.seed).toMatch(new RegExp(` \\${shown}[ .,]`));
     expect.soft(reelOf(file, null).measure('cost', 0).value, file.seed).toBe(shown);
     expect.soft(overview.total, file.seed).toBeCloseTo(costByHand(file, isSlow), 0);
     if (overview.total >= 1) found += 1;

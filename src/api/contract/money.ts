@@ -76,6 +76,7 @@ const cost = shows<PeriodCost>()({
   from: z.int(),
   to: about(z.int(), 'Later than the period if services were still recovering at its end'),
   perHour: about(amount, 'What an hour costs at this instant'),
+  recoveryMs: about(z.int(), 'How long services were still recovering after their virtual machines'),
   isComplete: about(z.boolean(), 'false if outages of the period are no longer listed'),
 });
 
@@ -92,12 +93,13 @@ const design = shows<DesignCost>()({
   downtime: about(amount, 'Expected cost of downtime in three years'),
   total: amount,
   downtimeMs: about(z.int(), 'Expected downtime of a workload in one year'),
+  perHour: about(amount, 'Cost of an hour of that downtime'),
   longOutageChance: about(z.number(), 'Chance of a total outage of more than four hours in three years'),
 });
 
 const breakEven = shows<BreakEven>()({
   cluster: designKey,
-  against: about(designKey, 'The cheapest design without a cluster'),
+  against: about(designKey, 'The design without a cluster that is hardest to beat'),
   pays: z.boolean(),
   extraPerYear: amount,
   avoidedMs: z.int(),
@@ -108,6 +110,7 @@ const plan = z.object({
   verdict: z.string(),
   breakEven: z.string(),
   reasons: z.array(z.string()),
+  hour: about(z.string(), 'The calculation of perHour'),
   currency: z.string(),
   workloads: z.int(),
   perHour: about(amount, 'Average cost of an hour without any service'),

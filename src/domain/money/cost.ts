@@ -20,7 +20,7 @@ const SHOP = weeklyCurve('shop');
 type Hours = { office: number; shop: number; flat: number };
 
 /** Shares are combined as a product, so that no person loses the same hour twice. */
-const combined = (stakes: Iterable<Stake>): Stake => {
+export const combined = (stakes: Iterable<Stake>): Stake => {
   let [work, sales, perHour] = [1, 1, 0];
   for (const stake of stakes) {
     work *= 1 - stake.work;
@@ -45,8 +45,11 @@ export const rateAt = (stakes: Iterable<Stake>, money: Money, startsAt: string, 
 };
 
 /** What an hour without these stakes costs, on average over a week. */
-export const averageRate = (stakes: Iterable<Stake>, money: Money): number =>
-  priced(money, combined(stakes), { office: OFFICE.average, shop: SHOP.average, flat: 1 }).total;
+export const averageCost = (stakes: Iterable<Stake>, money: Money): Cost =>
+  priced(money, combined(stakes), { office: OFFICE.average, shop: SHOP.average, flat: 1 });
+
+/** In an average hour of the week: the share of employees who work, and of a weekday's sales that are made. */
+export const AVERAGE_HOUR = { atWork: OFFICE.average / CURVES.office.peak, ofDailySales: SHOP.average / 24 };
 
 /** The stretches between the instants at which a loss begins or ends, each with the losses that cover it. */
 function* segmentsOf(losses: readonly Loss[], startsAt: string) {

@@ -81,15 +81,15 @@ export const usualDesigns = (workloads: readonly Workload[]): Design[] => {
   ];
 };
 
-/** Such as `8 large hosts, 2 clusters, 1 array`. */
+/** Such as `8 large hosts, 2 clusters, shared storage`. */
 export const equipmentText = ({ pools, arrays }: Design): string => {
-  if (pools.length === 0) return 'not virtualized';
+  if (pools.length === 0) return 'one computer each';
   const hosts = pools.flatMap((pool) => pool.hosts);
   const count = pools.filter(({ isCluster }) => isCluster).length;
   return [
     formatQuantity(hosts.length, hosts.every(isLarge) ? 'large host' : 'host'),
     count === 0 ? 'no cluster' : count > 1 && formatQuantity(count, 'cluster'),
-    arrays.length > 0 && formatQuantity(arrays.length, 'array'),
+    arrays.length > 0 && 'shared storage',
   ]
     .filter(Boolean)
     .join(', ');

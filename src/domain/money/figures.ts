@@ -81,7 +81,7 @@ export const FIGURES: Record<FigureName, Figure> = {
   ...inGroup('Downtime', {
     customersLostPercent: percent('Customers who do not come back', 60),
     marginPercent: percent('Margin on sales', 35),
-    penaltyPerHour: amount('Penalties per hour without online sales', 0),
+    penaltyPerHour: amount('Contract penalties per hour of shop downtime', 0),
     restartsPerYear: row('count', 0, 365)('Host restarts per year while users work', 0),
   }),
   ...inGroup('Hardware', {

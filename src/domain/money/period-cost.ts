@@ -7,6 +7,8 @@ export type PeriodCost = Cost & {
   from: SimMs;
   /** Services that recover after their virtual machines count until they are back, so this can be after the period. */
   to: SimMs;
+  /** By how much `to` is after the period. */
+  recoveryMs: SimMs;
   /** What an hour costs at the present instant; 0 while nothing is lost. */
   perHour: number;
   /** false: the period begins before the oldest outage that is still listed, so the amount may be too low. */

@@ -5,7 +5,8 @@ import { amountText, roughText } from './amount-text.ts';
 import type { DesignKey } from './designs.ts';
 import { cheapestOf, PLAN_YEARS, type BreakEven, type CostPlan, type DesignCost } from './plan.ts';
 
-export type PlanText = { verdict: string; breakEven: string; reasons: string[] };
+/** `hour`: the calculation of an hour without any service. */
+export type PlanText = { verdict: string; breakEven: string; reasons: string[]; hour: string };
 
 const designIn = ({ designs }: CostPlan, key: DesignKey): DesignCost =>
   designs.find((one) => one.key === key)!;
@@ -22,16 +23,20 @@ const costs = (design: DesignCost): string =>
 
 export const minutesText = (ms: SimMs): string => formatDuration(Math.round(ms / MINUTE) * MINUTE);
 
+const cheapestWithout = ({ designs }: CostPlan): DesignCost =>
+  cheapestOf(designs.filter(({ hasCluster }) => !hasCluster));
+
 const verdictOf = (plan: CostPlan): string => {
-  const [{ cluster, against, pays }, other] = plan.breakEvens;
-  const [own, without] = [designIn(plan, cluster), designIn(plan, against)];
-  const less = (a: DesignCost, b: DesignCost) =>
-    `${costs(a)} ${roughText(b.total - a.total, plan.currency)} less than ${phraseOf(b)} over three years, downtime included.`;
+  const [{ cluster, pays }, other] = plan.breakEvens;
+  const [own, without] = [designIn(plan, cluster), cheapestWithout(plan)];
+  const less = (a: DesignCost, b: DesignCost, than = 'any design without a cluster') =>
+    `${costs(a)} ${roughText(b.total - a.total, plan.currency)} less than ${than} over three years, downtime included.`;
   const subject = cluster === 'open' ? 'The cluster' : 'A cluster';
-  if (pays) return `${subject} pays: ${less(own, without)}`;
   if (other?.pays)
-    return `This cluster does not pay, but a cheaper one does: ${less(designIn(plan, other.cluster), without)}`;
-  return `${subject} does not pay: ${less(without, own)}`;
+    return `${pays ? 'The cluster pays, but a cheaper one pays more' : 'This cluster does not pay, but a cheaper one does'}: ${less(designIn(plan, other.cluster), without)}`;
+  return pays
+    ? `${subject} pays: ${less(own, without)}`
+    : `${subject} does not pay: ${less(without, own, phraseOf(own))}`;
 };
 
 /** What an hour of downtime must cost for a cluster to pay. */
@@ -48,7 +53,9 @@ const breakEvenText = (plan: CostPlan): string => {
   if (extraPerYear <= 0) return `${difference}, so it pays whatever downtime costs.`;
   const worth = amount((without.downtime - own.downtime) / PLAN_YEARS);
   const avoided =
-    avoidedMs >= MINUTE ? `${minutesText(avoidedMs)} of downtime a year, worth` : 'downtime worth';
+    avoidedMs >= MINUTE && Math.abs(own.perHour - without.perHour) < 1
+      ? `${minutesText(avoidedMs)} of downtime a year, worth`
+      : 'downtime worth';
   return `${difference} and avoids ${avoided} ${worth}: ${thresholdOf(first, plan.currency)}, and yours costs ${amount(plan.perHour)}.`;
 };
 
@@ -57,7 +64,9 @@ const cheaperClusterText = (plan: CostPlan): string | null => {
   if (!other) return null;
   const design = designIn(plan, other.cluster);
   const saved = roughText(designIn(plan, 'open').total - design.total, plan.currency);
-  const threshold = other.perHour ? `; ${thresholdOf(other, plan.currency)}` : '';
+  const threshold = other.perHour
+    ? `. Against ${phraseOf(designIn(plan, other.against))}, ${thresholdOf(other, plan.currency)}`
+    : '';
   return `${capital(phraseOf(design))} could run the same workloads for ${saved} less than ${phraseOf(designIn(plan, 'open'))}${threshold}.`;
 };
 
@@ -74,7 +83,7 @@ const riskText = (plan: CostPlan): string | null => {
     designIn(plan, plan.breakEvens[0][side]),
   );
   if (against.longOutageChance <= cluster.longOutageChance) return null;
-  return `Averages hide the bad day. With ${phraseOf(against)}, the chance of a total outage of more than 4 h is ${formatPercent(against.longOutageChance)} in three years; with the cluster it is ${formatPercent(cluster.longOutageChance)}. A working day lost in this way costs ${roughText(plan.lostDay, plan.currency)}.`;
+  return `Averages hide the bad day. With ${phraseOf(against)}, the chance of a total outage of more than 4 h is ${formatPercent(against.longOutageChance)} in three years; with the cluster it is ${formatPercent(cluster.longOutageChance)}. From 08:30 to 17:30, when most people work, such an outage costs ${roughText(plan.lostDay, plan.currency)}.`;
 };
 
 const rangeText = ({ breakEvens: [{ perHour }], currency, ...plan }: CostPlan): string | null => {
@@ -83,7 +92,7 @@ const rangeText = ({ breakEvens: [{ perHour }], currency, ...plan }: CostPlan): 
   return `Failure rates are estimates. With twice or half as many failures, the break-even is ${roughText(perHour / 2, currency)} or ${roughText(perHour * 2, currency)} an hour, ${isClose ? 'so the result could turn' : 'and the result stays the same'}.`;
 };
 
-export const planText = (plan: CostPlan): PlanText => {
+export const planText = (plan: CostPlan): Omit<PlanText, 'hour'> => {
   const reasons = [cheaperClusterText, consolidationText, riskText, rangeText].flatMap(
     (textOf) => textOf(plan) ?? [],
   );
@@ -92,8 +101,8 @@ export const planText = (plan: CostPlan): PlanText => {
 
 /** The verdict in one line for the stage. */
 export const shortVerdict = (plan: CostPlan): string => {
-  const [{ cluster, against, pays, perHour }] = plan.breakEvens;
-  const saved = designIn(plan, against).total - designIn(plan, cluster).total;
+  const [{ cluster, pays, perHour }] = plan.breakEvens;
+  const saved = cheapestWithout(plan).total - designIn(plan, cluster).total;
   if (pays) return `The cluster pays: it saves ${amountText(saved, plan.currency)} in three years.`;
   return perHour === null
     ? 'The cluster does not pay.'

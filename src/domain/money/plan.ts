@@ -22,11 +22,13 @@ export type DesignCost = {
   total: number;
   /** The expected downtime of a workload in one year. */
   downtimeMs: SimMs;
+  /** What an hour of that costs. It is more than that of a total outage where workloads fail one at a time. */
+  perHour: number;
   /** The chance that everything is down for more than four hours at least once in the three years. */
   longOutageChance: number;
 };
 
-/** A design with a cluster, beside the cheapest one without. */
+/** A design with a cluster, beside the one without that is hardest to beat. It `pays` if it beats all of those. */
 export type BreakEven = {
   cluster: DesignKey;
   against: DesignKey;
@@ -70,6 +72,7 @@ const costed = (design: Design, money: Money, hourly: HourlyCost): DesignCost =>
     downtime,
     total: price + downtime,
     downtimeMs: Math.round(ms),
+    perHour: ms > 0 ? (costPerYear * HOUR) / ms : 0,
     longOutageChance: atLeastOnce(PLAN_YEARS * longOutagesPerYear),
   };
 };
@@ -77,7 +80,7 @@ const costed = (design: Design, money: Money, hourly: HourlyCost): DesignCost =>
 export const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
   designs.reduce((a, b) => (b.total < a.total ? b : a));
 
-const breakEvenOf = (cluster: DesignCost, against: DesignCost, perHour: number): BreakEven => {
+const compare = (cluster: DesignCost, against: DesignCost, perHour: number): BreakEven => {
   const extraPerYear = (cluster.price - against.price) / PLAN_YEARS;
   const avoidedMs = against.downtimeMs - cluster.downtimeMs;
   // Hours without some services count as their share of an hour without any.
@@ -92,12 +95,21 @@ const breakEvenOf = (cluster: DesignCost, against: DesignCost, perHour: number):
   };
 };
 
+const hardness = ({ perHour, extraPerYear }: BreakEven): number =>
+  perHour ?? (extraPerYear > 0 ? Infinity : -1);
+
+const breakEvenOf = (cluster: DesignCost, others: readonly DesignCost[], perHour: number): BreakEven => {
+  const all = others.map((other) => compare(cluster, other, perHour));
+  const hardest = all.reduce((a, b) => (hardness(b) > hardness(a) ? b : a));
+  return { ...hardest, pays: all.every(({ pays }) => pays) };
+};
+
 /** `open` needs at least one workload. */
 export const planOf = (open: Design, money: Money, hourly: HourlyCost, lostDay: number): CostPlan => {
   const designs = [open, ...usualDesigns(open.workloads)].map((design) => costed(design, money, hourly));
   const perHour = hourly(open.workloads);
   const clusters = designs.filter(({ hasCluster }) => hasCluster);
-  const against = cheapestOf(designs.filter(({ hasCluster }) => !hasCluster));
+  const others = designs.filter(({ hasCluster }) => !hasCluster);
   const compared = new Set([...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)]);
   return {
     currency: money.currency,
@@ -105,6 +117,6 @@ export const planOf = (open: Design, money: Money, hourly: HourlyCost, lostDay: 
     perHour,
     lostDay,
     designs,
-    breakEvens: Array.from(compared, (cluster) => breakEvenOf(cluster, against, perHour)),
+    breakEvens: Array.from(compared, (cluster) => breakEvenOf(cluster, others, perHour)),
   };
 };

@@ -13,13 +13,14 @@ const PARTS =
   /^(?<before>[^\d.,]*?) ?(?<digits>[.,]?\d(?:[\d.,'’ ]*\d)?) ?(?<scale>(?:thousand|million|mio|k|m)(?!\p{L}))? ?(?<after>\D*)$/u;
 
 /** Writes a number so that `readAmount` reads it back. */
-export const typedText = (value: number): string => {
+export const typedText = (value: number, unit?: Figure['unit']): string => {
   const [whole, decimals = ''] = value
     .toFixed(6)
     .replace(/\.?0+$/, '')
     .split('.');
   const looksGrouped = decimals.length === 3 && whole !== '0' && whole.length <= 3;
-  return formatCount(Number(whole)) + (decimals && `.${decimals}`) + (looksGrouped ? '0' : '');
+  const lacksCent = unit === 'amount' && decimals.length === 1;
+  return formatCount(Number(whole)) + (decimals && `.${decimals}`) + (looksGrouped || lacksCent ? '0' : '');
 };
 
 /** Returns digits with a decimal point, or null if the separators follow no convention. */

@@ -24,7 +24,7 @@ export const costIn = (world: World, period: Period, only?: Only): Cost =>
 export const rateIn = (world: World, only?: Only): number =>
   rateAt(causedBy(lossesNow(world), only), moneyIn(world), world.datacenter.startsAt, world.now);
 
-type Counted = Period & { losses: CausedLoss[] };
+type Counted = Period & { losses: CausedLoss[]; recoveryMs?: SimMs };
 
 const cutTo = (losses: readonly CausedLoss[], { from, to }: Period): Counted => ({
   from,
@@ -45,7 +45,7 @@ const withAftermath = (world: World, { from, to }: Period): Counted => {
     .filter(({ isAftermath }) => isAftermath)
     .sort((a, b) => a.from - b.from)
     .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), to);
-  return cutTo(losses, { from, to: end });
+  return { ...cutTo(losses, { from, to: end }), recoveryMs: end - to };
 };
 
 /** The incident that has been costing money longest, or else the last one. */
@@ -67,14 +67,19 @@ const incidentIn = (world: World, present: readonly CausedLoss[]): Counted => {
 export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): PeriodCost => {
   const { now, outages, datacenter } = world;
   const [money, present] = [moneyIn(world), lossesNow(world)];
-  const { from, to, losses } =
-    asked.from === undefined
-      ? incidentIn(world, present)
-      : withAftermath(world, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
+  const {
+    from,
+    to,
+    losses,
+    recoveryMs = 0,
+  } = asked.from === undefined
+    ? incidentIn(world, present)
+    : withAftermath(world, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
   return {
     ...costOf(losses, money, datacenter.startsAt),
     from,
     to,
+    recoveryMs,
     currency: money.currency,
     perHour: rateAt(present, money, datacenter.startsAt, now),
     isComplete: Object.keys(outages.dropped).length === 0 || from >= outages.past[0].to,

@@ -14,8 +14,9 @@ const workloadOf = ({ id, guest, ramMB, vcpus }: Machine): Workload => ({
   vcpus,
 });
 
-/** `only` limits it to some hosts, with their virtual machines and the arrays that those use. */
-export const openDesign = (world: ReadWorld, name: string, only?: ReadonlySet<HostId>): Design => {
+/** `part` limits it to some hosts, with their virtual machines and the arrays that those use. */
+export const openDesign = (world: ReadWorld, part?: { name: string; hosts: ReadonlySet<HostId> }): Design => {
+  const only = part?.hosts;
   const hosts = Object.values(world.hosts).filter(({ id }) => only?.has(id) ?? true);
   const vms = Object.values(world.vms).filter(({ lastHost }) => only?.has(lastHost) ?? true);
   const poolOf = (host: HostId) => world.hosts[host].cluster ?? host;
@@ -40,7 +41,7 @@ export const openDesign = (world: ReadWorld, name: string, only?: ReadonlySet<Ho
   const used = new Set(vms.flatMap(({ luns }) => luns.map((lun) => world.luns[lun].array)));
   return {
     key: 'open',
-    name,
+    name: part?.name ?? (pools.length === 1 && pools[0].isCluster ? 'This cluster' : 'This datacenter'),
     workloads: pools.flatMap(({ workloads }) => workloads),
     pools,
     arrays: Object.values(world.arrays)

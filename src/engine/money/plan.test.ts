@@ -74,12 +74,15 @@ describe('the designs for ten workloads', () => {
   );
 
   it.each([
-    [2_466, /^The cluster does not pay: one host costs \$[\d,]+ less than this datacenter/],
+    [2_466, /^The cluster does not pay: one host costs \$[\d,]+ less than this cluster/],
     [
       7_397,
-      /^This cluster does not pay, but a cheaper one does: a cluster of two costs \$9,[23]\d0 less than one host/,
+      /^This cluster does not pay, but a cheaper one does: a cluster of two costs \$9,[23]\d0 less than any design without/,
     ],
-    [50_000, /^The cluster pays: this datacenter costs \$[\d,]+ less than/],
+    [
+      50_000,
+      /^The cluster pays, but a cheaper one pays more: a cluster of two costs \$[\d,]+ less than any design without/,
+    ],
   ])('given a web business that loses $%d an hour, then the verdict follows', (penaltyPerHour, verdict) =>
     expect(ten({ employees: 0, salesPerDay: 0, restartsPerYear: 12, penaltyPerHour }).verdict).toMatch(
       verdict,
@@ -88,8 +91,20 @@ describe('the designs for ten workloads', () => {
 
   it('given the reference datacenter, then one sentence has the price of the cluster, its gain and the break-even', () =>
     expect(planOf(REFERENCE).breakEven).toBe(
-      'This datacenter costs $47,300 a year more to buy and run than one host and avoids 51 min of downtime a year, worth $1,030: it pays only if an hour of downtime costs more than $55,900, and yours costs $1,220.',
+      'This cluster costs $47,300 a year more to buy and run than one host and avoids 51 min of downtime a year, worth $1,030: it pays only if an hour of downtime costs more than $55,900, and yours costs $1,220.',
     ));
+
+  it('given that single servers become cheaper than one host, then the break-even is still that against one host', () => {
+    const [usual, dear] = [{}, { employees: 450, hourOfWork: 4_150 }].map((money) => planOf({ ...REFERENCE, money }));
+    expect(dear.designs[1].total).toBeLessThan(dear.designs[2].total);
+    expect(dear.breakEvens[0]).toMatchObject({
+      against: 'host',
+      pays: true,
+      perHour: near(usual.breakEvens[0].perHour!),
+    });
+    for (const { downtime, downtimeMs, perHour } of dear.designs)
+      expect((3 * downtimeMs * perHour) / (60 * MINUTE)).toEqual(near(downtime));
+  });
 
   it('given an hour that costs just more or less than the break-even, then the cluster pays or does not', () => {
     const withHour = (penaltyPerHour: number) =>
@@ -108,16 +123,24 @@ it.each([
 );
 
 describe('the open design', () => {
+  it('given the reference datacenter, then the cost of an hour is shown with its calculation', () =>
+    expect(planOf(REFERENCE).hour).toBe(
+      'Work: 200 employees × $27.07 × 33 % at work in an average hour of the week × 44 % of their work lost = $790. Sales: $2,031 an hour × 60 % who do not come back × 35 % margin = $427.',
+    ));
+
   it('given the reference datacenter, then it costs about $224,500 to buy and run', () =>
     expect(planOf(REFERENCE).designs[0]).toMatchObject({
-      equipment: '4 large hosts, 1 array',
+      equipment: '4 large hosts, shared storage',
       price: near(224_500),
     }));
 
   it('given no cluster, then the verdict is about a cluster that could be built', () => {
     const vms = REFERENCE.vms.map((vm) => ({ ...vm, highlyAvailable: false }));
     const { designs, verdict, breakEvens } = planOf({ ...REFERENCE, clusters: [], vms });
-    expect(designs[0]).toMatchObject({ hasCluster: false, equipment: '4 large hosts, no cluster, 1 array' });
+    expect(designs[0]).toMatchObject({
+      hasCluster: false,
+      equipment: '4 large hosts, no cluster, shared storage',
+    });
     expect(breakEvens).toMatchObject([{ cluster: 'two' }]);
     expect(verdict).toMatch(/^A cluster does not pay/);
   });

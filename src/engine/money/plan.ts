@@ -1,7 +1,8 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
 import type { HostId } from '../../domain/ids.ts';
-import { averageRate, costOf } from '../../domain/money/cost.ts';
+import { averageCost, costOf } from '../../domain/money/cost.ts';
 import type { Workload } from '../../domain/money/designs.ts';
+import { hourText } from '../../domain/money/hour-text.ts';
 import { planText, type PlanText } from '../../domain/money/plan-text.ts';
 import { planOf, type CostPlan } from '../../domain/money/plan.ts';
 import { HOUR } from '../../domain/units.ts';
@@ -18,18 +19,19 @@ export const planIn = (
   world: World,
   part?: { name: string; hosts: ReadonlySet<HostId> },
 ): (CostPlan & PlanText) | null => {
-  const open = openDesign(world, part?.name ?? 'This datacenter', part?.hosts);
+  const open = openDesign(world, part);
   if (open.workloads.length === 0) return null;
   const money = moneyIn(world);
   const stakesOfMachines = stakesIn(world);
   const stakes = (down: readonly Workload[]) => stakesOfMachines(down.map(({ id }) => id));
   const { startsAt, ...day } = WORKING_DAY;
-  const lostDay = stakes(open.workloads).map((stake, i) => ({ ...stake, ...day, name: String(i) }));
+  const all = stakes(open.workloads);
+  const lostDay = all.map((stake, i) => ({ ...stake, ...day, name: String(i) }));
   const plan = planOf(
     open,
     money,
-    (down) => averageRate(stakes(down), money),
+    (down) => averageCost(stakes(down), money).total,
     costOf(lostDay, money, startsAt).total,
   );
-  return { ...plan, ...planText(plan) };
+  return { ...plan, ...planText(plan), hour: hourText(all, money) };
 };

@@ -8,6 +8,7 @@ import type { CostPlan, DesignCost } from '../../domain/money/plan.ts';
 import { DesignChart } from '../../explain/design-chart.tsx';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
+import { useIsColumn } from '../../ui/column.ts';
 import '../../ui/plain-table.css';
 import '../../ui/print.css';
 import './cost.css';
@@ -15,13 +16,14 @@ import './cost.css';
 const AMOUNTS = [
   ['hardware', 'Hardware'],
   ['licenses', 'Licenses'],
-  ['setup', 'Setup'],
+  ['setup', 'Move to hosts and cluster'],
   ['running', 'Power, rack and administration'],
   ['downtime', 'Expected cost of downtime'],
   ['total', 'Total'],
 ] as const;
 
 function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
+  const isColumn = useIsColumn();
   const row = (id: string, label: string, cell: (design: DesignCost) => string) => (
     <tr key={id} data-row={id}>
       <th scope="row">{label}</th>
@@ -33,8 +35,13 @@ function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
     </tr>
   );
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in a narrow window.
-    <div className="cost-table" role="region" aria-label="The table behind the chart" tabIndex={0}>
+    <div
+      className="cost-table"
+      role="region"
+      aria-label="The table behind the chart"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls sideways in one column.
+      tabIndex={isColumn ? 0 : undefined}
+    >
       <table className="ui-table">
         <thead>
           <tr>
@@ -49,6 +56,7 @@ function DesignTable({ plan: { designs, currency } }: { plan: CostPlan }) {
         <tbody>
           {AMOUNTS.map(([part, label]) => row(part, label, (design) => amountText(design[part], currency)))}
           {row('minutes', 'Downtime per year', ({ downtimeMs }) => minutesText(downtimeMs))}
+          {row('hour', 'Cost of an hour of it', ({ perHour }) => amountText(perHour, currency))}
           {row('risk', 'Risk of a total outage over 4 h', (design) => formatPercent(design.longOutageChance))}
         </tbody>
       </table>
@@ -65,7 +73,9 @@ const assumedText = (money: Money): string => {
   return [
     `Prices are those of 2008 in US dollars${rate}${own > 0 ? `, except for ${formatQuantity(own, 'figure')} of your own` : ''}.`,
     'Hardware prices, failure rates and the use of services are our own assumptions; Change all figures names the sources of the rest.',
-    'Applications, their licenses and about 3.5 h of downtime a year from guests, applications and their operators are the same in every design, and are left out.',
+    'Single servers fail one at a time, and each stops the services that need it, so their hours cost more. Linux servers need no license.',
+    money.restartsPerYear === 0 ? 'Planned restarts are taken to happen at night.' : '',
+    'Applications, their licenses and about 3.5 h of downtime a year from faults in software and its operation are the same in every design, and are left out.',
   ].join(' ');
 };
 
@@ -76,10 +86,12 @@ export function CostSheet({ plan, money, inputs, children }: CostSheetProps) {
   return (
     <div className="cost-page">
       <article className="cost-sheet ui-printed" aria-label="Cost over three years">
-        <p className="cost-on-paper">
-          {name}: the cost of {formatQuantity(plan.workloads, 'workload')}, calculated by Failover Lab
-        </p>
         <header aria-live="polite">
+          <p className="cost-about">
+            <span className="cost-on-paper">{name}. </span>
+            Five ways to run {formatQuantity(plan.workloads, 'server')}, at prices of 2008 unless you change
+            them. A host is one computer that runs many servers. In a cluster, hosts stand in for each other.
+          </p>
           <h3>{plan.verdict}</h3>
           <p>{plan.breakEven}</p>
         </header>

@@ -19,7 +19,9 @@ it('given an ambiguous amount, then its field says so and nothing changes; a cle
   const field = screen.getByLabelText('Cost of an employee’s hour ($)');
   type(field, '48.000');
   fireEvent.keyDown(field, { key: 'Enter' });
-  expect(screen.getByRole('alert').textContent).toBe('48.000 can be read in two ways. Enter 48000 or 48.');
+  expect(screen.getByRole('alert').textContent).toBe(
+    '48.000 can be read in two ways. Enter 48000 or 48. The result still uses 27.07.',
+  );
   expect(world.money).toBeUndefined();
   type(field, '$48k');
   fireEvent.blur(field);

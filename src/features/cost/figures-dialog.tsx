@@ -80,7 +80,7 @@ export function FiguresDialog({ money, amounts, onClose }: FiguresDialogProps) {
   return (
     <Dialog
       title="Change all figures"
-      description="The figures are kept with this datacenter, and apply to every amount in the console, on the stage and in reports."
+      description="The figures are kept with this datacenter, and apply to every amount in the console, in presentations and in reports."
       open
       wide
       hasDraft={draft.restoreDefaults}

@@ -33,7 +33,7 @@ export const readDraft = (
   const untouched = (name: FigureName) =>
     before[name] === usualOf(name, before.exchangeRate) ? usualOf(name, exchangeRate) : before[name];
   const figures = FIGURE_NAMES.map((name) => {
-    const text = typed[name] ?? typedText(untouched(name));
+    const text = typed[name] ?? typedText(untouched(name), FIGURES[name].unit);
     return { name, text, read: readAmount(text, FIGURES[name], currency) };
   });
   const machines = amounts.map(({ vm, name, perHour }) => {

@@ -4,6 +4,7 @@ import { useOrder } from '../../client/order.tsx';
 import { roughText } from '../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../domain/money/figures.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
+import type { PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
 import { readAmount, typedText } from '../../domain/money/typed-amount.ts';
 import { AmountField } from '../../explain/amount-field.tsx';
@@ -17,6 +18,7 @@ type InputsProps = { money: Money; readOnly: string | undefined };
 function Input({ name, money, readOnly }: InputsProps & { name: FigureName }) {
   const order = useOrder();
   const [draft, setDraft] = useState<{ text: string; problem?: string; isSent?: true } | null>(null);
+  const present = typedText(money[name], FIGURES[name].unit);
   const apply = async () => {
     if (draft === null || draft.isSent) return;
     const read = readAmount(draft.text, FIGURES[name], money.currency);
@@ -29,9 +31,9 @@ function Input({ name, money, readOnly }: InputsProps & { name: FigureName }) {
     <AmountField
       label={FIGURES[name].label}
       unit={unitOf(name, money.currency)}
-      value={draft?.text ?? typedText(money[name])}
+      value={draft?.text ?? present}
       hint={originOf(name, money[name], money.exchangeRate)}
-      problem={draft?.problem}
+      problem={draft?.problem && `${draft.problem} The result still uses ${present}.`}
       disabled={readOnly !== undefined}
       title={readOnly}
       onChange={(text) => setDraft({ text })}
@@ -41,7 +43,7 @@ function Input({ name, money, readOnly }: InputsProps & { name: FigureName }) {
   );
 }
 
-export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan }) {
+export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan & PlanText }) {
   return (
     <div className="cost-inputs" role="group" aria-label="Your company">
       {FIRST.map((name) => (
@@ -49,8 +51,9 @@ export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan }
       ))}
       <p className="cost-hour">
         <span>An hour of downtime costs</span> <b>{roughText(plan.perHour, plan.currency)}</b>{' '}
-        <span className="ui-form-hint">All services, averaged over day and night</span>
+        <span className="ui-form-hint">All services, on average</span>
       </p>
+      <p className="cost-working">{plan.hour}</p>
     </div>
   );
 }

@@ -1,28 +1,34 @@
 /** The value of the cost figure, which the engine counts while an outage lasts. */
 import { useIncidentCost } from '../../client/money.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
-import { useClockText } from '../../store/clock.ts';
+import type { PeriodCost } from '../../domain/money/period-cost.ts';
+import { formatDuration } from '../../format/format.ts';
+import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
+
+const noteOf = ({ currency, perHour, from, recoveryMs }: PeriodCost, clock: ClockText): string => {
+  if (perHour > 0)
+    return recoveryMs > 0
+      ? 'services are still recovering'
+      : `${amountText(perHour, currency)} more each hour`;
+  return recoveryMs > 0
+    ? `services needed ${formatDuration(recoveryMs)} more`
+    : `in the outage of ${clock(from)}`;
+};
 
 export function CostValue({ onOpen }: { onOpen: () => void }) {
   const cost = useIncidentCost(useDatacenter((state) => state));
   const clock = useClockText();
-  if (!cost) return <b>–</b>;
-  const { total, currency, perHour, from, isComplete } = cost;
+  const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
   return (
     <>
-      {!isComplete && 'at least '}
-      <b className={perHour > 0 ? 'overview-error' : undefined}>{amountText(total, currency)}</b>{' '}
+      {cost?.isComplete === false && 'at least '}
+      <b className={cost?.perHour ? 'overview-error' : undefined}>
+        {cost ? amountText(cost.total, cost.currency) : '–'}
+      </b>{' '}
       <small>
-        {perHour > 0 ? (
-          `${amountText(perHour, currency)} more each hour`
-        ) : (
-          <>
-            {total > 0 && `at ${clock(from)}. `}
-            <LinkButton onClick={onOpen}>Does a cluster pay?</LinkButton>
-          </>
-        )}
+        <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : 'Does a cluster pay?'}</LinkButton>
       </small>
     </>
   );

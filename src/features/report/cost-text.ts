@@ -2,6 +2,8 @@
 import { listed } from '../../domain/listed.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
+import { SECOND } from '../../domain/units.ts';
+import { formatDuration } from '../../format/format.ts';
 
 const PARTS = [
   ['work', 'lost work'],
@@ -12,7 +14,11 @@ const PARTS = [
 export const costText = (cost: PeriodCost): string => {
   const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
   const amount = `${cost.isComplete ? '' : 'at least '}${amountText(cost.total, cost.currency)}`;
-  return `The downtime cost ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}.`;
+  const recovery =
+    cost.recoveryMs >= SECOND
+      ? `, including ${formatDuration(cost.recoveryMs)} in which services were still recovering`
+      : '';
+  return `The downtime cost ${amount}${parts.length > 0 ? ` in ${listed(parts)}` : ''}${recovery}.`;
 };
 
 export const COST_ASSUMED =

@@ -46,9 +46,11 @@ const useCaptionWithCost = (position: Position | null) => {
     ? position.figures.find(({ of }) => of === 'cost')
     : open && { amount: open.total, value: amountText(open.total, open.currency), isBad: open.perHour > 0 };
   if (!cost?.amount || caption.figures.length < 2) return caption;
+  const isRecovering = !position && open?.recoveryMs;
+  const label = !cost.isBad ? 'cost' : isRecovering ? 'services recovering' : 'cost so far';
   return {
     ...caption,
-    figures: [...caption.figures, { ...cost, label: cost.isBad ? 'cost so far' : 'cost' }],
+    figures: [...caption.figures, { ...cost, label }],
   };
 };
 

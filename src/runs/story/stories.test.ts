@@ -81,7 +81,7 @@ it('given Ten workloads, then it ends on the cost of its cluster of three, with 
   const { beats, money } = played('ten-workloads-on-one-server');
   const { plan, screen } = beats.at(-1)!;
   expect(plan).toMatchObject({ workloads: 10, perHour: 17_400 });
-  expect(plan!.designs[0]).toMatchObject({ name: 'Cluster of three', equipment: '3 hosts, 1 array' });
+  expect(plan!.designs[0]).toMatchObject({ name: 'Cluster of three', equipment: '3 hosts, shared storage' });
   expect(screen).toMatch(/^The cluster does not pay below \$[\d,]+ an hour of downtime.$/);
   const dear = played('ten-workloads-on-one-server', {
     ...money!,

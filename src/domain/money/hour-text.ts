@@ -1,0 +1,22 @@
+/** The calculation of the average hour without any service, so that a reader can check it. */
+import { formatPercent, formatQuantity } from '../../format/format.ts';
+import { amountText } from './amount-text.ts';
+import { AVERAGE_HOUR, averageCost, combined, type Stake } from './cost.ts';
+import type { Money } from './money.ts';
+import { typedText } from './typed-amount.ts';
+
+export const hourText = (stakes: readonly Stake[], money: Money): string => {
+  const { work, sales, fixed } = averageCost(stakes, money);
+  const lost = combined(stakes);
+  const amount = (value: number) => amountText(value, money.currency);
+  const wage = amount(0).replace(/0$/, typedText(money.hourOfWork, 'amount'));
+  const parts = [
+    work > 0 &&
+      `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(AVERAGE_HOUR.atWork)} at work in an average hour of the week × ${formatPercent(lost.work)} of their work lost = ${amount(work)}.`,
+    sales > 0 &&
+      `Sales: ${amount(money.salesPerDay * AVERAGE_HOUR.ofDailySales * lost.sales)} an hour × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
+    fixed > 0 && `Fixed amounts: ${amount(fixed)}.`,
+    money.salesPerDay > 0 && lost.sales === 0 && 'No service of this datacenter takes online sales.',
+  ];
+  return parts.filter(Boolean).join(' ') || 'No work and no sales depend on these services.';
+};

@@ -1,6 +1,6 @@
 /** Keeps an answer current that changes with events and with time. */
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { AnswerOf, OperationName } from '../api/contract/operations.ts';
 import type { SimMs } from '../domain/units.ts';
 import { call, type CallOptions } from './call.ts';
@@ -28,15 +28,17 @@ export const useLive = <N extends OperationName>(
   const event = facts.at(-1)?.id;
   const [asked, setAsked] = useState(() => ({ event, at, wallMs: performance.now() }));
   const { transporter, view, scope } = useClient();
+  const lastTookMs = useRef(0);
   const question = JSON.stringify(options);
   const { data, error, isFetching, refetch } = useQuery<{ answer: AnswerOf<N>; tookMs: number }, ApiProblem>({
     queryKey: [scope, name, question, asked.event, asked.at],
     queryFn: async ({ signal }) => {
       const from = performance.now();
-      return {
-        answer: await call(transporter, name, { ...options, view, signal }),
-        tookMs: performance.now() - from,
-      };
+      const answer = await call(transporter, name, { ...options, view, signal });
+      // A single slow answer, such as the first, says nothing about the datacenter.
+      const before = lastTookMs.current;
+      lastTookMs.current = performance.now() - from;
+      return { answer, tookMs: Math.min(before, lastTookMs.current) };
     },
     placeholderData: (previous, query) =>
       query?.queryKey[0] === scope && query.queryKey[2] === question ? previous : undefined,

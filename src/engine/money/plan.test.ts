@@ -95,7 +95,9 @@ describe('the designs for ten workloads', () => {
     ));
 
   it('given that single servers become cheaper than one host, then the break-even is still that against one host', () => {
-    const [usual, dear] = [{}, { employees: 450, hourOfWork: 4_150 }].map((money) => planOf({ ...REFERENCE, money }));
+    const [usual, dear] = [{}, { employees: 450, hourOfWork: 4_150 }].map((money) =>
+      planOf({ ...REFERENCE, money }),
+    );
     expect(dear.designs[1].total).toBeLessThan(dear.designs[2].total);
     expect(dear.breakEvens[0]).toMatchObject({
       against: 'host',

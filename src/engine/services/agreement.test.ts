@@ -11,7 +11,7 @@ import { isAnswering } from '../guests/application.ts';
 import type { World } from '../kernel/world.ts';
 import { randomHistory } from '../testing/random-history.ts';
 import { servicesIn } from './defined.ts';
-import { followServices, stretchesIn, troubledNow } from './states.ts';
+import { stretchesIn, troubledNow } from './states.ts';
 
 const answers = (world: World, id: string, { role }: Service): boolean => {
   const server = Object.values(world.servers).find((it) => it.id === id || it.vm === id);
@@ -98,8 +98,7 @@ const check = (seed: string) => {
   const wakes = new Set([...journal.map(({ at }) => at), ...stretches.flatMap(({ from, to }) => [from, to])]);
   for (const { reachableAt } of Object.values(world.servers)) wakes.add(reachableAt);
   const look = observer(services, (at) => wakes.add(at));
-  const follow = followServices(WITHOUT_LOAD);
-  const [followed, seen]: [Stretch[], [SimMs, ServiceState[]][]] = [[], []];
+  const seen: [SimMs, ServiceState[]][] = [];
   let isSteady = true;
   for (let at = 0; at < end; at = Math.min(engine.nextAt() ?? end, ...[...wakes].filter((it) => it > at))) {
     engine.runUntil(at);
@@ -111,21 +110,16 @@ const check = (seed: string) => {
     seen.push([at, states]);
     if (!changed) continue;
     isSteady &&= same(servicesIn(world), services);
-    followed.push(...follow(world));
     const now = [...troubledNow(world).values()].filter(({ cause }) => cause.kind !== 'slow');
     const isSlow = now.length < troubledNow(world).size;
     if (isSteady && !isSlow) expect(statesAt(services, now, at), `${seed}: now at ${at}`).toEqual(states);
   }
-  engine.runUntil(end);
-  followed.push(...follow(world));
-  const wrong = (found: readonly Stretch[]) =>
-    seen.find(([at, states]) => !same(statesAt(services, found, at), states));
-  expect(wrong(stretches), `${seed}: stretches`).toBeUndefined();
-  if (isSteady) expect(wrong(followed), `${seed}: follower`).toBeUndefined();
+  const wrong = seen.find(([at, states]) => !same(statesAt(services, stretches, at), states));
+  expect(wrong, `${seed}: stretches`).toBeUndefined();
   return stretches;
 };
 
-it('given random histories, then the present, the stretches and the follower agree with an observer', () => {
+it('given random histories, then the present and the stretches agree with an observer', () => {
   const all = Array.from({ length: sampleSize(60, 2_000) }, (_, i) => check(`services-${i}`)).flat();
   expect(all.some(({ recovering }) => recovering)).toBe(true);
   expect(all.some(({ state, through }) => state === 'Degraded' && through.length > 0)).toBe(true);

@@ -1,4 +1,4 @@
-/** The states of the services of a datacenter: now, over a period, and piece by piece during a long run. */
+/** The states of the services of a datacenter: now, and over a period. */
 import type { Stretch } from '../../domain/services/service.ts';
 import { memoryMs, stretchesFrom } from '../../domain/services/stretches.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -39,16 +39,3 @@ export const stretchesIn = (
 /** By name, the services that are not Available now. */
 export const troubledNow = (world: ReadWorld): Map<string, Stretch> =>
   new Map(expectedStretches(world, world.now, world.now + 1).map((stretch) => [stretch.service, stretch]));
-
-/**
- * Returns a function that gives the stretches since it was last called. Its cost follows the new outages, and it misses
- * none if it is called before the list of outages drops them.
- */
-export const followServices = (options = WITH_CONTENTION): ((world: ReadWorld) => Stretch[]) => {
-  let reached = 0;
-  return (world) => {
-    const stretches = stretchesIn(world, reached, world.now, options);
-    reached = world.now;
-    return stretches;
-  };
-};

@@ -6,9 +6,10 @@ import { outagesInTrace } from '../runs/what-if/testing/trace-downtime.ts';
 
 const STEP_MS = 100;
 
-/** Each after what it needs. The directory is left out, because a domain controller outside keeps it available. */
+/** Each after what it needs. The domain controller outside is never down, so the directory can only be slow. */
 const SERVICES: { name: string; vms: string[]; people?: number; sales?: number; needs?: [string, number] }[] =
   [
+    { name: 'Directory', vms: ['DC01', 'DC02', 'outside'], people: 200 * 0.05 },
     { name: 'Mail', vms: ['EX01'], people: 180 * 0.1 },
     { name: 'Files', vms: ['FS01'], people: 120 * 0.25 },
     { name: 'Order database', vms: ['SQL01'] },

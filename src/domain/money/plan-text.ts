@@ -56,7 +56,7 @@ const breakEvenText = (plan: CostPlan): string => {
     avoidedMs >= MINUTE && Math.abs(own.perHour - without.perHour) < 1
       ? `${minutesText(avoidedMs)} of downtime a year, worth`
       : 'downtime worth';
-  return `${difference} and avoids ${avoided} ${worth}: ${thresholdOf(first, plan.currency)}, and yours costs ${amount(plan.perHour)}.`;
+  return `${difference} and avoids ${avoided} ${worth}: ${thresholdOf(first, plan.currency)}, and yours costs ${amountText(plan.perHour, plan.currency)}.`;
 };
 
 const cheaperClusterText = (plan: CostPlan): string | null => {

@@ -91,7 +91,7 @@ describe('the designs for ten workloads', () => {
 
   it('given the reference datacenter, then one sentence has the price of the cluster, its gain and the break-even', () =>
     expect(planOf(REFERENCE).breakEven).toBe(
-      'This cluster costs $47,300 a year more to buy and run than one host and avoids 51 min of downtime a year, worth $1,030: it pays only if an hour of downtime costs more than $55,900, and yours costs $1,220.',
+      'This cluster costs $47,300 a year more to buy and run than one host and avoids 51 min of downtime a year, worth $1,030: it pays only if an hour of downtime costs more than $55,900, and yours costs $1,217.',
     ));
 
   it('given that single servers become cheaper than one host, then the break-even is still that against one host', () => {

@@ -1,7 +1,7 @@
 /** The three figures that matter most. Each takes effect on Enter, or when the focus leaves its field. */
 import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
-import { roughText } from '../../domain/money/amount-text.ts';
+import { amountText } from '../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../domain/money/figures.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
 import type { PlanText } from '../../domain/money/plan-text.ts';
@@ -50,7 +50,7 @@ export function FirstInputs({ plan, ...props }: InputsProps & { plan: CostPlan &
         <Input key={name} name={name} {...props} />
       ))}
       <p className="cost-hour">
-        <span>An hour of downtime costs</span> <b>{roughText(plan.perHour, plan.currency)}</b>{' '}
+        <span>An hour of downtime costs</span> <b>{amountText(plan.perHour, plan.currency)}</b>{' '}
         <span className="ui-form-hint">All services, on average</span>
       </p>
       <p className="cost-working">{plan.hour}</p>

@@ -13,13 +13,15 @@ const orders = (Object.entries(OPERATIONS) as [OperationName, Operation][]).filt
   ([, { method, tag }]) => method !== 'GET' && !['History', 'Learn', RECOVERY_TAG].includes(tag),
 );
 
+const isInForm = (field: z.ZodType): boolean =>
+  field.meta()?.['x-form'] !== false &&
+  (!(field instanceof z.ZodOptional) || isInForm(field.unwrap() as z.ZodType));
+
 /** Names of an object's fields but those that the console fills in; of a union's, each variant's. */
 const namesIn = (schema: z.ZodType | null): string[][] => {
   if (schema instanceof z.ZodObject)
     return [
-      Object.keys(schema.shape).filter(
-        (name) => (schema.shape as Record<string, z.ZodType>)[name].meta()?.['x-form'] !== false,
-      ),
+      Object.keys(schema.shape).filter((name) => isInForm((schema.shape as Record<string, z.ZodType>)[name])),
     ];
   if (schema instanceof z.ZodDiscriminatedUnion) return (schema.options as z.ZodType[]).flatMap(namesIn);
   return [[]];

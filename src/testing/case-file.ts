@@ -32,7 +32,7 @@ const written = (value: unknown): unknown => {
 /** Amounts of a fault are plain numbers, also in a file. */
 const writtenOrder = ({ at, ...order }: ScenarioOrder) => ({
   at: formatDuration(at),
-  ...(order.do.startsWith('configure') ? (written(order) as object) : order),
+  ...(/^configure|Service$/.test(order.do) ? (written(order) as object) : order),
 });
 
 export const fileOf = ({ orders, ...scenario }: Scenario): CaseFile => ({

@@ -69,6 +69,17 @@ const SHIPPED: readonly Fixture[] = [
     until: 3 * MINUTE + 20 * SECOND,
   },
   {
+    name: 'services-and-money-are-changed',
+    file: shipped('reference', [
+      { at: '10s', do: 'configureMoney', employees: 80, currency: '€' },
+      { at: '20s', do: 'addService', name: 'Payroll', vms: ['VM-APP01'], users: 12 },
+      { at: '30s', do: 'injectFault', fault: 'sitePowerLoss' },
+      { at: '2m', do: 'healFault', fault: 'sitePowerLoss' },
+    ]),
+    checkpointAt: 3 * MINUTE,
+    until: 3 * MINUTE + 20 * SECOND,
+  },
+  {
     name: 'machines-boot-after-a-failover',
     file: shipped('reference', [{ at: '5s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }]),
     until: 40 * SECOND,

@@ -140,7 +140,7 @@ export const exerciseOperations = {
     method: 'POST',
     path: '/exercise',
     tag,
-    summary: 'Do what the panel of the open lesson or drill offers',
+    summary: 'Continue the lesson or drill: takes a step that its panel offers',
     body: order,
     answer,
   }),

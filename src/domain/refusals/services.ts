@@ -25,7 +25,7 @@ export const serviceRefusals = {
   'dependency-twice': {
     title: 'Listed twice',
     reason: '{service} is listed twice among the dependencies.',
-    next: 'List each service once, as needed or as used.',
+    next: 'Remove one of the two entries.',
   },
   'service-is-needed': {
     title: 'Service in use',

@@ -53,7 +53,7 @@ describe('a saved datacenter as a file', () => {
 
   it.each<[string, unknown]>([
     ['actions', [{ at: 0, name: 'cloneVm', args: {} }]],
-    ['datacenter.services', []],
+    ['datacenter.satellites', []],
     ['format', 'failover-lab/saved-2'],
   ])(
     'given a newer version and %s that is %j, when it is read, then it asks for an update',

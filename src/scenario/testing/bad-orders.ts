@@ -187,6 +187,18 @@ export const BAD_ORDERS: BadFile[] = [
     says: 'This field cannot be used with the reason of a refusal. Use "order".',
   },
   {
+    given: 'a drill',
+    changes: [['format', 'failover-lab-drill/1']],
+    field: '',
+    says: 'The file is a drill, not a datacenter. Open it with Learn, or try it out with the command "drill".',
+  },
+  {
+    given: 'a random loss of all power on chosen hosts',
+    changes: [['randomFaults', [{ fault: 'sitePowerLoss', perYear: 1, repair: '1h', on: ['NODE1'] }]]],
+    field: 'randomFaults[0].on',
+    says: 'The fault sitePowerLoss hits the whole site. Remove this field.',
+  },
+  {
     given: 'a story',
     changes: [['format', 'failover-lab-story/1']],
     field: '',

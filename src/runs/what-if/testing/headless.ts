@@ -22,21 +22,23 @@ export const headless = (file: Scenario, engine?: Engine): World => {
   return result.engine.world;
 };
 
-/** Adds what a file cannot say: which job a number meant, "live if possible", and that groups keep their draws. */
+/** Adds what a file cannot say: which job a number meant, "live if possible", and that groups and LUNs keep their draws. */
 export const headlessWith = (file: Scenario, change: Change, original: World): World => {
   const edited = editedFile(file, change);
   const world = buildWorld(edited, edited.seed);
   const start = buildWorld(file, file.seed);
-  const byGroupName: Chance = (seed, concern, id, ordinal) => {
-    const name =
-      concern === 'owner' ? world.groups[id].name : concern.startsWith('chkdsk') ? world.luns[id].name : id;
+  const byName: Chance = (seed, concern, id, ordinal) => {
+    if (concern !== 'owner' && !concern.startsWith('chkdsk')) return keyed(seed, concern, id, ordinal);
+    const { name } = concern === 'owner' ? world.groups[id] : world.luns[id];
     const known = [start, original]
-      .map((it) => (concern === 'owner' ? groupNamed(it, name) : it.luns[id]))
+      .map((it) =>
+        concern === 'owner' ? groupNamed(it, name) : Object.values(it.luns).find((lun) => lun.name === name),
+      )
       .find((it) => it !== undefined);
     return keyed(seed, concern, known?.id ?? name, ordinal);
   };
   const addsGroup = change.kind === 'separateLun' || change.kind === 'highlyAvailable';
-  const engine = engineOn(world, wiring, () => later, addsGroup ? byGroupName : keyed);
+  const engine = engineOn(world, wiring, () => later, addsGroup ? byName : keyed);
   const order: Engine['order'] = (name, args) => {
     if (name === 'quickMigrate' && change.kind === 'liveMigration') {
       const live = engine.order('liveMigrate' as typeof name, args);

@@ -139,13 +139,26 @@ const ofRecovery = (find: Find, design: Design): string[] => {
   ].filter((text) => text !== undefined);
 };
 
+/** The first change since the outage began tells what the virtual machine was then. */
+const wasClustered = (vm: Vm, { because }: ExplainedOutage, facts: readonly Fact[]): boolean => {
+  const change = facts.find(
+    ({ id, kind, ids }) =>
+      id > because && ids.vm === vm.id && (kind === 'vmMadeStandalone' || kind === 'vmMadeHighlyAvailable'),
+  );
+  return change ? change.kind === 'vmMadeStandalone' : vm.group !== null;
+};
+
 /** Advice on the faults that began the outage, and on the stop of the cluster that followed. */
-const ofFailure = ({ outage: { circumstances }, causes, recovery }: Told, design: Design): string[] => {
+const ofFailure = ({ outage, causes, recovery }: Told, design: Design, facts: readonly Fact[]): string[] => {
+  const { circumstances } = outage;
   const events = [...causes, ...circumstances, ...recovery];
   const cause = causeOf(causes, nameOfIn(design.tables));
   const prevention = cause?.fault ? PREVENTION[cause.fault] : null;
+  const hasChangedAvailability = wasClustered(design.vm, outage, facts) !== (design.vm.group !== null);
   const text =
-    typeof prevention === 'function' ? prevention({ ...design, cause: cause!, events }) : prevention;
+    typeof prevention === 'function'
+      ? prevention({ ...design, cause: cause!, events, hasChangedAvailability })
+      : prevention;
   const own = text ? [text] : [];
   const faults = [...causes, ...circumstances].filter(faultOf);
   const lost = circumstances.find(({ kind }) => kind === 'quorumLost');
@@ -164,7 +177,7 @@ export const adviceFor = (told: Told, { vm, tables, facts }: About): string[] =>
   const find: Find = (kind) => all.find((fact) => fact.kind === kind);
   const started = find('arbitrationStarted');
   const waitedForController =
-    vm.group !== null &&
+    wasClustered(vm, outage, facts) &&
     facts.some(
       ({ kind, ids, at }) =>
         kind === 'formUnauthenticated' &&
@@ -174,7 +187,7 @@ export const adviceFor = (told: Told, { vm, tables, facts }: About): string[] =>
     );
   const texts = [
     ...(waitedForController ? [controllerAdvice(design)] : []),
-    ...(outage.planned ? ofPlanned(find, design) : ofFailure(told, design)),
+    ...(outage.planned ? ofPlanned(find, design) : ofFailure(told, design, facts)),
     ...(started && !outage.planned ? ofArbitration(started, all) : []),
     ...ofRecovery(find, design),
   ];

@@ -19,8 +19,13 @@ import {
   type Design,
 } from './design.ts';
 
-/** `events` are all those of the outage: its causes, its circumstances and its recovery. */
-export type Victim = Design & { cause: Cause; events: readonly Fact[] };
+export type Victim = Design & {
+  cause: Cause;
+  /** All those of the outage: its causes, its circumstances and its recovery. */
+  events: readonly Fact[];
+  /** It is highly available now and was not when the outage began, or the reverse. */
+  hasChangedAvailability: boolean;
+};
 
 const isClustered = ({ vm }: Victim): boolean => vm.group !== null;
 const all = (count: number): string => (count === 2 ? 'both' : `all ${formatCount(count)}`);
@@ -91,6 +96,16 @@ const plannedMove = (victim: Victim): string =>
     ? 'Before a planned outage, use live migration: the virtual machine keeps running while it moves.'
     : 'Before a planned outage, use quick migration: memory is saved, and the virtual machine continues where it left off.';
 
+/** Advice that depends on high availability does not explain an outage from before that was changed. */
+const byAvailability =
+  (advice: (victim: Victim) => string) =>
+  (victim: Victim): string => {
+    if (!victim.hasChangedAvailability) return advice(victim);
+    return isClustered(victim)
+      ? 'This virtual machine is highly available now, but was not when the outage began.'
+      : 'This virtual machine was highly available when the outage began, but no cluster protects it now. To protect it, make it highly available again.';
+  };
+
 const ofPower = (victim: Victim): string =>
   isClustered(victim)
     ? sentences(
@@ -157,7 +172,7 @@ export const controllerAdvice = (design: Design): string =>
 
 /** null: nothing that an administrator can do prevents it, or alone it takes nothing from users. */
 export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string | null) | null> = {
-  nodePowerLoss: ofPower,
+  nodePowerLoss: byAvailability(ofPower),
   sitePowerLoss:
     'A failover cluster does not protect against the loss of its site. An uninterruptible power supply bridges minutes; for longer failures, you need a generator or a second site.',
   blueScreen:
@@ -213,7 +228,7 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
   cpuMismatch: processorAdvice,
   vmmsStop:
     'Virtual machines keep running without the Virtual Machine Management service, but within a minute the cluster considers them failed and restarts them on other nodes. Start the service before then.',
-  vmWorkerCrash: ofWorker,
+  vmWorkerCrash: byAvailability(ofWorker),
   resourceHang: ofResourceHang,
   guestBugcheck: ({ events }) =>
     sentences(
@@ -227,13 +242,14 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
       vm.guestCluster === null &&
         'Build a guest cluster with two nodes: it restarts the application, or moves it to the other node.',
     ),
-  guestHang: ofHang,
+  guestHang: byAvailability(ofHang),
   cpuSurge: null,
   memorySurge: null,
-  guestShutdown: (victim) =>
+  guestShutdown: byAvailability((victim) =>
     isClustered(victim)
       ? 'The cluster treats a shutdown from inside the guest as a failure. To keep the virtual machine off, shut it down from the console.'
       : 'This virtual machine is not highly available, so it stays off until an administrator starts it.',
+  ),
   duplicateIP: null,
   dcDown: controllerAdvice,
   dnsDown: null,

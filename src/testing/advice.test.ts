@@ -47,7 +47,7 @@ const after = (scenario: Scenario, minutes: number) => {
   return explained(engine.world);
 };
 
-/** The faults happen a minute apart. */
+/** The faults and other actions happen a minute apart. */
 const sample = (name: string, ...faults: object[]) => {
   const file = JSON.parse(
     readFileSync(new URL(`../../public/datacenters/${name}.json`, import.meta.url), 'utf8'),
@@ -104,6 +104,19 @@ describe('the cause and the advice', () => {
       cause: /^R2NODE02 lost power$/,
       says: /use live migration/,
       never: /quick migration/,
+    },
+    {
+      given: 'a crashed virtual machine that then left its cluster',
+      outages: () =>
+        sample(
+          'reference',
+          { fault: 'vmWorkerCrash', vm: 'VM-EX01' },
+          { do: 'turnOffVm', vm: 'VM-EX01' },
+          { do: 'removeHighAvailability', vm: 'VM-EX01' },
+        ),
+      cause: /VM-EX01/,
+      says: /was highly available when the outage began, but no cluster protects it now/,
+      never: /is not highly available/,
     },
     {
       given: 'one of two nodes lost without a witness',
@@ -168,12 +181,16 @@ const hasTwoPaths = ({ file }: Case) => file.hosts.every(({ fabric }) => fabric 
 const hasTeam = ({ file }: Case) => file.hosts.every(({ nics }) => nics.some(({ name }) => name === 'VM 2'));
 const hasWitness = (it: Case) => clusterOf(it).quorumModel !== 'NM';
 const lacks = (kind: Fact['kind']) => (it: Case) => !it.during.some((fact) => fact.kind === kind);
+/** Each change since the outage began turned high availability on or off. */
+const hasChanged = ({ vm, world, outage }: Case) =>
+  allFacts(world.history).filter(
+    ({ kind, ids, at }) =>
+      /^vmMade(Standalone|HighlyAvailable)$/.test(kind) && ids.vm === vm.id && at >= outage.from,
+  ).length %
+    2 ===
+  1;
 /** One that left its cluster later was highly available in this outage. */
-const isLocal = ({ vm, world, outage }: Case) =>
-  vm.group === null &&
-  !allFacts(world.history).some(
-    ({ kind, ids, at }) => kind === 'vmMadeStandalone' && ids.vm === vm.id && at >= outage.from,
-  );
+const isLocal = (it: Case) => it.vm.group === null && !hasChanged(it);
 const hasAllOwners = ({ world, vm }: Case) =>
   Object.values(world.resources).every(
     ({ group, possibleOwners }) => group !== vm.group || possibleOwners === null,
@@ -210,6 +227,9 @@ const UNFIT: [RegExp | ChangeKind, (it: Case) => boolean][] = [
   [/did not shut down/, lacks('vmNotShutDown')],
   [/total of votes|adds a vote|missing vote|the tie|Disk Only/, lacks('quorumLost')],
   [/is not highly available/, (it) => !isLocal(it)],
+  [/was highly available when/, (it) => it.vm.group !== null || !hasChanged(it)],
+  [/is highly available now/, (it) => it.vm.group === null || !hasChanged(it)],
+  [/The cluster (restarts this|detects|treats)|A failover cluster restarts the/, hasChanged],
   [/On the other nodes|Evacuate a node|The cluster (restarts|detects|treats)/, isLocal],
   [
     'evacuation',

@@ -12,6 +12,7 @@ import { headlineOf } from '../explain/headline.ts';
 import { currentOutage } from '../explain/outage.ts';
 import { troubles } from '../explain/troubles.ts';
 import { heartbeatText } from '../features/virtual-machines/guest-heartbeat.ts';
+import type { Answer } from '../protocol/queries.ts';
 import { applyFrames, createDatacenterStore, type DatacenterState } from '../store/datacenter-store.ts';
 import { freeMemory } from '../store/host-memory.ts';
 import { hostRowsIn } from '../store/host-rows.ts';
@@ -83,6 +84,7 @@ const QUERIES: Partial<Record<string, string>> = {
   clusterProposal: 'node=host:1',
   actionForecast: 'action=shutDownHost&host=host:1',
   deploymentForecast: 'action=cloneVm&vm=vm:1&name=COPY&host=host:1',
+  costForecast: 'ms=60000',
   performance: 'key=vms|running',
   ratings: 'vms=vm:1',
   plannedRatings: 'ramMB=1024',
@@ -102,10 +104,22 @@ const giveaways = (kind: FaultKind): RegExp => {
     'was injected',
     '"fault:\\d',
     '"kind":"hung"',
-    '"cause":"(?!Hidden)',
+    '"cause":"(?!Hidden|")',
+    '"member":"',
+    '"down":\\["',
   ];
-  return new RegExp([...texts, ...general].join('|'));
+  // A service has a setting with the name of the fault `split`.
+  return new RegExp(`(?!"split":(true|false))(${[...texts, ...general].join('|')})`);
 };
+
+const servicesIn = (reply: unknown) =>
+  (reply as { value: Answer<'services'> }).value.items.map(({ name, state, since, trouble, cost }) => [
+    name,
+    state,
+    since,
+    trouble?.notice,
+    cost,
+  ]);
 
 const ORDERLY = ['hidden', 'deciding', 'stopped', 'sharedLun'];
 
@@ -156,6 +170,9 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
       );
       const cluster = { cluster: 'cluster:1' } as const;
       expect(await veiled.query('validation', cluster)).toEqual(await plain.query('validation', cluster));
+      expect(servicesIn(await veiled.query('services', {}))).toEqual(
+        servicesIn(await plain.query('services', {})),
+      );
     }
     const reloaded = late();
     await turn();

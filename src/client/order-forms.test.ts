@@ -10,7 +10,7 @@ import { orderForms } from './order-forms.ts';
 
 const forms = orderForms();
 const orders = (Object.entries(OPERATIONS) as [OperationName, Operation][]).filter(
-  ([, { method, tag }]) => method !== 'GET' && !['History', 'Learn', RECOVERY_TAG].includes(tag),
+  ([, { method, tag }]) => method !== 'GET' && !['Cost', 'History', 'Learn', RECOVERY_TAG].includes(tag),
 );
 
 const isInForm = (field: z.ZodType): boolean =>

@@ -4,6 +4,7 @@
  */
 import { OPERATIONS, type OperationName } from '../api/contract/operations.ts';
 import { EXERCISE_TAG } from '../api/contract/exercise-operations.ts';
+import { COST_TAG } from '../api/contract/money.ts';
 import { RECOVERY_TAG } from '../api/contract/recovery-operations.ts';
 import { HISTORY_TAG } from '../api/contract/timeline-operations.ts';
 import type { Operation, PresentName } from '../api/contract/operation.ts';
@@ -125,7 +126,7 @@ const formsOf = (name: OperationName, operation: Operation): OrderForm[] => {
 /** Returns all forms, in the order of the contract and the fault catalogue. The history and the recovery plan have their own controls. */
 export const orderForms = (): OrderForm[] =>
   (Object.entries(OPERATIONS) as [OperationName, Operation][]).flatMap(([name, operation]) =>
-    operation.method === 'GET' || [HISTORY_TAG, RECOVERY_TAG, EXERCISE_TAG].includes(operation.tag)
+    operation.method === 'GET' || [COST_TAG, HISTORY_TAG, RECOVERY_TAG, EXERCISE_TAG].includes(operation.tag)
       ? []
       : formsOf(name, operation),
   );

@@ -18,7 +18,8 @@ import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
 import { shows, whole, z } from './schema.ts';
 
-const tag = 'Datacenter';
+export const COST_TAG = 'Cost';
+const tag = COST_TAG;
 
 const figure = ({ label, unit, least, most }: Omit<Figure, 'group'>) => {
   const error = rangeWords({ least, most, whole: false });
@@ -47,6 +48,7 @@ export const moneyArgs = { configureMoney: z.object(change.shape) };
 
 export const MONEY_DETAILS = {
   configureMoney: {
+    tag,
     summary: 'Cost figures: employees, sales, prices and the currency, from which all amounts are calculated',
     body: change,
     ifMatch: 'the cost figures',

@@ -77,7 +77,7 @@ export const FIGURES: Record<FigureName, Figure> = {
     hourOfWork: amount('Cost of an employee’s hour', 27.07, 'US labor statistics (BLS), 2008'),
     salesPerDay: amount('Online sales per day', 48_000),
   }),
-  ...inGroup('Currency', { exchangeRate: row('number', 0.0001, 100_000)('Value of one US dollar', 1) }),
+  ...inGroup('Currency', { exchangeRate: row('number', 0.001, 100_000)('Value of one US dollar', 1) }),
   ...inGroup('Downtime', {
     customersLostPercent: percent('Customers who do not come back', 60),
     marginPercent: percent('Margin on sales', 35),

@@ -14,7 +14,7 @@ export const hourText = (stakes: readonly Stake[], money: Money): string => {
     work > 0 &&
       `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(AVERAGE_HOUR.atWork)} at work in an average hour of the week × ${formatPercent(lost.work)} of their work lost = ${amount(work)}.`,
     sales > 0 &&
-      `Sales: ${amount(money.salesPerDay * AVERAGE_HOUR.ofDailySales * lost.sales)} an hour × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
+      `Sales: ${amount(money.salesPerDay * AVERAGE_HOUR.ofDailySales * lost.sales)} in an average hour (weekends sell more) × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
     fixed > 0 && `Fixed amounts: ${amount(fixed)}.`,
     money.salesPerDay > 0 && lost.sales === 0 && 'No service of this datacenter takes online sales.',
   ];

@@ -83,7 +83,7 @@ const riskText = (plan: CostPlan): string | null => {
     designIn(plan, plan.breakEvens[0][side]),
   );
   if (against.longOutageChance <= cluster.longOutageChance) return null;
-  return `Averages hide the bad day. With ${phraseOf(against)}, the chance of a total outage of more than 4 h is ${formatPercent(against.longOutageChance)} in three years; with the cluster it is ${formatPercent(cluster.longOutageChance)}. From 08:30 to 17:30, when most people work, such an outage costs ${roughText(plan.lostDay, plan.currency)}.`;
+  return `Averages hide the bad day. With ${phraseOf(against)}, the chance of a total outage of more than 4 h is ${formatPercent(against.longOutageChance)} in three years; with the cluster it is ${formatPercent(cluster.longOutageChance)}. One that takes a whole working day, 08:30 to 17:30, costs ${roughText(plan.lostDay, plan.currency)}; most are shorter or fall into a night or weekend, and cost far less.`;
 };
 
 const rangeText = ({ breakEvens: [{ perHour }], currency, ...plan }: CostPlan): string | null => {

@@ -7,5 +7,5 @@ export const placementRefusals = {
     reason: 'The importance of all four resources is 0, so hosts could not be rated.',
     next: 'Enter an importance of 1 or more for at least one resource.',
   },
-  'bad-figure': { title: 'Out of range', reason: '{what} must be {needed}.', next: 'Correct this figure.' },
+  'bad-figure': { title: 'Out of range', reason: '{what} must be {needed}.', next: 'Enter another value.' },
 } as const satisfies Record<string, RefusalInfo>;

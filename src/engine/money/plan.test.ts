@@ -127,7 +127,7 @@ it.each([
 describe('the open design', () => {
   it('given the reference datacenter, then the cost of an hour is shown with its calculation', () =>
     expect(planOf(REFERENCE).hour).toBe(
-      'Work: 200 employees × $27.07 × 33 % at work in an average hour of the week × 44 % of their work lost = $790. Sales: $2,031 an hour × 60 % who do not come back × 35 % margin = $427.',
+      'Work: 200 employees × $27.07 × 33 % at work in an average hour of the week × 44 % of their work lost = $790. Sales: $2,031 in an average hour (weekends sell more) × 60 % who do not come back × 35 % margin = $427.',
     ));
 
   it('given the reference datacenter, then it costs about $224,500 to buy and run', () =>

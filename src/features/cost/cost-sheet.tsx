@@ -75,7 +75,7 @@ const assumedText = (money: Money): string => {
     'Hardware prices, failure rates and the use of services are our own assumptions; Change all figures names the sources of the rest.',
     'Single servers fail one at a time, and each stops the services that need it, so their hours cost more. Linux servers need no license.',
     money.restartsPerYear === 0 ? 'Planned restarts are taken to happen at night.' : '',
-    'Applications, their licenses and about 3.5 h of downtime a year from faults in software and its operation are the same in every design, and are left out.',
+    'Applications and their licenses are the same in every design, and are left out.',
   ].join(' ');
 };
 
@@ -97,6 +97,10 @@ export function CostSheet({ plan, money, inputs, children }: CostSheetProps) {
         </header>
         {inputs}
         <DesignChart plan={plan} />
+        <p className="cost-assumed">
+          Expected downtime is that of hardware, hosts and power. Every design also loses about 3.5 h a year
+          to faults in software and its operation, which no cluster prevents. These hours are left out.
+        </p>
         <ul className="cost-reasons" aria-label="Reasons">
           {plan.reasons.map((reason) => (
             <li key={reason}>{reason}</li>

@@ -69,7 +69,8 @@ const windowEntries = (actions: readonly Action[], path: readonly Action[] = [])
     if (LEFT_OUT.has(action.id)) return [];
     if (action.items) return windowEntries(action.items, [...path, action]);
     const [menu = 'Window', ...submenus] = path.map(({ label }) => label);
-    const title = [...submenus, action.label].join(': ');
+    // A view keeps its own name, even where it shares a submenu.
+    const title = [...(action.shortcut?.startsWith('Alt+') ? [] : submenus), action.label].join(': ');
     return {
       id: `window-${action.id}`,
       icon: action.icon ?? path.at(-1)?.icon ?? 'chevron-right',

@@ -16,10 +16,12 @@ test('given the reference datacenter, when its database fails over, then the ser
     await lab.killNode('HVNODE02');
     await lab.advance(20_000);
     await expect(onOverview).toContainText('Intranet is unavailable: VM-SQL01 is down');
+    await expect(onOverview).toContainText('Also affected: Web shop, Directory and DNS');
     await onOverview.getByRole('button', { name: 'Intranet' }).click();
     await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is down.');
     await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();
+    await expect(lab.details).toContainText('counted under Intranet and Order processing');
   });
 
   await test.step('a circle is refused at its field, and a change survives a reload', async () => {

@@ -119,6 +119,10 @@ const status = z
       z.number(),
       'What an hour without it and its dependents would cost at this time of day',
     ),
+    countedUnder: about(
+      z.array(z.string()),
+      'If it has no cost of its own: the services in whose cost its outages appear',
+    ),
   })
   .meta({ id: 'Service' }) satisfies z.ZodType<ServiceStatus>;
 

@@ -40,11 +40,11 @@ export const SERVICE_COLUMNS = [
 ];
 
 export const serviceCells = ({ services, currency }: Outlook): string[][] =>
-  services.map(({ name, downtimeMs, cost, cause }) => [
+  services.map(({ name, downtimeMs, cost, countedUnder, cause }) => [
     name,
     availability(downtimeMs.mean),
     downtimeText(downtimeMs),
-    costText(cost, currency),
+    countedUnder.length > 0 ? `Under ${listed(countedUnder, 2)}` : costText(cost, currency),
     cause === null ? 'None' : causeLabel(cause),
   ]);
 

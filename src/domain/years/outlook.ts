@@ -16,6 +16,8 @@ export type ServiceOutlook = {
   name: string;
   downtimeMs: Estimate;
   cost: Estimate;
+  /** Without a cost of its own: the services in whose cost its outages appear. */
+  countedUnder: string[];
   /** The cause of most of its downtime; null without any. */
   cause: CauseName | null;
 };

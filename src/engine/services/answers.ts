@@ -1,6 +1,7 @@
 /** The answers to the queries of services. */
 import { costByName, rateAt } from '../../domain/money/cost.ts';
 import { stakesOf } from '../../domain/money/stakes.ts';
+import { countedUnder } from '../../domain/services/counted-under.ts';
 import type { Service, Stretch } from '../../domain/services/service.ts';
 import { sessionsAt } from '../../domain/services/sessions.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
@@ -54,6 +55,7 @@ const statuses = (world: World): ServiceStatus[] => {
       unavailableMs: lengthOf(world, own.filter(isUnavailable)),
       cost: costs.get(service.name) ?? 0,
       stakePerHour: stakePerHour(world, services, service),
+      countedUnder: countedUnder(service, services),
     };
   });
 };

@@ -24,6 +24,7 @@ import { Part } from '../../ui/part.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 
 const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
+const NoneDown = later(async () => (await import('./service-list.tsx')).NoneDown);
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const weakest = weakestOf(useClusterHealth());
@@ -87,7 +88,11 @@ function Available() {
       unit={`of ${formatCount(vms)}`}
       tone={failed > 0 && 'error'}
     >
-      {missing.filter(Boolean).join(', ') || 'none down'}
+      {missing.filter(Boolean).join(', ') || (
+        <Part name="The list of services" look="line" loading="none down">
+          <NoneDown />
+        </Part>
+      )}
     </Figure>
   );
 }
@@ -130,7 +135,10 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure name="Users waited" value={time.text}>
-      <LinkButton onClick={() => goTo('virtual-machines', vm, 'why')}>Why was {nameOf(vm)} down?</LinkButton>
+      for virtual machines.{' '}
+      <LinkButton label={`Why was ${nameOf(vm)} down?`} onClick={() => goTo('virtual-machines', vm, 'why')}>
+        Why?
+      </LinkButton>
     </Figure>
   );
 }

@@ -29,7 +29,9 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
     const { branch, tables, past, at } = store.getState();
     const asked = { query: period, view: { branch, asOf: past?.now ?? at } };
     const cost = await call(transporter, 'cost', asked);
-    const services = await call(transporter, 'serviceOutages', asked);
+    // Like the cost, this includes the time that services need after their virtual machines.
+    const query = { ...period, to: period.to + cost.recoveryMs };
+    const services = await call(transporter, 'serviceOutages', { ...asked, query });
     const history = await fetchHistory(transporter, branch, period.to);
     const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost, services };
     const link = await linkTo({ from: Math.max(0, report.beganAt - SECOND), to: period.to });

@@ -7,7 +7,8 @@ import { formatCount, formatDuration } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
-const causeOf = ({ trouble }: ServiceStatus): string => (trouble ? capitalized(trouble.cause) : '');
+const causeOf = ({ trouble }: ServiceStatus): string =>
+  trouble ? capitalized(trouble.cause || 'hidden') : '';
 
 export const serviceColumns = (currency: string): readonly GridColumn<ServiceStatus>[] => [
   { id: 'name', title: 'Service', width: 130, narrow: 130, grow: 0, names: true, value: ({ name }) => name },
@@ -32,18 +33,18 @@ export const serviceColumns = (currency: string): readonly GridColumn<ServiceSta
   },
   {
     id: 'cost',
-    title: 'Cost',
-    width: 76,
-    narrow: 76,
-    hint: 'What the outages of this service have cost so far',
+    title: 'Cost So Far',
+    width: 92,
+    narrow: 84,
+    hint: 'What its outages have cost since the start. A service such as a database counts in those that need it.',
     value: ({ cost }) => cost,
-    text: ({ cost }) => amountText(cost, currency),
+    text: ({ cost, countedUnder }) => (countedUnder.length > 0 ? 'In others' : amountText(cost, currency)),
     ...figure,
   },
   {
     id: 'cause',
     title: 'First Cause',
-    width: 160,
+    width: 156,
     value: causeOf,
     render: (service) => (
       <span className="services-cause" title={causeOf(service)} data-may-cut>

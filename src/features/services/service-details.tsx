@@ -1,6 +1,7 @@
 /** The details of a service: its state in words, what it is made of, and its outages. */
 import { Fragment, type ReactNode } from 'react';
 import { useServiceOutages } from '../../client/services.ts';
+import { listed } from '../../domain/listed.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { dependenciesOf } from '../../domain/services/order.ts';
 import type { MemberId, Need } from '../../domain/services/service.ts';
@@ -49,7 +50,7 @@ function Machine({ id, isDown, goTo }: { id: MemberId; isDown: boolean } & Pick<
 const holdsText = ({ holdsMs }: Need): string => (holdsMs === 0 ? '' : ` (after ${formatDuration(holdsMs)})`);
 
 function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
-  const { name, state, since, trouble, machines, down, split, needs, uses } = service;
+  const { name, state, since, trouble, machines, down, split, needs, uses, cost, countedUnder } = service;
   const clock = useDateTimeText();
   const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
   const isDown = new Set(down);
@@ -73,6 +74,13 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
               value: `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
             },
             { name: 'An hour down', value: `${amountText(service.stakePerHour, currency)} at this time` },
+            {
+              name: 'Cost so far',
+              value:
+                countedUnder.length > 0
+                  ? `counted under ${listed(countedUnder)}`
+                  : amountText(cost, currency),
+            },
           ]}
         />
         <PropertyList

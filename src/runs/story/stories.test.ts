@@ -59,7 +59,7 @@ describe.each(STORIES)('given the story $title', ({ id, ...card }) => {
 it('takes times from the run and money from the amounts, whatever happens in a branch', () => {
   const { beats } = played('a-dead-node');
   expect(beats[1]).toMatchObject({ from: 0, playsFrom: 3_000, to: 11_000 });
-  expect(beats[3].result).toBe('Everything is available again after 1 min 37 s.');
+  expect(beats[3].result).toBe('All four are available again after 1 min 37 s.');
   expect(beats[4].screen).toBe('The cluster cut the cost from $37,200 to $237.');
   expect(beats[4].figures[1].amount).toBe(
     Math.round((4_800 * 96.9 + 2_400 * 93.9 + 1_200 * 74.1 + 900 * 83.1) / 3_600),

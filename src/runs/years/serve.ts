@@ -1,4 +1,5 @@
 /** What a worker of the years does: it opens a datacenter once, and then plays the years that it is given. */
+import { countedUnder } from '../../domain/services/counted-under.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import type { YearsJob } from '../../domain/years/outlook.ts';
 import { reopenEngine } from '../../engine/engine.ts';
@@ -18,8 +19,8 @@ export type Answer = { setting: Setting } | { number: number; year: Year } | { e
 
 const settingOf = (base: World, seed: string): Setting => {
   const leftOut = [...troubledNow(base).values()].filter(isUnavailable).map(({ service }) => service);
-  const present = servicesIn(base).flatMap(({ name, until }) => (until === undefined ? name : []));
-  const services = present.filter((name) => !leftOut.includes(name));
+  const played = servicesIn(base).filter(({ name, until }) => until === undefined && !leftOut.includes(name));
+  const services = played.map((it) => ({ name: it.name, countedUnder: countedUnder(it, played) }));
   return { seed, services, leftOut, currency: moneyIn(base).currency, machines: availableIn(base).length };
 };
 

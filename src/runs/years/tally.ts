@@ -4,7 +4,7 @@ import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
 
 /** What all years have in common. */
 export type Setting = Pick<Outlook, 'seed' | 'currency' | 'leftOut'> & {
-  services: string[];
+  services: Pick<Outlook['services'][number], 'name' | 'countedUnder'>[];
   machines: number;
 };
 
@@ -44,8 +44,8 @@ export class Tally {
 
   constructor(setting: Setting) {
     this.#setting = setting;
-    this.#services = setting.services.map((name) => ({
-      name,
+    this.#services = setting.services.map((service) => ({
+      ...service,
       downtimeMs: new Sample(),
       cost: new Sample(),
       byCause: noneByCause(),
@@ -75,8 +75,9 @@ export class Tally {
   outlook(): Outlook {
     const { years } = this;
     const { seed, currency, leftOut, machines } = this.#setting;
-    const services = this.#services.map(({ name, downtimeMs, cost, byCause }) => ({
+    const services = this.#services.map(({ name, countedUnder, downtimeMs, cost, byCause }) => ({
       name,
+      countedUnder,
       downtimeMs: downtimeMs.estimate(years),
       cost: cost.estimate(years),
       cause: total(byCause) === 0 ? null : CAUSE_NAMES.reduce((a, b) => (byCause[b] > byCause[a] ? b : a)),

@@ -51,7 +51,7 @@ test('given menus that are still loading, when one is clicked and a key follows,
   await page.getByText('Help', { exact: true }).click();
   await pressAll(page, 'ArrowDown', 'Enter');
   release();
-  await expect(page.getByRole('dialog', { name: 'Keyboard' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });
 
 test('given a link, when a view is chosen before the rest of the window has loaded, then the link still opens', async ({

@@ -213,7 +213,7 @@ describe('contention', () => {
       {
         name: 'Terminal Services',
         state: 'Degraded',
-        cause: expect.stringMatching(/^the processors of NODE1 are at 14\d%/),
+        cause: expect.stringMatching(/^the processors of NODE1 are at 14\d\s%/),
       },
     ]);
     expect(stretchesIn(engine.world, 12 * MINUTE)).toMatchObject([

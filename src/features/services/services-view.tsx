@@ -33,7 +33,8 @@ export function ServicesView(props: ViewProps) {
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);
   const isColumn = useIsColumn();
-  const readOnly = useReadOnly();
+  const isDrill = useDatacenter(({ exercise }) => exercise?.kind === 'drill');
+  const readOnly = useReadOnly() ?? (isDrill ? 'Services cannot be changed during a drill.' : undefined);
   const order = useOrder();
   const [edited, setEdited] = useState<ServiceStatus | 'new' | null>(null);
   const service = items.find(({ name }) => name === selected);

@@ -4,7 +4,12 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { readPlace, VIEWS } from '../src/app/routing.ts';
+import { scenarioOf } from '../src/domain/learn/drill.ts';
+import { progressText } from '../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../src/features/questions/questions.ts';
+import { solutionOf } from '../src/runs/drill/judge.ts';
+import { bundledDrill } from '../src/runs/drill/testing/drills.ts';
+import { writeResult } from '../src/runs/trainer/result-file.ts';
 import { readReleased } from '../src/worker/testing/released.ts';
 import { COMMAND_LINES, outcomeOf } from './compatibility/command-lines.ts';
 import { promisedDocuments } from './docs/documents.ts';
@@ -35,6 +40,20 @@ writeCopy(
   'drills',
   byKey(namesIn('public/drills'), (file) => textOf(`public/drills/${file}`)),
 );
+
+const drill = bundledDrill('sql-is-unreachable');
+const result = writeResult({
+  learner: 'A learner',
+  savedAt: new Date().toISOString(),
+  drill: { identity: drill.identity, title: drill.title },
+  score: 100,
+  attempt: solutionOf(drill, 3),
+  scenario: scenarioOf(drill, 3),
+});
+writeCopy(release, 'learner-files', {
+  result: JSON.stringify(result),
+  progress: progressText({ lessons: ['why-quorum'], drills: { 'empty-a-host': 90 } }),
+});
 
 const datacenters = [
   ...namesIn('public/datacenters').map((file) => `public/datacenters/${file}`),

@@ -3,10 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readPlace } from '../../src/app/routing.ts';
+import { readProgress } from '../../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { parseScenarioText } from '../../src/scenario/parse.ts';
 import { readDrill } from '../../src/runs/drill/read.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
+import { readResult } from '../../src/runs/trainer/result-file.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
 import { commandLineBreaks } from './command-lines.ts';
 import { promisedDocuments } from '../docs/documents.ts';
@@ -66,6 +68,16 @@ describe.each(releasesWith('drills'))('given drills written for %s', (release) =
       expect(readDrill(JSON.parse(text))).toMatchObject({ ok: true });
     },
   );
+});
+
+describe.each(releasesWith('learner-files'))('given the files that a learner saved with %s', (release) => {
+  it('when they are read, then the attempt and the progress are whole', () => {
+    const { result, progress } = readCopy(release, 'learner-files');
+    const { learner, score, attempt } = JSON.parse(result) as Record<string, unknown>;
+    const { lessons, drills } = JSON.parse(progress) as Record<string, unknown>;
+    expect(readResult(JSON.parse(result))).toMatchObject({ ok: true, result: { learner, score, attempt } });
+    expect(readProgress(progress)).toMatchObject({ ok: true, progress: { lessons, drills } });
+  });
 });
 
 describe.each(releasesWith('stories'))('given stories written for %s', (release) => {

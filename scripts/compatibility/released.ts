@@ -18,6 +18,8 @@ type Copies = {
   'drill.schema': SchemaDocument;
   /** The text of each drill by its file. */
   drills: Record<string, string>;
+  /** The texts of the two files that a learner saves. */
+  'learner-files': { result: string; progress: string };
   /** Where each address after the `#` led, and the ids that `#question=` accepted. */
   addresses: { places: Record<string, Place>; questions: string[] };
   'command-lines': CommandLines;

@@ -63,13 +63,14 @@ export const restartLines = (down: readonly Vm[], outage: Outage, state: Datacen
   // The guest kept running.
   const isApplication = causes.length > 0 && causes.every(({ fault }) => fault === 'appCrash');
   const of = back > 0 && down.length > 1 ? ` of ${formatCount(hit.length)} affected` : '';
+  const isRestart = !(isApplication || areShuttingDown(down) || areMoving(down, state));
+  const planned = plannedText(down, false, state);
+  // A bare count of unavailable virtual machines would differ from the figure, which includes planned downtime.
+  const which = of || (!isRestart && planned !== '' ? ' affected' : '');
   const who =
-    down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${of} virtual machines are`;
+    down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${which} virtual machines are`;
   return {
-    effect:
-      isApplication || areShuttingDown(down) || areMoving(down, state)
-        ? `${who} unavailable.`
-        : `${who}${back > 0 ? ' still' : ''} restarting${where}.`,
+    effect: isRestart ? `${who}${back > 0 ? ' still' : ''} restarting${where}.` : `${who} unavailable.`,
     outlook: sentences(
       stopWarning(state) ||
         sentences(
@@ -79,7 +80,7 @@ export const restartLines = (down: readonly Vm[], outage: Outage, state: Datacen
         ),
       hit.length > 1 && causes.some(({ fault }) => fault === 'resourceHang') && SHARED_PROCESS,
       frozenText('', state),
-      plannedText(down, false, state),
+      planned,
     ),
   };
 };

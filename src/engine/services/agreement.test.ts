@@ -27,7 +27,10 @@ const observer = (services: readonly Service[], wake: (at: SimMs) => void) => {
   const lastOutage = new Map<string, { ms: SimMs; to: SimMs }>();
   const judge = (world: World, service: Service, of: (name: string) => Judged): Judged => {
     const { now } = world;
-    const present = service.machines.filter((id) => !(id in world.removed));
+    // A machine may be deleted already, or be created later in the history.
+    const present = service.machines.filter(
+      (id) => id in world.vms || id in world.guestClusters || id in world.servers,
+    );
     for (const id of present) if (!(id in world.vms) || isServing(world.vms[id])) started.add(id);
     const members = present.filter((id) => started.has(id));
     const down = members.filter((id) => !answers(world, id, service)).length;

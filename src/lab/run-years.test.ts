@@ -34,7 +34,8 @@ describe('the command years', () => {
       new Set(['service', 'cause', 'total']),
     ]);
     expect(lines.at(-1)).toMatchObject({ years: 20, seed: 'a', currency: '$' });
-    expect(err).toContain('10 of 20 years');
+    // One thread plays the first four years in turn. Later counts depend on which thread is faster.
+    expect(err[0]).toBe('2 of 20 years');
   });
 
   it.each([

@@ -1,7 +1,7 @@
 /**
  * Stores datacenters with a released build and keeps copies of them in released/COMMIT/stored, so that a test can prove
  * that later versions open them: `npm run released:store -- --dir dist --commit COMMIT`. Copies that are there already stay.
- * `--only WORDS` stores those with these words in their names.
+ * `--only WORDS` stores those with these words in their names. `profile` is what a browser keeps beside the open datacenter.
  */
 import { chromium, type Page } from '@playwright/test';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -17,6 +17,7 @@ import { readOptions, serve } from './serve.mjs';
 import { dumpDatabase, readShown } from './compatibility/storing/dump.ts';
 import { commandsIn, requestFor, type ApiRequest } from './compatibility/storing/orders.ts';
 import { FIXTURES, type Fixture } from './compatibility/storing/fixtures.ts';
+import { storeProfile } from './compatibility/storing/profile.ts';
 import { findChromium } from './toolchain.mjs';
 
 /** The app stores a checkpoint about two seconds after an order. */
@@ -129,21 +130,25 @@ const browser = await chromium.launch({
   executablePath: findChromium(),
   args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
 });
+const newPage = () =>
+  browser.newPage({
+    baseURL: `http://127.0.0.1:${port}/`,
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+
+const keep = async (name: string, file: URL, make: () => Promise<object>): Promise<void> => {
+  if (!new RegExp(values.only).test(name) || existsSync(file)) return;
+  const zipped = gzipSync(toJson(await make()), { level: 9 });
+  writeFileSync(file, zipped);
+  console.log(`${name}: ${Math.ceil(zipped.length / 1_024)} kB`);
+};
+
 try {
-  const lab = await Lab.visit(
-    await browser.newPage({
-      baseURL: `http://127.0.0.1:${port}/`,
-      permissions: ['clipboard-read', 'clipboard-write'],
-    }),
-  );
+  const lab = await Lab.visit(await newPage());
   await ready(lab);
-  for (const fixture of FIXTURES.filter(({ name }) => new RegExp(values.only).test(name))) {
-    const file = new URL(`${fixture.name}.json.gz`, folder);
-    if (existsSync(file)) continue;
-    const zipped = gzipSync(toJson(await store(lab, fixture)), { level: 9 });
-    writeFileSync(file, zipped);
-    console.log(`${fixture.name}: ${Math.ceil(zipped.length / 1_024)} kB`);
-  }
+  for (const fixture of FIXTURES)
+    await keep(fixture.name, new URL(`${fixture.name}.json.gz`, folder), () => store(lab, fixture));
+  await keep('profile', new URL('../profile.json.gz', folder), async () => storeProfile(await newPage()));
 } finally {
   await browser.close();
   server.close();

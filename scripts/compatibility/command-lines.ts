@@ -31,6 +31,8 @@ export const COMMAND_LINES: readonly string[] = [
   'story story.json',
   'story story.json --format ndjson',
   'story story.json --set name=Mine',
+  'diagnose node-dies.json --until 20s',
+  'diagnose node-dies.json --until 20s --format ndjson',
   'drill drill.json',
   'drill drill.json --format ndjson',
   'drill two-node.json',

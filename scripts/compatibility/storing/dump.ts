@@ -4,22 +4,25 @@ import { isDeepStrictEqual } from 'node:util';
 import { COLLECTIONS } from '../../../src/api/contract/collections.ts';
 import {
   fromJson,
+  restored,
   toJson,
   type Shown,
   type StoredDatabase,
 } from '../../../src/worker/testing/stored-database.ts';
 
 /** Reads all object stores, whatever they are: later versions have others. Runs in the page, so it uses no import. */
-const readDatabase = async (): Promise<StoredDatabase> => {
+const readDatabase = async (name: string): Promise<StoredDatabase> => {
   const settled = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve, reject) => {
       request.onsuccess = () => resolve(request.result);
       request.onerror = () => reject(request.error ?? new Error('the request failed'));
     });
-  // Kept datacenters are files, as Save writes them.
-  const all = (await indexedDB.databases()).filter(({ name }) => !name?.includes(' kept '));
-  const [{ name = '' }, ...others] = all;
-  if (others.length > 0) throw new Error(`Only one database is copied, and there are ${others.length + 1}.`);
+  // Playwright would hand over an ArrayBuffer as an empty object.
+  const spelled = (value: unknown): unknown => {
+    if (value instanceof ArrayBuffer) return `(bytes)${btoa(String.fromCodePoint(...new Uint8Array(value)))}`;
+    const hasBytes = typeof value === 'object' && value !== null && 'bytes' in value;
+    return hasBytes ? { ...value, bytes: spelled(value.bytes) } : value;
+  };
   const db = await settled(indexedDB.open(name));
   const { version, objectStoreNames } = db;
   // One transaction: the worker may write meanwhile.
@@ -29,20 +32,32 @@ const readDatabase = async (): Promise<StoredDatabase> => {
       const store = transaction.objectStore(of);
       if (store.indexNames.length > 0) throw new Error(`Indexes are not copied, and ${of} has some.`);
       const [keys, values] = await Promise.all([settled(store.getAllKeys()), settled(store.getAll())]);
-      return { name: of, keyPath: store.keyPath, autoIncrement: store.autoIncrement, keys, values };
+      const { keyPath, autoIncrement } = store;
+      return { name: of, keyPath, autoIncrement, keys, values: values.map(spelled) };
     }),
   );
   db.close();
   return { name, version, stores };
 };
 
-/** Copies the database of the page. Throws when a JSON file would lose a part of it, such as a date or NaN. */
-export const dumpDatabase = async (page: Page): Promise<StoredDatabase> => {
-  const database = await page.evaluate(readDatabase);
+/** Throws when a JSON file would lose a part of the database, such as a date or NaN. */
+const dump = async (page: Page, name: string): Promise<StoredDatabase> => {
+  const database = restored(await page.evaluate(readDatabase, name)) as StoredDatabase;
   for (const store of database.stores)
     if (!isDeepStrictEqual(fromJson(toJson(store)), store))
       throw new Error(`What the browser stores in ${store.name} can't be written as JSON.`);
   return database;
+};
+
+const JOURNAL = 'failover-lab /';
+
+/** Copies the database of the open datacenter. */
+export const dumpDatabase = (page: Page): Promise<StoredDatabase> => dump(page, JOURNAL);
+
+/** Copies all other databases: kept datacenters, drills, results and the assessment. */
+export const dumpLists = async (page: Page): Promise<StoredDatabase[]> => {
+  const all = await page.evaluate(() => indexedDB.databases());
+  return Promise.all(all.flatMap(({ name = JOURNAL }) => (name === JOURNAL ? [] : dump(page, name))));
 };
 
 /** Asks the management API for every list that it has; the clock must be paused, so that they are of one instant. */

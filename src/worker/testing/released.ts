@@ -1,7 +1,7 @@
 /** Reads the datacenters that released versions stored. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { fromJson, type Released } from './stored-database.ts';
+import { fromJson, type Profile, type Released } from './stored-database.ts';
 
 export const RELEASED = new URL('../../../released/', import.meta.url);
 
@@ -12,5 +12,13 @@ export const storedSamples = (): string[] =>
     .filter((path) => /\/stored\/.*\.json\.gz$/.test(path))
     .toSorted();
 
-export const readReleased = (path: string): Released =>
-  fromJson(gunzipSync(readFileSync(new URL(path, RELEASED))).toString()) as Released;
+const read = (path: string): unknown =>
+  fromJson(gunzipSync(readFileSync(new URL(path, RELEASED))).toString());
+
+export const readReleased = (path: string): Released => read(path) as Released;
+
+/** The profiles of browsers, with the names of their releases. */
+export const releasedProfiles = (): [release: string, profile: Profile][] =>
+  readdirSync(RELEASED)
+    .filter((release) => existsSync(new URL(`${release}/profile.json.gz`, RELEASED)))
+    .map((release) => [release, read(`${release}/profile.json.gz`) as Profile]);

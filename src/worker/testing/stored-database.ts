@@ -15,17 +15,27 @@ export type StoredDatabase = {
 /** Stands for undefined in a file: a browser stores fields that are undefined, and JSON would leave them out. */
 const UNDEFINED = '(undefined)';
 
-export const toJson = (value: unknown): string =>
-  JSON.stringify(value, (_, inner: unknown) => (inner === undefined ? UNDEFINED : inner));
+/** Begins the Base64 text that stands for an ArrayBuffer. */
+const BYTES = '(bytes)';
 
-const withUndefined = (value: unknown): unknown => {
-  if (value === UNDEFINED) return undefined;
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(withUndefined);
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withUndefined(inner)]));
+const written = (value: unknown): unknown => {
+  if (value instanceof ArrayBuffer) return BYTES + Buffer.from(value).toString('base64');
+  return value === undefined ? UNDEFINED : value;
 };
 
-export const fromJson = (text: string): unknown => withUndefined(JSON.parse(text));
+export const toJson = (value: unknown): string => JSON.stringify(value, (_, inner) => written(inner));
+
+/** Turns the texts that stand for undefined and for bytes back into these. */
+export const restored = (value: unknown): unknown => {
+  if (value === UNDEFINED) return undefined;
+  if (typeof value === 'string' && value.startsWith(BYTES))
+    return Uint8Array.from(Buffer.from(value.slice(BYTES.length), 'base64')).buffer;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(restored);
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, restored(inner)]));
+};
+
+export const fromJson = (text: string): unknown => restored(JSON.parse(text));
 
 /** Writes a database that does not exist yet, and closes it. */
 export const restoreDatabase = (factory: IDBFactory, { name, version, stores }: StoredDatabase) =>
@@ -63,4 +73,15 @@ export type Shown = {
   hash: string;
   /** By path, what the management API answered: hosts, virtual machines, jobs, faults and all others. */
   lists: Record<string, unknown[]>;
+};
+
+/** What a browser kept beside the open datacenter, after `scripts/compatibility/storing/profile.ts` has used the app. */
+export type Profile = {
+  databases: StoredDatabase[];
+  /** The local storage. */
+  local: Record<string, string>;
+  /** What follows the address of the app in the link of the trainer's drill. */
+  drillLink: string;
+  /** What the management API showed of the imported datacenter. */
+  imported: Shown;
 };

@@ -1,0 +1,69 @@
+/** This version opens all that a released version kept in a browser beside the open datacenter. */
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { openLab } from '../../mocks/testing/api-lab.ts';
+import { bestScore, readProgress } from '../domain/learn/progress.ts';
+import { askAssessment } from '../runs/assessment/ask.ts';
+import { keptQuestion } from '../runs/assessment/kept.ts';
+import { askFiles } from '../runs/files/file-worker.ts';
+import { savedFile } from '../runs/files/saved-file.ts';
+import { askTrainer } from '../runs/trainer/ask.ts';
+import { releasedProfiles } from '../worker/testing/released.ts';
+import { restoreDatabase } from '../worker/testing/stored-database.ts';
+import { createProfile } from './datacenters/testing/browser.ts';
+import { createAside } from './learn/aside.ts';
+import { keptDrills } from './learn/trainer/kept-drills.ts';
+import { resultsDesk } from './learn/trainer/results-desk.ts';
+
+const BASE = new URL('http://lab.test/');
+
+const machinesIn = async (bytes: Blob | null | undefined) => {
+  const read = await askFiles({ type: 'read', bytes: bytes ?? new Blob() });
+  if (!read.ok || !read.past) throw new Error(JSON.stringify(read));
+  const lab = await openLab();
+  await lab.json('PUT /datacenter', { body: { scenario: savedFile(read.scenario, read.past) } });
+  return (await lab.json<{ items: unknown[] }>('GET /vms')).items;
+};
+
+describe.each(releasedProfiles())('given a browser in which %s was used', (_, stored) => {
+  let profile: ReturnType<typeof createProfile>;
+
+  beforeEach(async () => {
+    profile = createProfile();
+    vi.stubGlobal('document', { baseURI: BASE.href });
+    vi.stubGlobal('location', BASE);
+    for (const database of stored.databases) await restoreDatabase(profile.databases, database);
+  });
+  afterEach(() => vi.unstubAllGlobals());
+
+  it('when the imported datacenter is opened from its entry, or after the lesson, then its machines are as they were', async () => {
+    const [entry] = await profile.shelf.list();
+    const waiting = await createAside(BASE).get();
+    expect(waiting?.about.resume).toMatchObject({ keptAs: entry.id, address: '#/overview' });
+    for (const bytes of [await profile.shelf.fileOf(entry.id), waiting?.bytes])
+      expect(await machinesIn(bytes)).toMatchObject(stored.imported.lists['/vms']);
+  });
+
+  it("when the trainer's drill is opened from the list and from its link, then it is the one that the progress counts for", async () => {
+    const [{ identity, file, draft }] = await keptDrills.list();
+    const same = { ok: true, drill: { identity } };
+    expect(draft).not.toBeNull();
+    expect(await askTrainer('readDrill', new Blob([JSON.stringify(file)]))).toMatchObject(same);
+    expect(await askTrainer('readLink', stored.drillLink)).toMatchObject(same);
+    const read = readProgress(stored.local['failover-lab progress /']);
+    expect(read).toMatchObject({ progress: { lessons: ['what-a-failover-costs'] } });
+    expect(read.ok && bestScore(read.progress, identity)).toBe(100);
+  });
+
+  it("when the learner's result is listed and played again, then it keeps its score", async () => {
+    const [{ file }] = await keptDrills.list();
+    const [{ result, check }] = (await resultsDesk.list()).rows;
+    expect(check).toMatchObject({ outcome: 'verified', played: { score: 100 } });
+    expect(await askTrainer('checkResults', [result], [file])).toMatchObject([check]);
+  });
+
+  it('when the Assessment is opened, then it has its table and the correction of a unit', async () => {
+    const question = await keptQuestion();
+    expect(question?.choices).toEqual({ units: { memoryMB: 'MB' } });
+    expect(await askAssessment(question!, new AbortController().signal)).toMatchObject({ rows: { good: 2 } });
+  });
+});

@@ -13,7 +13,7 @@ import type * as lun from '../engine/hardware/lun.ts';
 import type * as savedState from '../engine/hyperv/saved-state.ts';
 import type * as random from '../engine/kernel/random.ts';
 import type * as vmChecks from '../engine/orders/vm-checks.ts';
-import type * as groupOrders from '../engine/orders/groups.ts';
+import type * as clusterChecks from '../engine/checks/cluster-checks.ts';
 
 /** Takes the functions of a module as they are, and gives some of them otherwise. */
 type Slip = (actual: unknown) => object;
@@ -203,8 +203,8 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'orders',
     'a paused node may be the target of a move',
-    'engine/orders/groups.ts',
-    slip<typeof groupOrders>(({ checkTarget }) => ({
+    'engine/checks/cluster-checks.ts',
+    slip<typeof clusterChecks>(({ checkTarget }) => ({
       checkTarget: (world, id, to, subject) => {
         const refusal = checkTarget(world, id, to, subject);
         return refusal?.because === 'target-paused' ? null : refusal;

@@ -12,7 +12,7 @@ import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { resume } from '../moving/ending.ts';
 import type { Machine } from '../moving/route.ts';
 import { filesReached } from '../orders/checkpoint-checks.ts';
-import { checkTarget, isSettled, ownerAnswers } from '../orders/groups.ts';
+import { checkTarget, isSettled, ownerAnswers } from '../checks/cluster-checks.ts';
 import { accept, firstOf, refuse, type Check, type CommandRule } from '../orders/order.ts';
 import { stopAsAsked } from '../orders/stop.ts';
 import { isAtRest, isReadable } from '../orders/vm-at-rest.ts';

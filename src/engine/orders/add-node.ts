@@ -9,8 +9,8 @@ import { otherOs } from '../cluster/start-failure.ts';
 import { lacksDisk, witnessLun } from '../cluster/witness-reach.ts';
 import { answers } from '../hardware/directory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { isDecided, noTrunkIsCut } from './evict.ts';
-import { clusterIsUp } from './groups.ts';
+import { clusterIsUp, isDecided } from '../checks/cluster-checks.ts';
+import { noTrunkIsCut } from './evict.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
 export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>

@@ -22,8 +22,7 @@ import { isPlugged } from '../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { completeStep } from '../vmm/job.ts';
 import { knownCluster } from './add-node.ts';
-import { isDecided } from './evict.ts';
-import { clusterIsUp } from './groups.ts';
+import { clusterIsUp, isDecided } from '../checks/cluster-checks.ts';
 import { accept, firstOf, refuse, type Check, type CommandRule } from './order.ts';
 
 /** The cluster database can be written, and no heartbeat is being missed by the old settings. */

@@ -19,7 +19,7 @@ import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { Before } from '../kernel/world.ts';
 import { checkRole } from '../roles/settings.ts';
 import { follow } from '../vmm/job.ts';
-import { clusterIsUp, knownGroup } from './groups.ts';
+import { clusterIsUp, knownGroup } from '../checks/cluster-checks.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 import { machinesOf } from './settings.ts';
 

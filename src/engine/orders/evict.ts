@@ -2,26 +2,16 @@
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { Reply } from '../../protocol/commands.ts';
+import { clusterIsUp, isDecided } from '../checks/cluster-checks.ts';
 import { livingMembers } from '../cluster/component.ts';
 import { isTrunkCut } from '../cluster/add-node.ts';
 import { beginLeave } from '../cluster/leave.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { clusterIsUp } from './groups.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 
 const placeOf = (world: ReadWorld, host: HostId) => {
   const node = world.nodes[world.hosts[host].node!];
   return { node, cluster: world.clusters[node.cluster] };
-};
-
-/** A member that is gone and that nobody misses yet belongs to a regroup. */
-export const isDecided = (world: ReadWorld, id: ClusterId, field: string): Check => {
-  const { component, name } = world.clusters[id];
-  const { phase, silences } = world.components[component!];
-  if (phase.kind === 'stable' && silences.length === 0) return null;
-  const state =
-    phase.kind === 'arbitrating' ? 'arbitrating for the witness' : 'missing heartbeats or regrouping';
-  return refuse('quorum-undecided', field, { cluster: name, state });
 };
 
 const mayGo = (world: ReadWorld, host: HostId): Check => {

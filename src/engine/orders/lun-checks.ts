@@ -10,7 +10,7 @@ import { diskOf, isActiveNode } from '../cluster/resource.ts';
 import { reaches, serves } from '../hardware/lun-access.ts';
 import { arraysByRoom, freeLunName, unallocatedMB, type NewLun } from '../hardware/new-lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { clusterIsUp, isSettled, ownerAnswers } from './groups.ts';
+import { clusterIsUp, isSettled, ownerAnswers } from '../checks/cluster-checks.ts';
 import { firstOf, knownHost, refuse, type Check } from './order.ts';
 
 /** The limit of a datacenter file. */

@@ -14,7 +14,7 @@ import { tryWitnessAgain } from '../cluster/witness-failure.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { follow } from '../vmm/job.ts';
-import { clusterIsUp, isSettled, ownerAnswers } from './groups.ts';
+import { clusterIsUp, isSettled, ownerAnswers } from '../checks/cluster-checks.ts';
 import { goesOn, isNode, isOn, serviceIsStopped } from './nodes.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from './order.ts';
 import { versionHas } from './version-has.ts';

@@ -10,7 +10,7 @@ import { hostsOf, whyNotWhole } from '../updates/readiness.ts';
 import { beginTurn, endStep, preferredTargets, stepsOf } from '../updates/run.ts';
 import { checkLater } from '../updates/stages.ts';
 import { neededBy, offeredIn } from '../updates/wsus.ts';
-import { clusterIsUp } from './groups.ts';
+import { clusterIsUp } from '../checks/cluster-checks.ts';
 import { accept, firstOf, refuse, type Check, type CommandRule } from './order.ts';
 
 /** The level to reach, and what each node has to do for it. An unfinished update comes before the next one. */

@@ -4,8 +4,7 @@ import type { JobId, VmId } from '../../domain/ids.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
-import { isDecided } from './evict.ts';
-import { isSettled, ownerAnswers } from './groups.ts';
+import { isDecided, isSettled, ownerAnswers } from '../checks/cluster-checks.ts';
 import { refuse, type Check } from './order.ts';
 
 /** The job that works on a virtual machine or its group, or that empties a host and has it on its list. */

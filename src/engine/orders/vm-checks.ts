@@ -8,7 +8,7 @@ import { isPossibleOwner } from '../cluster/failover-policy.ts';
 import { resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { disksMounted } from '../storage-checks.ts';
-import { checkTarget, clusterIsUp, ownerAnswers } from './groups.ts';
+import { checkTarget, clusterIsUp, ownerAnswers } from '../checks/cluster-checks.ts';
 import { firstOf, knownHost, refuse, type Check } from './order.ts';
 
 type Machine = ReadWorld['vms'][string];

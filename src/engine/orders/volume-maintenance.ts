@@ -5,7 +5,8 @@ import { FILE_WORK, isActive } from '../../domain/vm-status.ts';
 import { diskOf } from '../cluster/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { completeStep, endJob } from '../vmm/job.ts';
-import { clusterIsUp, groupChecks, stayOffline } from './groups.ts';
+import { clusterIsUp, groupChecks } from '../checks/cluster-checks.ts';
+import { stayOffline } from './groups.ts';
 import { knownLun } from './lun-checks.ts';
 import { accept, firstOf, refuse, type Check, type CommandRule } from './order.ts';
 

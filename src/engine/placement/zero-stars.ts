@@ -15,7 +15,7 @@ import { hasSubnetOf } from '../hardware/network.ts';
 import { freeMemoryMB } from '../hyperv/memory.ts';
 import { runningLimit } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { checkTarget } from '../orders/groups.ts';
+import { checkTarget } from '../checks/cluster-checks.ts';
 import { processorsFit } from '../orders/live-checks.ts';
 import { checkVmotionTarget, sameHypervisor } from '../vmware/vmotion-checks.ts';
 import { reservesOf } from './score.ts';

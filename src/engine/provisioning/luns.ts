@@ -8,7 +8,7 @@ import { freeSpaceMB, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../hardware/lun-spac
 import type { NewLun } from '../hardware/new-lun.ts';
 import { lunOutOfReach } from '../hyperv/vm-files.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { isSettled } from '../orders/groups.ts';
+import { isSettled } from '../checks/cluster-checks.ts';
 import { checkNewLun, checkOwner, dependentOfLun, knownLun, planLun } from '../orders/lun-checks.ts';
 import { refuse, type Check } from '../orders/order.ts';
 import { filesMB } from './blueprint.ts';

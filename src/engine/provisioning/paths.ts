@@ -9,7 +9,7 @@ import type { LunOwner } from '../cluster/presentation.ts';
 import { diskOf, isActiveNode } from '../cluster/resource.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { isSettled } from '../orders/groups.ts';
+import { isSettled } from '../checks/cluster-checks.ts';
 import { checkOwner } from '../orders/lun-checks.ts';
 import { refuse, type Check } from '../orders/order.ts';
 import { checkPath, checkRoot, freeLetter, groupOfRoot } from '../orders/volume-paths.ts';

@@ -19,7 +19,7 @@ import type { Reply } from '../../protocol/commands.ts';
 import { writeDatabase } from '../cluster/database.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { copy } from '../kernel/copy.ts';
-import { clusterIsUp } from '../orders/groups.ts';
+import { clusterIsUp } from '../checks/cluster-checks.ts';
 import { accept, firstOf, inRange, refuse, type Check, type CommandRule } from '../orders/order.ts';
 import { versionHas } from '../orders/version-has.ts';
 import { completeStep } from '../vmm/job.ts';

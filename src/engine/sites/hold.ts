@@ -6,7 +6,7 @@ import { firstFit, isEligible, nodeList } from '../cluster/failover-policy.ts';
 import { beginOffline, beginOnline, changeOwner, isFrozen, strand } from '../cluster/group.ts';
 import { isActiveNode, placedIn, vmsOf } from '../cluster/resource.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { isSettled } from '../orders/groups.ts';
+import { isSettled } from '../checks/cluster-checks.ts';
 
 /** An administrator could give the group an order now. */
 export const isFree = (world: ReadWorld, id: GroupId): boolean =>

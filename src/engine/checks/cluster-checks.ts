@@ -1,0 +1,106 @@
+/** Checks that many actions share: a cluster is up and has decided, and a group is at rest and may move to a node. */
+import { refusalOfStopped } from '../../domain/diagnosis/refusal.ts';
+import type { ClusterId, GroupId, HostId, JobId } from '../../domain/ids.ts';
+import { unsettledAs } from '../../domain/records/groups.ts';
+import { FILE_WORK, isActive, vmStatus } from '../../domain/vm-status.ts';
+import { hardConflict } from '../cluster/affinity.ts';
+import { shownState } from '../cluster/component.ts';
+import { isPossibleOwner } from '../cluster/failover-policy.ts';
+import { isActiveNode, isPending, resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { diagnoseStopped } from '../diagnosis/stopped-cluster.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { lunElsewhere } from '../cluster/site-storage.ts';
+import { storageReached } from '../storage-checks.ts';
+import { firstOf, refuse, type Check } from '../orders/order.ts';
+
+export const knownGroup = (world: ReadWorld, group: GroupId): Check =>
+  Object.hasOwn(world.groups, group) ? null : refuse('unknown-group', 'group', { id: group });
+
+export const clusterIsUp = (world: ReadWorld, id: ClusterId, field: string): Check => {
+  const { component, name } = world.clusters[id];
+  return component === null ? refusalOfStopped(name, diagnoseStopped(world, id), field) : null;
+};
+
+/** A VM on its way between two phases makes its group busy, too, and so does a checkpoint. */
+const vmBusy = (world: ReadWorld, id: GroupId, besides?: JobId): string | null => {
+  for (const { phase, fileWork, move } of vmsOf(world, id).map((vm) => world.vms[vm])) {
+    if (move !== null && move.job !== besides) return 'moving with its files';
+    if (isActive(phase) && phase.kind !== 'running' && phase.kind !== 'paused') return vmStatus(phase);
+    if (fileWork?.kind === 'checkpoint') return FILE_WORK.checkpoint;
+  }
+  return null;
+};
+
+/** `besides`: the job that asks, and does not wait for itself. */
+export const isSettled = (world: ReadWorld, id: GroupId, field = 'group', besides?: JobId): Check => {
+  const group = world.groups[id];
+  const { work, owner, heldFailure, name } = group;
+  if (group.unmonitored) return refuse('operation-pending', field, { group: name, state: 'Unmonitored' });
+  const busy = vmBusy(world, id, besides);
+  if (busy !== null) return refuse('operation-pending', field, { group: name, state: busy });
+  const pending = resourcesOf(world, group).some(({ state }) => isPending(state));
+  return work.kind !== 'none' || owner === null || heldFailure !== null || pending
+    ? refuse('operation-pending', field, {
+        group: name,
+        state: unsettledAs({ work }, work.kind !== 'changingOwner'),
+      })
+    : null;
+};
+
+/** One that died is the owner until the others have removed it; then they take the group over by themselves. */
+export const ownerAnswers = (world: ReadWorld, id: GroupId, field = 'group'): Check => {
+  const { owner, cluster } = world.groups[id];
+  const { hungUntil, name } = world.nodes[owner!];
+  if (hungUntil !== null) return refuse('service-hung', field, { host: name });
+  return isActiveNode(world, owner)
+    ? null
+    : refuse('quorum-undecided', field, {
+        cluster: world.clusters[cluster].name,
+        state: `missing heartbeats from ${name}`,
+      });
+};
+
+export const groupChecks = (world: ReadWorld, id: GroupId, ...more: (() => Check)[]): Check =>
+  firstOf(
+    () => knownGroup(world, id),
+    () => clusterIsUp(world, world.groups[id].cluster, 'group'),
+    () => isSettled(world, id),
+    () => ownerAnswers(world, id),
+    ...more,
+  );
+
+/** Whether a node may be the target of a planned move of a group. */
+export const checkTarget = (world: ReadWorld, id: GroupId, to: HostId, subject: string): Check => {
+  const group = world.groups[id];
+  const host = world.hosts[to];
+  if (host.node === null || host.cluster !== group.cluster)
+    return refuse('target-not-in-cluster', 'to', {
+      host: host.name,
+      cluster: world.clusters[group.cluster].name,
+    });
+  if (group.owner === host.node) return refuse('already-there', 'to', { vm: subject, host: host.name });
+  const node = world.nodes[host.node];
+  const state = shownState(world, host.node);
+  if (state === 'Paused') return refuse('target-paused', 'to', { host: host.name });
+  if (state !== 'Up') return refuse('target-down', 'to', { host: host.name, state });
+  if (node.hungUntil !== null) return refuse('service-hung', 'to', { host: host.name });
+  if (node.leaving !== null) return refuse('target-leaving', 'to', { host: host.name });
+  const other = hardConflict(world, id, host.node, true)?.by;
+  if (other) return refuse('target-breaks-affinity', 'to', { host: host.name, group: group.name, other });
+  const far = lunElsewhere(world, id, to);
+  if (far !== null)
+    return refuse('target-in-other-site', 'to', { host: host.name, lun: world.luns[far].name });
+  return isPossibleOwner(world, id, host.node)
+    ? storageReached(world, id, to)
+    : refuse('target-not-possible-owner', 'to', { host: host.name, group: group.name });
+};
+
+/** A member that is gone and that nobody misses yet belongs to a regroup. */
+export const isDecided = (world: ReadWorld, id: ClusterId, field: string): Check => {
+  const { component, name } = world.clusters[id];
+  const { phase, silences } = world.components[component!];
+  if (phase.kind === 'stable' && silences.length === 0) return null;
+  const state =
+    phase.kind === 'arbitrating' ? 'arbitrating for the witness' : 'missing heartbeats or regrouping';
+  return refuse('quorum-undecided', field, { cluster: name, state });
+};

@@ -1,7 +1,7 @@
 /** How long the ratings of 400 hosts and the charts of load take. */
 import type { VmId } from '../src/domain/ids.ts';
 import { HOUR } from '../src/domain/units.ts';
-import { answer } from '../src/engine/queries.ts';
+import { answer } from '../src/engine/answers/queries.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
 import { msOf, type Row } from './row.ts';
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import type { Fault } from '../src/domain/faults.ts';
 import { MINUTE } from '../src/domain/units.ts';
-import { createDiagnoser } from '../src/engine/diagnosis/diagnose.ts';
+import { createDiagnoser } from '../src/engine/answers/diagnosis/diagnose.ts';
 import { createEngine } from '../src/engine/engine.ts';
-import { toldPlan } from '../src/engine/recovery/told.ts';
+import { toldPlan } from '../src/engine/answers/recovery/told.ts';
 import { parseScenario } from '../src/scenario/parse.ts';
 import { msOf, told, type Row } from './row.ts';
 

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
 import { FACTS } from '../../src/domain/facts.ts';
 import { RENAMED } from '../../src/engine/stored/upgrades.ts';
-import { laterRules } from '../../src/engine/later.ts';
-import { wiring } from '../../src/engine/wiring.ts';
+import { laterRules } from '../../src/engine/wiring/later.ts';
+import { wiring } from '../../src/engine/wiring/wiring.ts';
 
 /** `Vm.disks` and the like, to a type. */
 export type Shape = Record<string, string>;

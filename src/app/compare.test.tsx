@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ClientProvider } from '../client/client.tsx';
 import type { ScenarioOrder } from '../domain/scenario.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { datacenter, type Shape } from '../engine/testing/datacenters.ts';
 import { CompareDialog } from '../features/compare/compare-dialog.tsx';
 import { openConsole } from '../features/faults/testing/console.tsx';

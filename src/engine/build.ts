@@ -26,8 +26,8 @@ import { newHistory } from './kernel/history.ts';
 import { newQueue } from './kernel/queue.ts';
 import { latest, record } from './kernel/series.ts';
 import { newNetwork } from './records/hardware.ts';
-import { awaitBalancing } from './roles/build.ts';
-import { addEsx } from './vmware/build.ts';
+import { awaitBalancing } from './manage/roles/build.ts';
+import { addEsx } from './manage/vmware/build.ts';
 import { WORLD_VERSION, type World } from './kernel/world.ts';
 
 /** Nothing in it yet: what is built and what comes from storage begin with it. */

@@ -1,9 +1,9 @@
 /** What the engine needs only when somebody asks or orders, or wants to know whether all is sound. */
-export { later } from './later.ts';
-export { createDiagnoser } from './diagnosis/diagnose.ts';
+export { later } from './wiring/later.ts';
+export { createDiagnoser } from './answers/diagnosis/diagnose.ts';
 export { checkInvariants } from './invariants.ts';
 export { optimizeWorld } from './kernel/optimize-world.ts';
-export { giveOrder, refusedText } from './orders/by-name.ts';
+export { giveOrder, refusedText } from './wiring/by-name.ts';
 export { ordersOf } from './random-faults.ts';
-export { answer } from './queries.ts';
+export { answer } from './answers/queries.ts';
 export { readWorld } from './stored/read.ts';

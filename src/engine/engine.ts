@@ -1,15 +1,15 @@
 /** Engines with all that can be ordered, for whoever needs no part later than the others. */
 import type { Scenario } from '../domain/scenario.ts';
 import { buildWorld } from './build.ts';
-import { engineOn, type Engine } from './core.ts';
+import { engineOn, type Engine } from './wiring/core.ts';
 import { optimizeWorld } from './kernel/optimize-world.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import type { World } from './kernel/world.ts';
-import { later } from './later.ts';
+import { later } from './wiring/later.ts';
 import { readWorld } from './stored/read.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
-export { everything, type Engine } from './core.ts';
+export { everything, type Engine } from './wiring/core.ts';
 
 const orders = () => later;
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DepartureChoice, MaintenanceChoice } from '../domain/maintenance.ts';
 import { createEngine, type Engine } from './engine.ts';
-import { answer } from './queries.ts';
+import { answer } from './answers/queries.ts';
 import { datacenter, type Shape } from './testing/datacenters.ts';
 import { accepted, factsOf, hostNamed, inject } from './testing/run.ts';
 

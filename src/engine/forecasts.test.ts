@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { HostId, VmId } from '../domain/ids.ts';
 import { createEngine, fork, type Engine } from './engine.ts';
-import { answer } from './queries.ts';
+import { answer } from './answers/queries.ts';
 import { randomScenario } from './testing/random-scenario.ts';
 import { factsOf } from './testing/run.ts';
 

@@ -7,7 +7,7 @@ import { checkInvariants } from './invariants.ts';
 import { stateHash } from './kernel/hash.ts';
 import { datacenter, type Shape } from './testing/datacenters.ts';
 import { accepted, factsOf, firstAt, kill, vmNamed } from './testing/run.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
 const lab = (shape: Partial<Shape> = {}, wires = wiring) =>
   createEngine(datacenter({ nodes: 2, vmsPerNode: 1, guests: {}, ...shape }), { wires });

@@ -6,7 +6,7 @@ import { createEngine } from './engine.ts';
 import { checkInvariants } from './invariants.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { accepted, factsOf, firstAt, hostNamed, inject, vmNamed } from './testing/run.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
 const lab = (shape: Partial<Parameters<typeof datacenter>[0]> = {}, wires?: Wiring) => {
   const engine = createEngine(datacenter({ nodes: 2, vmsPerNode: 1, ...shape }), { wires });

@@ -36,7 +36,7 @@ import { evicted } from './invariants/nodes.ts';
 import { sites } from './invariants/sites.ts';
 import { connections, counts, memoryFiles, records, vmsAndHosts } from './invariants/virtual-machines.ts';
 import type { World } from './kernel/world.ts';
-import { hypervisors } from './vmware/invariants.ts';
+import { hypervisors } from './invariants/esx.ts';
 
 const CHECKS: readonly Check[] = [
   time,

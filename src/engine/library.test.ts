@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../scenario/parse.ts';
 import { toFile } from '../scenario/to-file.ts';
 import { buildWorld } from './build.ts';
-import { named } from './names.ts';
+import { named } from './checks/names.ts';
 import { storedForm } from './stored/form.ts';
 import { readWorld } from './stored/read.ts';
 

@@ -1,18 +1,18 @@
 /** Dynamic Memory where machines are kept, moved and looked at. */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../domain/scenario.ts';
-import { later } from './later.ts';
-import { engineOn } from './core.ts';
+import { later } from './wiring/later.ts';
+import { engineOn } from './wiring/core.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { assignedMB } from './hyperv/memory.ts';
 import { checkInvariants } from './invariants.ts';
 import { stateHash } from './kernel/hash.ts';
-import { answer } from './queries.ts';
+import { answer } from './answers/queries.ts';
 import { storedForm } from './stored/form.ts';
 import { readWorld } from './stored/read.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { accepted, factsOf, inject } from './testing/run.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
 const vm = 'vm:1';
 const MINUTE = 60_000;

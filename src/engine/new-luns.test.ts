@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { usualCapacityMB } from '../domain/array-capacity.ts';
 import { buildWorld } from './build.ts';
 import { unallocatedMB } from './hardware/new-lun.ts';
-import { checkNewLun, planLun } from './orders/lun-checks.ts';
+import { checkNewLun, planLun } from './checks/lun-checks.ts';
 import { datacenter } from './testing/datacenters.ts';
 
 describe('the capacity of an array whose file names none', () => {

@@ -5,7 +5,7 @@ import { HOUR, MINUTE } from '../domain/units.ts';
 import { createEngine, reopenEngine, type Engine } from './engine.ts';
 import { factOf, keepFacts, noteFact } from './kernel/history.ts';
 import { listOutage, OUTAGES_LISTED } from './kernel/outages.ts';
-import { answer } from './queries.ts';
+import { answer } from './answers/queries.ts';
 import { storedForm } from './stored/form.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from './testing/run.ts';

@@ -5,7 +5,7 @@ import { checkInvariants } from './invariants.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import { datacenter } from './testing/datacenters.ts';
 import { accepted, factsOf, firstAt, hostNamed, inject, kill, vmNamed } from './testing/run.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
 const cutOff = (engine: Engine, name: string) =>
   inject(engine, { kind: 'partition', host: hostNamed(engine, name) });

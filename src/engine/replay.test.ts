@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../domain/facts.ts';
 import type { CommandName, JournalEntry } from '../protocol/commands.ts';
-import { commandRules } from './commands.ts';
+import { commandRules } from './wiring/commands.ts';
 import { createEngine, fork, reopenEngine, type Engine } from './engine.ts';
 import { stateHash } from './kernel/hash.ts';
 import { allFacts } from './kernel/history.ts';

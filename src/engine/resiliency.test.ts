@@ -6,7 +6,7 @@ import type { ScenarioCluster, ScenarioVm } from '../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { vmStatus } from '../domain/vm-status.ts';
 import { shownState } from './cluster/component.ts';
-import { diagnose } from './diagnosis/diagnose.ts';
+import { diagnose } from './answers/diagnosis/diagnose.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { networkPath } from './hardware/links.ts';
 import { checkInvariants } from './invariants.ts';

@@ -3,9 +3,9 @@ import type { Fault } from '../domain/faults.ts';
 import { MINUTE } from '../domain/units.ts';
 import { isServing } from '../domain/vm-status.ts';
 import { referenceAt } from '../testing/reference.ts';
-import { diagnose } from './diagnosis/diagnose.ts';
+import { diagnose } from './answers/diagnosis/diagnose.ts';
 import type { Engine } from './engine.ts';
-import { troubledNow } from './services/states.ts';
+import { troubledNow } from './business/services/states.ts';
 import { accepted, inject } from './testing/run.ts';
 
 const SITE: Fault = { kind: 'sitePowerLoss' };

@@ -7,7 +7,7 @@ import { checkInvariants } from './invariants.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import { datacenter, type Shape } from './testing/datacenters.ts';
 import { accepted, factsOf, firstAt, hostNamed, inject, vmNamed } from './testing/run.ts';
-import { wiring } from './wiring.ts';
+import { wiring } from './wiring/wiring.ts';
 
 const opened = (shape: Partial<Shape> = {}, wires?: Wiring) =>
   createEngine(datacenter({ nodes: 2, vmsPerNode: 1, ...shape }), { seed: 'storage', wires });

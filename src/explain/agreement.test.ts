@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { isServing } from '../domain/vm-status.ts';
 import { createEngine } from '../engine/engine.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { randomHistory } from '../engine/testing/random-history.ts';
 import { QUESTIONS, questionFile } from '../features/questions/questions.ts';
 import { createPlayer } from '../runs/play/player.ts';

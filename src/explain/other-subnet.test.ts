@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { causeOf } from '../domain/causes.ts';
 import { MINUTE } from '../domain/units.ts';
-import { answer } from '../engine/queries.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { openDatacenter } from './testing/datacenter.ts';
 

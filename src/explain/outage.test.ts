@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../domain/faults.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../engine/testing/run.ts';
 import { openDatacenter, type Opened } from './testing/datacenter.ts';
 

@@ -3,7 +3,7 @@ import { answerRequest, API_ROOT } from '../../mocks/answer.ts';
 import type { Surroundings } from '../../mocks/handling.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/engine.ts';
-import { answer } from '../engine/queries.ts';
+import { answer } from '../engine/answers/queries.ts';
 import type { Link } from '../link/link.ts';
 import type { QueryArgs, QueryName, WorldQueryName } from '../protocol/queries.ts';
 import { replayedInfo } from '../runs/play/frames.ts';

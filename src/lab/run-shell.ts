@@ -2,7 +2,7 @@
 import { traceTime } from '../domain/fact-text.ts';
 import { DAY } from '../domain/units.ts';
 import { createEngine } from '../engine/engine.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { ordersOf } from '../engine/random-faults.ts';
 import type { Step } from '../runs/play/player.ts';
 import { NotSimulated } from '../shell/language/errors.ts';

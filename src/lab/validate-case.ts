@@ -1,7 +1,7 @@
 /** `validate FILE`: creates the validation report of each cluster at the end of a run. */
 import { reportText } from '../domain/validation/report-text.ts';
 import type { World } from '../engine/kernel/world.ts';
-import { validate } from '../engine/validation/report.ts';
+import { validate } from '../engine/manage/validation/report.ts';
 import type { Line } from '../runs/conditions/run-case.ts';
 
 /** Returns the reports, and a line for each cluster that failed validation. */

@@ -18,7 +18,7 @@ import { modelsOf } from '../domain/quorum.ts';
 import { MINUTE } from '../domain/units.ts';
 import { VERSIONS } from '../domain/versions.ts';
 import { createEngine } from '../engine/engine.ts';
-import { answer } from '../engine/queries.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { watched } from '../engine/testing/watched.ts';
 import { sampleSize } from '../testing/sample-size.ts';

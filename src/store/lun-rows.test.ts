@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Fault } from '../domain/faults.ts';
 import { KINDS } from '../domain/records.ts';
 import type { Lun } from '../domain/records/hardware.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import { createEngine } from '../engine/engine.ts';
 import { datacenter } from '../engine/testing/datacenters.ts';
 import { accepted, hostNamed, vmNamed } from '../engine/testing/run.ts';

@@ -7,7 +7,7 @@ import { createEngine, type Engine } from '../engine/engine.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import { formatDuration } from '../scenario/duration.ts';
 import { parseScenario } from '../scenario/parse.ts';
-import { nameIn } from '../engine/names.ts';
+import { nameIn } from '../engine/checks/names.ts';
 import { numberOf } from '../engine/kernel/world.ts';
 
 /** A datacenter file as plain data, before it is read. */

@@ -6,7 +6,7 @@ import { statusOfVm } from '../domain/vm-status.ts';
 import { createEngine, reopenEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
-import { named } from '../engine/names.ts';
+import { named } from '../engine/checks/names.ts';
 import { storedForm } from '../engine/stored/form.ts';
 import shape from '../engine/stored/shape.json' with { type: 'json' };
 import { datacenter } from '../engine/testing/datacenters.ts';

@@ -11,7 +11,7 @@ import {
 } from '../domain/faults.ts';
 import { SITE_FAULTS } from '../domain/faults/site-faults.ts';
 import { MINUTE } from '../domain/units.ts';
-import { diagnose, forFrames } from '../engine/diagnosis/diagnose.ts';
+import { diagnose, forFrames } from '../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything } from '../engine/engine.ts';
 import { accepted } from '../engine/testing/run.ts';
 import { consoleOf, type Opened } from '../explain/testing/datacenter.ts';

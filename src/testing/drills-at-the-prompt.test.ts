@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { FAULT_CATALOGUE, FAULT_KINDS } from '../domain/faults.ts';
 import { MINUTE } from '../domain/units.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { bundledDrill } from '../runs/drill/testing/drills.ts';
 import { openDrillShell, openShell, shellOver } from '../shell/testing/shell-lab.ts';
 import { workerLine } from '../shell/testing/worker-line.ts';

@@ -6,8 +6,8 @@ import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../domain/faults.t
 import { KINDS, type Kind } from '../domain/records.ts';
 import { same } from '../domain/same.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
-import { answer } from '../engine/queries.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { headlineOf } from '../explain/headline.ts';
 import { currentOutage } from '../explain/outage.ts';
 import { troubles } from '../explain/troubles.ts';

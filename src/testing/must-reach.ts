@@ -2,7 +2,7 @@
 import { FACTS, type FactName } from '../domain/facts.ts';
 import { FAULT_KINDS } from '../domain/faults.ts';
 import { REFUSALS, type RefusalCode } from '../domain/refusals.ts';
-import { commandRules } from '../engine/commands.ts';
+import { commandRules } from '../engine/wiring/commands.ts';
 import { SOMETIMES_NAMES } from '../engine/testing/sometimes.ts';
 import type { Tally } from '../engine/testing/tally.ts';
 

@@ -1,7 +1,7 @@
 /** Rules broken on purpose: what watches the runs must see each of them, or it watches nothing. */
 import type { Rule } from '../engine/kernel/context.ts';
 import type { Wiring } from '../engine/kernel/kernel.ts';
-import { wiring } from '../engine/wiring.ts';
+import { wiring } from '../engine/wiring/wiring.ts';
 
 const broken = (rules: Record<string, Rule>, hears: Wiring['hears'] = {}): Wiring => ({
   ...wiring,

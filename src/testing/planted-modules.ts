@@ -12,7 +12,7 @@ import type * as witness from '../engine/cluster/witness.ts';
 import type * as lun from '../engine/hardware/lun.ts';
 import type * as savedState from '../engine/hyperv/saved-state.ts';
 import type * as random from '../engine/kernel/random.ts';
-import type * as vmChecks from '../engine/orders/vm-checks.ts';
+import type * as vmChecks from '../engine/checks/vm-checks.ts';
 import type * as clusterChecks from '../engine/checks/cluster-checks.ts';
 
 /** Takes the functions of a module as they are, and gives some of them otherwise. */
@@ -215,7 +215,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'orders',
     'an order that is refused leaves a note behind',
-    'engine/orders/vm-checks.ts',
+    'engine/checks/vm-checks.ts',
     slip<typeof vmChecks>(({ canShutDown }) => ({
       canShutDown: (world, id) => {
         const refusal = canShutDown(world, id);

@@ -1,6 +1,6 @@
 /** The statuses of the API come from the engine, and those of the lists from the mirror. They must agree. */
 import { expect, it } from 'vitest';
-import { answer } from '../engine/queries.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { randomHistory } from '../engine/testing/random-history.ts';
 import { replayedInfo, fullContent } from '../runs/play/frames.ts';
 import { cpuPercent } from '../store/cpu-average.ts';

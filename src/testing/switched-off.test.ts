@@ -22,10 +22,10 @@ beforeAll(async () => {
     ...(await import('../engine/engine.ts')),
     ...(await import('../engine/invariants.ts')),
     ...(await import('../engine/load/contention.ts')),
-    ...(await import('../engine/queries.ts')),
+    ...(await import('../engine/answers/queries.ts')),
     ...(await import('../engine/testing/datacenters.ts')),
     ...(await import('../scenario/parse.ts')),
-    ...(await import('../engine/validation/report.ts')),
+    ...(await import('../engine/manage/validation/report.ts')),
   };
   run = (scenario) => {
     const parsed = parseScenarioText(readFileSync(new URL(`${scenario}/case.json`, SCENARIOS), 'utf8'));

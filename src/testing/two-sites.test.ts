@@ -5,7 +5,7 @@ import type { Fault } from '../domain/faults.ts';
 import type { SiteId } from '../domain/ids.ts';
 import { recoveryMs } from '../domain/sites/outcome-text.ts';
 import { DAY, HOUR, MINUTE } from '../domain/units.ts';
-import { answer } from '../engine/queries.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { accepted } from '../engine/testing/run.ts';
 import { openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
 import { report } from '../runs/what-if/report.ts';

@@ -4,7 +4,7 @@ import type { Scenario } from '../domain/scenario.ts';
 import type { ValidationReport, ValidationTestName } from '../domain/validation.ts';
 import { parseScenarioText } from '../scenario/parse.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
-import { validate } from '../engine/validation/report.ts';
+import { validate } from '../engine/manage/validation/report.ts';
 
 const FILES = {
   '2008': 'reference',

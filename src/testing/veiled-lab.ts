@@ -4,7 +4,7 @@ import { apiOver } from '../../mocks/testing/api-lab.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../domain/faults.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { createEngine } from '../engine/engine.ts';
-import { giveOrder } from '../engine/orders/by-name.ts';
+import { giveOrder } from '../engine/wiring/by-name.ts';
 import { connectLink } from '../link/link.ts';
 import { createPage } from '../link/testing/fake-page.ts';
 import { parseScenario } from '../scenario/parse.ts';

@@ -9,7 +9,7 @@ import { isServing } from '../domain/vm-status.ts';
 import { fullyConnected } from '../engine/cluster/routes.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { accepted, factsOf, firstAt, inject, kill } from '../engine/testing/run.ts';
-import { validate } from '../engine/validation/report.ts';
+import { validate } from '../engine/manage/validation/report.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { toFile } from '../scenario/to-file.ts';
 

@@ -1,5 +1,5 @@
 import type { SimMs } from '../domain/units.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
 import type * as Drills from './drill/proctor.ts';

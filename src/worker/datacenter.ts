@@ -1,5 +1,5 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import type { DatacenterInfo, Transport } from '../protocol/frames.ts';
 import type { FromWorker } from '../protocol/messages.ts';

@@ -2,8 +2,8 @@
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { Engine } from '../engine/core.ts';
-import type { Diagnoser } from '../engine/diagnosis/diagnose.ts';
+import type { Engine } from '../engine/wiring/core.ts';
+import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';

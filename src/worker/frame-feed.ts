@@ -2,7 +2,7 @@ import { HEALTHY } from '../domain/diagnosis.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import { same } from '../domain/same.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
 import { fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';

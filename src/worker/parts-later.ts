@@ -4,12 +4,12 @@
  */
 import { HEALTHY } from '../domain/diagnosis.ts';
 import { buildWorld } from '../engine/build.ts';
-import { engineOn } from '../engine/core.ts';
+import { engineOn } from '../engine/wiring/core.ts';
 import type * as Desk from '../engine/desk.ts';
-import type { Diagnoser } from '../engine/diagnosis/diagnose.ts';
+import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
 import { storedForm } from '../engine/stored/form.ts';
-import { wiring } from '../engine/wiring.ts';
+import { wiring } from '../engine/wiring/wiring.ts';
 import type { EngineParts } from './environment.ts';
 
 let desk: typeof Desk | null = null;

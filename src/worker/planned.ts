@@ -2,7 +2,7 @@
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import { createPlayer, type Step } from '../runs/play/player.ts';
 import type { StoredEntry } from '../runs/timeline/timeline.ts';

@@ -1,5 +1,5 @@
 /** Converts real time to simulated time. No other code uses both. */
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Speed, Transport, TransportOrder, TransportReply } from '../protocol/frames.ts';
 import type { Clock } from './environment.ts';

@@ -3,7 +3,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import { describe, expect, it } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
 import { HOUR } from '../domain/units.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { answer as askFiles } from '../runs/files/answer.ts';

@@ -1,4 +1,4 @@
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { SimMs } from '../domain/units.ts';
 
 /**

@@ -3,7 +3,7 @@
  * action of a user: it is recorded if it is accepted, and reported if it is refused.
  */
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import type { JournalEntry, Reply } from '../protocol/commands.ts';
 import { createPlayer } from '../runs/play/player.ts';
 import { orderKey } from '../runs/timeline/order-key.ts';

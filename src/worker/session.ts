@@ -2,7 +2,7 @@
 import type { Exercise, ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
-import type { Engine } from '../engine/core.ts';
+import type { Engine } from '../engine/wiring/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';

@@ -2,7 +2,7 @@
 import { commandOperations } from '../../../src/api/contract/command-operations.ts';
 import type { Scenario } from '../../../src/domain/scenario.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { giveOrder } from '../../../src/engine/orders/by-name.ts';
+import { giveOrder } from '../../../src/engine/wiring/by-name.ts';
 import { ordersOf } from '../../../src/engine/random-faults.ts';
 import type { JournalEntry } from '../../../src/protocol/commands.ts';
 

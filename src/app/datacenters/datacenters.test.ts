@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import { createEngine } from '../../engine/engine.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { runCase } from '../../runs/conditions/run-case.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { DATACENTERS } from './datacenters.ts';

@@ -3,7 +3,7 @@ import type { Comparison } from '../../domain/comparison.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { BEST_PRACTICES, showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
 import { createEngine } from '../../engine/engine.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { compare, type Compared } from '../../runs/what-if/compare.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { reportOf, testIn } from '../../testing/validated.ts';

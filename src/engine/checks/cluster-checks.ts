@@ -7,11 +7,11 @@ import { hardConflict } from '../cluster/affinity.ts';
 import { shownState } from '../cluster/component.ts';
 import { isPossibleOwner } from '../cluster/failover-policy.ts';
 import { isActiveNode, isPending, resourcesOf, vmsOf } from '../cluster/resource.ts';
-import { diagnoseStopped } from '../diagnosis/stopped-cluster.ts';
+import { diagnoseStopped } from './stopped-cluster.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { lunElsewhere } from '../cluster/site-storage.ts';
-import { storageReached } from '../storage-checks.ts';
-import { firstOf, refuse, type Check } from '../orders/order.ts';
+import { storageReached } from './storage-checks.ts';
+import { firstOf, refuse, type Check } from './order.ts';
 
 export const knownGroup = (world: ReadWorld, group: GroupId): Check =>
   Object.hasOwn(world.groups, group) ? null : refuse('unknown-group', 'group', { id: group });

@@ -6,7 +6,7 @@ import type { Slowdown, Wait } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { PARENT_LOAD } from '../../domain/utilisation.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { mirrorOf, type Mirror } from '../replication/latency.ts';
+import { mirrorOf, type Mirror } from './mirror-latency.ts';
 import { capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';
 import { covers, demandAt, loadsAt, peakDemand, type Demand, type User } from './demand.ts';
 import { growthChanges } from './growth.ts';

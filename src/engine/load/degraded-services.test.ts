@@ -4,7 +4,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import { referenceAt } from '../../testing/reference.ts';
 import { createEngine, type Engine } from '../engine.ts';
-import { troubledNow } from '../services/states.ts';
+import { troubledNow } from '../business/services/states.ts';
 import { crowdedPair, sharedPorts } from '../testing/crowded.ts';
 import { accepted, inject } from '../testing/run.ts';
 import type { Fault } from '../../domain/faults.ts';

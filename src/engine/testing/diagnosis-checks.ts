@@ -2,10 +2,10 @@
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import { diagnose } from '../diagnosis/diagnose.ts';
+import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
-import { balancesRegularly } from '../roles/build.ts';
+import { balancesRegularly } from '../manage/roles/build.ts';
 
 /** Blockers that only a repair or an action removes, as long as nothing else in the datacenter changes. */
 const LASTING: ReadonlySet<Blocker['kind']> = new Set([

@@ -5,8 +5,8 @@ import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import type { Engine } from '../engine.ts';
-import { giveOrder } from '../orders/by-name.ts';
-import { toldDiagnosis } from '../recovery/told.ts';
+import { giveOrder } from '../wiring/by-name.ts';
+import { toldDiagnosis } from '../answers/recovery/told.ts';
 import { replayed, type History } from './random-history.ts';
 
 /** So long a virtual machine has to stay available. */

@@ -2,7 +2,7 @@
 import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
 import type { Args } from '../../protocol/commands.ts';
 import type { DataProtectionCommands } from '../../protocol/data-protection.ts';
-import { hasLostFiles } from '../backup/lost.ts';
+import { hasLostFiles } from '../manage/backup/lost.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 

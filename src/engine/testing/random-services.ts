@@ -3,7 +3,7 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Args } from '../../protocol/commands.ts';
 import type { ServiceCommands } from '../../protocol/services.ts';
 import type { Engine } from '../engine.ts';
-import { presentServices } from '../services/defined.ts';
+import { presentServices } from '../business/services/defined.ts';
 import type { Dice } from './dice.ts';
 
 const someService = ({ world }: Engine, dice: Dice): string =>

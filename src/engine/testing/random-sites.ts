@@ -4,7 +4,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { SiteArgs } from '../../domain/sites/actions.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
-import { whyApart } from '../replication/pair.ts';
+import { whyApart } from '../hardware/array-pair.ts';
 import type { Dice } from './dice.ts';
 
 /** The last nodes move to a second site, and their virtual machines stay in the first with the array. */

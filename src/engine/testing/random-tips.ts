@@ -2,8 +2,8 @@
 import { isOpen } from '../../domain/pro.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
-import { usedMB } from '../pro/remedies.ts';
-import { tipsOf } from '../pro/tips.ts';
+import { usedMB } from '../manage/pro/remedies.ts';
+import { tipsOf } from '../manage/pro/tips.ts';
 import type { Dice } from './dice.ts';
 
 /** Just enough for the tip about a host's memory. */

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import type { Fault } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { diagnose, forFrames } from '../../engine/diagnosis/diagnose.ts';
+import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything, type Engine } from '../../engine/engine.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
-import { answer } from '../../engine/queries.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { LIVE, type Frame } from '../../protocol/frames.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';

@@ -1,9 +1,9 @@
 /** For tests: everything that the console says about a datacenter at one instant, and where that contradicts the engine. */
 import { votesIn } from '../../domain/diagnosis.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import { diagnose } from '../../engine/diagnosis/diagnose.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
-import { toldDiagnosis } from '../../engine/recovery/told.ts';
+import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
 import { clusterHealthIn } from '../../store/cluster-health.ts';
 import { isNeverStarted } from '../../store/never-started.ts';
 import { voters } from '../../store/voters.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { USUAL_UPDATE } from '../../domain/updates.ts';
 import { createEngine } from '../../engine/engine.ts';
-import { answer } from '../../engine/queries.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { tablesOf } from './testing/tables-of.ts';
 import { partsOf } from './script.ts';

@@ -7,9 +7,9 @@ import { shownState } from '../../engine/cluster/component.ts';
 import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { groupNamed, named } from '../../engine/names.ts';
-import { drawOf } from '../../engine/orders/power-plan.ts';
-import { validate } from '../../engine/validation/report.ts';
+import { groupNamed, named } from '../../engine/checks/names.ts';
+import { drawOf } from '../../engine/manage/hosts/power-plan.ts';
+import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
 
 export type Value = string | number | boolean | null;

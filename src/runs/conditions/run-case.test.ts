@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wiring } from '../../engine/wiring.ts';
+import { wiring } from '../../engine/wiring/wiring.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { runCase } from './run-case.ts';
 import { smallCase } from '../../lab/testing/outside.ts';

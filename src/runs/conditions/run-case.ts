@@ -12,8 +12,8 @@ import { checkInvariants } from '../../engine/invariants.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
 import { invariant, InvariantError } from '../../engine/kernel/invariant.ts';
 import type { Wiring } from '../../engine/kernel/kernel.ts';
-import { nameIn } from '../../engine/names.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import { createPlayer } from '../play/player.ts';
 

@@ -2,9 +2,9 @@
 import type { ServiceState } from '../../domain/services/service.ts';
 import { isUnavailable, runsOf } from '../../domain/services/stretches.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { presentServices } from '../../engine/services/defined.ts';
-import { lengthOf } from '../../engine/services/outages.ts';
-import { stretchesIn, troubledNow } from '../../engine/services/states.ts';
+import { presentServices } from '../../engine/business/services/defined.ts';
+import { lengthOf } from '../../engine/business/services/outages.ts';
+import { stretchesIn, troubledNow } from '../../engine/business/services/states.ts';
 import type { Tally } from './tally.ts';
 
 /** Null if there is no such service. */

@@ -1,7 +1,7 @@
 /** Compares a condition with the state of a run. */
 import type { Amount, Condition } from '../../domain/condition.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { named } from '../../engine/names.ts';
+import { named } from '../../engine/checks/names.ts';
 import { shareWithin } from '../../scenario/comparison.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { ofAll, ofCluster, ofGroup, ofGuestCluster, ofHost, ofVm, type Value } from './readings.ts';

@@ -6,7 +6,7 @@ import { FACTS, type Fact } from '../../domain/facts.ts';
 import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import { totalOf } from './figures.ts';
 import type { Run } from './run.ts';

@@ -1,6 +1,6 @@
 /** The figures that feedback takes from a run, such as `{longest}` or `{downtime of SQL01}`. */
 import type { SimMs } from '../../domain/units.ts';
-import { named } from '../../engine/names.ts';
+import { named } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import { ofAll } from '../conditions/readings.ts';
 import { sumsOf } from '../conditions/tally.ts';

@@ -5,7 +5,7 @@ import type { AnyId, FaultId } from '../../domain/ids.ts';
 import type { TakenAction } from '../../domain/learn/attempt.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 
 const namesOf = (world: World, ids: unknown): string | string[] => {
   const nameOf = (id: unknown) => nameIn(world)(String(id) as AnyId);

@@ -5,7 +5,7 @@ import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
 import { newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';

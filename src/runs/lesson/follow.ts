@@ -13,8 +13,8 @@ import type {
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import { named } from '../../engine/names.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { named } from '../../engine/checks/names.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { isReached, resultOf } from './result.ts';
 import { runOf, type History, type LessonRun } from './run.ts';

@@ -4,7 +4,7 @@ import { NEW_CLUSTER, NEW_VM, type LessonStep, type StepResult } from '../../dom
 import { phasesOf, stepsOf } from '../../domain/outage-steps.ts';
 import { vmHost } from '../../domain/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { named, nameIn } from '../../engine/names.ts';
+import { named, nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import { unmet } from '../conditions/unmet.ts';
 import { filled } from '../story/figures.ts';

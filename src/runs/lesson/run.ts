@@ -2,7 +2,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { takeIn } from '../conditions/tally.ts';
 import { createPlayer, type Player, type Step } from '../play/player.ts';

@@ -1,8 +1,8 @@
 /** The frames that show an engine: in the console, on one side of a comparison, and on the stage. */
-import { everything } from '../../engine/core.ts';
+import { everything } from '../../engine/wiring/core.ts';
 import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { evictedIn } from '../../engine/evicted.ts';
+import { evictedIn } from '../../engine/checks/evicted.ts';
 import { FACTS_KEPT, type DatacenterInfo, type Frame, type Removed } from '../../protocol/frames.ts';
 
 /** Returns the names of removed objects as a frame carries them; without `removed`, all that are known. */

@@ -3,7 +3,7 @@
  * action of a user. The worker, the headless runner, replays, Compare and stories all play through it, so they agree.
  */
 import type { SimMs } from '../../domain/units.ts';
-import { step, type Engine } from '../../engine/core.ts';
+import { step, type Engine } from '../../engine/wiring/core.ts';
 
 /** A step that returns `'stop'` counts as taken, and interrupts the run at its instant. */
 export type Step = { at: SimMs; take: (engine: Engine) => 'stop' | void };

@@ -9,11 +9,11 @@ import type { Figure, Side } from '../../domain/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { costIn, rateIn } from '../../engine/money/cost.ts';
-import { costIfDown } from '../../engine/money/if-down.ts';
-import { moneyIn } from '../../engine/money/figures.ts';
-import { planIn } from '../../engine/money/plan.ts';
-import { named } from '../../engine/names.ts';
+import { costIn, rateIn } from '../../engine/business/money/cost.ts';
+import { costIfDown } from '../../engine/business/money/if-down.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
+import { planIn } from '../../engine/business/money/plan.ts';
+import { named } from '../../engine/checks/names.ts';
 import { partOf } from './parts.ts';
 import type { Take } from './take.ts';
 

@@ -4,7 +4,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { STORIES } from './catalog.ts';

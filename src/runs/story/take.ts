@@ -6,7 +6,7 @@ import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/story.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition, toOrder } from '../../scenario/parse.ts';
 import type { Path } from '../../scenario/problems.ts';

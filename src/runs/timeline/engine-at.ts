@@ -1,5 +1,5 @@
 /** Returns the engine at a position of a timeline, or as close to it as the stored data allow. */
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 

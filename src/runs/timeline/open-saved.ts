@@ -1,7 +1,7 @@
 /** Opens the history in a saved file or a link, and says where it does not fit together. */
 import { counted } from '../../domain/listed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import type { World } from '../../engine/kernel/world.ts';

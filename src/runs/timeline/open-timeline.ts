@@ -2,7 +2,7 @@
 import { timeText } from '../../domain/clock-text.ts';
 import { counted } from '../../domain/listed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import { best, fromCheckpoints, fromTheStart, type Reached } from './engine-at.ts';
 import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';
 

@@ -1,7 +1,7 @@
 /** Plays the history of a branch again, on an engine of its own. */
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { step, type Engine } from '../../engine/core.ts';
+import { step, type Engine } from '../../engine/wiring/core.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { unpacked } from './packing.ts';
 import { snapshotsUntil } from './snapshots.ts';

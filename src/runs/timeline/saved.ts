@@ -2,7 +2,7 @@
 import { KINDS } from '../../domain/records.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/timeline.ts';
 import { DAY } from '../../domain/units.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import { digest } from '../../engine/kernel/hash.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import { WORLD_VERSION, type World } from '../../engine/kernel/world.ts';

@@ -6,7 +6,7 @@ import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { PlanStep } from '../../domain/recovery-plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../../protocol/commands.ts';
 

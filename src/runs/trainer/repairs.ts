@@ -7,7 +7,7 @@ import type { HealOrder, Repair } from '../../domain/learn/drill.ts';
 import { FNV_START, fold } from '../../domain/text-hash.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import { namedOrder } from '../drill/named-order.ts';
 
 /** All begin with the same time, which therefore tells nothing. */

@@ -1,7 +1,7 @@
 /** Which clusters a failure can affect, so that its verdict is not said to rest on the assumptions of others. */
 import type { Case } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { named } from '../../engine/names.ts';
+import { named } from '../../engine/checks/names.ts';
 import { clusterNameOf } from './single-cases.ts';
 
 /** Returns null for a part that any cluster may use, such as a switch. A stand-alone host affects none. */

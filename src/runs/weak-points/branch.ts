@@ -5,14 +5,14 @@ import { refusalText } from '../../domain/refusals.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { CaseStep } from '../../domain/weak-points/analysis.ts';
-import { engineOn, type Engine } from '../../engine/core.ts';
+import { engineOn, type Engine } from '../../engine/wiring/core.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
 import { lazyCopy } from '../../engine/kernel/lazy-copy.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { later } from '../../engine/later.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
-import { wiring } from '../../engine/wiring.ts';
+import { later } from '../../engine/wiring/later.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
+import { wiring } from '../../engine/wiring/wiring.ts';
 import { createPlayer, type Player, type Step } from '../play/player.ts';
 
 /** An outage of a virtual machine, or of the application of a guest cluster. */

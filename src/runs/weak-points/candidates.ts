@@ -7,8 +7,8 @@ import { can } from '../../domain/versions.ts';
 import type { Case, Reason } from '../../domain/weak-points/analysis.ts';
 import { companionsOf } from '../../engine/hyperv/own-luns.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { named } from '../../engine/names.ts';
-import { repairsIn } from '../../engine/recovery/moves.ts';
+import { named } from '../../engine/checks/names.ts';
+import { repairsIn } from '../../engine/answers/recovery/moves.ts';
 
 /** One change, or the same change for several objects. Without any, it stands for the repair of all that is broken. */
 export type Candidate = { kind: ChangeKind | 'repair'; changes: Change[]; size: number };

@@ -1,6 +1,6 @@
 /** Takes a node out of service as an administrator would: evacuate it, and shut it down once it is empty. */
 import { DAY, MINUTE, SECOND } from '../../domain/units.ts';
-import { named } from '../../engine/names.ts';
+import { named } from '../../engine/checks/names.ts';
 import type { Branch } from './branch.ts';
 
 const LOOK_MS = 10 * SECOND;

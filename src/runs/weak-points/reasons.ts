@@ -8,10 +8,10 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasHa } from '../../domain/vmware/esx.ts';
 import type { Reason } from '../../domain/weak-points/analysis.ts';
-import { troubledClusters } from '../../engine/diagnosis/clusters.ts';
-import { diagnoseAmong } from '../../engine/diagnosis/diagnose.ts';
+import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
+import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 
 /** In a failover cluster, or protected by VMware HA. */
 export const isHighlyAvailable = ({ hosts }: World, vm: Vm): boolean =>

@@ -2,13 +2,13 @@
 import type { NotApplicable } from '../../domain/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
-import { engineOn } from '../../engine/core.ts';
+import { engineOn } from '../../engine/wiring/core.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { later } from '../../engine/later.ts';
-import { repairsIn } from '../../engine/recovery/moves.ts';
-import { wiring } from '../../engine/wiring.ts';
+import { later } from '../../engine/wiring/later.ts';
+import { repairsIn } from '../../engine/answers/recovery/moves.ts';
+import { wiring } from '../../engine/wiring/wiring.ts';
 import { plansOf, type History, type Plans } from '../what-if/history.ts';
 import { Replay, type Plan } from '../what-if/replay.ts';
 import { Testbed } from './testbed.ts';

@@ -13,7 +13,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { isServing, vmHost, vmStatus } from '../../domain/vm-status.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import { contentionIn } from '../../engine/load/contention.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import { plansOf, type History } from './history.ts';
 import { part, Replay, type Run, type Work } from './replay.ts';
 

@@ -7,7 +7,7 @@ import type { Job } from '../../domain/records/management.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
 import { keyed } from '../../engine/kernel/random.ts';
 import { numberOf, type World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 
 /** An action names an object that the changed datacenter does not have. */

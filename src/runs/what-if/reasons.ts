@@ -5,11 +5,11 @@ import type { Words } from '../../domain/diagnosis/wording.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason, SharedReason } from '../../domain/report.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { troubledClusters } from '../../engine/diagnosis/clusters.ts';
-import { diagnoseAmong } from '../../engine/diagnosis/diagnose.ts';
+import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
+import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import type { Replay, Run, Work } from './replay.ts';
 
 /** A sample looks at every machine that is down, so the more there are, the more time may pass between two samples. */

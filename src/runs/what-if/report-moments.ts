@@ -6,7 +6,7 @@ import type { FactId } from '../../domain/ids.ts';
 import type { MachineDowntime, Moment, Report } from '../../domain/report.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/names.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 
 /** More would not leave room for 16 virtual machines on the page. */
 const MOST_EVENTS = 8;

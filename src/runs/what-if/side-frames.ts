@@ -1,6 +1,6 @@
 import { KINDS } from '../../domain/records.ts';
-import type { Engine } from '../../engine/core.ts';
-import { createDiagnoser } from '../../engine/diagnosis/diagnose.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
+import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
 import { fullContent, removedNames, replayedInfo } from '../play/frames.ts';

@@ -2,9 +2,9 @@
 import type { VmId } from '../../domain/ids.ts';
 import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import type { Engine } from '../../engine/core.ts';
-import { blockerOf } from '../../engine/diagnosis/machines.ts';
-import { actionFor, largestFirst, lastResortFor } from '../../engine/recovery/moves.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
+import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
+import { actionFor, largestFirst, lastResortFor } from '../../engine/answers/recovery/moves.ts';
 
 const LOOK_MS = 30 * SECOND;
 /** After so long without a repair, whatever is still down is looked at only once an hour. */

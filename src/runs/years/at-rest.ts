@@ -2,10 +2,10 @@
 import type { VmId } from '../../domain/ids.ts';
 import { DAY, HOUR } from '../../domain/units.ts';
 import { isServing } from '../../domain/vm-status.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import { historyOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { repairsIn } from '../../engine/recovery/moves.ts';
+import { repairsIn } from '../../engine/answers/recovery/moves.ts';
 import { Administrator } from './administrator.ts';
 
 const WEEK = 7 * DAY;

@@ -4,9 +4,9 @@ import { isUnavailable } from '../../domain/services/stretches.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import { CAUSE_NAMES, type CauseName } from '../../domain/years/outlook.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { moneyIn } from '../../engine/money/figures.ts';
-import { lossesIn, machineOutages } from '../../engine/money/losses.ts';
-import { stretchesIn } from '../../engine/services/states.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
+import { lossesIn, machineOutages } from '../../engine/business/money/losses.ts';
+import { stretchesIn } from '../../engine/business/services/states.ts';
 import type { Failure } from './failures.ts';
 
 export type ByCause = Record<CauseName, number>;

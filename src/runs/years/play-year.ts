@@ -7,7 +7,7 @@ import { YEAR_MS } from '../../domain/years/outlook.ts';
 import { restoreEngine, type Engine } from '../../engine/engine.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { moneyIn } from '../../engine/money/figures.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { Administrator } from './administrator.ts';
 import { availableIn } from './at-rest.ts';

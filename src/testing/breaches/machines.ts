@@ -30,7 +30,7 @@ export const MACHINE_BREACHES: readonly Breach[] = [
   breach(
     'I-39',
     'a node is taken for an ESX host',
-    ['vmware/build.ts', 'groupEsxHosts'],
+    ['manage/vmware/build.ts', 'groupEsxHosts'],
     (real) => (world, hosts) => {
       const groups = real(world, hosts);
       (world as World).hosts['host:1'].esx = (world as World).hosts[(hosts as HostId[])[0]].esx;
@@ -101,7 +101,7 @@ export const MACHINE_BREACHES: readonly Breach[] = [
   breach(
     'I-26',
     'an order that is refused leaves a note behind',
-    ['orders/vm-checks.ts', 'canShutDown'],
+    ['checks/vm-checks.ts', 'canShutDown'],
     (real) => (world, id) => {
       const refusal = real(world, id);
       if (refusal !== null)

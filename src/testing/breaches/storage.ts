@@ -63,7 +63,7 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   breach(
     'I-27',
     'a disk is added without room for it',
-    ['orders/disks.ts', 'hasRoom'],
+    ['manage/machines/disks.ts', 'hasRoom'],
     always(null),
     first(
       order('addDisk', {

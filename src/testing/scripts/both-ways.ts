@@ -2,7 +2,7 @@
 import type { ScriptOrder } from '../../client/view-script.tsx';
 import { DAY, MINUTE } from '../../domain/units.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
-import { answer } from '../../engine/queries.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { scriptOf } from '../../features/scripts/script-of.ts';
 import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
 import { toPrompt } from '../../features/scripts/to-prompt.ts';

@@ -4,7 +4,7 @@ import { DEFAULT_OS, type ClusterOs } from '../../domain/cluster-os.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
-import { giveOrder } from '../../engine/orders/by-name.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';

@@ -3,9 +3,9 @@ import type { datacenter } from '../../engine/testing/datacenters.ts';
 import type { createEngine, Engine } from '../../engine/engine.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { contentionIn } from '../../engine/load/contention.ts';
-import type { answer } from '../../engine/queries.ts';
+import type { answer } from '../../engine/answers/queries.ts';
 import type { checkInvariants } from '../../engine/invariants.ts';
-import type { validate } from '../../engine/validation/report.ts';
+import type { validate } from '../../engine/manage/validation/report.ts';
 import type { parseScenario } from '../../scenario/parse.ts';
 import { DATA_PROTECTION_CHECKS } from './data-protection.ts';
 import { LOAD_CHECKS } from './load.ts';
@@ -107,7 +107,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-05',
       'nothing is refused',
       'src/testing/refused-orders.test.ts',
-      ['orders/order.ts', 'firstOf'],
+      ['checks/order.ts', 'firstOf'],
       always(null),
     ),
     check: (lab) => opened(lab).order('resumeNode', { host: 'host:1' }).ok,
@@ -262,7 +262,7 @@ export const CHECKED_OFF: readonly Checked[] = [
       'R-312',
       'leaving a host is told to take no time',
       'src/engine/evacuation.test.ts',
-      ['forecast/play.ts', 'spanOf'],
+      ['answers/forecast/play.ts', 'spanOf'],
       always({ ms: 0, leastMs: 0, mostMs: 0 }),
     ),
     check: (lab) => {

@@ -8,10 +8,10 @@ const FIRST = 'a-first-copy-crosses-the-link';
 const BACKUPS = 'backups-from-the-host';
 
 export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
-  off('R-1100', 'no LUN is replicated', BEHIND, ['replication/pair.ts', 'replicatedLuns'], always([])),
+  off('R-1100', 'no LUN is replicated', BEHIND, ['hardware/array-pair.ts', 'replicatedLuns'], always([])),
   off('R-1102', 'the backlog stands still', BEHIND, ['load/past.ts', 'spellsOn'], always([])),
-  off('R-1104', 'nothing interrupts it', BEHIND, ['replication/pair.ts', 'whyApart'], always(null)),
-  off('R-1105', 'it stays suspended', FIRST, ['replication/follow.ts', 'reverse'], idle),
+  off('R-1104', 'nothing interrupts it', BEHIND, ['hardware/array-pair.ts', 'whyApart'], always(null)),
+  off('R-1105', 'it stays suspended', FIRST, ['manage/replication/follow.ts', 'reverse'], idle),
   off(
     'R-1106',
     'its link is unknown',
@@ -20,25 +20,31 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
     always({ id: 'siteLink:1', mbits: 50, km: 0, up: true }),
   ),
   off('R-1120', 'a backup has no size', BACKUPS, ['hyperv/own-luns.ts', 'storedOnMB'], always(0)),
-  off('R-1121', 'no guest is saved', BACKUPS, ['orders/stop.ts', 'stopAsAsked'], idle),
+  off('R-1121', 'no guest is saved', BACKUPS, ['manage/machines/stop.ts', 'stopAsAsked'], idle),
   off(
     'R-1122',
     'no node redirects',
     'a-backup-redirects-a-shared-volume',
-    ['backup/work.ts', 'markVolumes'],
+    ['manage/backup/work.ts', 'markVolumes'],
     idle,
   ),
   off(
     'R-1123',
     'a dead host goes on',
     'a-backup-is-interrupted',
-    ['backup/work.ts', 'whyHostFails'],
+    ['manage/backup/work.ts', 'whyHostFails'],
     always(null),
   ),
-  off('R-1124', 'no work is lost', 'a-lost-lun-is-restored', ['backup/lost.ts', 'workLostMs'], always(0)),
+  off(
+    'R-1124',
+    'no work is lost',
+    'a-lost-lun-is-restored',
+    ['manage/backup/lost.ts', 'workLostMs'],
+    always(0),
+  ),
 ];
 
-const REPLICATED = 'src/engine/replication/replication.test.ts';
+const REPLICATED = 'src/engine/manage/replication/replication.test.ts';
 
 const replicated = (lab: Lab, kind: 'synchronous' | 'scheduled') => {
   const plain = lab.datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
@@ -47,12 +53,12 @@ const replicated = (lab: Lab, kind: 'synchronous' | 'scheduled') => {
 
 export const DATA_PROTECTION_CHECKS: readonly Checked[] = [
   {
-    ...off('R-1101', 'no write waits', REPLICATED, ['replication/latency.ts', 'mirrorOf'], always(null)),
+    ...off('R-1101', 'no write waits', REPLICATED, ['load/mirror-latency.ts', 'mirrorOf'], always(null)),
     check: (lab) => lab.contentionIn(replicated(lab, 'synchronous').world).at(0)('vm:1').factor > 1.5,
     sees: true,
   },
   {
-    ...off('R-1103', 'no snapshot is sent', REPLICATED, ['replication/pair.ts', 'sendsMBs'], always(0)),
+    ...off('R-1103', 'no snapshot is sent', REPLICATED, ['hardware/array-pair.ts', 'sendsMBs'], always(0)),
     check: (lab) => {
       const engine = replicated(lab, 'scheduled');
       engine.runUntil(90 * 60_000);
@@ -65,8 +71,8 @@ export const DATA_PROTECTION_CHECKS: readonly Checked[] = [
     ...off(
       'R-1125',
       'backups are not known',
-      'src/engine/backup/backup.test.ts',
-      ['backup/lost.ts', 'withBackups'],
+      'src/engine/manage/backup/backup.test.ts',
+      ['manage/backup/lost.ts', 'withBackups'],
       () => (_, blocked) => blocked,
     ),
     check: (lab) => {

@@ -96,7 +96,7 @@ export const GROUP_SWITCHES: readonly SwitchedOff[] = [
     'R-410',
     'nobody can change who may own a resource',
     'possible-owners-of-a-resource',
-    ['orders/configure.ts', 'configureResource'],
+    ['manage/clusters/configure.ts', 'configureResource'],
     always({ ok: true, value: {} }),
   ),
   off(

@@ -16,10 +16,10 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
     'R-361',
     'a network keeps its role',
     'a-network-changes-its-role',
-    ['orders/cluster-networks.ts', 'changeNetworkRole'],
+    ['manage/clusters/cluster-networks.ts', 'changeNetworkRole'],
     ignored,
   ),
-  off('R-362', 'no host is added', 'a-host-is-added', ['orders/add-host.ts', 'addHost'], ignored),
+  off('R-362', 'no host is added', 'a-host-is-added', ['manage/hosts/add-host.ts', 'addHost'], ignored),
   off(
     'R-363',
     'a removed host stays',
@@ -38,7 +38,7 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
     'R-365',
     'a cluster is created on a dead host',
     'a-cluster-is-not-created',
-    ['orders/create-cluster.ts', 'creationBreaks'],
+    ['manage/clusters/create-cluster.ts', 'creationBreaks'],
     always(undefined),
   ),
   off(

@@ -6,7 +6,7 @@ export const LIFECYCLE_SWITCHES: readonly SwitchedOff[] = [
     'R-534',
     'nothing differs from the present properties',
     'properties-are-changed',
-    ['orders/vm-properties.ts', 'changesIn'],
+    ['manage/machines/vm-properties.ts', 'changesIn'],
     always({}),
   ),
   off(
@@ -27,7 +27,7 @@ export const LIFECYCLE_SWITCHES: readonly SwitchedOff[] = [
     'R-537',
     'VMM migrates whatever it is asked to',
     'a-mounted-iso',
-    ['orders/vm-checks.ts', 'checkMigration'],
+    ['checks/vm-checks.ts', 'checkMigration'],
     always(null),
   ),
   off(

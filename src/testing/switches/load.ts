@@ -5,7 +5,7 @@ import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 const PLACED = 'placement-follows-its-settings';
-const RATED = 'src/engine/placement/ratings.test.ts';
+const RATED = 'src/engine/manage/placement/ratings.test.ts';
 
 export const LOAD_SWITCHES: readonly SwitchedOff[] = [
   off('R-880', 'hosts have no load', 'a-surge-of-load', ['load/present.ts', 'loadOfHost'], always(NO_LOAD)),
@@ -17,15 +17,15 @@ export const LOAD_SWITCHES: readonly SwitchedOff[] = [
     ['load/growth.ts', 'growthAt'],
     always(null),
   ),
-  off('R-881', 'all hosts score the same', PLACED, ['placement/score.ts', 'scoreOf'], always(3)),
+  off('R-881', 'all hosts score the same', PLACED, ['manage/placement/score.ts', 'scoreOf'], always(3)),
   off(
     'R-884',
     'the goal is ignored',
     PLACED,
-    ['placement/score.ts', 'placementOf'],
+    ['manage/placement/score.ts', 'placementOf'],
     always(DEFAULT_PLACEMENT),
   ),
-  off('R-885', 'no slots are counted', PLACED, ['placement/slot-nodes.ts', 'slotsOf'], always({})),
+  off('R-885', 'no slots are counted', PLACED, ['manage/placement/slot-nodes.ts', 'slotsOf'], always({})),
 ];
 
 /** For the two virtual machines of NODE1. */
@@ -39,8 +39,8 @@ export const LOAD_CHECKS: readonly Checked[] = [
     ...off(
       'R-889',
       'nothing gives way',
-      'src/engine/customers/customers.test.ts',
-      ['customers/outlook.ts', 'growthOutlook'],
+      'src/engine/business/customers/customers.test.ts',
+      ['business/customers/outlook.ts', 'growthOutlook'],
       always(null),
     ),
     check: (lab) => {
@@ -87,14 +87,14 @@ export const LOAD_CHECKS: readonly Checked[] = [
       'R-882',
       'every host has stars',
       RATED,
-      ['placement/zero-stars.ts', 'zeroStarReasons'],
+      ['manage/placement/zero-stars.ts', 'zeroStarReasons'],
       always([]),
     ),
     check: (lab) => rated(lab).items.filter(({ stars }) => stars === 0).length,
     sees: 1,
   },
   {
-    ...off('R-883', 'nothing is spread', RATED, ['placement/spread.ts', 'spread'], always([])),
+    ...off('R-883', 'nothing is spread', RATED, ['manage/placement/spread.ts', 'spread'], always([])),
     check: (lab) => rated(lab).spread.quick.map(({ to }) => to),
     sees: ['host:2', 'host:3'],
   },

@@ -30,14 +30,14 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-312',
     'the manager finds a node for nothing',
     'maintenance-mode',
-    ['orders/placement.ts', 'placeVm'],
+    ['manage/placement/targets.ts', 'placeVm'],
     always({ why: 'nobody looks' }),
   ),
   off(
     'R-316',
     'what leaves a paused node finds none to go to',
     'a-node-is-emptied',
-    ['orders/placement.ts', 'placeVm'],
+    ['manage/placement/targets.ts', 'placeVm'],
     always({ why: 'nobody looks' }),
   ),
   off(
@@ -61,7 +61,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-313',
     'the job fails, and the host never comes back into service',
     'maintenance-mode-fails',
-    ['orders/evacuation.ts', 'evacuationEnds'],
+    ['manage/hosts/evacuation.ts', 'evacuationEnds'],
     idle,
   ),
   off(
@@ -110,7 +110,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-514',
     'settings are accepted and not written',
     'dynamic-memory-is-set',
-    ['orders/memory.ts', 'configureMemory'],
+    ['manage/machines/memory.ts', 'configureMemory'],
     always({ ok: true, value: { job: 'job:1' } }),
   ),
   off(
@@ -219,7 +219,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-05',
     'a migration is never refused',
     'refused',
-    ['orders/vm-checks.ts', 'checkMigration'],
+    ['checks/vm-checks.ts', 'checkMigration'],
     always(null),
   ),
   off(

@@ -222,7 +222,7 @@ export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
     'R-61',
     'nobody is asked before a force',
     'forced-beside-a-cluster-that-runs',
-    ['orders/quorum.ts', 'forceQuorum'],
+    ['manage/clusters/quorum.ts', 'forceQuorum'],
     always({ ok: true, value: {} }),
   ),
   off(
@@ -236,7 +236,7 @@ export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
     'F-41',
     'nobody is evicted',
     'evicting-the-dead-saves-the-quorum',
-    ['orders/evict.ts', 'evictNode'],
+    ['manage/clusters/evict.ts', 'evictNode'],
     always({ ok: true, value: {} }),
   ),
   off(

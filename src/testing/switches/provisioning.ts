@@ -8,23 +8,47 @@ const [CREATED, INTERRUPTED, LIBRARY] = [
 ];
 
 export const PROVISIONING_SWITCHES: readonly SwitchedOff[] = [
-  off('R-860', 'an item in use is removed', LIBRARY, ['provisioning/sources.ts', 'isUnused'], always(null)),
-  off('R-861', 'a creation never ends', CREATED, ['provisioning/deployment.ts', 'deploymentGoesOn'], idle),
+  off(
+    'R-860',
+    'an item in use is removed',
+    LIBRARY,
+    ['manage/provisioning/sources.ts', 'isUnused'],
+    always(null),
+  ),
+  off(
+    'R-861',
+    'a creation never ends',
+    CREATED,
+    ['manage/provisioning/deployment.ts', 'deploymentGoesOn'],
+    idle,
+  ),
   off(
     'R-862',
     'the first host is taken',
     CREATED,
-    ['provisioning/rating.ts', 'hostsByRating'],
+    ['manage/provisioning/rating.ts', 'hostsByRating'],
     always(['host:1']),
   ),
-  off('R-863', 'any LUN is taken', CREATED, ['provisioning/luns.ts', 'homeFor'], always({ id: 'lun:3' })),
-  off('R-864', 'a half-made machine stays', INTERRUPTED, ['provisioning/deployment.ts', 'notCreated'], idle),
+  off(
+    'R-863',
+    'any LUN is taken',
+    CREATED,
+    ['manage/provisioning/luns.ts', 'homeFor'],
+    always({ id: 'lun:3' }),
+  ),
+  off(
+    'R-864',
+    'a half-made machine stays',
+    INTERRUPTED,
+    ['manage/provisioning/deployment.ts', 'notCreated'],
+    idle,
+  ),
   off(
     'R-865',
     'nothing holds up a copy',
     INTERRUPTED,
-    ['provisioning/routes.ts', 'copyObstacle'],
+    ['manage/provisioning/routes.ts', 'copyObstacle'],
     always(null),
   ),
-  off('R-866', 'nothing reaches the library', LIBRARY, ['provisioning/storing.ts', 'vmCopied'], idle),
+  off('R-866', 'nothing reaches the library', LIBRARY, ['manage/provisioning/storing.ts', 'vmCopied'], idle),
 ];

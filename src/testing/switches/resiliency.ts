@@ -48,7 +48,7 @@ export const RESILIENCY_SWITCHES: readonly SwitchedOff[] = [
     'R-1357',
     'a quarantined node keeps its machines',
     'a-quarantine-is-cleared',
-    ['orders/quarantine-drain.ts', 'quarantineDrains'],
+    ['manage/hosts/quarantine-drain.ts', 'quarantineDrains'],
     idle,
   ),
   off(
@@ -62,7 +62,7 @@ export const RESILIENCY_SWITCHES: readonly SwitchedOff[] = [
     'R-1359',
     'the period cannot be changed',
     'a-shorter-resiliency-period',
-    ['orders/resiliency.ts', 'setClusterResiliency'],
+    ['manage/clusters/resiliency.ts', 'setClusterResiliency'],
     idle,
   ),
   off(

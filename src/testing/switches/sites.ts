@@ -41,7 +41,7 @@ export const SITE_SWITCHES: readonly SwitchedOff[] = [
     'R-1145',
     'a planned failover goes on without the link',
     'a-planned-site-failover-is-given-up',
-    ['sites/checks.ts', 'whyNotPlanned'],
+    ['manage/sites/checks.ts', 'whyNotPlanned'],
     always(null),
   ),
   off(
@@ -55,21 +55,21 @@ export const SITE_SWITCHES: readonly SwitchedOff[] = [
     'R-1147',
     'all virtual machines start at once',
     'the-other-site-has-less-memory',
-    ['sites/start-order.ts', 'tierOf'],
+    ['manage/sites/start-order.ts', 'tierOf'],
     always('web'),
   ),
   off(
     'R-1148',
     'guests keep their addresses',
     'dns-is-forgotten-in-a-site-failover',
-    ['sites/addresses.ts', 'readdress'],
+    ['manage/sites/addresses.ts', 'readdress'],
     always(0),
   ),
   off(
     'R-1149',
     'two truths pass unnoticed',
     'a-site-that-is-only-cut-off-is-forced',
-    ['sites/two-truths.ts', 'watchTruths'],
+    ['manage/sites/two-truths.ts', 'watchTruths'],
     always(undefined),
   ),
 ];

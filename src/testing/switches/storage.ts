@@ -246,7 +246,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-613',
     'any letter is given to any disk',
     'drive-letters-run-out',
-    ['orders/order.ts', 'firstOf'],
+    ['checks/order.ts', 'firstOf'],
     always(null),
   ),
   off(

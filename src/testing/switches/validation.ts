@@ -3,7 +3,7 @@ import type { Fault } from '../../domain/faults.ts';
 import type { ClusterLoad } from '../../domain/reserve.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { ValidationReport, ValidationTestName } from '../../domain/validation.ts';
-import type { Site } from '../../engine/validation/site.ts';
+import type { Site } from '../../engine/manage/validation/site.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, off, type SwitchedOff } from './off.ts';
 
@@ -20,21 +20,21 @@ export const VALIDATION_SWITCHES: readonly SwitchedOff[] = [
     'R-802',
     'nobody is missed by a validation',
     'a-validation-finds-a-lost-route',
-    ['validation/site.ts', 'bundled'],
+    ['manage/validation/site.ts', 'bundled'],
     always([]),
   ),
   off(
     'R-803',
     'a validation finds every disk on every node',
     'only-idle-disks-are-tested',
-    ['validation/disks.ts', 'byHosts'],
+    ['manage/validation/disks.ts', 'byHosts'],
     always([]),
   ),
   off(
     'BP-15',
     'machines that are off need no room',
     'stopped-machines-need-room',
-    ['validation/load.ts', 'clusterLoad'],
+    ['manage/validation/load.ts', 'clusterLoad'],
     (real) =>
       (...args) => ({ ...(real(...args) as ClusterLoad), stopped: [] }),
   ),
@@ -42,13 +42,13 @@ export const VALIDATION_SWITCHES: readonly SwitchedOff[] = [
     'BP-06',
     'nobody compares updates',
     'updates-on-one-host',
-    ['validation/report.ts', 'validate'],
+    ['manage/validation/report.ts', 'validate'],
     content,
   ),
 ];
 
-const SETUPS = 'src/engine/validation/setups.test.ts';
-const REPORT = 'src/engine/validation/report.test.ts';
+const SETUPS = 'src/engine/manage/validation/setups.test.ts';
+const REPORT = 'src/engine/manage/validation/report.test.ts';
 
 type Given = {
   change?: (scenario: Scenario) => void;
@@ -86,14 +86,14 @@ const told = (
     rule,
     `nobody says a word of: ${test}`,
     REPORT,
-    ['validation/site.ts', name],
+    ['manage/validation/site.ts', name],
     always({ says: '', findings: [], applies: true }),
   ),
   check: (lab) => reportOn(lab, {}).tests.find((one) => one.name === test)!.says,
   sees,
 });
 
-const [hosts, disks] = ['validation/host-practices.ts', 'validation/storage-practices.ts'];
+const [hosts, disks] = ['manage/validation/host-practices.ts', 'manage/validation/storage-practices.ts'];
 
 export const VALIDATION_CHECKS: readonly Checked[] = [
   {
@@ -108,12 +108,18 @@ export const VALIDATION_CHECKS: readonly Checked[] = [
     sees: 'Failed',
   },
   {
-    ...off('R-804', 'nodes that are off are looked at', REPORT, ['validation/site.ts', 'siteOf'], (real) => {
-      return (...args) => {
-        const site = real(...args) as Site;
-        return { ...site, hosts: Object.values(site.world.hosts) };
-      };
-    }),
+    ...off(
+      'R-804',
+      'nodes that are off are looked at',
+      REPORT,
+      ['manage/validation/site.ts', 'siteOf'],
+      (real) => {
+        return (...args) => {
+          const site = real(...args) as Site;
+          return { ...site, hosts: Object.values(site.world.hosts) };
+        };
+      },
+    ),
     check: (lab) =>
       reportOn(lab, { fault: { kind: 'nodePowerLoss', host: 'host:2' } })
         .tests.find(({ name }) => name === 'Validate Required Services')!
@@ -147,7 +153,7 @@ export const VALIDATION_CHECKS: readonly Checked[] = [
   practice('BP-07', 'Storage made for clusters', [disks, 'clusterStorage'], {
     change: ({ arrays }) => void (arrays[0].persistentReservations = false),
   }),
-  practice('BP-08', 'Quorum configuration', ['validation/quorum.ts', 'quorum'], {
+  practice('BP-08', 'Quorum configuration', ['manage/validation/quorum.ts', 'quorum'], {
     change: ({ clusters }) => void Object.assign(clusters[0], { quorumModel: 'NM', witness: null }),
   }),
   practice('BP-09', 'Server Core', [hosts, 'serverCore'], {}),
@@ -188,29 +194,34 @@ export const VALIDATION_CHECKS: readonly Checked[] = [
       }).tests.find(({ name }) => name === 'Directory and DNS outside of the cluster')!.result,
     sees: 'Warning',
   },
-  practice('R-527', 'Clusters of virtual machines', ['validation/guest-clusters.ts', 'clustersOfGuests'], {
-    change: (it) =>
-      void (it.guestClusters = [
-        {
-          name: 'GUESTS',
-          kind: 'file-server',
-          quorumModel: 'NM',
-          members: ['VM01', 'VM02'],
-          active: 'VM01',
-          lun: null,
-          keepApart: false,
-        },
-      ]),
-  }),
+  practice(
+    'R-527',
+    'Clusters of virtual machines',
+    ['manage/validation/guest-clusters.ts', 'clustersOfGuests'],
+    {
+      change: (it) =>
+        void (it.guestClusters = [
+          {
+            name: 'GUESTS',
+            kind: 'file-server',
+            quorumModel: 'NM',
+            members: ['VM01', 'VM02'],
+            active: 'VM01',
+            lun: null,
+            keepApart: false,
+          },
+        ]),
+    },
+  ),
   practice('BP-19', 'Latest updates', [hosts, 'latestUpdates'], {}),
-  practice('BP-20', 'Integration components', ['validation/machines.ts', 'integrationComponents'], {
+  practice('BP-20', 'Integration components', ['manage/validation/machines.ts', 'integrationComponents'], {
     change: (it) => void (it.vms[0].integrationServices = false),
   }),
   practice('BP-21', 'File and printer sharing', [disks, 'fileSharing'], {
     change: (it) => void (it.clusters[0].os = '2008R2'),
     fault: { kind: 'fileSharingOff', network: 'network:1' },
   }),
-  practice('BP-22', 'Support of applications', ['vmware/support.ts', 'supportedApplications'], {
+  practice('BP-22', 'Support of applications', ['manage/validation/esx.ts', 'supportedApplications'], {
     change: (it) =>
       void it.hosts.push({
         ...it.hosts[0],

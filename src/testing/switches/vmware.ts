@@ -9,7 +9,7 @@ export const VMWARE_SWITCHES: readonly SwitchedOff[] = [
     'R-920',
     'no host mounts a datastore',
     'an-esx-host-loses-its-datastore',
-    ['vmware/build.ts', 'addEsx'],
+    ['manage/vmware/build.ts', 'addEsx'],
     idle,
   ),
   off(
@@ -19,7 +19,7 @@ export const VMWARE_SWITCHES: readonly SwitchedOff[] = [
     ['hardware/esx-object.ts', 'esxObject'],
     always(null),
   ),
-  off('R-922', 'an added server has no datastore', added, ['vmware/build.ts', 'mountDatastore'], idle),
+  off('R-922', 'an added server has no datastore', added, ['manage/vmware/build.ts', 'mountDatastore'], idle),
   off(
     'R-923',
     'no action needs credentials',
@@ -31,22 +31,22 @@ export const VMWARE_SWITCHES: readonly SwitchedOff[] = [
     'R-924',
     'VMotion moves nothing',
     'vmotion',
-    ['vmware/vmotion.ts', 'vmotion'],
+    ['manage/vmware/vmotion.ts', 'vmotion'],
     always({ ok: true, value: {} }),
   ),
   off(
     'R-925',
     'the target is not watched',
     'vmotion-is-interrupted',
-    ['vmware/vmotion-checks.ts', 'whyNotThere'],
+    ['manage/vmware/vmotion-checks.ts', 'whyNotThere'],
     always(null),
   ),
-  off('R-926', 'VMware HA finds no host', restarted, ['vmware/hosts.ts', 'hostToStart'], always(null)),
+  off('R-926', 'VMware HA finds no host', restarted, ['manage/vmware/hosts.ts', 'hostToStart'], always(null)),
   off(
     'R-927',
     'isolation goes unnoticed',
     'an-esx-host-is-isolated',
-    ['vmware/hosts.ts', 'isCutOff'],
+    ['manage/vmware/hosts.ts', 'isCutOff'],
     always(false),
   ),
   off(
@@ -60,7 +60,7 @@ export const VMWARE_SWITCHES: readonly SwitchedOff[] = [
     'R-929',
     'a running machine is converted',
     'a-machine-is-converted',
-    ['vmware/move-checks.ts', 'checkEsxMove'],
+    ['manage/vmware/move-checks.ts', 'checkEsxMove'],
     always(null),
   ),
 ];

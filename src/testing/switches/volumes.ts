@@ -55,7 +55,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-717',
     'a volume never enters maintenance mode',
     'a-shared-volume-in-maintenance',
-    ['orders/volume-maintenance.ts', 'volumeEmpties'],
+    ['manage/storage/volume-maintenance.ts', 'volumeEmpties'],
     idle,
   ),
   off(
@@ -69,7 +69,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-645',
     'a new LUN keeps its GUID path',
     'a-machine-is-created-on-a-mount-point',
-    ['provisioning/paths.ts', 'applyPath'],
+    ['manage/provisioning/paths.ts', 'applyPath'],
     idle,
   ),
   off(
@@ -104,7 +104,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-712',
     'nobody tries again what had to wait',
     'live-migrations-wait-their-turn',
-    ['orders/live-queue.ts', 'liveTriedAgain'],
+    ['manage/machines/live-queue.ts', 'liveTriedAgain'],
     idle,
   ),
   off(

@@ -79,14 +79,14 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1330',
     'the cluster never takes the copies',
     'the-second-site-takes-over',
-    ['sites/scope.ts', 'rulesIn'],
+    ['manage/sites/scope.ts', 'rulesIn'],
     always(false),
   ),
   off(
     'R-1331',
     'every copy is in sync',
     'a-stale-copy-is-not-brought-online',
-    ['replication/copy.ts', 'copyOf'],
+    ['manage/replication/copy.ts', 'copyOf'],
     (real) =>
       (...args) => ({ ...(real(...args) as object), workLostMs: 0 }),
   ),

@@ -5,7 +5,7 @@ import type { Sitting } from '../../domain/learn/exercise.ts';
 import { same } from '../../domain/same.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { solutionOf } from '../../runs/drill/judge.ts';
 import { createPlayer, type Step } from '../../runs/play/player.ts';

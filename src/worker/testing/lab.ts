@@ -1,4 +1,4 @@
-import type { Engine } from '../../engine/core.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
 import type { EngineParts, Locks } from '../environment.ts';
 import type { Journal } from '../journal.ts';
 import { createHost } from '../host.ts';

@@ -1,10 +1,10 @@
-import { createDiagnoser } from '../../engine/diagnosis/diagnose.ts';
+import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, reopenEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
-import { giveOrder, refusedText } from '../../engine/orders/by-name.ts';
+import { giveOrder, refusedText } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
-import { answer } from '../../engine/queries.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import type { EngineParts } from '../environment.ts';
 

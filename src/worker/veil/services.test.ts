@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/queries.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { inject } from '../../engine/testing/run.ts';
 import { referenceAt } from '../../testing/reference.ts';
 import { SERVICE_ANSWERS } from './services.ts';

@@ -1,5 +1,5 @@
 /** For tests: a real datacenter, its mirror at the present instant, and the picture of it. */
-import { diagnose, forFrames } from '../../../engine/diagnosis/diagnose.ts';
+import { diagnose, forFrames } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything, type Engine } from '../../../engine/engine.ts';
 import { allFacts } from '../../../engine/kernel/history.ts';
 import { datacenter, type Shape } from '../../../engine/testing/datacenters.ts';

@@ -8,7 +8,7 @@ import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
 import { factOf } from '../../../engine/kernel/history.ts';
 import { keyed } from '../../../engine/kernel/random.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { nameIn } from '../../../engine/names.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
 import { ofAll } from '../../conditions/readings.ts';
 import { newTally } from '../../conditions/tally.ts';
 import type { DrillFile } from '../schema.ts';

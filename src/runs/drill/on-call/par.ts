@@ -3,9 +3,9 @@ import { sameFault } from '../../../domain/faults.ts';
 import { risksData, type PlanStep } from '../../../domain/recovery-plan.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { Engine } from '../../../engine/engine.ts';
-import { planRecovery } from '../../../engine/recovery/plan.ts';
-import { improvise } from '../../../engine/recovery/plays.ts';
-import { Rehearsal } from '../../../engine/recovery/rehearsal.ts';
+import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
+import { improvise } from '../../../engine/answers/recovery/plays.ts';
+import { Rehearsal } from '../../../engine/answers/recovery/rehearsal.ts';
 import { createPlayer } from '../../play/player.ts';
 import { repairMsOf, type NightFault } from './troubles.ts';
 

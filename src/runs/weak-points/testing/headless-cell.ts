@@ -5,7 +5,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/vm-status.ts';
 import type { Cell } from '../../../domain/weak-points/analysis.ts';
-import { diagnose } from '../../../engine/diagnosis/diagnose.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { runCase } from '../../conditions/run-case.ts';
 import { outagesInTrace } from '../../what-if/testing/trace-downtime.ts';
 

@@ -3,7 +3,7 @@ import type { Scenario, ScenarioOrder } from '../../../domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
-import { giveOrder } from '../../../engine/orders/by-name.ts';
+import { giveOrder } from '../../../engine/wiring/by-name.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import { mixOf, nextWait, ORDERS } from '../../../engine/testing/random-orders.ts';
 import { randomScenario } from '../../../engine/testing/random-scenario.ts';

@@ -4,7 +4,7 @@ import type { Period } from '../../../domain/report.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { nameIn } from '../../../engine/names.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
 import { runCase } from '../../conditions/run-case.ts';
 
 type State = { executes: boolean; isReady: boolean; isConnected: boolean };

@@ -5,7 +5,7 @@ import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../do
 import { KINDS } from '../../../domain/records.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { outages, why } from '../../../engine/outage-list.ts';
+import { outages, why } from '../../../engine/answers/outage-list.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { applyChange } from '../changes/apply.ts';

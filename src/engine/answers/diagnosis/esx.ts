@@ -1,0 +1,33 @@
+/** Why a virtual machine of ESX that is off or saved does not start. */
+import type { Blocker } from '../../../domain/diagnosis.ts';
+import type { FactName } from '../../../domain/facts.ts';
+import { hasHa } from '../../../domain/vmware/esx.ts';
+import { absentHost, hostAbsence } from '../../checks/absence.ts';
+import { obstructedOn } from '../../checks/obstacles.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { factOf } from '../../kernel/history.ts';
+import { homesOf, isUp, type Machine } from '../../manage/vmware/hosts.ts';
+
+/** How a virtual machine goes down while its host keeps sending heartbeats. */
+const ON_A_RUNNING_HOST: ReadonlySet<FactName | undefined> = new Set<FactName>([
+  'vmWorkerCrashed',
+  'vmVolumeLost',
+  'vmShutDownInside',
+]);
+
+/** Returns null for one that VMware HA does not protect: it depends on its host like any that is not clustered. */
+export const esxBlocker = (world: ReadWorld, vm: Machine): Blocker | null => {
+  if (!hasHa(vm, world.hosts[vm.lastHost])) return null;
+  const { restart } = vm.esx!;
+  const homes = homesOf(world, vm);
+  const running = homes.filter(isUp).map(({ id }) => id);
+  if (running.length === 0) {
+    const hosts = homes.map(({ id }) => absentHost(world, id, hostAbsence(world, id)!));
+    return { kind: 'noEsxHost', hosts, isAwaited: restart !== null };
+  }
+  const obstructed = obstructedOn(world, vm, running);
+  if (obstructed !== null) return obstructed;
+  if (restart !== null) return { kind: 'haRestart', host: vm.lastHost, ...restart };
+  const stop = vm.phase.kind === 'off' ? factOf(world.history, vm.phase.because)?.kind : undefined;
+  return { kind: 'idle', why: ON_A_RUNNING_HOST.has(stop) ? 'hostDidNotFail' : 'hostStopped' };
+};

@@ -1,0 +1,68 @@
+/** Whether an administrator wants a virtual machine to stay as it is. */
+import type { LunId } from '../../../domain/ids.ts';
+import type { Job, JobKind } from '../../../domain/records/management.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { chainOf } from '../../kernel/history.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { hostAbsence } from '../../checks/absence.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Asked = Pick<Job, 'kind' | 'startedAt' | 'because'>;
+
+/** For each kind of job that starts or stops a virtual machine, whether it stops it. */
+const STOPS: Partial<Record<JobKind, boolean>> = {
+  shutDownVm: true,
+  turnOffVm: true,
+  saveVm: true,
+  restoreCheckpoint: true,
+  offlineGroup: true,
+  startVm: false,
+  onlineGroup: false,
+};
+
+/** By the list of all jobs, which is replaced when one is added or removed. */
+const latestJobs = new WeakMap<object, Map<string, Asked>>();
+
+/** The last of these jobs for each virtual machine and each group. */
+const latestIn = (world: ReadWorld): Map<string, Asked> => {
+  const jobs = allOf(world.jobs);
+  const known = latestJobs.get(jobs);
+  if (known !== undefined) return known;
+  const latest = new Map(jobs.flatMap((job) => (job.kind in STOPS ? [[job.vm ?? job.group!, job]] : [])));
+  latestJobs.set(jobs, latest);
+  return latest;
+};
+
+const lastAsked = (world: ReadWorld, { id, group }: Machine): Asked | undefined => {
+  const latest = latestIn(world);
+  const [own, whole] = [latest.get(id), group === null ? undefined : latest.get(group)];
+  return (own?.because ?? 0) > (whole?.because ?? 0) ? own : whole;
+};
+
+/** The shared volume for whose maintenance a virtual machine was stopped, if that began its outage. */
+export const maintainedVolume = (world: ReadWorld, { outage }: Machine): LunId | undefined =>
+  outage?.planned
+    ? chainOf(world.history, outage.because).find(({ kind }) => kind === 'volumeMaintenanceStarting')?.ids.lun
+    : undefined;
+
+/**
+ * For a virtual machine that is off or saved. One that stopped for maintenance, or with a host that was shut down, is meant to
+ * stay so only until its host is back in service.
+ */
+export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
+  const { resource, outage } = vm;
+  if (vm.esx?.restart || (resource !== null && world.resources[resource].wanted)) return false;
+  const asked = lastAsked(world, vm);
+  if (asked !== undefined && asked.startedAt >= (outage?.from ?? 0)) return STOPS[asked.kind]!;
+  if (outage === null) return true;
+  if (!outage.planned) return false;
+  const volume = maintainedVolume(world, vm);
+  if (volume !== undefined) return vm.luns.includes(volume) && world.luns[volume].maintenance !== null;
+  const chain = chainOf(world.history, outage.because);
+  // The action of a rolling update names only the cluster; the host is the one that it shut down.
+  const order = (chain.find(({ kind }) => kind === 'hostShuttingDown') ?? chain.at(0))?.ids;
+  if (order?.host === undefined || order.vm !== undefined || order.group !== undefined) return true;
+  if (!Object.hasOwn(world.hosts, order.host)) return false;
+  const why = hostAbsence(world, order.host);
+  return world.hosts[order.host].maintenance !== null || why === 'shutDown' || why === 'shuttingDown';
+};

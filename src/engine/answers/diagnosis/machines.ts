@@ -1,0 +1,119 @@
+/** What blocks each unavailable virtual machine, and which available ones are waiting for their disks. */
+import { busyWithBackup } from '../../../domain/backup/backup.ts';
+import type { Blocked, Blocker, Stalled } from '../../../domain/diagnosis.ts';
+import type { LunId, VmId } from '../../../domain/ids.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { isServing, vmHost } from '../../../domain/vm-status.ts';
+import { withBackups } from '../../manage/backup/lost.ts';
+import { resourcesOf } from '../../cluster/resource.ts';
+import { unsharedNetwork } from '../../cluster/file-sharing.ts';
+import { pausesWithoutStorage } from '../../hyperv/storage-pause.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { accepts } from './accepts.ts';
+import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
+import { runningBlocker } from './running-machine.ts';
+import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Lun = ReadWorld['luns'][string];
+
+/** A LUN has one owner, so all virtual machines on it move with the one that is migrated. */
+const ofMove = (world: ReadWorld, vm: Machine): Blocker | null => {
+  const job = vm.migration === null ? null : world.migrations[vm.migration].job;
+  const leader = (job && world.jobs[job]?.vm) ?? null;
+  if (leader === null || leader === vm.id) return null;
+  const lun = vm.luns.find((one) => world.vms[leader].luns.includes(one));
+  return lun === undefined ? null : { kind: 'sharedLun', lun, leader };
+};
+
+const doingOf = (world: ReadWorld, { phase, migration, move, group, backupWork }: Machine) => {
+  if (busyWithBackup(backupWork))
+    return backupWork!.stage === 'writing' ? 'being restored from backup' : 'being backed up';
+  if (move !== null) return 'transferring';
+  const work = group === null ? null : world.groups[group].work;
+  if (migration !== null || (work?.kind === 'goingOffline' && work.to !== null)) return 'moving';
+  const step = phase.kind === 'running' ? phase.guest.kind : phase.kind;
+  return step === 'saving' || step === 'stopping' || step === 'shuttingDown' ? 'stopping' : 'starting';
+};
+
+export const blockerOf = (world: ReadWorld, vm: Machine): Blocker => {
+  const host = vmHost(vm.phase);
+  const blocker = host === null ? stoppedBlocker(world, vm) : runningBlocker(world, vm, host);
+  return blocker ?? ofMove(world, vm) ?? { kind: 'underWay', doing: doingOf(world, vm) };
+};
+
+const remedyOf = (world: ReadWorld, vm: Machine, blocker: Blocker): Blocked['remedy'] => {
+  const ifAccepted = (name: NonNullable<Blocked['remedy']>) =>
+    accepts(world, name, { vm: vm.id }) ? name : null;
+  if (blocker.kind === 'guestHung') return ifAccepted('resetVm');
+  if (blocker.kind !== 'idle' && blocker.kind !== 'stopped') return null;
+  if (vm.phase.kind === 'paused') return ifAccepted('resumeVm');
+  const canRun = candidatesOf(world, vm).some((host) => obstacleOn(world, vm, host) === null);
+  return canRun ? ifAccepted('startVm') : null;
+};
+
+const retryOf = (world: ReadWorld, { group: id, phase }: Machine): SimMs | null => {
+  if (id === null || vmHost(phase) !== null) return null;
+  const group = world.groups[id];
+  const times = resourcesOf(world, group).flatMap(({ retryAt }) => retryAt ?? []);
+  return group.retryAt ?? (times.length === 0 ? null : Math.min(...times));
+};
+
+/** Returns these unavailable virtual machines, grouped by their blockers. */
+export const blockedAmong = (world: ReadWorld, ids: readonly VmId[]): Blocked[] => {
+  const groups = new Map<string, Blocked>();
+  for (const id of ids) {
+    const vm = world.vms[id];
+    const blocker = blockerOf(world, vm);
+    const remedy = remedyOf(world, vm, blocker);
+    const retryAt = blocker.kind === 'idle' ? retryOf(world, vm) : null;
+    const behind = obstacleBehind(world, vm, blocker);
+    const key = JSON.stringify([blocker, remedy, retryAt === null, behind]);
+    const group = groups.get(key) ?? { vms: [], blocker, retryAt, remedy, ...(behind && { behind }) };
+    groups.set(key, group);
+    group.vms.push(id);
+    if (retryAt !== null) group.retryAt = Math.max(retryAt, group.retryAt!);
+  }
+  return [...groups.values()].map((blocked) => withBackups(world, blocked));
+};
+
+/** Whether a host holds the I/O to this LUN until a path comes back or its time is up. */
+export const isHeld = ({ frozen, access }: Lun): boolean =>
+  frozen !== null || access.some(({ how, until }) => how === 'waiting' && until !== null);
+
+const heldUntil = (lun: Lun, vm: Machine): SimMs | null => {
+  const access = lun.access.find(({ host }) => host === vm.lastHost);
+  if (access !== undefined) return access.how === 'waiting' ? access.until : null;
+  return lun.mountedOn === vm.lastHost ? (lun.frozen?.until ?? null) : null;
+};
+
+const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
+  kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
+
+export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] => {
+  const groups = new Map<string, Stalled>();
+  const seen = new Set<VmId>();
+  for (const id of luns)
+    for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
+      const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world.luns[id], vm) : null;
+      const obstacle = until === null ? null : pathObstacle(world, vm.lastHost, id);
+      if (until === null || obstacle === null) continue;
+      seen.add(vm.id);
+      const mayRedirect =
+        canRedirect(world, world.luns[id]) && unsharedNetwork(world, vm.lastHost, id) === null;
+      const pauses = world.luns[id].kind !== 'plain' && pausesWithoutStorage(world, vm);
+      const key = JSON.stringify([obstacle, mayRedirect, pauses]);
+      const group = groups.get(key) ?? {
+        vms: [],
+        blocker: { kind: 'obstacle', obstacle, hosts: [], others: 0 },
+        until,
+        mayRedirect,
+        ...(pauses && { pauses }),
+      };
+      groups.set(key, group);
+      group.vms.push(vm.id);
+      group.until = Math.min(group.until, until);
+      if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
+    }
+  return [...groups.values()];
+};

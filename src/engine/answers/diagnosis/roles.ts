@@ -1,0 +1,29 @@
+/** What priorities, sets and affinity have to do with a virtual machine that is off or saved. */
+import type { Blocker } from '../../../domain/diagnosis.ts';
+import { hardConflict } from '../../cluster/affinity.ts';
+import { nodeList } from '../../cluster/failover-policy.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { can } from '../../../domain/versions.ts';
+import { homeAmong } from '../../manage/roles/parked.ts';
+import { startWait } from '../../manage/roles/start.ts';
+
+/** `obstacle`: the kind of what is in its way on every node that could have it, if anything is. */
+export const roleBlocker = (
+  world: ReadWorld,
+  vm: ReadWorld['vms'][string],
+  obstacle: string | null,
+): Blocker | null => {
+  const { id, parked, owner, work, cluster } = world.groups[vm.group!];
+  const { state, wanted } = world.resources[vm.resource!];
+  if (!wanted || !can(world.clusters[cluster].os, 'priorities')) return null;
+  if (obstacle !== null && obstacle !== 'memory') return null;
+  const waits = state === 'OnlinePending' ? startWait(world, vm) : null;
+  if (waits !== null) return { kind: 'startOrder', ...waits };
+  if (!parked || work.kind !== 'none') return null;
+  if (homeAmong(world, id, nodeList(world, id)) !== null)
+    return world.clusters[cluster].roleChecks?.parked === undefined
+      ? null
+      : { kind: 'underWay', doing: 'starting' };
+  const holds = parked.why === 'preempted' ? obstacle === 'memory' : hardConflict(world, id, owner!) !== null;
+  return holds ? { kind: 'parked', ...parked } : null;
+};

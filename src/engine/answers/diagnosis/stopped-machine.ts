@@ -1,0 +1,121 @@
+/** Why a virtual machine that is off or saved does not start. */
+import type { Absent, Blocker } from '../../../domain/diagnosis.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { isUnderCreation } from '../../../domain/vm-status.ts';
+import { livingMembers } from '../../cluster/component.ts';
+import { isEligible, isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { isPending, resourcesOf } from '../../cluster/resource.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { roleBlocker } from './roles.ts';
+import { esxBlocker } from './esx.ts';
+import { homesOf } from '../../manage/vmware/hosts.ts';
+import { absentHost, hostAbsence, memberAbsence } from '../../checks/absence.ts';
+import { isStoppedOnPurpose, maintainedVolume } from './intent.ts';
+import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
+import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
+import { ofIsolation } from './waiting.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Group = ReadWorld['groups'][string];
+
+/** The hosts on which its cluster could start it now, the owner first. */
+export const candidatesOf = (world: ReadWorld, vm: Machine): HostId[] => {
+  const { group: id } = vm;
+  if (id === null)
+    return homesOf(world, vm).flatMap((host) => (hostAbsence(world, host.id) === null ? host.id : []));
+  const { cluster, owner } = world.groups[id];
+  const { component } = world.clusters[cluster];
+  return (component === null ? [] : livingMembers(world, component))
+    .filter((node) => isEligible(world, id, node))
+    .toSorted((a, b) => Number(b === owner) - Number(a === owner))
+    .map((node) => world.nodes[node].host);
+};
+
+const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
+  const { lastHost: host, startsWithHost, outage } = vm;
+  const why = hostAbsence(world, host);
+  if (why !== null) return { kind: 'notClustered', host: absentHost(world, host, why), startsWithHost };
+  return (
+    obstructedOn(world, vm, [host]) ?? { kind: 'idle', why: outage?.planned ? 'hostStopped' : 'notClustered' }
+  );
+};
+
+const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => ({
+  kind: 'noOwner',
+  owners: world.clusters[cluster].nodes
+    .filter((node) => isPossibleOwner(world, id, node))
+    .map((node): Absent => ({ host: world.nodes[node].host, why: memberAbsence(world, node) ?? 'paused' })),
+});
+
+/** No group changes its owner or starts anything until a lost node has been removed and quorum is decided. */
+const ofDecision = (world: ReadWorld, { cluster, owner, work }: Group): Blocker | null => {
+  const { phase, silences, members } = world.components[world.clusters[cluster].component!];
+  const nodes = [owner, work.kind === 'changingOwner' ? work.to : null];
+  const silent = silences.find(({ node }) => nodes.includes(node));
+  const deciding = {
+    kind: 'deciding',
+    nodes: members.filter((node) => !silences.some((one) => one.node === node)).length,
+    cluster,
+    host: silent ? world.nodes[silent.node].host : null,
+  } as const;
+  if (phase.kind === 'regrouping') return { ...deciding, step: 'regroup', until: null };
+  if (phase.kind === 'arbitrating') return { ...deciding, step: 'arbitration', until: phase.until };
+  return silent ? { ...deciding, step: 'heartbeats', until: silent.downAt } : null;
+};
+
+/** Whether the cluster is doing something with the group, as opposed to waiting for a retry or an administrator. */
+const isBusy = (world: ReadWorld, group: Group): boolean =>
+  group.work.kind !== 'none' ||
+  group.heldFailure !== null ||
+  resourcesOf(world, group).some(
+    ({ state, timer, retryAt }) =>
+      isPending(state) || (state === 'Failed' && timer !== null && retryAt === null),
+  );
+
+const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => {
+  const { state, wanted } = world.resources[vm.resource!];
+  const owner = group.owner === null ? null : world.nodes[group.owner];
+  if (owner !== null && owner.hungUntil !== null)
+    return { kind: 'serviceHung', host: owner.host, until: owner.hungUntil };
+  if (state === 'Online') return { kind: 'unnoticed' };
+  const isBySetting =
+    vm.outage?.planned === false && !(group.autoStart && group.persistent && group.role?.priority !== 'none');
+  if (!wanted && maintainedVolume(world, vm)) return { kind: 'idle', why: 'volumeMaintenance' };
+  if (!wanted) return { kind: 'idle', why: isBySetting ? 'noAutoStart' : 'hostStopped' };
+  if (isBusy(world, group)) return null;
+  if (owner !== null && obstacleOn(world, vm, owner.host) !== null)
+    return { kind: 'wrongOwner', host: owner.host };
+  return { kind: 'idle', why: 'failed' };
+};
+
+/** What will still be in the way comes before what the cluster is busy with at the moment. */
+const ofClustered = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => {
+  const { cluster } = group;
+  if (world.clusters[cluster].component === null) return { kind: 'clusterStopped', cluster };
+  const hosts = candidatesOf(world, vm);
+  const lasting =
+    hosts.length === 0
+      ? (siteBlocker(world, group.id) ?? noOwner(world, group))
+      : obstructedOn(world, vm, hosts);
+  const obstacle = lasting?.kind === 'obstacle' ? lasting.obstacle.kind : (lasting?.kind ?? null);
+  return (
+    roleBlocker(world, vm, obstacle) ??
+    lasting ??
+    ofIsolation(world, vm) ??
+    ofDecision(world, group) ??
+    ofRest(world, vm, group)
+  );
+};
+
+/** Returns null if the cluster is about to start it. */
+export const stoppedBlocker = (world: ReadWorld, vm: Machine): Blocker | null => {
+  if (vm.move?.resumes === true && vm.move.stage !== 'restoring') return null;
+  if (vm.backupWork?.resumes === true || vm.backupWork?.stage === 'writing') return null;
+  if (isUnderCreation(vm)) return { kind: 'stopped', state: 'being created' };
+  const failover = failoverBlocker(world, vm);
+  if (failover !== null) return failover;
+  if (!isLeftOff(world, vm) && isStoppedOnPurpose(world, vm))
+    return { kind: 'stopped', state: vm.phase.kind === 'saved' ? 'saved' : 'off' };
+  if (vm.group === null) return esxBlocker(world, vm) ?? ofUnclustered(world, vm);
+  return ofClustered(world, vm, world.groups[vm.group]);
+};

@@ -1,0 +1,87 @@
+/** The list of events: what is remembered of the history, filtered, one page at a time. */
+import { idsWithin, subjectOf, type Lookup } from '../../domain/event-subject.ts';
+import { factSentence } from '../../domain/fact-text.ts';
+import { eventNumbers, eventsOf, FACTS, type Fact, type Level } from '../../domain/facts.ts';
+import type { Answer, QueryArgs } from '../../protocol/queries.ts';
+import { factsSince } from '../kernel/history.ts';
+import type { World } from '../kernel/world.ts';
+import { nameIn } from '../checks/names.ts';
+
+type Args = QueryArgs<'facts'>;
+type Passes = (fact: Fact) => boolean;
+
+const RANK: Record<Level, number> = { info: 0, warning: 1, error: 2, critical: 3 };
+
+/**
+ * A page ends after so many events that the filter leaves out, however few it found: the simulation stands still while it
+ * looks, and the rest can be asked for.
+ */
+const MOST_LEFT_OUT = 20_000;
+
+const lookupIn = (world: World): Lookup => ({
+  // A mapped type indexed by a generic key: the pair of id and entity is lost to the compiler.
+  one: (kind, id) =>
+    Object.hasOwn(world[kind], id) ? (world[kind] as Record<string, never>)[id] : undefined,
+  all: (kind) => Object.values(world[kind] as Record<string, never>),
+});
+
+const isOn = (world: World, { ids }: Fact, host: string): boolean =>
+  ids.host === host || (ids.node !== undefined && world.nodes[ids.node]?.host === host);
+
+/** One test for each filter that is set; those that cost more come later. */
+const testsOf = (world: World, args: Args): Passes[] => {
+  const lookup = lookupIn(world);
+  const nameOf = nameIn(world);
+  const tests: Passes[] = [];
+  const { level, vm, host, from, to, log, about, object, name, text } = args;
+  const has = (all: readonly string[], words: string) => {
+    const found = all.join('\n').toLowerCase();
+    return words
+      .toLowerCase()
+      .split(/\s+/)
+      .every((word) => found.includes(word));
+  };
+  if (from !== undefined) tests.push((fact) => fact.at >= from);
+  if (to !== undefined) tests.push((fact) => fact.at <= to);
+  if (vm) tests.push((fact) => fact.ids.vm === vm);
+  if (host) tests.push((fact) => isOn(world, fact, host));
+  if (level) tests.push((fact) => RANK[FACTS[fact.kind].level] >= RANK[level]);
+  if (log) tests.push((fact) => eventsOf(fact).some((event) => event.log === log));
+  if (about) {
+    const ids = new Set(idsWithin(lookup, about));
+    tests.push((fact) => Object.values(fact.ids).some((id) => ids.has(id)));
+  }
+  if (object) tests.push((fact) => subjectOf(fact, lookup)?.startsWith(`${object}:`) ?? false);
+  if (name) tests.push((fact) => has(Object.values(fact.ids).map(nameOf), name));
+  if (text) tests.push((fact) => has([factSentence(fact, nameOf), eventNumbers(fact)], text));
+  return tests;
+};
+
+/** How many of them, oldest first, came before an event. */
+const countBefore = (facts: readonly Fact[], id: number): number => {
+  let [low, high] = [0, facts.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (facts[middle].id < id) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+};
+
+export const events = (world: World, args: Args): Answer<'facts'> => {
+  const { before = Number.POSITIVE_INFINITY, after = 0, oldestFirst = false, limit } = args;
+  const all = factsSince(world.history, after + 1);
+  const count = countBefore(all, before);
+  const tests = testsOf(world, args);
+  const found: Fact[] = [];
+  let leftOut = 0;
+  for (let i = 0; i < count; i += 1) {
+    const place = oldestFirst ? i : count - 1 - i;
+    // Where the next page goes on, which is not always after the last one found.
+    if (found.length === limit || leftOut === MOST_LEFT_OUT)
+      return { facts: found, more: true, next: all[oldestFirst ? place - 1 : place + 1].id };
+    if (tests.every((passes) => passes(all[place]))) found.push(all[place]);
+    else leftOut += 1;
+  }
+  return { facts: found, more: false, next: null };
+};

@@ -1,0 +1,67 @@
+/** What an action does to the quorum of its cluster and to the virtual machines, read from plays of the action itself. */
+import type { ActionForecast, PlannedAction, VoteCount } from '../../../domain/action-forecast.ts';
+import type { ClusterId } from '../../../domain/ids.ts';
+import type { Group } from '../../../domain/records/groups.ts';
+import type { Host } from '../../../domain/records/hardware.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { firstAt } from '../../kernel/queue.ts';
+import { factsSince } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
+import { machineOutlooks } from './machine-outlooks.ts';
+import { MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
+import { countOf, quorumOutlook } from './quorum-outlook.ts';
+
+/** Long enough for a host to shut down, boot and rejoin. What the cluster retries an hour after a failure is left out. */
+export const HORIZON_MS = HOUR - 1;
+
+/** A cluster that stops takes all its machines along, which is more work than a migration. */
+const LIMITS = { ms: HORIZON_MS, work: 4 * MOST_WORK };
+
+const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
+  if ('host' in planned) return (world.hosts[planned.host] as Host | undefined)?.cluster ?? null;
+  if ('group' in planned) return (world.groups[planned.group] as Group | undefined)?.cluster ?? null;
+  if (!('cluster' in planned))
+    return Object.hasOwn(world.luns, planned.lun) ? world.luns[planned.lun].cluster : null;
+  return Object.hasOwn(world.clusters, planned.cluster) ? planned.cluster : null;
+};
+
+const endingOf = (world: World, after: World): Ending => ({
+  after,
+  facts: factsSince(after.history, world.nextFact),
+  isComplete: (firstAt(after.queue) ?? Infinity) > world.now + HORIZON_MS,
+});
+
+export const forecastAction = (world: World, planned: PlannedAction): ActionForecast => {
+  const { action, ...args } = planned;
+  const cluster = clusterOf(world, planned);
+  const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
+  let refusal: Refusal | null = null;
+  const withAction: Action<{ whileAway: VoteCount | null }> = {
+    ...course,
+    start: (engine) => {
+      const reply = engine.order(action, args);
+      if (!reply.ok) refusal = reply;
+      return reply.ok ? { whileAway: null } : null;
+    },
+    // After a restart all votes are back, which says nothing about its risk.
+    watch: (copy, seen) => {
+      if (
+        planned.action === 'restartHost' &&
+        cluster !== null &&
+        copy.hosts[planned.host].power.kind !== 'on'
+      )
+        seen.whileAway = countOf(copy, cluster);
+    },
+  };
+  const played = plays(world, withAction);
+  if (played === null) return { refusal, quorum: null, machines: [] };
+  const endings = played.map(({ world: after, started }) => ({ ...endingOf(world, after), ...started }));
+  // A failover that is in progress would also go on without the action.
+  const without = endingOf(world, playUsually(world, { ...course, start: () => true })!.world);
+  return {
+    refusal: null,
+    quorum: cluster && quorumOutlook(world, cluster, endings),
+    machines: machineOutlooks(world, endings, without),
+  };
+};

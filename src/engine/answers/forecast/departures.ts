@@ -1,0 +1,80 @@
+/** What becomes of each virtual machine of a host that is emptied now. */
+import type { HostId, JobId } from '../../../domain/ids.ts';
+import type { DepartureChoice } from '../../../domain/maintenance.ts';
+import type { Leaving } from '../../../domain/records/hardware.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import type { Departure } from '../../../protocol/queries.ts';
+import type { Engine } from '../../wiring/core.ts';
+import { factsSince } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
+import { leavingOf } from '../../manage/hosts/evacuation.ts';
+import { starsInTurn } from '../../manage/placement/ratings.ts';
+import { gapOf, lastMigration, migrationsSince } from './migrations.ts';
+import { plays, spanOf } from './play.ts';
+
+type Started = { job: JobId; from: number; machines: readonly Leaving[] };
+
+const begin = (engine: Engine, host: HostId, choice: DepartureChoice) =>
+  choice === 'move'
+    ? engine.order('evacuateNode', { host })
+    : engine.order('startMaintenanceMode', { host, machines: choice });
+
+const STAYS = { to: null, ms: null, gapMs: null, afterMs: null };
+
+/** When a machine has left the host or is saved, from now on; null: it stays. */
+const leftAfter = (world: World, { job, from, machines }: Started, i: number, now: number): number | null => {
+  const step = world.jobs[job].steps[i];
+  if (step.state !== 'completed') return null;
+  const moved = migrationsSince(world, from).findLast(({ vm }) => vm === machines[i].vm);
+  return (moved?.endedAt ?? step.endedAt!) - now;
+};
+
+export const departures = (world: World, host: HostId, choice: DepartureChoice): Departure[] => {
+  const machines = leavingOf(world, host, choice);
+  const { cluster } = world.hosts[host];
+  let refused = '';
+  const played = plays<Started>(world, {
+    clusters: [cluster],
+    start: (engine) => {
+      const from = lastMigration(engine.world);
+      const reply = begin(engine, host, choice);
+      if (reply.ok) return { job: reply.value.job, from, machines };
+      refused = refusalText(reply).reason;
+      return null;
+    },
+    isOver: (copy, { job }) => copy.jobs[job].endedAt !== null,
+  });
+  if (played === null) return machines.map(({ vm, how }) => ({ ...STAYS, vm, how, why: refused }));
+  const [{ world: after, started }] = played;
+  const reasons = new Map(
+    factsSince(after.history, world.nextFact)
+      .filter(({ kind }) => kind === 'vmStaysOnHost')
+      .map(({ ids, data }) => [ids.vm, String(data!.reason)]),
+  );
+  const starsAt = starsInTurn(world);
+  return machines.map(({ vm, how }, i): Departure => {
+    const ends = played.map((one) => leftAfter(one.world, one.started, i, world.now));
+    if (ends[0] === null) {
+      const why =
+        reasons.get(vm) ??
+        (how === 'save' ? 'virtual machines are saved only if all others can be moved' : TOO_LONG);
+      return { ...STAYS, vm, how, why };
+    }
+    const { ms: afterMs, leastMs, mostMs } = spanOf(ends.filter((ms) => ms !== null));
+    const moved = migrationsSince(after, started.from).findLast((one) => one.vm === vm);
+    const step = after.jobs[started.job].steps[i];
+    return {
+      vm,
+      how,
+      to: moved?.to ?? null,
+      ...(moved && { stars: starsAt(vm, moved.to) }),
+      why: null,
+      ms: moved ? moved.endedAt! - moved.startedAt : step.endedAt! - step.since!,
+      gapMs: moved ? gapOf(moved) : null,
+      afterMs,
+      afterRange: { leastMs, mostMs },
+    };
+  });
+};
+
+const TOO_LONG = 'its migration takes too long to predict';

@@ -1,0 +1,81 @@
+/** Where a new virtual machine would go and how long that would take, from a play of the action itself. */
+import type {
+  DeploymentForecast,
+  DeploymentPlan,
+  LunChoice,
+  PlannedDeployment,
+} from '../../../domain/deployment.ts';
+import { STORAGE_FIELDS } from '../../../domain/deployment.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isServing } from '../../../domain/vm-status.ts';
+import { playUsually } from './play.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import type { World } from '../../kernel/world.ts';
+import { filesMB } from '../../manage/provisioning/blueprint.ts';
+import { allLuns, fittingLuns, newHome, type Arrival, type Home } from '../../manage/provisioning/luns.ts';
+import { arrivalAt, planDeployment } from '../../manage/provisioning/plan.ts';
+import { wishOf } from '../../manage/provisioning/sources.ts';
+
+const MOST_LISTED = 50;
+
+const choiceOf = (world: World, home: Home): LunChoice => {
+  if (!('id' in home))
+    return { id: null, name: home.name, array: home.array, freeMB: home.sizeMB, isShared: false };
+  const { id, name, array, kind } = world.luns[home.id];
+  return { id, name, array, freeMB: freeSpaceMB(world, id), isShared: kind !== 'plain' };
+};
+
+const choicesFor = (world: World, arrival: Arrival): LunChoice[] => {
+  const fresh = newHome(world, arrival, null);
+  const fitting = fittingLuns(world, arrival, allLuns(world)).slice(0, MOST_LISTED);
+  return [...('ok' in fresh ? [] : [fresh]), ...fitting.map((id) => ({ id }))].map((it) =>
+    choiceOf(world, it),
+  );
+};
+
+const timesOf = (
+  world: World,
+  { action, ...args }: PlannedDeployment,
+  host: Arrival['host'],
+): DeploymentPlan['times'] => {
+  const vm: VmId = `vm:${(world.nextId.vm ?? 0) + 1}`;
+  const { cluster } = world.hosts[host];
+  const source = 'vm' in args ? world.hosts[world.vms[args.vm].lastHost].cluster : null;
+  const { world: after, started: id } = playUsually(world, {
+    clusters: [cluster, source].filter((it) => it !== null),
+    start: (engine) => {
+      const reply = engine.order(action, { ...args, host });
+      return reply.ok ? reply.value.job : null;
+    },
+    isOver: ({ vms }) => !(vm in vms) || (args.start ? isServing(vms[vm]) : vms[vm].job === null),
+  })!;
+  const job = after.jobs[id];
+  if (job?.state !== 'completed') return null;
+  const copiedAt = job.steps[0].endedAt!;
+  return {
+    copyMs: copiedAt - world.now,
+    setupMs: job.endedAt! - copiedAt,
+    startMs: isServing(after.vms[vm]) ? after.now - job.endedAt! : 0,
+  };
+};
+
+/** The other LUNs are listed even if the chosen one is refused, so that a user can change to one of them. */
+export const forecastDeployment = (world: World, planned: PlannedDeployment): DeploymentForecast => {
+  const plan = planDeployment(world, planned);
+  if (!('ok' in plan)) {
+    const { host, highlyAvailable } = plan;
+    const [lun, times] = [choiceOf(world, plan.home), timesOf(world, planned, host)];
+    return {
+      refusal: null,
+      plan: { host, highlyAvailable, lun, filesMB: filesMB(plan.wish), times },
+      luns: choicesFor(world, plan),
+    };
+  }
+  const [wish, { host }] = [wishOf(world, planned), planned];
+  const isPlaced = host !== null && !('ok' in wish) && STORAGE_FIELDS.includes(plan.field);
+  return {
+    refusal: plan,
+    plan: null,
+    luns: isPlaced ? choicesFor(world, arrivalAt(world, planned, wish, host)) : [],
+  };
+};

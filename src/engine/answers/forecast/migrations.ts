@@ -1,0 +1,116 @@
+/** What becomes of virtual machines that are migrated together, all ordered at this instant. */
+import type { MigrationParts, Move } from '../../../domain/forecast.ts';
+import type { HostId, JobId, VmId } from '../../../domain/ids.ts';
+import type { Migration, Vm } from '../../../domain/records/virtual-machines.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import type { ForetoldMigration, MigrationForecast } from '../../../protocol/queries.ts';
+import { factOf } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
+import { plays, spanOf } from './play.ts';
+
+type Started = { from: number; jobs: (JobId | null)[]; refused: (string | null)[] };
+
+/** Migrations that began since an action was started; their ids follow one another. */
+export const migrationsSince = (world: World, from: number): Migration[] => {
+  const begun: Migration[] = [];
+  for (let number = from + 1; number <= (world.nextId.migration ?? 0); number += 1) {
+    const migration = world.migrations[`migration:${number}`] as Migration | undefined;
+    if (migration !== undefined) begun.push(migration);
+  }
+  return begun;
+};
+
+export const lastMigration = (world: World): number => world.nextId.migration ?? 0;
+
+/** For how long nothing answers. */
+export const gapOf = ({ live, startedAt, savedAt, endedAt }: Migration): number =>
+  endedAt! - (live === null ? startedAt : (savedAt ?? endedAt!));
+
+const partsOf = ({ live, startedAt, savedAt, restoringAt, endedAt }: Migration): MigrationParts => {
+  const saved = savedAt ?? endedAt!;
+  const restoring = live === null ? (restoringAt ?? endedAt!) : endedAt!;
+  return { saveMs: saved - startedAt, ownerMs: restoring - saved, restoreMs: endedAt! - restoring };
+};
+
+const reasonOf = (world: World, because: number | null): string | null =>
+  because === null ? null : String(factOf(world.history, because)?.data?.reason ?? '');
+
+/** Why it does not arrive; null: it does. */
+const whyNot = (world: World, migration: Migration | undefined, job: JobId | null): string | null => {
+  if (migration === undefined) return reasonOf(world, job === null ? null : world.jobs[job].error) ?? '';
+  const { phase } = migration;
+  if (phase.kind === 'completed') return null;
+  return phase.kind === 'failed'
+    ? (reasonOf(world, phase.because) ?? '')
+    : 'the migration takes too long to predict';
+};
+
+export const forecastMigrations = (
+  world: World,
+  way: 'quick' | 'live',
+  moves: readonly Move[],
+): MigrationForecast => {
+  const order = way === 'live' ? 'liveMigrate' : 'quickMigrate';
+  const clusters = moves.flatMap(({ vm }) => {
+    const group = (world.vms[vm] as Vm | undefined)?.group ?? null;
+    return group === null ? [] : [world.groups[group].cluster];
+  });
+  const played = plays<Started>(world, {
+    clusters,
+    start: (engine) => {
+      const from = lastMigration(engine.world);
+      const replies = moves.map((move) => engine.order(order, move));
+      return {
+        from,
+        jobs: replies.map((reply) => (reply.ok ? reply.value.job : null)),
+        refused: replies.map((reply) => (reply.ok ? null : refusalText(reply).reason)),
+      };
+    },
+    isOver: (copy, { from, jobs }) =>
+      jobs.every(
+        (job) => job === null || copy.jobs[job].migration !== null || copy.jobs[job].endedAt !== null,
+      ) && migrationsSince(copy, from).every(({ endedAt }) => endedAt !== null),
+  })!;
+  const [usual] = played;
+  const { from, jobs, refused } = usual.started;
+  const begun = migrationsSince(usual.world, from);
+  /** The same migration in all plays: without one that is refused or fails by chance. */
+  const all = (vm: VmId, figure: (migration: Migration) => number) =>
+    spanOf(
+      played.flatMap(({ world: copy, started }) =>
+        migrationsSince(copy, started.from)
+          .filter((one) => one.vm === vm && one.phase.kind === 'completed')
+          .map(figure),
+      ),
+    );
+  const line = (
+    vm: VmId,
+    to: HostId,
+    migration: Migration | undefined,
+    why: string | null,
+  ): ForetoldMigration =>
+    why === null && migration !== undefined
+      ? {
+          vm,
+          to,
+          why,
+          downtime: all(vm, gapOf),
+          after: all(vm, ({ endedAt }) => endedAt! - world.now),
+          parts: partsOf(migration),
+        }
+      : { vm, to, why, downtime: null, after: null, parts: null };
+  const ordered = moves.map(({ vm, to }, i) => {
+    const migration = begun.find((one) => one.vm === vm);
+    return line(vm, to, migration, refused[i] ?? whyNot(usual.world, migration, jobs[i]));
+  });
+  const along = begun
+    .filter(({ vm }) => !moves.some((move) => move.vm === vm))
+    .map((one) => line(one.vm, one.to, one, whyNot(usual.world, one, one.job)));
+  const ends = played.map(({ world: copy, started }) =>
+    Math.max(
+      0,
+      ...migrationsSince(copy, started.from).map(({ endedAt }) => (endedAt ?? copy.now) - world.now),
+    ),
+  );
+  return { machines: [...ordered, ...along], all: spanOf(ends) };
+};

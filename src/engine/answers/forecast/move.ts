@@ -1,0 +1,73 @@
+/** What a move would choose, and how long it would take: the move itself is played on a copy of the datacenter. */
+import { factSentence } from '../../../domain/fact-text.ts';
+import type { JobId } from '../../../domain/ids.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import type { MoveChoice, MoveForecast } from '../../../domain/vm-move.ts';
+import { MOST_WORK, plays, spanOf } from './play.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import { factOf } from '../../kernel/history.ts';
+import type { World } from '../../kernel/world.ts';
+import { nameIn } from '../../checks/names.ts';
+import { movesRunning } from '../../manage/moving/live.ts';
+import { checkMove, checkNames, planMove, type MovePlan } from '../../manage/moving/plan.ts';
+import { checkReceiver, checkSan, filesMB, receiversOf, sparesFor } from '../../manage/moving/storage.ts';
+
+/** Terabytes take days over a link of one gigabit. */
+const LIMITS = { ms: 7 * 24 * HOUR, work: 4 * MOST_WORK };
+const MOST_LUNS = 50;
+
+const outcomeOf = (
+  world: World,
+  choice: MoveChoice,
+  { from, to }: MovePlan,
+): Pick<MoveForecast, 'duration' | 'failure'> => {
+  const played = plays<JobId>(world, {
+    clusters: [from, to].map((host) => world.hosts[host].cluster),
+    limits: LIMITS,
+    start: (engine) => {
+      const reply = world.vms[choice.vm].esx
+        ? engine.order('convertVm', { vm: choice.vm, to, lun: choice.lun, start: false })
+        : engine.order('moveVm', choice);
+      return reply.ok ? reply.value.job : null;
+    },
+    isOver: (copy, job) => copy.jobs[job].state !== 'running',
+  })!;
+  const jobs = played.map(({ world: after, started }) => after.jobs[started]);
+  const [{ world: usually }] = played;
+  const error = jobs[0].error === null ? null : factOf(usually.history, jobs[0].error);
+  const isDone = jobs.every(({ state }) => state === 'completed');
+  return {
+    duration: isDone ? spanOf(jobs.map(({ endedAt }) => endedAt! - world.now)) : null,
+    failure: error && `${factSentence(error, nameIn(usually))}.`,
+  };
+};
+
+/** Returns a refusal only if the virtual machine, the host or the LUN does not exist. */
+export const forecastMove = (world: World, choice: MoveChoice): MoveForecast | Refusal => {
+  const unknown = checkNames(world, choice);
+  if (unknown) return unknown;
+  const vm = world.vms[choice.vm];
+  const plan = planMove(world, choice);
+  const refusal = checkMove(world, choice, plan);
+  const luns = [receiversOf, sparesFor].flatMap((of) => of(world, vm, plan).slice(0, MOST_LUNS));
+  return {
+    refusal,
+    transfer: plan.transfer,
+    noSan: checkSan(world, vm, plan.from, plan),
+    lun: plan.lun,
+    luns: luns.map(({ id }) => ({
+      lun: id,
+      freeMB: freeSpaceMB(world, id),
+      refusal: checkReceiver(world, vm, id, plan),
+    })),
+    newLun: { name: plan.newLun.name, sizeMB: plan.newLun.sizeMB },
+    filesMB: Math.round(filesMB(vm)),
+    clustered: plan.clustered,
+    ...(movesRunning(world, vm, plan)
+      ? { resumes: false, live: true as const }
+      : { resumes: isActive(vm.phase) }),
+    ...(refusal ? { duration: null, failure: null } : outcomeOf(world, choice, plan)),
+  };
+};

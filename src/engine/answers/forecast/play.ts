@@ -1,0 +1,127 @@
+/**
+ * Foretells an action by playing it on a copy of the datacenter, with the rules that it will follow. So the forecast
+ * knows whatever the datacenter knows: other transfers, failures under way, several actions at once.
+ */
+import type { Fact } from '../../../domain/facts.ts';
+import type { Span } from '../../../domain/forecast.ts';
+import type { ClusterId } from '../../../domain/ids.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { engineOn, type Engine } from '../../wiring/core.ts';
+import type { Chance } from '../../kernel/kernel.ts';
+import { lazyCopy } from '../../kernel/lazy-copy.ts';
+import type { World } from '../../kernel/world.ts';
+import { later } from '../../wiring/later.ts';
+import { wiring } from '../../wiring/wiring.ts';
+import { concerning } from './bystanders.ts';
+
+/** Whatever is not over by then is not foretold: the manager gives up earlier than that. */
+const LONGEST_MS = 4 * HOUR;
+
+/** Queue entries that all plays of a forecast may work through, about 50 ms. Only a storm in one cluster has more. */
+export const MOST_WORK = 8_000;
+
+export type Action<T> = {
+  /** The clusters that it concerns. Null stands for a host outside of them, which can share an array with them. */
+  clusters: readonly (ClusterId | null)[];
+  /** Gives the orders; null: they were refused. */
+  start: (engine: Engine) => T | null;
+  isOver: (world: World, started: T) => boolean;
+  /** Called after the start and after each instant, to note what the end of the play no longer shows. */
+  watch?: (world: World, started: T) => void;
+  /** How far a play goes at most, in simulated time and in queue entries. */
+  limits?: { ms: number; work: number };
+};
+
+/** The end of one play, with the events that led there. `isComplete`: it was not cut short for being too much work. */
+export type Ending = { after: World; facts: readonly Fact[]; isComplete: boolean };
+
+type Played<T> = { world: World; started: T };
+
+export const playOnce = <T>(
+  world: World,
+  { start, isOver, watch, limits = { ms: LONGEST_MS, work: MOST_WORK } }: Action<T>,
+  isConcerned: ReturnType<typeof concerning>,
+  chance?: Chance,
+): Played<T> | null => {
+  const engine = engineOn(lazyCopy(world, isConcerned), wiring, () => later, chance);
+  const until = world.now + limits.ms;
+  const lastSeq = world.nextSeq + limits.work;
+  const started = start(engine);
+  if (started === null) return null;
+  const { world: copy } = engine;
+  // Only what is told can end an action.
+  for (let told = 0; copy.nextFact === told || !isOver(copy, started);) {
+    told = copy.nextFact;
+    watch?.(copy, started);
+    const at = engine.nextAt();
+    if (at === null || at > until || copy.nextSeq > lastSeq) break;
+    engine.runUntil(at);
+  }
+  return { world: copy, started };
+};
+
+export const hasChance = ({ timing }: World): boolean => timing.jitter && timing.profile === 'calibrated';
+
+const usual: Chance = () => 0.5;
+
+/** Plays an action once, with every draw at its middle. */
+export const playUsually = <T>(world: World, action: Action<T>): Played<T> | null =>
+  playOnce(world, action, concerning(world, action.clusters), hasChance(world) ? usual : undefined);
+
+/** Probabilities one standard deviation below and above the middle of a normal distribution. */
+const LOW = 0.158655;
+const HIGH = 0.841345;
+
+const isOdd = (bits: number): boolean => {
+  let odd = false;
+  for (let left = bits; left > 0; left &= left - 1) odd = !odd;
+  return odd;
+};
+
+/**
+ * Draws for one of `runs` plays, a power of two. Each draw is low in half of the plays and high in the others, and any two
+ * draws agree in half of them (a Hadamard matrix). The spread of so few outcomes then equals that of all possible ones;
+ * with as many random draws it would be wrong by a fifth.
+ */
+const balanced = (places: Map<string, number>, runs: number, run: number): Chance => {
+  return (_, concern, entity, ordinal) => {
+    const draw = `${concern}|${entity}|${ordinal}`;
+    const place = places.get(draw) ?? places.size;
+    places.set(draw, place);
+    const column = (place % (runs - 1)) + 1;
+    return isOdd(column & run) ? HIGH : LOW;
+  };
+};
+
+/** Plays an action: as it usually goes first, then as chance may have it. Null: it is refused. */
+export const plays = <T>(world: World, action: Action<T>): [Played<T>, ...Played<T>[]] | null => {
+  const first = playUsually(world, action);
+  if (first === null) return null;
+  if (!hasChance(world)) return [first];
+  const work = first.world.nextSeq - world.nextSeq;
+  // More plays of an action that was cut short would cost much and add nothing.
+  if (action.limits && work > action.limits.work) return [first];
+  const runs = [16, 8, 4].find((count) => count * work <= MOST_WORK) ?? 4;
+  const isConcerned = concerning(world, action.clusters);
+  const places = new Map<string, number>();
+  const others = Array.from({ length: runs }, (_, run) =>
+    playOnce(world, action, isConcerned, balanced(places, runs, run)),
+  );
+  return [first, ...others.filter((played) => played !== null)];
+};
+
+/** 90 % of a normal distribution lie within so many standard deviations. */
+const WITHIN = 1.645;
+
+/** The range of what was seen; the first is the usual outcome. Durations are skewed: their range reaches further up. */
+export const spanOf = ([usually, ...others]: readonly number[]): Span => {
+  if (others.length === 0) return { ms: usually, leastMs: usually, mostMs: usually };
+  const mean = others.reduce((sum, ms) => sum + ms, 0) / others.length;
+  const deviation = Math.sqrt(others.reduce((sum, ms) => sum + (ms - mean) * (ms - mean), 0) / others.length);
+  const skew = mean === 0 ? 0 : ((WITHIN * WITHIN - 1) / 2) * (deviation / mean);
+  return {
+    ms: usually,
+    leastMs: Math.min(usually, Math.round(mean + deviation * (skew - WITHIN))),
+    mostMs: Math.max(usually, Math.round(mean + deviation * (skew + WITHIN))),
+  };
+};

@@ -1,0 +1,66 @@
+/** What became of the quorum of a cluster in the plays of an action. */
+import type { QuorumOutlook, VoteCount } from '../../../domain/action-forecast.ts';
+import type { Fact } from '../../../domain/facts.ts';
+import type { ClusterId } from '../../../domain/ids.ts';
+import { survivesMore } from '../../../domain/quorum.ts';
+import { livingMembers } from '../../cluster/component.ts';
+import { votesOf } from '../../cluster/quorum.ts';
+import { witnessVotes } from '../../cluster/witness.ts';
+import type { World } from '../../kernel/world.ts';
+import { spanOf, type Ending } from './play.ts';
+
+/** Returns the votes of the membership that runs the cluster; null if the cluster is down. */
+export const countOf = (world: World, id: ClusterId): VoteCount | null => {
+  const { component, quorumModel } = world.clusters[id];
+  if (component === null) return null;
+  const members = livingMembers(world, component);
+  const count = votesOf(world, id, members, witnessVotes(world, id));
+  const { votes, total, need } = count;
+  return {
+    nodes: members.length,
+    votes,
+    total,
+    need,
+    spare: survivesMore(quorumModel, count, members.length),
+  };
+};
+
+/** Returns the votes with which a cluster stopped; null if it stopped because its last node had left. */
+const countAtStop = (facts: readonly Fact[], down: Fact): VoteCount | null => {
+  const lost = facts.find(({ id, kind }) => id === down.cause && kind === 'quorumLost');
+  if (!lost) return null;
+  const nodes = facts.filter(({ kind, cause }) => kind === 'serviceStopped' && cause === lost.id).length;
+  const { votes, total, need } = lost.data!;
+  return { nodes, votes: Number(votes), total: Number(total), need: Number(need), spare: 0 };
+};
+
+type Watched = Ending & { whileAway: VoteCount | null };
+type Seen = Pick<QuorumOutlook, 'outcome' | 'count'> & { backMs: number | null };
+
+const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAway }: Watched): Seen => {
+  const { component, forced } = after.clusters[id];
+  const own = facts.filter(({ ids }) => ids.cluster === id);
+  const formed = own.findLast(({ kind }) => kind === 'clusterFormed' || kind === 'clusterForced');
+  const backMs = formed && component !== null ? formed.at - world.now : null;
+  const down = own.find(({ kind }) => kind === 'clusterDown');
+  if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
+  if (!isComplete) return { outcome: 'unknown', count: null, backMs: null };
+  if (component === null) return { outcome: 'staysDown', count: null, backMs };
+  const count = whileAway ?? countOf(after, id);
+  if (component === forced) return { outcome: 'forced', count, backMs };
+  return { outcome: world.clusters[id].component === null ? 'starts' : 'kept', count, backMs };
+};
+
+/** `endings`: the usual one first. */
+export const quorumOutlook = (
+  world: World,
+  cluster: ClusterId,
+  endings: readonly Watched[],
+): QuorumOutlook => {
+  const all = endings.map((ending) => seenIn(world, cluster, ending));
+  const [{ outcome, count }] = all;
+  if (all.some((seen) => seen.outcome !== outcome))
+    return { cluster, outcome: 'uncertain', count: null, backAfter: null };
+  const times = all.flatMap(({ backMs }) => backMs ?? []);
+  return { cluster, outcome, count, backAfter: times.length === all.length ? spanOf(times) : null };
+};

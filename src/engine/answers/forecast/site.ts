@@ -1,0 +1,34 @@
+/** Predicts a site failover by playing it on a copy of the datacenter. */
+import type { Refusal } from '../../../domain/refusals.ts';
+import type { SiteArgs } from '../../../domain/sites/actions.ts';
+import type { FailoverForecast } from '../../../domain/sites/failover.ts';
+import { DAY } from '../../../domain/units.ts';
+import { MOST_WORK, playUsually } from './play.ts';
+import { copy } from '../../kernel/copy.ts';
+import type { World } from '../../kernel/world.ts';
+
+/** A link that has fallen behind may need days for its backlog. */
+const LIMITS = { ms: 7 * DAY, work: 4 * MOST_WORK };
+
+export const forecastFailover = (world: World, args: SiteArgs['failOverSite']): FailoverForecast => {
+  let refusal: Refusal | null = null;
+  const played = playUsually(world, {
+    clusters: Object.values(world.clusters).map(({ id }) => id),
+    limits: LIMITS,
+    start: (engine) => {
+      const reply = engine.order('failOverSite', args);
+      if (!reply.ok) refusal = reply;
+      return reply.ok ? reply.value.job : null;
+    },
+    isOver: ({ jobs }, job) => jobs[job].state !== 'running',
+  });
+  if (played === null) return { refusal, outcome: null };
+  const { to, forced, startedAt, endedAt, failure, twoTruths, ...rest } =
+    played.world.sites[args.site].failover!;
+  const { vms, leftOff, unreached, workLostMs, downSince, availableAt } = rest;
+  const course = { to, forced, startedAt, endedAt, failure, twoTruths };
+  return {
+    refusal,
+    outcome: copy({ ...course, vms, leftOff, unreached, workLostMs, downSince, availableAt }),
+  };
+};

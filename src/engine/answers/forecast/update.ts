@@ -1,0 +1,146 @@
+/** What can be asked about the updates of a cluster. */
+import type { Fact, FactName } from '../../../domain/facts.ts';
+import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { DAY } from '../../../domain/units.ts';
+import type { ClusterUpdates, UpdateForecast, UpdateMove, UpdateSettings } from '../../../domain/updates.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import { playUsually } from './play.ts';
+import { factsSince } from '../../kernel/history.ts';
+import { numberOf, type World } from '../../kernel/world.ts';
+import { hostsOf } from '../../manage/updates/readiness.ts';
+import type { Run } from '../../manage/updates/run.ts';
+import { neededBy, offeredIn } from '../../manage/updates/wsus.ts';
+
+export const clusterUpdates = (world: World, id: ClusterId): ClusterUpdates | null => {
+  if (!Object.hasOwn(world.clusters, id)) return null;
+  const hosts = hostsOf(world, id).map((host) => world.hosts[host]);
+  const { updates, nextPatchDayAt } = offeredIn(world);
+  return {
+    updates: updates.map((update) => {
+      const nodes = hosts.filter(({ updateLevel }) => updateLevel >= update.number).length;
+      const isApproved = nodes > 0 || update.number <= world.clusters[id].approvedLevel;
+      const status = nodes === hosts.length ? 'Installed' : isApproved ? 'Approved' : 'Not approved';
+      return { ...update, status, nodes };
+    }),
+    nodes: hosts.map((host) => ({
+      host: host.id,
+      level: host.updateLevel,
+      needed: neededBy(host, updates).length,
+      hasOthers: host.otherUpdates,
+    })),
+    nextPatchDayAt,
+  };
+};
+
+/** Enough for sixteen nodes with twenty virtual machines each. */
+const LIMITS = { ms: 2 * DAY, work: 50_000 };
+
+const MOVES: readonly FactName[] = ['migrationStarted', 'liveMigrationStarted', 'groupMoving'];
+
+const movesIn = (world: World, facts: readonly Fact[], run: Run): UpdateMove[] => {
+  let during: HostId | null = run.stage === 'returning' ? null : run.nodes[run.turn].host;
+  const failbacks = new Set(facts.flatMap(({ kind, id }) => (kind === 'nodeFailsBack' ? id : [])));
+  return facts.flatMap(({ kind, ids, cause }) => {
+    if (cause !== run.because && !failbacks.has(cause)) return [];
+    if (kind === 'nodeFailsBack') during = null;
+    if (kind === 'nodePaused') during = world.nodes[ids.node!].host;
+    if (kind === 'clusterUpdated') during = null;
+    if (!MOVES.includes(kind)) return [];
+    return { vm: ids.vm ?? vmsOf(world, ids.group!)[0], to: ids.host ?? world.nodes[ids.node!].host, during };
+  });
+};
+
+/** A turn ends when its node is resumed or, without a restart, has its updates. */
+const turnsIn = (world: World, facts: readonly Fact[], run: Run): UpdateForecast['nodes'] => {
+  const ends = run.nodes.map(
+    ({ host, restarts }) =>
+      facts.find(
+        ({ kind, ids, cause }) =>
+          cause === run.because &&
+          (restarts
+            ? kind === 'nodeResumed' && world.nodes[ids.node!].host === host
+            : kind === 'updatesInstalled' && ids.host === host),
+      )?.at,
+  );
+  return run.nodes.map((node, i) => {
+    const end = ends[i];
+    return { ...node, ms: end === undefined ? null : end - (ends[i - 1] ?? world.now) };
+  });
+};
+
+/** Downtime is added up as the outages end, because the datacenter lists only so many of them. */
+const noteOutages = (copy: World, from: number, seen: Map<string, { vm: VmId; ms: number }>): void => {
+  const { past } = copy.outages;
+  for (let i = past.length - 1; i >= 0 && past[i].to === copy.now && copy.now > from; i -= 1) {
+    const { vm, to, from: began, planned } = past[i];
+    if (planned) seen.set(`${vm} ${began}`, { vm, ms: to - Math.max(began, from) });
+  }
+};
+
+const machinesOf = (moves: readonly UpdateMove[], outages: Iterable<{ vm: VmId; ms: number }>) => {
+  const [moved, down] = [Map.groupBy(moves, ({ vm }) => vm), Map.groupBy(outages, ({ vm }) => vm)];
+  return [...new Set([...moved.keys(), ...down.keys()])]
+    .toSorted((a, b) => numberOf(a) - numberOf(b))
+    .map((vm) => ({
+      vm,
+      moves: moved.get(vm)?.length ?? 0,
+      downtimeMs: (down.get(vm) ?? []).reduce((sum, { ms }) => sum + ms, 0),
+    }));
+};
+
+const NOTHING = {
+  ms: null,
+  endsAt: null,
+  downtimeMs: 0,
+  stops: null,
+  updates: [],
+  nodes: [],
+  moves: [],
+  machines: [],
+};
+
+/** Plays the update with these settings; while one is in progress, the rest of that one. */
+export const forecastUpdate = (
+  world: World,
+  { cluster, ...settings }: UpdateSettings & { cluster: ClusterId },
+): UpdateForecast => {
+  const isKnown = Object.hasOwn(world.clusters, cluster);
+  const outages = new Map<string, { vm: VmId; ms: number }>();
+  let refusal: Refusal | null = null;
+  const played = playUsually<Run>(world, {
+    clusters: isKnown ? [cluster] : [],
+    limits: LIMITS,
+    start: (engine) => {
+      if (!isKnown || world.clusters[cluster].updateRun === null) {
+        const reply = engine.order('updateCluster', { cluster, ...settings });
+        if (!reply.ok) refusal = reply;
+        if (!reply.ok) return null;
+      }
+      return { ...engine.world.clusters[cluster].updateRun! };
+    },
+    watch: (copy) => noteOutages(copy, world.now, outages),
+    isOver: (copy) => copy.clusters[cluster].updateRun === null,
+  });
+  if (played === null) return { ...NOTHING, refusal };
+  const { world: after, started: run } = played;
+  const facts = factsSince(after.history, world.nextFact);
+  const stopped = facts.find(({ kind, ids }) => kind === 'updateStopped' && ids.cluster === cluster);
+  const lowest = Math.min(...hostsOf(world, cluster).map((host) => world.hosts[host].updateLevel));
+  const moves = movesIn(after, facts, run);
+  const machines = machinesOf(moves, outages.values());
+  const isOver = after.clusters[cluster].updateRun === null;
+  return {
+    refusal: null,
+    ms: isOver ? after.now - world.now : null,
+    endsAt: isOver ? after.now : null,
+    downtimeMs: machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0),
+    stops: stopped ? String(stopped.data!.reason) : null,
+    updates: offeredIn(world)
+      .updates.slice(lowest, run.level)
+      .map(({ title }) => title),
+    nodes: turnsIn(world, facts, run),
+    moves,
+    machines,
+  };
+};

@@ -1,0 +1,112 @@
+/** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
+import { availabilityChanges, wasClusteredBefore } from '../../domain/availability-changes.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../../domain/outage-cause.ts';
+import type { ClusterId, FactId, HostId, VmId } from '../../domain/ids.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import { allFacts, factOf, factsSince } from '../kernel/history.ts';
+import type { World } from '../kernel/world.ts';
+import { nameIn } from '../checks/names.ts';
+
+type Span = { injected: Fact; healedBy: FactId };
+
+/** Of the older events only some are kept, and a fault whose repair was dropped must not pass for one in effect. */
+const readHistory = ({ history, faults }: World): { spans: Span[]; stops: Fact[] } => {
+  const spans = Object.values(faults)
+    .flatMap(({ because }) => (because < history.from ? (factOf(history, because) ?? []) : []))
+    .map((injected) => ({ injected, healedBy: Infinity }));
+  const stops = history.older.filter(({ kind }) => kind === 'clusterDown');
+  const open = new Map<string, Span[]>();
+  const keyOf = ({ data }: Fact) => `${data?.kind} ${data?.subject}`;
+  for (const fact of factsSince(history, history.from)) {
+    if (fact.kind === 'clusterDown') stops.push(fact);
+    else if (fact.kind === 'faultInjected') {
+      const span = { injected: fact, healedBy: Infinity };
+      spans.push(span);
+      open.set(keyOf(fact), [span, ...(open.get(keyOf(fact))?.slice(0, 1) ?? [])]);
+    } else if (fact.kind === 'faultHealed') {
+      const span = open.get(keyOf(fact))?.shift();
+      if (span) span.healedBy = fact.id;
+    }
+  }
+  return { spans, stops };
+};
+
+/** What the connection that a fault broke is used for. Connections with the same purpose stand in for each other. */
+const purposeOf = (world: World, fact: Fact): 'storage' | 'guest' | 'cluster' | null => {
+  if (faultOf(fact) === 'storagePathLoss') return 'storage';
+  if (faultOf(fact) === null || fact.ids.network === undefined) return null;
+  const { purpose, role } = world.networks[fact.ids.network];
+  return purpose === 'storage' || purpose === 'guest' ? purpose : role > 0 ? 'cluster' : null;
+};
+
+/** Whether a fault took away the connection that would have replaced the one that `root` broke. */
+const tookSpare = (world: World, fact: Fact, root: Fact, host: HostId | undefined): boolean => {
+  if (purposeOf(world, fact) !== purposeOf(world, root)) return false;
+  if (fact.ids.network !== undefined && fact.ids.network === root.ids.network) return false;
+  const hit = String(fact.data?.subject).split(', ');
+  return !fact.ids.host || [host, root.ids.host].some((id) => id && hit.includes(nameIn(world)(id)));
+};
+
+/** `decision` is the cause of the stop. Without a loss of quorum, the last node was lost and the witness played no part. */
+const tookVote = (world: World, fact: Fact, stop: Fact, decision: Fact | null | undefined): boolean => {
+  const { cluster, host } = fact.ids;
+  const kind = faultOf(fact)!;
+  const isDiskOnly = decision?.data?.total === 1;
+  const whose = FAULTS_OF_VOTES[kind];
+  const counts =
+    decision?.kind === 'quorumLost'
+      ? whose === 'witness' || (whose === 'node' && !isDiskOnly)
+      : kind === 'nodePowerLoss';
+  return counts && (cluster ?? world.hosts[host!]?.cluster) === stop.ids.cluster;
+};
+
+const clusterOf = ({ vms, groups, removed }: World, vm: VmId): ClusterId | undefined => {
+  if (!Object.hasOwn(vms, vm)) return removed[vm]?.cluster;
+  const { group } = vms[vm];
+  return group === null ? undefined : groups[group].cluster;
+};
+
+/** Returns a function that finds the cluster of a virtual machine at an earlier event, from its first change since then. */
+const pastClustersIn = (world: World) => {
+  let changes: Map<VmId | undefined, Fact[]> | undefined;
+  return (vm: VmId, at: FactId): ClusterId | null | undefined => {
+    changes ??= Map.groupBy(availabilityChanges(allFacts(world.history)), ({ ids }) => ids.vm);
+    const change = changes.get(vm)?.find(({ id }) => id > at);
+    if (!change) return clusterOf(world, vm);
+    return wasClusteredBefore(change) ? (change.ids.cluster ?? world.hosts[change.ids.host!]?.cluster) : null;
+  };
+};
+
+/**
+ * Returns a function that finds, in order, the other faults in effect that took away a spare connection or a missing vote,
+ * and the first stop of the virtual machine's cluster during the outage, with the loss of quorum behind it.
+ */
+export const circumstancesIn = (world: World) => {
+  let known: ReturnType<typeof readHistory> | undefined;
+  const clusterAt = pastClustersIn(world);
+  return ({ vm, from, to, because, planned }: Outage & { vm: VmId }, chain: readonly Fact[]): Fact[] => {
+    const [root] = chain;
+    if (planned || !root) return [];
+    const { spans, stops } = (known ??= readHistory(world));
+    const stop = stops.find(
+      ({ id, at, ids }) => at >= from && at < (to ?? Infinity) && ids.cluster === clusterAt(vm, id),
+    );
+    const decision = stop && factOf(world.history, stop.cause);
+    // A fault of one virtual machine or LUN has nothing to do with the votes, unless the stop follows from it.
+    const isRelated = root.ids.host !== undefined || chain.some(({ kind }) => kind === 'quorumLost');
+    const isStopped = stop !== undefined && isRelated && stop.at - from < DECISION_MS;
+    const isConnection = purposeOf(world, root) !== null;
+    const host = factOf(world.history, because)?.ids.host;
+    const isPart = ({ injected, healedBy }: Span): boolean => {
+      const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
+      if (injected.id === root.id) return false;
+      if (isStopped && wasInEffect(stop.id) && tookVote(world, injected, stop, decision)) return true;
+      return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
+    };
+    const faults = isConnection || isStopped ? spans.filter(isPart).map(({ injected }) => injected) : [];
+    return [...faults, ...(decision?.kind === 'quorumLost' ? [decision] : []), ...(stop ? [stop] : [])].sort(
+      (a, b) => a.id - b.id,
+    );
+  };
+};

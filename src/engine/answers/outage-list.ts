@@ -1,0 +1,112 @@
+/** The list of outages, and why there was one. */
+import { FACTS } from '../../domain/facts.ts';
+import type { VmId } from '../../domain/ids.ts';
+import { outageCause } from '../../domain/outage-cause.ts';
+import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { Answer, QueryArgs, Why } from '../../protocol/queries.ts';
+import { chainOf, factOf, factsSince } from '../kernel/history.ts';
+import { addDowntime } from '../kernel/outages.ts';
+import type { World } from '../kernel/world.ts';
+import { nameIn } from '../checks/names.ts';
+import { circumstancesIn } from './outage-circumstances.ts';
+
+const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id);
+
+type AnyOutage = Outage & Pick<PastOutage, 'vm'> & Partial<Pick<PastOutage, 'reasons' | 'deleted'>>;
+
+/** Those that last, the longest first, then those that are over, the last first. */
+const outagesOf = (world: World, vm: VmId | undefined): AnyOutage[] => {
+  const machines = vm === undefined ? Object.values(world.vms) : isThere(world, vm) ? [world.vms[vm]] : [];
+  const open = machines.flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
+  const past = world.outages.past.filter((one) => vm === undefined || one.vm === vm);
+  return [...open.sort((a, b) => a.from - b.from), ...past.reverse()];
+};
+
+/** The cause in words, from facts that are remembered as long as the outage is. */
+export const causeIn = (world: World) => {
+  const nameOf = nameIn(world);
+  const circumstancesOf = circumstancesIn(world);
+  return (outage: AnyOutage): string => {
+    const { because, planned, reasons } = outage;
+    const known =
+      reasons?.flatMap((id) => factOf(world.history, id) ?? []) ?? chainOf(world.history, because);
+    const cause = outageCause(known, { planned, circumstances: circumstancesOf(outage, known) }, nameOf);
+    return cause?.sequel ? `${cause.sentence}. ${cause.sequel}` : (cause?.sentence ?? '');
+  };
+};
+
+/** All that there ever were, whether they are still in the list or not. */
+const downtimeOf = (world: World, vm: VmId | undefined, listed: readonly Outage[]): Downtime => {
+  const sums = listed.map((one) => addDowntime(undefined, { ...one, to: one.to ?? world.now }));
+  for (const [id, sum] of Object.entries(world.outages.dropped))
+    if (sum && (vm === undefined || id === vm)) sums.push(sum);
+  const total = (of: keyof Downtime) => sums.reduce((all, sum) => all + sum[of], 0);
+  return {
+    outages: total('outages'),
+    ms: total('ms'),
+    planned: total('planned'),
+    plannedMs: total('plannedMs'),
+  };
+};
+
+const DELETED = ' (ended when the virtual machine was deleted)';
+
+export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): Answer<'outages'> => {
+  const causeOf = causeIn(world);
+  const nameOf = nameIn(world);
+  const all = outagesOf(world, vm);
+  const asked = all.filter(({ to }) => to === null || to >= since);
+  const listed = asked.map((one): ListedOutage => ({
+    id: `${one.vm}@${one.from}`,
+    vm: one.vm,
+    name: nameOf(one.vm),
+    from: one.from,
+    to: one.to,
+    ms: (one.to ?? world.now) - one.from,
+    planned: one.planned,
+    memory: one.memory ?? 'kept',
+    cause: causeOf(one) + (one.deleted ? DELETED : ''),
+  }));
+  return { outages: listed, downtime: downtimeOf(world, vm, all) };
+};
+
+/** The outage that began at an instant; without one the open outage, or else the last one. */
+const chosen = (world: World, id: VmId, from: SimMs | undefined): Outage | PastOutage | null => {
+  const own = isThere(world, id) ? [world.vms[id].outage ?? [], world.vms[id].pastOutages].flat() : [];
+  const all = [...own, ...world.outages.past.filter(({ vm }) => vm === id).reverse()];
+  return all.find((one) => one.from === (from ?? one.from)) ?? null;
+};
+
+/** Root, loss of service, and the way back; null where there never was such a machine, or no such outage of it. */
+export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | null => {
+  if (!isThere(world, id) && !Object.hasOwn(world.removed, id)) return null;
+  const outage = chosen(world, id, from);
+  if (outage === null)
+    return from === undefined ? { vm: id, outage, causes: [], recovery: [], truncated: false } : null;
+  const { history } = world;
+  const chain = chainOf(history, outage.because);
+  const listed = world.outages.past.find((one) => one.vm === id && one.from === outage.from);
+  // Of an old one, only what names its cause may be left.
+  const reasons = listed?.reasons.flatMap((fact) => factOf(history, fact) ?? []) ?? [];
+  const causes = chain.length > 0 ? chain : reasons;
+  const seen = new Set(causes.map((fact) => fact.id));
+  const back = chainOf(history, outage.endedBy ?? world.vms[id].lastFact).filter(
+    (fact) => !seen.has(fact.id),
+  );
+  const own = factsSince(history, outage.because + 1).filter(
+    (fact) =>
+      (outage.endedBy === null || fact.id <= outage.endedBy) &&
+      fact.ids.vm === id &&
+      FACTS[fact.kind].area !== 'job',
+  );
+  const recovery = [...new Map([...back, ...own].map((fact) => [fact.id, fact])).values()]
+    .filter((fact) => !seen.has(fact.id))
+    .sort((a, b) => a.id - b.id);
+  const truncated = chain.length === 0 || chain[0].cause !== 0;
+  const { from: began, to, planned, because, endedBy, memory } = outage;
+  const plain = { from: began, to, planned, because, endedBy, ...(memory && { memory }) };
+  const circumstances = circumstancesIn(world)({ ...outage, vm: id }, causes);
+  return { vm: id, outage: { ...plain, circumstances }, causes, recovery, truncated };
+};

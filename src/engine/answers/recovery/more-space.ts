@@ -1,0 +1,33 @@
+/** The last resort for a LUN that is too full, and the time that a plan must wait for virtual machines that are moving. */
+import type { LunId } from '../../../domain/ids.ts';
+import type { PlanAction } from '../../../domain/recovery-plan.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { freeSpaceMB, WARN_BELOW_MB } from '../../hardware/lun-space.ts';
+import { unallocatedMB } from '../../hardware/new-lun.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+const GB = 1_024;
+
+/** Extends a LUN by a tenth, or by more if its virtual machines need it to start, as far as its array has room. */
+export const extensionOf = (world: ReadWorld, lun: LunId): PlanAction | null => {
+  const { sizeMB, array, vms } = world.luns[lun];
+  const toStartMB = vms.reduce(
+    (sum, id) => sum + (world.vms[id].phase.kind === 'off' ? world.vms[id].ramMB : 0),
+    0,
+  );
+  const moreMB = Math.max(sizeMB / 10, toStartMB + 2 * WARN_BELOW_MB - freeSpaceMB(world, lun));
+  const largerMB = Math.min(Math.ceil((sizeMB + moreMB) / GB) * GB, sizeMB + unallocatedMB(world, array));
+  return largerMB > sizeMB ? { name: 'extendLun', args: { lun, sizeMB: largerMB } } : null;
+};
+
+/** When the last transfer ends, at its present rate, after which a virtual machine runs again; 0 if there is none. */
+export const movesEndAt = (world: ReadWorld): SimMs => {
+  let last = 0;
+  for (const id in world.flows) {
+    const { kind, vm, rate, since, total, done } = world.flows[id];
+    const { move, backupWork } = world.vms[vm];
+    if (rate > 0 && (kind === 'move' ? move!.resumes : kind === 'backup' && backupWork!.stage === 'writing'))
+      last = Math.max(last, since + Math.ceil((total - done) / rate));
+  }
+  return last;
+};

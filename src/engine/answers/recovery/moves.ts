@@ -1,0 +1,142 @@
+/** What an administrator can do: repairs that may help any virtual machine, and the action that a blocker calls for. */
+import type { Blocker } from '../../../domain/diagnosis.ts';
+import type { ClusterId, HostId } from '../../../domain/ids.ts';
+import { keptMB } from '../../../domain/memory.ts';
+import type { PlanAction } from '../../../domain/recovery-plan.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { isLoss, isRestorable } from '../../manage/backup/lost.ts';
+import { resourcesOf } from '../../cluster/resource.ts';
+import { hostAbsence } from '../../checks/absence.ts';
+import { accepts } from '../diagnosis/accepts.ts';
+import { obstacleOn } from '../../checks/obstacles.ts';
+import { diagnoseStopped } from '../../checks/stopped-cluster.ts';
+import { candidatesOf } from '../diagnosis/stopped-machine.ts';
+import { isController } from '../../hardware/directory.ts';
+import { reachesGuest } from '../../hardware/network.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { extensionOf } from './more-space.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+const ofHost = (world: ReadWorld, { id: host, node }: ReadWorld['hosts'][string]): PlanAction[] => {
+  const why = hostAbsence(world, host);
+  const { paused, leaving, phase } =
+    node === null ? { paused: false, leaving: null, phase: null } : world.nodes[node];
+  const isStopped = leaving !== null || (phase?.kind === 'stopped' && phase.restartAt === null);
+  const names = [
+    (why === 'shutDown' || why === 'shuttingDown') && 'startHost',
+    why === null && isStopped && 'startClusterService',
+    paused && 'resumeNode',
+  ] as const;
+  return names.flatMap((name) => (name ? [{ name, args: { host } }] : []));
+};
+
+/**
+ * Returns all repairs, and the actions that put hosts, shared volumes and domain controllers back into service. Each is tried
+ * as soon as it is accepted. Those at the end are the first that a plan tries to do without.
+ */
+export const repairsIn = (world: ReadWorld): PlanAction[] => [
+  ...allOf(world.hosts).flatMap((host) => ofHost(world, host)),
+  ...allOf(world.faults).map(({ id }): PlanAction => ({ name: 'healFault', args: { fault: id } })),
+  ...allOf(world.servers).flatMap(({ vm }): PlanAction[] => {
+    const phase = vm !== null && isController(world, vm) ? world.vms[vm].phase : null;
+    if (phase?.kind === 'paused') return [{ name: 'resumeVm', args: { vm: vm! } }];
+    return phase === null || isActive(phase) ? [] : [{ name: 'startVm', args: { vm: vm! } }];
+  }),
+];
+
+/** Returns the hosts on which it could start, those on which users can also reach it if there are any. */
+const homesOf = (world: ReadWorld, vm: Machine): HostId[] => {
+  const able = candidatesOf(world, vm).filter((host) => obstacleOn(world, vm, host) === null);
+  const reached = able.filter((host) => reachesGuest(world, world.hosts[host], vm));
+  return reached.length > 0 ? reached : able;
+};
+
+/** A start fails over from node to node only within the failover threshold, so the group is moved to a node that has room. */
+const startOf = (world: ReadWorld, vm: Machine): PlanAction | null => {
+  const start: PlanAction = { name: 'startVm', args: { vm: vm.id } };
+  const [to] = homesOf(world, vm) as (HostId | undefined)[];
+  if (vm.group === null || to === undefined || world.hosts[to].node === world.groups[vm.group].owner)
+    return start;
+  return { name: 'moveGroup', args: { group: vm.group, to } };
+};
+
+const volumeOf = (
+  world: ReadWorld,
+  { obstacle }: Extract<Blocker, { kind: 'obstacle' }>,
+): PlanAction | null => {
+  if (obstacle.kind === 'lun' && obstacle.why === 'maintenance')
+    return { name: 'stopVolumeMaintenance', args: { lun: obstacle.lun } };
+  if (obstacle.kind !== 'lun' || obstacle.why !== 'offline') return null;
+  const group = world.clusters[world.luns[obstacle.lun].cluster!].groups.find((id) =>
+    resourcesOf(world, world.groups[id]).some(({ lun }) => lun === obstacle.lun),
+  );
+  return group === undefined ? null : { name: 'onlineGroup', args: { group } };
+};
+
+/** After a site failover, no node on the old subnet has the disks. One job serves the whole site. */
+const addressesOf = (world: ReadWorld, host: HostId): PlanAction | null => {
+  const { site } = world.hosts[host];
+  const isUnderWay = allOf(world.jobs).some(
+    ({ kind, state }) => state === 'running' && (kind === 'updateSiteAddresses' || kind === 'failOverSite'),
+  );
+  return site === null || isUnderWay ? null : { name: 'updateSiteAddresses', args: { site } };
+};
+
+/** Returns the action that a blocker calls for, if there is one that risks no data. */
+export const actionFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
+  switch (blocker.kind) {
+    case 'idle':
+      return blocker.why === 'paused' ? { name: 'resumeVm', args: { vm: vm.id } } : startOf(world, vm);
+    case 'wrongOwner':
+      return startOf(world, vm);
+    case 'haRestart':
+      return blocker.step === 'waiting' ? startOf(world, vm) : null;
+    case 'stopped':
+      // It was not stopped on purpose when the plan began, or it would be left alone.
+      return homesOf(world, vm).length === 0 ? null : startOf(world, vm);
+    case 'guestHung':
+      return { name: 'resetVm', args: { vm: vm.id } };
+    case 'otherSubnet':
+      return blocker.homes.length === 0
+        ? addressesOf(world, blocker.host)
+        : { name: 'moveGroup', args: { group: vm.group!, to: blocker.homes[0] } };
+    case 'obstacle':
+      return blocker.obstacle.kind === 'iso'
+        ? { name: 'ejectDvd', args: { vm: vm.id } }
+        : volumeOf(world, blocker);
+    case 'adapter':
+      return { name: 'reconnectVm', args: { vm: vm.id } };
+    default:
+      return null;
+  }
+};
+
+/** Quorum is forced on the node with the newest copy of the cluster database, so that the fewest changes are lost. */
+const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
+  const { stop, absent } = diagnoseStopped(world, id);
+  const isBooting = absent.some(({ host }) => hostAbsence(world, host) === 'booting');
+  if (stop.lacks === 'time' || stop.controllers !== null || isBooting) return null;
+  const host = world.clusters[id].nodes
+    .map((node) => world.nodes[node])
+    .toSorted((a, b) => b.dbEpoch - a.dbEpoch)
+    .find((node) => accepts(world, 'forceQuorum', { host: node.host }))?.host;
+  return host === undefined ? null : { name: 'forceQuorum', args: { host } };
+};
+
+/** Returns the action that a blocker calls for when nothing else works. */
+export const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
+  if (blocker.kind === 'clusterStopped') return forceOf(world, blocker.cluster);
+  if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && isRestorable(vm))
+    return { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } };
+  if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'space')
+    return extensionOf(world, blocker.obstacle.lun);
+  return blocker.kind === 'obstacle' && blocker.obstacle.kind === 'savedState'
+    ? { name: 'discardSavedState', args: { vm: vm.id } }
+    : null;
+};
+
+/** The largest go first, while there is still room for them. */
+export const largestFirst = (a: Machine, b: Machine): number => keptMB(b) - keptMB(a);

@@ -1,0 +1,196 @@
+import { describe, expect, it } from 'vitest';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { openDatacenter } from '../../../explain/testing/datacenter.ts';
+import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { stateHash } from '../../kernel/hash.ts';
+import { forget } from '../../kernel/small-tables.ts';
+import { checkPlan } from '../../testing/plan-checks.ts';
+import { randomHistory } from '../../testing/random-history.ts';
+import { accepted, hostNamed, inject, kill, vmNamed } from '../../testing/run.ts';
+import { toldDiagnosis } from './told.ts';
+
+type Lab = ReturnType<typeof openDatacenter>;
+
+const planOf = ({ engine }: Lab) => {
+  const { plan, orders } = toldDiagnosis(engine.world);
+  return { ...plan, orders, texts: plan.stages.map(({ text }) => text) };
+};
+
+const killInTurn = (lab: Lab, ...names: string[]) => {
+  for (const name of names) {
+    kill(lab.engine, name);
+    lab.after(3 * MINUTE);
+  }
+};
+
+describe('the recovery plan', () => {
+  it('given three of four nodes without power, then one node is enough, and a harmless fault is left alone', () => {
+    const lab = openDatacenter('reference');
+    inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'HVNODE04') });
+    killInTurn(lab, 'HVNODE02', 'HVNODE01', 'HVNODE03');
+    const before = stateHash(lab.engine.world);
+    expect(planOf(lab)).toMatchObject({
+      texts: ['Restore power to HVNODE02'],
+      outlook: expect.stringMatching(
+        /^One node is enough\. All 16 virtual machines will be back in about \d+ min\.$/,
+      ),
+      orders: [{ at: 9 * MINUTE, do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
+    });
+    expect(stateHash(lab.engine.world)).toBe(before);
+  });
+
+  it('given an array that is off, then it is turned on first, and a machine that was saved on purpose is not started', () => {
+    const lab = openDatacenter('reference');
+    accepted(lab.engine, 'saveVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    lab.after(3 * MINUTE);
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(5 * MINUTE);
+    expect(planOf(lab).stages).toMatchObject([
+      { text: 'Turn on MD3000i', isReady: true },
+      { text: 'Start 15 virtual machines', isReady: false },
+    ]);
+  });
+
+  it('given I/O that is only paused, then the repair keeps the virtual machines up', () => {
+    const lab = openDatacenter('reference');
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(7 * SECOND);
+    expect(planOf(lab)).toMatchObject({
+      texts: ['Turn on MD3000i'],
+      outlook: 'The plan keeps 16 virtual machines from going down.',
+    });
+  });
+
+  it('given an ordinary failover, then there is nothing to do', () => {
+    const lab = openDatacenter('reference');
+    kill(lab.engine, 'HVNODE02');
+    expect(planOf(lab)).toMatchObject({
+      texts: [],
+      outlook: 'All 4 virtual machines will be back automatically in about 2 min.',
+    });
+  });
+
+  it('given a host of no cluster without power, then its virtual machines are started once it has booted', () => {
+    const lab = openDatacenter('two-node', { clusters: [] });
+    killInTurn(lab, 'NODE1');
+    const { stages, at } = planOf(lab);
+    expect(stages.map(({ steps }) => steps[0].name)).toEqual(['healFault', 'startVm']);
+    expect(stages[1].steps[0].at - at).toBeGreaterThanOrEqual(340 * SECOND);
+  });
+
+  it('given that the only other node is paused, then it is resumed, which is quicker than any repair', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'pauseNode', { host: hostNamed(lab.engine, 'NODE2') });
+    killInTurn(lab, 'NODE1');
+    expect(planOf(lab).texts).toEqual(['Resume NODE2']);
+  });
+
+  it('given a virtual machine that failed on a node that cannot start it, then it is moved to one that can', () => {
+    const lab = openDatacenter('two-node');
+    const [one, two] = [hostNamed(lab.engine, 'NODE1'), hostNamed(lab.engine, 'NODE2')];
+    const vm = vmNamed(lab.engine, 'FILE01');
+    inject(lab.engine, { kind: 'lunPathLoss', host: one, lun: lab.engine.world.vms[vm].luns[0] });
+    lab.after(8 * MINUTE);
+    accepted(lab.engine, 'restartHost', { host: two });
+    lab.after(12 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['Move FILE01 to NODE2']);
+  });
+
+  it('given a stopped service on a host without power, then the power comes first', () => {
+    const lab = openDatacenter('two-node', { clusters: [] });
+    inject(lab.engine, { kind: 'vmmsStop', host: hostNamed(lab.engine, 'NODE1') });
+    killInTurn(lab, 'NODE1');
+    expect(planOf(lab).texts[0]).toBe('Restore power to NODE1');
+  });
+
+  it('given a saved state that no node left can restore, then it is discarded, and the plan says what that costs', () => {
+    const lab = openDatacenter('two-node');
+    const vm = vmNamed(lab.engine, 'SQL01');
+    accepted(lab.engine, 'saveVm', { vm });
+    lab.after(3 * MINUTE);
+    for (const host of Object.values(lab.engine.world.hosts))
+      host.cpu = { vendor: 'AMD', family: 'Opteron 8300' };
+    accepted(lab.engine, 'startVm', { vm });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).stages).toMatchObject([
+      {
+        text: 'Discard the saved state of SQL01',
+        risk: expect.stringContaining('loses all data that was in memory'),
+      },
+      { text: 'Start SQL01', risk: null },
+    ]);
+  });
+
+  it('given nodes that no repair connects again, then quorum is forced on one of them, with a warning', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'changeQuorum', { cluster: 'cluster:1', model: 'NM', lun: null, share: null });
+    const fault = inject(lab.engine, { kind: 'partition', host: hostNamed(lab.engine, 'NODE2') });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['End the isolation of NODE2']);
+    // The cut stays, but there is no longer a fault that could be healed.
+    delete lab.engine.world.faults[fault];
+    forget(lab.engine.world.faults);
+    expect(planOf(lab).stages).toMatchObject([
+      { text: 'Force quorum on NODE1', risk: expect.stringContaining('risks data') },
+    ]);
+  });
+
+  it('given a corrupt saved state, then the file is restored instead of discarded', () => {
+    const lab = openDatacenter('two-node');
+    const vm = vmNamed(lab.engine, 'SQL01');
+    accepted(lab.engine, 'saveVm', { vm });
+    lab.after(3 * MINUTE);
+    inject(lab.engine, { kind: 'savedStateCorrupt', vm });
+    accepted(lab.engine, 'startVm', { vm });
+    lab.after(3 * MINUTE);
+    expect(planOf(lab).texts).toEqual(['Restore the saved state file of SQL01', 'Start SQL01']);
+  });
+
+  it('given that the only domain controller is in the cluster, then the plan says what is lost and why', () => {
+    const lab = openDatacenter('two-node', { servers: [{ name: 'DC', vm: 'FILE01' }] });
+    killInTurn(lab, 'NODE1', 'NODE2');
+    expect(planOf(lab)).toMatchObject({
+      texts: [],
+      outlook: expect.stringMatching(
+        /^No repair brings back \d virtual machines\. \S+ cannot start because no domain controller responds/,
+      ),
+    });
+  });
+
+  it('given an affinity rule that is hard for only one of two groups, then the other is started after it', () => {
+    const history = randomHistory('plan-543', PRODUCT_DATACENTERS);
+    expect(toldDiagnosis(history.engine.world).orders.at(-1)).toMatchObject({ do: 'startVm', vm: 'VM04' });
+    expect(checkPlan(history).wrong).toEqual([]);
+  });
+
+  it('given two such groups that both need a manual start, then the hard one goes first although it is smaller', () => {
+    const machine = (name: string, ramMB: number, hard: boolean) => ({
+      name,
+      ramMB,
+      guest: 'windows-2022',
+      luns: ['Volume1'],
+      on: 'HVNODE01',
+      possibleOwners: ['HVNODE01'],
+      priority: 'none',
+      affinityRule: { name: 'Apart', type: 'differentNode', hard },
+    });
+    const vms = [machine('SOFT', 4096, false), machine('HARD', 2048, true)];
+    const lab = openDatacenter('cloud-witness', { vms });
+    killInTurn(lab, 'HVNODE02', 'HVNODE01');
+    const { orders, lost } = planOf(lab);
+    expect(orders.filter((order) => order.do === 'startVm')).toMatchObject([{ vm: 'HARD' }, { vm: 'SOFT' }]);
+    expect(lost).toEqual([]);
+  });
+
+  it('given random histories, then each plan keeps its promise, needs every step, and is there if healing would work', () => {
+    const kinds = new Set<string>();
+    const wrong = Array.from({ length: sampleSize(120, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
+      const checked = checkPlan(randomHistory(seed, PRODUCT_DATACENTERS));
+      for (const kind of checked.kinds) kinds.add(kind);
+      return checked.wrong.map((what) => `${seed}: ${what}`);
+    });
+    expect(wrong).toEqual([]);
+    expect([...kinds]).toEqual(expect.arrayContaining(['healFault', 'startVm']));
+  });
+});

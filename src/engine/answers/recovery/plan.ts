@@ -1,0 +1,187 @@
+/**
+ * Finds a recovery plan by playing copies of the datacenter. It first repairs everything, which shows what can come back. Then
+ * it leaves out one step after another, for as long as the result stays as good.
+ */
+import { HEALTHY, isTrouble, type Diagnosis } from '../../../domain/diagnosis.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { risksData, type PlanStep, type RecoveryPlan } from '../../../domain/recovery-plan.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { isServing } from '../../../domain/vm-status.ts';
+import { troubledClusters } from '../diagnosis/clusters.ts';
+import { diagnose, diagnoseAmong } from '../diagnosis/diagnose.ts';
+import { copy } from '../../kernel/copy.ts';
+import { numberOf, type World } from '../../kernel/world.ts';
+import { givesWayToBackup } from './from-backup.ts';
+import { repairsIn } from './moves.ts';
+import { follow, improvise, type Limits, type Means } from './plays.ts';
+import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
+
+/** The queue entries that all plays of a plan may work through, which is about a second. */
+const MOST_WORK = 250_000;
+/** A repair is not worth asking for if it saves less time than this, or than a quarter of the recovery. */
+const SLACK_MS = 2 * MINUTE;
+/** Up to this many steps are each left out in turn. */
+const FEW_STEPS = 12;
+
+class Planner {
+  readonly #world: World;
+  readonly #leftAlone: ReadonlySet<VmId>;
+  readonly #played = new Map<string, Outcome>();
+  #workLeft = MOST_WORK;
+
+  constructor(world: World, leftAlone: ReadonlySet<VmId>) {
+    this.#world = world;
+    this.#leftAlone = leftAlone;
+  }
+
+  improvise(means: Means, by: SimMs = Infinity): Outcome | null {
+    return this.#play(by, (play, limits) => improvise(play, means, limits));
+  }
+
+  follow(steps: readonly PlanStep[], by: SimMs): Outcome | null {
+    return (
+      this.#played.get(JSON.stringify(steps)) ?? this.#play(by, (play, limits) => follow(play, steps, limits))
+    );
+  }
+
+  /** Plays until it is known what is back at `by`. Returns null if the work is used up. */
+  #play(by: SimMs, act: (play: Rehearsal, limits: Limits) => void): Outcome | null {
+    if (this.#workLeft <= 0) return null;
+    const play = new Rehearsal(this.#world, this.#leftAlone);
+    act(play, { until: by + CALM_MS, work: this.#workLeft });
+    this.#workLeft -= play.work;
+    if (this.#workLeft <= 0) return null;
+    const outcome = play.outcome();
+    this.#played.set(JSON.stringify(outcome.steps), outcome);
+    return outcome;
+  }
+}
+
+const isAsGood = (outcome: Outcome | null, { down }: Outcome, by: SimMs): outcome is Outcome =>
+  outcome !== null && outcome.at <= by && outcome.down.size <= down.size;
+
+/** Returns the best that can be done, with steps that risk data only if they bring back more. */
+const utmost = (planner: Planner, world: World): { means: Means; outcome: Outcome } | null => {
+  const safe = { repairs: repairsIn(world), mayRiskData: false };
+  const outcome = planner.improvise(safe);
+  const restoring = { repairs: safe.repairs.filter((it) => !givesWayToBackup(world, it)), mayRiskData: true };
+  const restored = restoring.repairs.length < safe.repairs.length ? planner.improvise(restoring) : null;
+  if (outcome && restored && restored.down.size <= outcome.down.size)
+    return { means: restoring, outcome: restored };
+  if (outcome === null || outcome.down.size === 0) return outcome && { means: safe, outcome };
+  const means = { ...safe, mayRiskData: true };
+  const risky = planner.improvise(means);
+  return risky !== null && risky.down.size < outcome.down.size
+    ? { means, outcome: risky }
+    : { means: safe, outcome };
+};
+
+const countRisks = ({ steps }: Outcome): number => steps.filter(risksData).length;
+
+/** Leaves out the repairs that bring nothing back and save little time. */
+const withFewRepairs = (planner: Planner, from: SimMs, best: { means: Means; outcome: Outcome }): Outcome => {
+  let { means, outcome } = best;
+  const by = outcome.at + Math.max(SLACK_MS, (outcome.at - from) / 4);
+  for (const repair of means.repairs.toReversed()) {
+    const fewer = { ...means, repairs: means.repairs.filter((other) => other !== repair) };
+    const tried = planner.improvise(fewer, by);
+    if (isAsGood(tried, outcome, by) && countRisks(tried) <= countRisks(outcome))
+      [means, outcome] = [fewer, tried];
+  }
+  return outcome;
+};
+
+/**
+ * Returns the steps that may be unnecessary. Of many starts, those are not whose virtual machines stay down without any of
+ * them: one play instead of one for each.
+ */
+const doubtfulSteps = (planner: Planner, { steps, at }: Outcome): readonly PlanStep[] => {
+  if (steps.length <= FEW_STEPS) return steps;
+  const without = planner.follow(
+    steps.filter(({ name }) => name !== 'startVm'),
+    at,
+  );
+  return steps.filter((step) => step.name !== 'startVm' || without?.down.has(step.args.vm) === false);
+};
+
+/** Leaves out steps, without moving the others, until the result would be worse or later without any one of them. */
+const withFewSteps = (planner: Planner, outcome: Outcome): Outcome => {
+  const { steps, at } = outcome;
+  const doubtful = doubtfulSteps(planner, outcome);
+  // Several at once come first: the attempts for what is lost anyway, and all doubtful starts.
+  const choices = [
+    steps.filter((step) => step.at > at || ('vm' in step.args && outcome.down.has(step.args.vm))),
+    doubtful.filter(({ name }) => name === 'startVm'),
+    ...doubtful.toReversed().map((step) => [step]),
+  ];
+  for (const left of choices.filter(({ length }) => length > 0)) {
+    const tried = planner.follow(
+      steps.filter((step) => !left.includes(step)),
+      at,
+    );
+    if (isAsGood(tried, outcome, at)) return withFewSteps(planner, tried);
+  }
+  return outcome;
+};
+
+const inOrder = (vms: Iterable<VmId>): VmId[] => [...vms].sort((a, b) => numberOf(a) - numberOf(b));
+
+/** Why nothing brings these back: what still blocks them after every repair. */
+const lostIn = ({ world, down }: Outcome): Diagnosis => {
+  const vms = [...down].filter((vm) => !isServing(world.vms[vm]));
+  if (vms.length === 0) return HEALTHY;
+  const clusters = troubledClusters(world).filter((id) => world.clusters[id].component === null);
+  return diagnoseAmong(world, { clusters, vms, luns: [] });
+};
+
+const stoppedIn = (world: World): VmId[] =>
+  diagnose(world).machines.flatMap(({ vms, blocker }) => (blocker.kind === 'stopped' ? vms : []));
+
+/** A job that is running may be about to stop more, such as a save or maintenance mode. */
+const stoppedOnPurpose = (world: World): VmId[] => {
+  const isWorking = Object.values(world.jobs).some(({ endedAt }) => endedAt === null);
+  const later = isWorking ? new Planner(world, new Set()).follow([], world.now) : null;
+  return inOrder(new Set([...stoppedIn(world), ...(later ? stoppedIn(later.world) : [])]));
+};
+
+export const planRecovery = (world: World): RecoveryPlan => {
+  const { now: at } = world;
+  const { clusters, machines } = diagnose(world);
+  const keptDown = stoppedOnPurpose(world);
+  const nothing = {
+    at,
+    isTried: true,
+    steps: [],
+    back: [],
+    backAt: at,
+    awaited: [],
+    interrupted: [],
+    lacksCluster: clusters.some(({ stop, isAboutToStop }) => stop !== null || isAboutToStop),
+    spared: [],
+    keptDown,
+    lost: HEALTHY,
+    leftAlone: [],
+  };
+  const planner = new Planner(world, new Set(keptDown));
+  const best = utmost(planner, world);
+  if (best === null) return { ...nothing, isTried: false };
+  const outcome = withFewSteps(planner, withFewRepairs(planner, at, best));
+  const { steps, down, hit } = outcome;
+  const untouched = steps.length === 0 ? null : planner.follow([], at);
+  const back = inOrder(hit).filter((vm) => !down.has(vm));
+  const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
+  return {
+    ...nothing,
+    steps,
+    back,
+    awaited: back.filter((vm) => stuck.has(vm) || world.vms[vm].outage?.planned === false),
+    interrupted: back.filter((vm) => isServing(world.vms[vm])),
+    backAt: outcome.at,
+    spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
+      (vm) => !hit.has(vm) && !down.has(vm),
+    ),
+    lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome),
+    leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
+  };
+};

@@ -1,0 +1,91 @@
+/** The two ways to play a recovery: an administrator who reacts to the diagnosis, and a list of steps with fixed times. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { PlanAction, PlanStep } from '../../../domain/recovery-plan.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { partnersOf } from '../../cluster/affinity.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import { blockerOf } from '../diagnosis/machines.ts';
+import { actionFor, largestFirst, lastResortFor } from './moves.ts';
+import type { Rehearsal } from './rehearsal.ts';
+
+/** How often the administrator looks at the diagnosis while things are happening. */
+const LOOK_MS = 5 * SECOND;
+/** An action that has not helped is not repeated for ever. */
+const MOST_TRIES = 3;
+
+/** A play is given up after `until`, or after so many queue entries. */
+export type Limits = { until: SimMs; work: number };
+
+const goesOn = (play: Rehearsal, limits: Limits): boolean =>
+  play.world.now < Math.min(play.endsAt, limits.until) && play.work < limits.work;
+
+/** Runs to the first look after `due`, which is the next event unless there is something to see already. */
+const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due = play.nextAt()): void => {
+  const next = Math.max(due ?? Infinity, play.world.now + 1);
+  const look = from + Math.ceil((next - from) / LOOK_MS) * LOOK_MS;
+  play.runUntil(Math.min(look, play.endsAt, limits.until));
+};
+
+const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =>
+  action.name === 'healFault' &&
+  ['nodePowerLoss', 'sitePowerLoss', 'siteLoss'].includes(world.faults[action.args.fault].fault.kind);
+
+/** A soft affinity rule lets a group start beside its partner, but a hard one does not. So the hard one must start first. */
+const partnersBefore = (world: Rehearsal['world'], vm: VmId) => {
+  const { group } = world.vms[vm];
+  if (group === null || world.groups[group].role?.affinityRule?.hard) return [];
+  return partnersOf(world, world.groups[group]).filter(({ role }) => role?.affinityRule?.hard);
+};
+
+const waitsForPartner = (world: Rehearsal['world'], vm: VmId): boolean =>
+  partnersBefore(world, vm).some(
+    ({ id, work }) =>
+      work.kind !== 'none' && !vmsOf(world, id).some((other) => isActive(world.vms[other].phase)),
+  );
+
+/** A partner that must start first may need an administrator, too, so it gets its turn before the one that waits for it. */
+const inTurn = ({ world, down }: Rehearsal): Set<VmId> =>
+  new Set(
+    [...down]
+      .map((id) => world.vms[id])
+      .sort(largestFirst)
+      .flatMap(({ id }) => [...partnersBefore(world, id).flatMap((group) => vmsOf(world, group.id)), id]),
+  );
+
+export type Means = { repairs: readonly PlanAction[]; mayRiskData: boolean };
+
+export const improvise = (play: Rehearsal, { repairs, mayRiskData }: Means, limits: Limits): void => {
+  const { world } = play;
+  const from = world.now;
+  const tries = new Map<VmId, number>();
+  // Nobody repairs a service on a host that has no power.
+  let waiting = repairs.toSorted((a, b) => Number(restoresPower(world, b)) - Number(restoresPower(world, a)));
+  let told = 0;
+  const help = (id: VmId): void => {
+    const vm = world.vms[id];
+    const count = tries.get(id) ?? 0;
+    if (count >= MOST_TRIES || !play.down.has(id) || waitsForPartner(world, id)) return;
+    const blocker = blockerOf(world, vm);
+    const action = actionFor(world, vm, blocker) ?? (mayRiskData ? lastResortFor(world, vm, blocker) : null);
+    if (action !== null && play.take(action)) tries.set(id, count + 1);
+  };
+  do {
+    if (world.nextFact !== told) {
+      told = world.nextFact;
+      waiting = waiting.filter((repair) => !play.take(repair));
+      for (const id of inTurn(play)) help(id);
+    }
+    runOn(play, from, limits, world.nextFact === told ? play.nextAt() : world.now);
+  } while (goesOn(play, limits));
+};
+
+/** Steps that are refused are skipped, as they are in a datacenter file. */
+export const follow = (play: Rehearsal, steps: readonly PlanStep[], limits: Limits): void => {
+  const from = play.world.now;
+  for (const step of steps) {
+    play.runUntil(step.at);
+    play.take(step);
+  }
+  while (goesOn(play, limits)) runOn(play, from, limits);
+};

@@ -1,0 +1,123 @@
+/** Plays a copy of the datacenter, and notes which virtual machines are available when. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { PlanAction, PlanStep } from '../../../domain/recovery-plan.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { isServing } from '../../../domain/vm-status.ts';
+import { later } from '../../wiring/later.ts';
+import { engineOn, type Engine } from '../../wiring/core.ts';
+import { unavailableIn } from '../diagnosis/diagnose.ts';
+import { copy } from '../../kernel/copy.ts';
+import { lazyCopy } from '../../kernel/lazy-copy.ts';
+import type { World } from '../../kernel/world.ts';
+import { wiring } from '../../wiring/wiring.ts';
+import { movesEndAt } from './more-space.ts';
+
+/**
+ * A virtual machine counts as back if it stays available this long. That is longer than it takes the cluster to find any
+ * fault: a hung resource takes 5 min.
+ */
+export const CALM_MS = 6 * MINUTE;
+/** A play ends if nothing has come back for this long. A host may take 20 min to shut down, and 7 min to boot. */
+const PATIENCE_MS = 30 * MINUTE;
+
+/** From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that. */
+export type Outcome = { steps: PlanStep[]; at: SimMs; down: Set<VmId>; hit: Set<VmId>; world: World };
+
+type Change = { at: SimMs; vm: VmId; isDown: boolean };
+
+/** Returns the earliest time from which the fewest virtual machines are down throughout the calm period. */
+const bestPeriod = (from: SimMs, first: readonly VmId[], changes: readonly Change[], end: SimMs) => {
+  const down = new Set(first);
+  const hit = new Set(first);
+  let best: Pick<Outcome, 'at' | 'down' | 'hit'> | null = null;
+  for (let i = 0, at = from; at + CALM_MS <= end; at = changes[i]?.at ?? Infinity) {
+    for (; changes[i]?.at === at; i += 1) {
+      const { vm, isDown } = changes[i];
+      if (isDown) hit.add(vm);
+      void (isDown ? down.add(vm) : down.delete(vm));
+    }
+    if (best !== null && down.size >= best.down.size) continue;
+    const within = new Set(down);
+    for (let k = i; changes[k]?.at <= at + CALM_MS; k += 1) if (changes[k].isDown) within.add(changes[k].vm);
+    if (best === null || within.size < best.down.size) best = { at, down: within, hit: new Set(hit) };
+  }
+  return best!;
+};
+
+export class Rehearsal {
+  readonly world: World;
+  /** The virtual machines that are unavailable, without those that are left alone. */
+  readonly down: Set<VmId>;
+  readonly #engine: Engine;
+  readonly #start: { at: SimMs; seq: number; down: VmId[] };
+  readonly #leftAlone: ReadonlySet<VmId>;
+  readonly #steps: PlanStep[] = [];
+  readonly #changes: Change[] = [];
+  readonly #wasBack = new Set<VmId>();
+  #progressAt: SimMs;
+
+  constructor(world: World, leftAlone: ReadonlySet<VmId>) {
+    this.#engine = engineOn(lazyCopy(world), wiring, () => later);
+    this.world = this.#engine.world;
+    this.#leftAlone = leftAlone;
+    this.down = new Set(unavailableIn(world).filter((vm) => !leftAlone.has(vm)));
+    this.#start = { at: world.now, seq: world.nextSeq, down: [...this.down] };
+    this.#progressAt = Math.max(world.now, movesEndAt(world));
+  }
+
+  /** The number of queue entries so far, as a measure of time that is the same on every computer. */
+  get work(): number {
+    return this.world.nextSeq - this.#start.seq;
+  }
+
+  nextAt(): SimMs | null {
+    return this.#engine.nextAt();
+  }
+
+  /** When the play has shown all that it can, unless something changes before then. */
+  get endsAt(): SimMs {
+    const lastAt = Math.max(this.#progressAt, this.#changes.at(-1)?.at ?? 0);
+    return Math.min(this.#progressAt + PATIENCE_MS, this.down.size === 0 ? lastAt + CALM_MS : Infinity);
+  }
+
+  /** Starts an action now, and returns whether it was accepted. */
+  take(action: PlanAction): boolean {
+    const { world } = this;
+    const fault = action.name === 'healFault' ? world.faults[action.args.fault]?.fault : undefined;
+    if (!this.#engine.order(action.name, action.args).ok) return false;
+    this.#steps.push({ ...action, at: world.now, ...(fault && { fault: copy(fault) }) });
+    this.#progressAt = world.now;
+    this.#note();
+    return true;
+  }
+
+  runUntil(end: SimMs): void {
+    for (let at = this.nextAt(); at !== null && at <= end; at = this.nextAt()) {
+      const told = this.world.nextFact;
+      this.#engine.runUntil(at);
+      if (this.world.nextFact !== told) this.#note();
+    }
+    this.#engine.runUntil(end);
+  }
+
+  outcome(): Outcome {
+    const { at, down } = this.#start;
+    const end = Math.max(this.world.now, at + CALM_MS);
+    return { ...bestPeriod(at, down, this.#changes, end), steps: this.#steps, world: this.world };
+  }
+
+  #note(): void {
+    const at = this.world.now;
+    for (const vm of this.#engine.takeChanges().changed.vms ?? []) {
+      const isDown = !isServing(vm);
+      if (isDown === this.down.has(vm.id) || this.#leftAlone.has(vm.id)) continue;
+      this.#changes.push({ at, vm: vm.id, isDown });
+      void (isDown ? this.down.add(vm.id) : this.down.delete(vm.id));
+      // One that fails and comes back over and over is no progress.
+      if (isDown || this.#wasBack.has(vm.id)) continue;
+      this.#wasBack.add(vm.id);
+      this.#progressAt = at;
+    }
+    this.#progressAt = Math.max(this.#progressAt, movesEndAt(this.world));
+  }
+}

@@ -1,0 +1,35 @@
+/** The action that changes the number of customers (R-888). */
+import { MOST_CUSTOMERS, usualCurves } from '../../../domain/customers/customers.ts';
+import { rangeWords } from '../../../domain/ranges.ts';
+import { same } from '../../../domain/same.ts';
+import { formatCount } from '../../../format/format.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { noteUntilNow } from '../../kernel/activity-log.ts';
+import type { World } from '../../kernel/world.ts';
+import { GROWTH_KEY, growthAt } from '../../load/growth.ts';
+import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+const checkCount = (field: string, what: string, value: number, least: number): Check =>
+  Number.isInteger(value) && value >= least && value <= MOST_CUSTOMERS
+    ? null
+    : refuse('bad-figure', field, { what, needed: rangeWords({ least, most: MOST_CUSTOMERS, whole: true }) });
+
+/** In a datacenter that did not count customers before, the first number stands for its stated load. */
+export const changeCustomers: CommandRule<'changeCustomers'> = (ctx, { count, plannedFor }) => {
+  const world = ctx.world as World;
+  const next = {
+    count,
+    plannedFor: plannedFor ?? world.customers?.plannedFor ?? Math.max(1, count),
+    curves: world.customers?.curves ?? usualCurves(),
+  };
+  const refusal =
+    checkCount('count', 'The number of customers', count, 0) ??
+    checkCount('plannedFor', 'The planned number of customers', next.plannedFor, 1) ??
+    (same(next, world.customers) ? refuse('nothing-to-change', 'count', { what: 'The datacenter' }) : null);
+  if (refusal) return refusal as Reply<'changeCustomers'>;
+  noteUntilNow(world, GROWTH_KEY, growthAt(world, world.now)?.scale ?? 1);
+  world.customers = next;
+  const command = `Change the number of customers to ${formatCount(count)}`;
+  ctx.tell('ordered', {}, { data: { command, subject: 'Datacenter' } });
+  return { ok: true, value: { at: world.now } };
+};

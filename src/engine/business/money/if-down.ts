@@ -1,0 +1,66 @@
+/** What would be lost if some virtual machines were down and all others available. */
+import type { VmId } from '../../../domain/ids.ts';
+import { costOf, type Stake } from '../../../domain/money/cost.ts';
+import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
+import type { Period } from '../../../domain/report.ts';
+import type { MemberId, Service, Stretch } from '../../../domain/services/service.ts';
+import { stretchesWithout } from '../../../domain/services/stretches.ts';
+import { HOUR, type SimMs } from '../../../domain/units.ts';
+import type { World } from '../../kernel/world.ts';
+import { servicesIn } from '../services/defined.ts';
+import { amountsIn, moneyIn } from './figures.ts';
+import { ofServices } from './losses.ts';
+
+/** Long enough for cached names to expire, but not for the logons of users. */
+const TYPICAL_OUTAGE_MS = HOUR;
+
+/** Without all of its virtual machines, the datacenter is taken to have no service at all, not even from servers outside. */
+const stretchesIfDown = (
+  world: World,
+  services: readonly Service[],
+  down: readonly VmId[],
+  ms: SimMs,
+): Stretch[] => {
+  const lost = new Set<MemberId>(down);
+  const isAll = down.length === Object.keys(world.vms).length;
+  for (const { id, members } of Object.values(world.guestClusters))
+    if (members.every(({ vm }) => lost.has(vm))) lost.add(id);
+  return stretchesWithout(services, (member) => isAll || lost.has(member), ms);
+};
+
+/** The cost of their outage in a period, including the time that services need to recover after it. */
+export const costIfDown = (world: World, down: readonly VmId[], { from, to }: Period): number => {
+  if (down.length === 0) return 0;
+  const amounts = amountsIn(world);
+  const stretches = stretchesIfDown(world, servicesIn(world), down, to - from);
+  const losses = [
+    ...ofServices(world, stretches).map((loss) => ({ ...loss, from: from + loss.from, to: from + loss.to })),
+    ...down.map((vm) => ({ ...fixedStake(amounts.get(vm) ?? 0), name: vm, from, to })),
+  ];
+  return costOf(losses, moneyIn(world), world.datacenter.startsAt).total;
+};
+
+/** Returns what is at stake in a typical outage of some virtual machines. */
+export const stakesIn = (world: World): ((down: readonly VmId[]) => Stake[]) => {
+  const services = servicesIn(world);
+  const stakeOf = stakesOf(services, moneyIn(world));
+  const amounts = amountsIn(world);
+  const without = (down: readonly VmId[]): Stake[] =>
+    stretchesIfDown(world, services, down, TYPICAL_OUTAGE_MS)
+      .filter(({ from, to }) => from < TYPICAL_OUTAGE_MS && to >= TYPICAL_OUTAGE_MS)
+      .map(stakeOf);
+  // Machines of the same services have the same stakes, which saves thousands of calculations in a large datacenter.
+  const kinds = new Map<MemberId, string>();
+  for (const [i, { machines }] of services.entries())
+    for (const member of machines) kinds.set(member, `${kinds.get(member) ?? ''} ${i}`);
+  const known = new Map<string | undefined, Stake[]>();
+  const alone = (vm: VmId): Stake[] => {
+    const kind = kinds.get(vm);
+    if (!known.has(kind)) known.set(kind, without([vm]));
+    return known.get(kind)!;
+  };
+  return (down) => [
+    ...(down.length === 1 ? alone(down[0]) : without(down)),
+    ...down.flatMap((vm) => (amounts.has(vm) ? fixedStake(amounts.get(vm)!) : [])),
+  ];
+};

@@ -1,0 +1,58 @@
+/** What the outages of a datacenter take from its company: the states of services, and the fixed amounts of machines. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { Loss, Stake } from '../../../domain/money/cost.ts';
+import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
+import type { Period } from '../../../domain/report.ts';
+import type { MemberId, Stretch } from '../../../domain/services/service.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import type { World } from '../../kernel/world.ts';
+import { nameIn } from '../../checks/names.ts';
+import { servicesIn } from '../services/defined.ts';
+import { stretchesIn, troubledNow } from '../services/states.ts';
+import { amountsIn, moneyIn } from './figures.ts';
+
+/** `since`: when its cause began. `isAftermath`: its cause is not a virtual machine that is down at the time. */
+export type CausedLoss = Loss & { by: MemberId | null; since: SimMs; isAftermath: boolean };
+
+/** The listed outages of virtual machines, and those in progress. */
+export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs | null }[] => [
+  ...world.outages.past,
+  ...Object.values(world.vms).flatMap(({ id, outage }) =>
+    outage ? { vm: id, from: outage.from, to: null } : [],
+  ),
+];
+
+export const ofServices = (world: World, stretches: readonly Stretch[]): CausedLoss[] => {
+  const costly = stretches.filter(({ lost }) => lost > 0);
+  if (costly.length === 0) return [];
+  const stakeOf = stakesOf(servicesIn(world), moneyIn(world));
+  return costly.map((stretch) => {
+    const { service, from, to, cause, recovering } = stretch;
+    const by = 'member' in cause ? cause.member : null;
+    const isAftermath = recovering || cause.kind !== 'down' || !cause.member.startsWith('vm:');
+    return { ...stakeOf(stretch), name: service, from, to, by, since: cause.since, isAftermath };
+  });
+};
+
+const ofMachines = (world: World, period: Period): CausedLoss[] => {
+  const amounts = amountsIn(world);
+  if (amounts.size === 0) return [];
+  const nameOf = nameIn(world);
+  return machineOutages(world).flatMap(({ vm, from: since, to: end }) => {
+    const [from, to] = [Math.max(since, period.from), Math.min(end ?? Infinity, period.to)];
+    if (!amounts.has(vm) || to <= from) return [];
+    return { ...fixedStake(amounts.get(vm)!), name: nameOf(vm), from, to, by: vm, since, isAftermath: false };
+  });
+};
+
+const isCostly = ({ work, sales, perHour }: Stake): boolean => work + sales + perHour > 0;
+
+/** The losses in a period that is not in the future. A caller that has the stretches of the period can pass them. */
+export const lossesIn = (
+  world: World,
+  period: Period,
+  stretches: readonly Stretch[] = stretchesIn(world, period.from, period.to),
+): CausedLoss[] => [...ofServices(world, stretches), ...ofMachines(world, period)].filter(isCostly);
+
+export const lossesNow = (world: World): CausedLoss[] =>
+  lossesIn(world, { from: world.now, to: world.now + 1 }, [...troubledNow(world).values()]);

@@ -1,0 +1,83 @@
+/** The answers to the queries of services. */
+import { costByName, rateAt } from '../../../domain/money/cost.ts';
+import { stakesOf } from '../../../domain/money/stakes.ts';
+import { countedUnder } from '../../../domain/services/counted-under.ts';
+import type { Service, Stretch } from '../../../domain/services/service.ts';
+import { sessionsAt } from '../../../domain/services/sessions.ts';
+import type { ServiceStatus } from '../../../domain/services/status.ts';
+import { isUnavailable, runsOf, stretchesWithout } from '../../../domain/services/stretches.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import type { ServiceQueries } from '../../../protocol/services.ts';
+import type { World } from '../../kernel/world.ts';
+import { moneyIn } from '../money/figures.ts';
+import { lossesIn } from '../money/losses.ts';
+import { presentServices } from './defined.ts';
+import { evidenceIn } from './evidence.ts';
+import { lengthOf, outagesThrough, serviceOutages, serviceTroubles, toldOf } from './outages.ts';
+import { expectedStretches } from './states.ts';
+
+/** The rate at the start of an outage of one service, with the services that stop at once. */
+const stakePerHour = (world: World, services: readonly Service[], { name }: Service): number => {
+  const alone = services.map((it): Service => ({ ...it, machines: [it.name === name ? 'vm:0' : 'vm:1'] }));
+  const lost = stretchesWithout(alone, (member) => member === 'vm:0', MINUTE).filter(
+    ({ from }) => from === 0,
+  );
+  const money = moneyIn(world);
+  return rateAt(lost.map(stakesOf(services, money)), money, world.datacenter.startsAt, world.now);
+};
+
+const stateOf = (world: World, service: Service, own: readonly Stretch[]) => {
+  const last = own.at(-1);
+  if (last === undefined || last.to <= world.now)
+    return { state: 'Available' as const, since: last?.to ?? service.from ?? null, trouble: null };
+  const [{ from }] = runsOf(own, ({ state }) => state === last.state).at(-1)!;
+  return { state: last.state, since: from, trouble: toldOf(world, service, last) };
+};
+
+const statuses = (world: World): ServiceStatus[] => {
+  const { now, datacenter } = world;
+  const services = presentServices(world);
+  const stretches = expectedStretches(world, 0, now + 1);
+  const past = stretches.map((it) => ({ ...it, to: Math.min(it.to, now) }));
+  const costs = costByName(lossesIn(world, { from: 0, to: now }, past), moneyIn(world), datacenter.startsAt);
+  const { downsOf } = evidenceIn(world, now);
+  return services.map((service) => {
+    const { from: _, until: __, ...settings } = service;
+    const own = stretches.filter((it) => it.service === service.name);
+    return {
+      ...settings,
+      ...stateOf(world, service, own),
+      machines: service.machines.filter((id) =>
+        [world.vms, world.guestClusters, world.servers].some((it) => id in it),
+      ),
+      sessions: sessionsAt(service, datacenter.startsAt, now),
+      down: service.machines.filter((id) => downsOf(id, service).some(({ to }) => to > now)),
+      unavailableMs: lengthOf(world, own.filter(isUnavailable)),
+      cost: costs.get(service.name) ?? 0,
+      stakePerHour: stakePerHour(world, services, service),
+      countedUnder: countedUnder(service, services),
+    };
+  });
+};
+
+/** A list that is read by a person. */
+const MOST_OUTAGES = 200;
+
+export const serviceAnswers: {
+  [N in keyof ServiceQueries]: (world: World, args: ServiceQueries[N]['args']) => ServiceQueries[N]['answer'];
+} = {
+  services: (world) => ({
+    items: statuses(world),
+    fromRoles: world.services === undefined,
+    currency: moneyIn(world).currency,
+  }),
+  serviceTroubles,
+  serviceOutages: (world, { from = 0, to, vm, service }) => {
+    const all = vm === undefined ? serviceOutages(world, from, to) : outagesThrough(world, vm, from, to);
+    const asked =
+      service === undefined
+        ? all
+        : all.filter(({ name }) => name === service).sort((a, b) => b.from - a.from);
+    return { items: asked.slice(0, MOST_OUTAGES), total: asked.length };
+  },
+};

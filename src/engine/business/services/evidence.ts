@@ -1,0 +1,51 @@
+/** The outages of everything that a service can be made of, from what the datacenter remembers. */
+import type { ServerRole } from '../../../domain/records/hardware.ts';
+import type { Outage } from '../../../domain/records/virtual-machines.ts';
+import type { MemberId } from '../../../domain/services/service.ts';
+import type { Down, Evidence } from '../../../domain/services/stretches.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { memberOf, type ReadGuestCluster } from '../../guests/member.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { lifeIn } from './defined.ts';
+
+type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
+type Noted = Down & { role: ServerRole | undefined };
+
+/** Otherwise its application starts again, on the same node or another. */
+const isOnlyFrozen = ({ application, members }: ReadGuestCluster): boolean =>
+  application.kind === 'online' && !memberOf({ members }, application.on).silent?.gone;
+
+/** Outages that ended before `since` are left out. */
+export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
+  const downs = new Map<MemberId, Noted[]>();
+  const note = (member: MemberId, { from, to, planned, memory, because, role }: Known) => {
+    const cause = { kind: 'down' as const, member, since: from, because, planned, ...(memory && { memory }) };
+    if (!downs.has(member)) downs.set(member, []);
+    downs.get(member)!.push({ from, to: to ?? Infinity, cause, role });
+  };
+  const { past } = world.outages;
+  for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
+  for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
+  for (const { id, outage } of Object.values(world.vms)) if (outage) note(id, outage);
+  for (const cluster of Object.values(world.guestClusters))
+    if (cluster.outage)
+      note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });
+  for (const { id, vm, reachableAt } of Object.values(world.servers))
+    if (vm === null) note(id, { from: 0, to: reachableAt, planned: false, because: 0 });
+  return {
+    lifeOf: (member) => lifeIn(world, member),
+    downsOf: (member, service) => {
+      const life = downs.has(member) ? lifeIn(world, member) : null;
+      if (life === null) return [];
+      const isServer = member.startsWith('server:');
+      return downs
+        .get(member)!
+        .filter(({ role }) => !role || role === service.role || (isServer && !service.role))
+        .map(({ from, to, cause }) => ({
+          from: Math.max(from, life.from),
+          to: Math.min(to, life.to),
+          cause,
+        }));
+    },
+  };
+};

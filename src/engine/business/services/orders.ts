@@ -1,0 +1,149 @@
+/** The actions that add, change and remove a service. After the first one, services no longer follow from roles. */
+import { nameKey } from '../../../domain/names.ts';
+import { circleThrough, dependenciesOf } from '../../../domain/services/order.ts';
+import type { MemberId, Service } from '../../../domain/services/service.ts';
+import {
+  listsOf,
+  SERVICE_LIMITS,
+  USUAL_SERVICE,
+  type ServiceArgs,
+} from '../../../domain/services/settings.ts';
+import { same } from '../../../domain/same.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import type { ServiceCommands } from '../../../protocol/services.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { firstOf, inRange, refuse, type Check, type CommandRules } from '../../checks/order.ts';
+import { lifeIn, presentServices, servicesIn } from './defined.ts';
+
+type Change = Omit<ServiceArgs['changeService'], 'service'>;
+
+const UNKNOWN = {
+  vms: 'unknown-vm',
+  guestClusters: 'unknown-guest-cluster',
+  servers: 'unknown-server',
+} as const;
+const LISTS = Object.keys(UNKNOWN) as (keyof typeof UNKNOWN)[];
+
+const checkMachines = (world: ReadWorld, change: Change, { name, machines }: Service): Check => {
+  for (const list of LISTS) {
+    const id = change[list]?.find((it) => !Object.hasOwn(world[list], it));
+    if (id !== undefined) return refuse(UNKNOWN[list], list, { id });
+  }
+  const isGiven = machines.length === 0 || LISTS.some((list) => change[list]);
+  const isEmpty = machines.every((id) => LISTS.every((list) => !Object.hasOwn(world[list], id)));
+  return isGiven && isEmpty ? refuse('service-without-machines', 'vms', { service: name }) : null;
+};
+
+const checkDependencies = (service: Service, others: readonly Service[]): Check => {
+  const named = dependenciesOf(service);
+  const fieldOf = (name: string) => (service.uses.includes(name) ? 'uses' : 'needs');
+  const circle = circleThrough(service.name, [service, ...others]);
+  if (circle) return refuse('circle-of-services', fieldOf(circle[1]), { circle: circle.join(' → ') });
+  const id = named.find((name) => !others.some((other) => other.name === name));
+  if (id !== undefined) return refuse('unknown-service', fieldOf(id), { id });
+  const twice = named.find((name, i) => named.indexOf(name) < i);
+  return twice === undefined ? null : refuse('dependency-twice', fieldOf(twice), { service: twice });
+};
+
+const checkService = (
+  world: ReadWorld,
+  change: Change,
+  service: Service,
+  others: readonly Service[],
+): Check => {
+  const namesake = others.find(({ name }) => nameKey(name) === nameKey(service.name));
+  const waits = service.needs.flatMap(({ holdsMs, recoversMs }) => [holdsMs, recoversMs]);
+  return firstOf(
+    () => (namesake ? refuse('service-name-taken', 'name', { service: namesake.name }) : null),
+    () => checkMachines(world, change, service),
+    () => checkDependencies(service, others),
+    () => inRange('users', 'The number of users', service.users, [0, SERVICE_LIMITS.users]),
+    () => inRange('workLostPercent', 'The percentage of lost work', service.workLostPercent, [0, 100]),
+    () => inRange('salesLostPercent', 'The percentage of lost sales', service.salesLostPercent, [0, 100]),
+    ...waits.map((ms) => () => inRange('needs', 'A time in milliseconds', ms, [0, SERVICE_LIMITS.waitMs])),
+  );
+};
+
+/** A machine that was deleted stays, because its outages still count. The service begins with its first machine. */
+const changed = (world: ReadWorld, before: Service, change: Change): Service => {
+  const { from: _, ...service } = before;
+  const { vms, guestClusters, servers, ...rest } = change;
+  const present = listsOf(service.machines);
+  const deleted = present.vms.filter((id) => Object.hasOwn(world.removed, id));
+  const lists = [
+    vms ?? present.vms,
+    deleted,
+    guestClusters ?? present.guestClusters,
+    servers ?? present.servers,
+  ];
+  const machines = [...new Set<MemberId>(lists.flat())];
+  const from = machines.reduce((first, id) => Math.min(first, lifeIn(world, id)?.from ?? first), world.now);
+  const given = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
+  return { ...service, ...given, machines, ...(from > 0 && { from }) };
+};
+
+/** `to` is null if the service is gone. */
+const following = (service: Service, from: string, to: string | null): Service => ({
+  ...service,
+  needs: service.needs.flatMap((it) =>
+    it.service !== from ? it : to === null ? [] : { ...it, service: to },
+  ),
+  uses: service.uses.flatMap((name) => (name === from ? (to ?? []) : name)),
+});
+
+/** A service that has ended gives up its name when another takes it. */
+const keep = (ctx: Ctx, command: string, subject: string, services: readonly Service[]) => {
+  const taken = services.find(({ name, until }) => until !== undefined && name === subject);
+  const kept = services.filter((it) => it !== taken);
+  (ctx.world as World).services = kept.map((it) => (taken && it.until ? following(it, subject, null) : it));
+  ctx.tell('ordered', {}, { data: { command, subject } });
+  return { ok: true, value: { at: ctx.world.now } } as const;
+};
+
+const unknown = (id: string) => refuse('unknown-service', 'service', { id });
+
+export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
+  addService: (ctx, change) => {
+    const others = presentServices(ctx.world);
+    const service = changed(ctx.world, { name: change.name, machines: [], ...USUAL_SERVICE }, change);
+    const refusal =
+      others.length >= SERVICE_LIMITS.services
+        ? refuse('too-many-services', 'name', { most: SERVICE_LIMITS.services })
+        : checkService(ctx.world, change, service, others);
+    if (refusal) return refusal as Reply<'addService'>;
+    return keep(ctx, 'Add service', service.name, [...servicesIn(ctx.world), service]);
+  },
+  changeService: (ctx, { service: name, ...change }) => {
+    const present = presentServices(ctx.world);
+    const before = present.find((it) => it.name === name);
+    if (!before) return unknown(name) as Reply<'changeService'>;
+    const service = following(changed(ctx.world, before, change), name, change.name ?? name);
+    const others = present.filter((it) => it !== before).map((it) => following(it, name, service.name));
+    const refusal = same(service, changed(ctx.world, before, {}))
+      ? refuse('nothing-to-change', 'name', { what: name })
+      : checkService(ctx.world, change, service, others);
+    if (refusal) return refusal as Reply<'changeService'>;
+    const all = servicesIn(ctx.world).map((it) =>
+      it.name === name ? service : following(it, name, service.name),
+    );
+    return keep(ctx, 'Change service', service.name, all);
+  },
+  removeService: (ctx, { service: name }) => {
+    const present = presentServices(ctx.world);
+    if (!present.some((it) => it.name === name)) return unknown(name) as Reply<'removeService'>;
+    const dependent = present.find((it) => dependenciesOf(it).includes(name));
+    if (dependent)
+      return refuse('service-is-needed', 'service', {
+        service: name,
+        by: dependent.name,
+      }) as Reply<'removeService'>;
+    const others = servicesIn(ctx.world).filter((it) => it.name !== name);
+    return keep(
+      ctx,
+      'Remove service',
+      name,
+      others.map((it) => following(it, name, null)),
+    );
+  },
+};

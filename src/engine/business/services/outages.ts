@@ -1,0 +1,93 @@
+/** The outages of services in words: those in progress, those of a period, and those that one machine caused. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { Service, Stretch } from '../../../domain/services/service.ts';
+import { sessionsAt } from '../../../domain/services/sessions.ts';
+import type { ServiceOutage, ServiceTroubles, Told } from '../../../domain/services/status.ts';
+import { isUnavailable, memoryMs, runsOf } from '../../../domain/services/stretches.ts';
+import { causeText, noticeOf } from '../../../domain/services/words.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import type { World } from '../../kernel/world.ts';
+import { nameIn } from '../../checks/names.ts';
+import { presentServices, servicesIn } from './defined.ts';
+import { expectedStretches, troubledNow } from './states.ts';
+
+export const toldOf = (world: World, service: Service, stretch: Stretch): Told => {
+  const { cause, to } = stretch;
+  const sessions = sessionsAt(service, world.datacenter.startsAt, cause.since);
+  return {
+    cause: causeText(stretch, nameIn(world), to <= world.now),
+    member: 'member' in cause ? cause.member : null,
+    planned: cause.kind === 'down' && cause.planned,
+    ...noticeOf(service, stretch, { sessions, gapMs: Math.min(to, world.now) - cause.since }),
+  };
+};
+
+export const serviceTroubles = (world: World): ServiceTroubles => {
+  const services = presentServices(world);
+  const now = troubledNow(world);
+  const troubled = services
+    .flatMap((service) => (now.has(service.name) ? { service, stretch: now.get(service.name)! } : []))
+    .sort((a, b) => b.stretch.lost - a.stretch.lost)
+    .map(({ service, stretch }) => ({
+      name: service.name,
+      state: stretch.state,
+      ...toldOf(world, service, stretch),
+    }));
+  return { total: services.length, troubled };
+};
+
+export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =>
+  stretches.reduce((sum, { from, to }) => sum + Math.min(to, now) - from, 0);
+
+const outageOf = (world: World, service: Service, run: readonly Stretch[]): ServiceOutage => {
+  const worst = run.reduce((a, b) => (b.lost > a.lost ? b : a));
+  const { to } = run.at(-1)!;
+  const unavailableMs = lengthOf(world, run.filter(isUnavailable));
+  return {
+    name: service.name,
+    state: worst.state,
+    ...toldOf(world, service, worst),
+    from: run[0].from,
+    to: to > world.now ? null : to,
+    unavailableMs,
+    degradedMs: lengthOf(world, run) - unavailableMs,
+  };
+};
+
+/** The longest loss of service first. */
+const outagesOf = (world: World, stretches: readonly Stretch[]): ServiceOutage[] =>
+  servicesIn(world)
+    .flatMap((service) =>
+      runsOf(stretches, (it) => it.service === service.name).map((run) => outageOf(world, service, run)),
+    )
+    .sort((a, b) => b.unavailableMs - a.unavailableMs || b.degradedMs - a.degradedMs);
+
+/** A period that reaches the present includes it, so that what lasts can be told from what has just ended. */
+const endOf = ({ now }: World, to: SimMs): SimMs => (to < now ? to : now + 1);
+
+export const serviceOutages = (world: World, from: SimMs = 0, to: SimMs = world.now): ServiceOutage[] =>
+  outagesOf(world, expectedStretches(world, from, endOf(world, to)));
+
+/** What an outage of a virtual machine did to its services and their dependents, including the time they took to follow. */
+export const outagesThrough = (
+  world: World,
+  vm: VmId,
+  from: SimMs,
+  to: SimMs | undefined,
+): ServiceOutage[] => {
+  const services = servicesIn(world);
+  const members: (string | null)[] = [vm, Object.hasOwn(world.vms, vm) ? world.vms[vm].guestCluster : null];
+  const own = services
+    .filter(({ machines }) => machines.some((id) => members.includes(id)))
+    .map(({ name }) => name);
+  const end = to ?? Infinity;
+  const stretches = expectedStretches(world, from, endOf(world, end + memoryMs(services)), {
+    contention: false,
+  })
+    .filter(({ service, through, cause }) => own.includes(through.at(-1) ?? service) && cause.since < end)
+    .map((it) =>
+      'member' in it.cause && members.includes(it.cause.member) ? it : { ...it, to: Math.min(it.to, end) },
+    )
+    .filter((it) => it.to > it.from);
+  return outagesOf(world, stretches);
+};

@@ -1,0 +1,78 @@
+/** What has to hold before a virtual machine is migrated live. */
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { can } from '../../domain/versions.ts';
+import { networkBetween, subnetsOn } from '../cluster/routes.ts';
+import { vmsOf } from '../cluster/resource.ts';
+import { versionOn } from '../hardware/version.ts';
+import { offersWhatItUses } from '../hyperv/processors.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { isAtLimit } from './in-flight.ts';
+import { firstOf, refuse, type Check } from './order.ts';
+import { checkMigration, isRunning } from './vm-checks.ts';
+
+/** The node that another live migration has to leave or reach first. 2008 R2 allows one at a time for each node. */
+export const busyWith = (world: ReadWorld, vm: VmId, to: HostId): HostId | null => {
+  const { lastHost } = world.vms[vm];
+  if (can(versionOn(world, lastHost), 'migrationQueue'))
+    return [lastHost, to].find((host) => isAtLimit(world, host)) ?? null;
+  for (const { live, endedAt, from, to: target } of Object.values(world.migrations)) {
+    if (live === null || endedAt !== null) continue;
+    if (from === lastHost || target === lastHost) return lastHost;
+    if (from === to || target === to) return to;
+  }
+  return null;
+};
+
+/** The same decides where a saved state can be restored (rule R-81). One that is off boots anywhere. */
+export const processorsFit = (world: ReadWorld, vm: VmId, to: HostId): Check => {
+  const machine = world.vms[vm];
+  const target = world.hosts[to];
+  return machine.phase.kind === 'off' || offersWhatItUses(target, machine)
+    ? null
+    : refuse('processor-unfit', 'to', { vm: machine.name, host: target.name });
+};
+
+/** On the network that memory would be copied over. */
+export const haveCommonSubnet = (world: ReadWorld, a: HostId, b: HostId): boolean => {
+  const network = networkBetween(world, a, b);
+  return (
+    network === null ||
+    (network !== undefined &&
+      subnetsOn(world, a, network).some((subnet) => subnetsOn(world, b, network).includes(subnet)))
+  );
+};
+
+const sharesSubnet = (world: ReadWorld, vm: VmId, to: HostId): Check => {
+  const { lastHost, name } = world.vms[vm];
+  return haveCommonSubnet(world, lastHost, to)
+    ? null
+    : refuse('no-common-subnet', 'to', { vm: name, host: world.hosts[to].name });
+};
+
+const hasLiveMigration = (world: ReadWorld, vm: VmId): Check => {
+  const group = world.vms[vm]?.group;
+  const cluster = group ? world.clusters[world.groups[group].cluster] : null;
+  return cluster && !can(cluster.os, 'liveMigration')
+    ? refuse('needs-r2', 'vm', { cluster: cluster.name })
+    : null;
+};
+
+const isAlone = (world: ReadWorld, vm: VmId): Check => {
+  const group = world.groups[world.vms[vm].group!];
+  const count = vmsOf(world, group.id).length;
+  return count === 1 ? null : refuse('several-in-group', 'vm', { group: group.name, count });
+};
+
+export const checkLive = (world: ReadWorld, vm: VmId, to: HostId): Check =>
+  firstOf(
+    () => hasLiveMigration(world, vm),
+    () => checkMigration(world, vm, to),
+    () => isRunning(world, vm),
+    () => isAlone(world, vm),
+    () => processorsFit(world, vm, to),
+    () =>
+      world.hosts[to].guestNetwork
+        ? null
+        : refuse('network-not-there', 'to', { vm: world.vms[vm].name, host: world.hosts[to].name }),
+    () => sharesSubnet(world, vm, to),
+  );

@@ -1,0 +1,185 @@
+/** What has to hold before a LUN is created or presented (R-640 to R-642). */
+import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
+import { pathsOf } from '../../domain/fabrics.ts';
+import { nameKey } from '../../domain/names.ts';
+import { LUN_SIZES } from '../../domain/storage-actions.ts';
+import { can } from '../../domain/versions.ts';
+import { keeperOf } from '../cluster/group.ts';
+import { lunsOfOwner, type LunOwner } from '../cluster/presentation.ts';
+import { diskOf, isActiveNode } from '../cluster/resource.ts';
+import { reaches, serves } from '../hardware/lun-access.ts';
+import { arraysByRoom, freeLunName, unallocatedMB, type NewLun } from '../hardware/new-lun.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { clusterIsUp, isSettled, ownerAnswers } from './cluster-checks.ts';
+import { firstOf, knownHost, refuse, type Check } from './order.ts';
+
+/** The limit of a datacenter file. */
+const MOST_LUNS = 4_096;
+/** Two ports on each controller, to which hosts connect without a switch (R-616). */
+const SAS_PORTS = 4;
+
+export const knownLun = (world: ReadWorld, lun: LunId, field = 'lun'): Check =>
+  Object.hasOwn(world.luns, lun) ? null : refuse('unknown-lun', field, { id: lun });
+
+export const arrayResponds = (world: ReadWorld, id: ArrayId, field: string): Check =>
+  serves(world.arrays[id]) ? null : refuse('array-answers-nobody', field, { array: world.arrays[id].name });
+
+/** The facts of a refusal for lack of space. Dialogs ask for GB, and rounding must not make the two amounts look equal. */
+export const shortage = (needMB: number, freeMB: number) => ({
+  needMB,
+  freeMB,
+  needGB: Math.ceil((needMB * 10) / 1_024) / 10,
+  freeGB: Math.floor((freeMB * 10) / 1_024) / 10,
+});
+
+export const arrayHasRoom = (world: ReadWorld, id: ArrayId, needMB: number, field = 'sizeMB'): Check => {
+  const freeMB = unallocatedMB(world, id);
+  return needMB <= freeMB
+    ? null
+    : refuse('array-full', field, { array: world.arrays[id].name, ...shortage(needMB, freeMB) });
+};
+
+export const isLunSize = (sizeMB: number): Check => {
+  const { least, most } = LUN_SIZES;
+  return Number.isInteger(sizeMB) && sizeMB >= least && sizeMB <= most
+    ? null
+    : refuse('amount-out-of-range', 'sizeMB', { what: 'The size in MB', value: sizeMB, least, most });
+};
+
+const isNewName = (world: ReadWorld, name: string): Check => {
+  const other = Object.values(world.luns).find((lun) => nameKey(lun.name) === nameKey(name));
+  return other ? refuse('lun-name-taken', 'name', { lun: other.name, free: freeLunName(world, name) }) : null;
+};
+
+/** The hosts that have to reach the LUNs of an owner now. A node that is down finds them when it joins. */
+const hostsOf = (world: ReadWorld, to: LunOwner): HostId[] =>
+  'host' in to
+    ? [to.host]
+    : world.clusters[to.cluster].nodes
+        .filter((it) => isActiveNode(world, it))
+        .map((it) => world.nodes[it].host);
+
+const allHostsOf = (world: ReadWorld, cluster: ClusterId): HostId[] =>
+  world.clusters[cluster].nodes.map((node) => world.nodes[node].host);
+
+const hasSasPorts = (world: ReadWorld, id: ArrayId, to: LunOwner, field: string): Check => {
+  const isSas = (host: HostId) => world.hosts[host].fabric === 'sas-3g';
+  const wanted = ('host' in to ? [to.host] : allHostsOf(world, to.cluster)).filter(isSas);
+  if (wanted.length === 0) return null;
+  const { name: array, luns } = world.arrays[id];
+  const connected = new Set(
+    luns
+      .map((lun) => world.luns[lun])
+      .flatMap(({ cluster, reservedBy }) =>
+        cluster === null ? (reservedBy ?? []) : allHostsOf(world, cluster),
+      )
+      .filter(isSas),
+  );
+  const added = wanted.filter((host) => !connected.has(host));
+  const ports = [...connected, ...added].reduce((sum, host) => sum + pathsOf(world.hosts[host]).of, 0);
+  return added.length === 0 || ports <= SAS_PORTS
+    ? null
+    : refuse('no-sas-port', field, { array, host: world.hosts[added.at(-1)!].name });
+};
+
+const clusterTakesDisks = (
+  world: ReadWorld,
+  to: Extract<LunOwner, { cluster: ClusterId }>,
+  id: ArrayId,
+): Check => {
+  const { name: cluster, os, component } = world.clusters[to.cluster];
+  if (to.kind === 'csv' && !can(os, 'sharedVolumes')) return refuse('volume-needs-r2', 'kind', { cluster });
+  const { name: array, persistentReservations } = world.arrays[id];
+  if (!persistentReservations) return refuse('array-without-reservations', 'cluster', { array, cluster });
+  if (component === null) return clusterIsUp(world, to.cluster, 'cluster');
+  if (world.components[component].phase.kind !== 'stable')
+    return refuse('quorum-undecided', 'cluster', { cluster, state: 'regrouping' });
+  const keeper = keeperOf(world, to.cluster);
+  return isActiveNode(world, keeper) && !world.nodes[keeper].paused && world.nodes[keeper].leaving === null
+    ? null
+    : refuse('no-node-for-disk', 'cluster', { cluster });
+};
+
+const knownOwner = (world: ReadWorld, to: LunOwner): Check => {
+  if ('host' in to) return knownHost(world, to.host, 'host');
+  return Object.hasOwn(world.clusters, to.cluster)
+    ? null
+    : refuse('unknown-cluster', 'cluster', { id: to.cluster });
+};
+
+/** Whether a host or cluster can be given a LUN, or a new LUN of an array. Refuses at `host`, `cluster` or `kind`. */
+export const checkOwner = (world: ReadWorld, to: LunOwner, of: { array: ArrayId; id?: LunId }): Check => {
+  const field = 'host' in to ? 'host' : 'cluster';
+  const lun = of.id === undefined ? null : world.luns[of.id];
+  const isBlind = (id: HostId): boolean =>
+    lun ? !reaches(world, id, lun) : world.hosts[id].power.kind !== 'on' || pathsOf(world.hosts[id]).up === 0;
+  return firstOf(
+    () => knownOwner(world, to),
+    () => ('host' in to ? null : clusterTakesDisks(world, to, of.array)),
+    () => hasSasPorts(world, of.array, to, field),
+    () => {
+      const blind = hostsOf(world, to).find(isBlind);
+      const what = (lun ?? world.arrays[of.array]).name;
+      return blind ? refuse('array-not-reached', field, { host: world.hosts[blind].name, what }) : null;
+    },
+  );
+};
+
+/** Whether the LUN can be created and, unless `to` is null, presented. Refuses at `array`, `name` or `sizeMB`, or as `checkOwner`. */
+export const checkNewLun = (world: ReadWorld, { name, array, sizeMB }: NewLun, to: LunOwner | null): Check =>
+  firstOf(
+    () => (Object.keys(world.arrays).length === 0 ? refuse('no-array', 'array', {}) : null),
+    () => (Object.hasOwn(world.arrays, array) ? null : refuse('unknown-array', 'array', { id: array })),
+    () => isNewName(world, name),
+    () => isLunSize(sizeMB),
+    () => arrayResponds(world, array, 'array'),
+    () => arrayHasRoom(world, array, sizeMB),
+    () =>
+      world.arrays[array].luns.length < MOST_LUNS
+        ? null
+        : refuse('too-many-luns', 'array', { array: world.arrays[array].name, most: MOST_LUNS }),
+    () => to && checkOwner(world, to, { array }),
+  );
+
+/**
+ * Completes a new LUN for an owner. Its name is a free one like `like`. Its array is the first that can have it, of those
+ * that the owner already uses and then of the others; if none can, the first of them, so that `checkNewLun` says why.
+ */
+export const planLun = (world: ReadWorld, sizeMB: number, to: LunOwner | null, like?: string): NewLun => {
+  const name = freeLunName(world, like);
+  const used = new Set(to === null ? [] : lunsOfOwner(world, to).map(({ array }) => array));
+  const arrays = arraysByRoom(world).sort((a, b) => Number(used.has(b)) - Number(used.has(a)));
+  const array = arrays.find((it) => checkNewLun(world, { name, array: it, sizeMB }, to) === null);
+  return { name, sizeMB, array: array ?? arrays.at(0) ?? 'array:0' };
+};
+
+/** The name of what needs a LUN: a virtual machine, a guest cluster, a cluster as its witness, or a disk that is mounted on it. */
+export const dependentOfLun = (world: ReadWorld, id: LunId): string | null => {
+  const { vms, incoming, witness, cluster, virtualCenter } = world.luns[id];
+  const vm = vms.at(0) ?? incoming.at(0);
+  if (vm !== undefined) return world.vms[vm].name;
+  if (witness) return world.clusters[cluster!].name;
+  const user =
+    Object.values(world.guestClusters).find(({ lun }) => lun === id) ??
+    Object.values(world.luns).find((lun) => lun.mountedUnder === id);
+  return user?.name ?? virtualCenter;
+};
+
+/** The same, or else the disk on which the LUN has its mount point. */
+export const userOfLun = (world: ReadWorld, id: LunId): string | null => {
+  const { mountedUnder } = world.luns[id];
+  return dependentOfLun(world, id) ?? (mountedUnder && world.luns[mountedUnder].name);
+};
+
+/** Whether a cluster can give up an unused disk now. */
+export const mayLeave = (world: ReadWorld, id: LunId): Check => {
+  const { cluster } = world.luns[id];
+  if (cluster === null) return null;
+  const disk = diskOf(world, id);
+  return (
+    clusterIsUp(world, cluster, 'lun') ??
+    (disk &&
+      (isSettled(world, world.resources[disk].group, 'lun') ??
+        ownerAnswers(world, world.resources[disk].group, 'lun')))
+  );
+};

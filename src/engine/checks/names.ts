@@ -1,0 +1,59 @@
+/** Names to ids and back, in a world. */
+import type { NameOf } from '../../domain/fact-text.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
+import { type Group } from '../../domain/records/groups.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { removedName } from '../../domain/removed.ts';
+import { evictedIn } from './evicted.ts';
+import type { World } from '../kernel/world.ts';
+
+/** The thing with this name; undefined if it does not exist yet, or was removed. */
+export const named = <
+  K extends
+    | 'vms'
+    | 'hosts'
+    | 'hostGroups'
+    | 'sites'
+    | 'siteLinks'
+    | 'clusters'
+    | 'groups'
+    | 'nodes'
+    | 'networks'
+    | 'luns'
+    | 'arrays'
+    | 'resources'
+    | 'guestClusters'
+    | 'library'
+    | 'servers',
+>(
+  world: World,
+  kind: K,
+  name: string,
+): EntityOf<K> | undefined =>
+  (Object.values(world[kind]) as EntityOf<K>[]).find((thing) => thing.name === name);
+
+/** A group bears the name of its first virtual machine, and is found by that of any other. */
+export const groupNamed = (world: World, name: string): Group | undefined => {
+  const group = named(world, 'vms', name)?.group ?? null;
+  return named(world, 'groups', name) ?? (group === null ? undefined : world.groups[group]);
+};
+
+/** The name of anything that events can name, even if it was removed since. */
+export const nameIn = (world: World): NameOf => {
+  let evicted = new Map<string, HostId>();
+  const nameOf: NameOf = (id) => {
+    for (const kind of KINDS) {
+      const table = world[kind] as Partial<Record<string, EntityOf<Kind>>>;
+      const thing = Object.hasOwn(table, id) ? table[id] : undefined;
+      if (thing === undefined) continue;
+      if ('name' in thing) return thing.name;
+      if ('fault' in thing) return FAULT_CATALOGUE[thing.fault.kind].label;
+    }
+    if (Object.hasOwn(world.removed, id)) return world.removed[id].name;
+    if (id.startsWith('node:') && !evicted.has(id)) evicted = new Map(evictedIn(world));
+    const host = evicted.get(id);
+    return host ? nameOf(host) : removedName(id);
+  };
+  return nameOf;
+};

@@ -1,0 +1,91 @@
+/** What the storage of a virtual machine says to an order. */
+import type { GroupId, HostId, LunId, VmId } from '../../domain/ids.ts';
+import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import { chainOf, reaches } from '../hardware/lun-access.ts';
+import { freeSpaceMB, PAUSE_BELOW_MB } from '../hardware/lun-space.ts';
+import { accessOf, isShared } from '../hardware/shared-volume.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+
+type Check = Refusal | null;
+
+const refuse = (because: RefusalCode, facts: Refusal['facts'], field = 'vm'): Refusal => ({
+  ok: false,
+  because,
+  field,
+  facts,
+});
+
+/** A LUN of this VM that is too full for it to run, if any. */
+export const fullLun = (world: ReadWorld, id: VmId): LunId | null =>
+  world.vms[id].luns.find((lun) => freeSpaceMB(world, lun) < PAUSE_BELOW_MB) ?? null;
+
+/** A Cluster Shared Volume needs no path from the host: its I/O can be redirected, or waits for a coordinator. */
+const reachesVolume = (world: ReadWorld, host: HostId, lun: ReadWorld['luns'][string]): boolean =>
+  (accessOf(lun, host)?.how ?? 'lost') !== 'lost' && (lun.kind === 'csv' || reaches(world, host, lun));
+
+/** A LUN with files of a virtual machine that a host has no way to. */
+const lunNotReached = (world: ReadWorld, vm: VmId, host: HostId): LunId | null => {
+  for (const id of world.vms[vm].luns)
+    if (isShared(world.luns[id])) {
+      if (!reachesVolume(world, host, world.luns[id])) return id;
+    } else {
+      const missing = chainOf(world, id).find((lun) => !reaches(world, host, world.luns[lun]));
+      if (missing !== undefined) return missing;
+    }
+  return null;
+};
+
+/** Refuses the move of what runs from a LUN that the target cannot reach: it would stop, fail there and come back. */
+export const storageReached = (world: ReadWorld, id: GroupId, to: HostId): Check => {
+  const { name: host, power } = world.hosts[to];
+  // Until the others have missed its heartbeats, a dead node counts as Up.
+  if (power.kind !== 'on') return null;
+  const { resources, kind } = world.groups[id];
+  for (const resource of resources) {
+    const { state, vm, lun, type } = world.resources[resource];
+    if (state !== 'Online') continue;
+    const missing = type === 'Virtual Machine' ? lunNotReached(world, vm!, to) : null;
+    if (missing !== null) return filesMissing(world, host, missing, vm!);
+    if (lun === null || reaches(world, to, world.luns[lun])) continue;
+    const { name, vms, witness } = world.luns[lun];
+    if (witness) return refuse('lun-not-reached', { host, lun: name }, 'to');
+    // The coordinator of a shared volume needs a path itself.
+    if (kind !== 'csv') continue;
+    return vms.length > 0
+      ? filesMissing(world, host, lun, vms[0])
+      : refuse('array-not-reached', { host, what: name }, 'to');
+  }
+  return null;
+};
+
+const filesMissing = (world: ReadWorld, host: string, lun: LunId, vm: VmId): Refusal =>
+  refuse('files-not-reached', { host, lun: world.luns[lun].name, vm: world.vms[vm].name }, 'to');
+
+/** Outside of a cluster nothing brings a disk online before its virtual machine. */
+export const disksMounted = (world: ReadWorld, id: VmId): Check => {
+  const { luns, lastHost, name } = world.vms[id];
+  const missing = luns
+    .flatMap((lun) => chainOf(world, lun))
+    .find((lun) => world.luns[lun].mountedOn !== lastHost);
+  return missing === undefined
+    ? null
+    : refuse('disk-not-mounted', {
+        vm: name,
+        lun: world.luns[missing].name,
+        host: world.hosts[lastHost].name,
+      });
+};
+
+/** Only what was paused for lack of space waits for it; a person may pause and resume on a full LUN. */
+export const hasSpace = (world: ReadWorld, id: VmId): Check => {
+  const { phase, name } = world.vms[id];
+  const lun = phase.kind === 'paused' && phase.outOfSpace ? fullLun(world, id) : null;
+  return lun === null
+    ? null
+    : refuse('lun-full', {
+        vm: name,
+        lun: world.luns[lun].name,
+        freeMB: freeSpaceMB(world, lun),
+        leastMB: PAUSE_BELOW_MB,
+      });
+};

@@ -1,0 +1,38 @@
+/** What must hold before the cluster resources of a virtual machine can be added or removed. */
+import { jobLabel } from '../../domain/actions.ts';
+import type { JobId, VmId } from '../../domain/ids.ts';
+import { isCorrupt } from '../cluster/configuration.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import { isDecided, isSettled, ownerAnswers } from './cluster-checks.ts';
+import { refuse, type Check } from './order.ts';
+
+/** The job that works on a virtual machine or its group, or that empties a host and has it on its list. */
+const jobOn = (world: ReadWorld, id: VmId): JobId | undefined => {
+  const { job, group, backupWork } = world.vms[id];
+  const emptied = allOf(world.hosts).find(({ evacuation }) =>
+    evacuation?.machines.some(({ vm }) => vm === id),
+  );
+  return job ?? backupWork?.job ?? (group && world.groups[group].job) ?? emptied?.evacuation!.job;
+};
+
+export const isAtRest = (world: ReadWorld, id: VmId): Check => {
+  const { name, group } = world.vms[id];
+  const job = jobOn(world, id);
+  if (job)
+    return refuse('operation-pending', 'vm', {
+      group: name,
+      state: `part of the job "${jobLabel(world.jobs[job].kind)}"`,
+    });
+  if (group === null) return null;
+  return (
+    isSettled(world, group, 'vm') ??
+    ownerAnswers(world, group, 'vm') ??
+    isDecided(world, world.groups[group].cluster, 'vm')
+  );
+};
+
+export const isReadable = (world: ReadWorld, id: VmId): Check =>
+  isCorrupt(world, 'vmConfigCorrupt', id)
+    ? refuse('vm-configuration-corrupt', 'vm', { vm: world.vms[id].name })
+    : null;

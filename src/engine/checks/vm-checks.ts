@@ -1,0 +1,195 @@
+/** What has to hold before a virtual machine takes an order. */
+import { busyWithBackup } from '../../domain/backup/backup.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { groupState, unsettledAs } from '../../domain/records/groups.ts';
+import { type GuestPhase } from '../../domain/records/virtual-machines.ts';
+import { FILE_WORK, isBlocked, vmHost, vmStatus, waitsForStorage } from '../../domain/vm-status.ts';
+import { isPossibleOwner } from '../cluster/failover-policy.ts';
+import { resourcesOf } from '../cluster/resource.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { disksMounted } from './storage-checks.ts';
+import { checkTarget, clusterIsUp, ownerAnswers } from './cluster-checks.ts';
+import { firstOf, knownHost, refuse, type Check } from './order.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Group = ReadWorld['groups'][string];
+
+const groupWith = (world: ReadWorld, { group }: Machine): Group | null =>
+  group === null ? null : world.groups[group];
+
+export const groupOf = (world: ReadWorld, vm: VmId): Group | null => groupWith(world, world.vms[vm]);
+
+const knownVm = (world: ReadWorld, vm: VmId): Check =>
+  Object.hasOwn(world.vms, vm) ? null : refuse('unknown-vm', 'vm', { id: vm });
+
+const isTransient = ({ kind }: Machine['phase']): boolean =>
+  kind === 'starting' || kind === 'saving' || kind === 'restoring' || kind === 'stopping';
+
+/** Its disk or its configuration is still on the way, for it alone: the rest of its group stays as it is. */
+const isBeingStarted = (world: ReadWorld, { phase, job }: Machine): boolean =>
+  job !== null && (phase.kind === 'off' || phase.kind === 'saved') && world.jobs[job].kind === 'startVm';
+
+const isSettled = (world: ReadWorld, machine: Machine, group: Group | null): Check => {
+  const { phase, name, fileWork } = machine;
+  const transient = isTransient(phase);
+  if (machine.move !== null)
+    return refuse('operation-pending', 'vm', { group: name, state: 'moving with its files' });
+  const state = busyWithBackup(machine.backupWork);
+  if (state !== null) return refuse('operation-pending', 'vm', { group: name, state });
+  if (machine.esx !== null && machine.migration !== null)
+    return refuse('operation-pending', 'vm', { group: name, state: 'moving with VMotion' });
+  if (isBlocked(fileWork))
+    return refuse('operation-pending', 'vm', { group: name, state: FILE_WORK[fileWork!.kind] });
+  if (transient || group === null)
+    return transient ? refuse('operation-pending', 'vm', { group: name, state: vmStatus(phase) }) : null;
+  if (group.unmonitored)
+    return refuse('operation-pending', 'vm', { group: group.name, state: 'Unmonitored' });
+  if (isBeingStarted(world, machine))
+    return refuse('operation-pending', 'vm', {
+      group: name,
+      state: 'waiting for the resources that it depends on',
+    });
+  // On a node that is cut off it runs on, while its group is elsewhere already (rule R-35).
+  const on = vmHost(phase);
+  const astray = on !== null && world.hosts[on].node !== group.owner;
+  if (group.work.kind === 'none' && group.owner !== null && !astray) return null;
+  return refuse('operation-pending', 'vm', {
+    group: group.name,
+    state: unsettledAs(group, stateOf(world, group) === 'Pending'),
+  });
+};
+
+const stateOf = (world: ReadWorld, group: Group) =>
+  groupState(resourcesOf(world, group).map(({ state }) => state));
+
+const runs = ({ phase, name }: Machine, orPaused: boolean): Check =>
+  phase.kind === 'running' || (orPaused && phase.kind === 'paused')
+    ? null
+    : refuse('vm-not-running', 'vm', { vm: name, state: vmStatus(phase) });
+
+/** All that it can be told meanwhile is to turn off. */
+export const hasStorage = (world: ReadWorld, vm: VmId): Check => {
+  const { phase, name } = world.vms[vm];
+  return waitsForStorage(phase)
+    ? refuse('operation-pending', 'vm', { group: name, state: 'paused until its storage is back' })
+    : null;
+};
+
+export const isRunning = (world: ReadWorld, vm: VmId, orPaused = false): Check =>
+  runs(world.vms[vm], orPaused);
+
+/** The management service of the host that it is on, or would start on, answers. */
+const isManaged = (world: ReadWorld, { name, phase, lastHost }: Machine, group: Group | null): Check => {
+  const owner = group?.owner ?? null;
+  const host = world.hosts[vmHost(phase) ?? (owner === null ? lastHost : world.nodes[owner].host)];
+  return host.vmms === 'stopped' ? refuse('vmms-stopped', 'vm', { vm: name, host: host.name }) : null;
+};
+
+const answers = (world: ReadWorld, vm: Machine, group: Group | null): Check =>
+  (group === null ? null : clusterIsUp(world, group.cluster, 'vm')) ??
+  isSettled(world, vm, group) ??
+  isManaged(world, vm, group);
+
+export const vmChecks = (world: ReadWorld, vm: VmId, ...more: (() => Check)[]): Check =>
+  knownVm(world, vm) ?? answers(world, world.vms[vm], groupOf(world, vm)) ?? firstOf(...more);
+
+/** What shares a LUN with it goes along (rule R-83). */
+const othersAnswer = (world: ReadWorld, vm: Machine, group: Group): Check => {
+  for (const { vm: other } of resourcesOf(world, group)) {
+    const no = other === null || other === vm.id ? null : answers(world, world.vms[other], group);
+    if (no !== null) return no;
+  }
+  return null;
+};
+
+/** Whether a node may be the target of a quick migration; the console's list of targets asks the same function. */
+export const checkMigration = (world: ReadWorld, id: VmId, to: HostId): Check => {
+  const unknown = knownVm(world, id) ?? knownHost(world, to, 'to');
+  if (unknown !== null) return unknown;
+  const vm = world.vms[id];
+  const group = groupWith(world, vm);
+  if (group === null) return refuse('not-highly-available', 'vm', { vm: vm.name });
+  return (
+    answers(world, vm, group) ??
+    // A paused VM is a healthy Online resource; it runs again on the target.
+    runs(vm, true) ??
+    hasStorage(world, id) ??
+    othersAnswer(world, vm, group) ??
+    ownerAnswers(world, group.id, 'vm') ??
+    isWholeOnline(world, group) ??
+    groupHasNoSharedIso(world, group) ??
+    takesMachines(world.hosts[to]) ??
+    checkTarget(world, group.id, to, vm.name)
+  );
+};
+
+/** The manager places nothing on a host in maintenance mode; whoever moves a group by the cluster's own tools can. */
+const takesMachines = ({ maintenance, name }: ReadWorld['hosts'][string]): Check =>
+  maintenance === null ? null : refuse('target-in-maintenance', 'to', { host: name });
+
+/** VMM refuses to migrate it, although the cluster would move it (R-537; Microsoft KB 2792049). */
+export const hasNoSharedIso = (world: ReadWorld, id: VmId): Check => {
+  const { dvd, name } = world.vms[id];
+  return dvd?.host === null ? refuse('shared-iso', 'vm', { vm: name, iso: dvd.iso }) : null;
+};
+
+const groupHasNoSharedIso = (world: ReadWorld, group: Group): Check => {
+  for (const { vm } of resourcesOf(world, group)) {
+    const refusal = vm && hasNoSharedIso(world, vm);
+    if (refusal) return refusal;
+  }
+  return null;
+};
+
+const isWholeOnline = (world: ReadWorld, group: Group): Check => {
+  for (const { state } of resourcesOf(world, group))
+    if (state !== 'Online')
+      return refuse('group-not-online', 'vm', { group: group.name, state: stateOf(world, group) });
+  return null;
+};
+
+export const ownerCanStart = (world: ReadWorld, vm: VmId): Check => {
+  const group = groupOf(world, vm);
+  if (group === null) {
+    const { power, goingDown, name } = world.hosts[world.vms[vm].lastHost];
+    if (goingDown !== null) return refuse('host-going-down', 'vm', { host: name });
+    return power.kind === 'on'
+      ? disksMounted(world, vm)
+      : refuse('vm-has-no-host', 'vm', { vm: world.vms[vm].name });
+  }
+  const node = group.owner === null ? null : world.nodes[group.owner];
+  if (node === null || node.phase.kind !== 'active' || !isPossibleOwner(world, group.id, node.id))
+    return refuse('vm-has-no-host', 'vm', { vm: world.vms[vm].name });
+  if (node.hungUntil !== null) return refuse('service-hung', 'vm', { host: node.name });
+  if (node.leaving !== null) return refuse('target-leaving', 'vm', { host: node.name });
+  return node.paused ? refuse('target-paused', 'vm', { host: node.name }) : null;
+};
+
+export const isSaved = (world: ReadWorld, vm: VmId): Check => {
+  const { phase, name } = world.vms[vm];
+  return phase.kind === 'saved' ? null : refuse('no-saved-state', 'vm', { vm: name, state: vmStatus(phase) });
+};
+
+/** What keeps a guest from taking a shutdown request. */
+const GUEST_BUSY: Partial<Record<GuestPhase['kind'], string>> = {
+  booting: 'booting',
+  shuttingDown: 'shutting down',
+};
+
+/** A failure that nobody has looked at yet: the resource still counts as Online. */
+export const isNoticed = (world: ReadWorld, vm: VmId): Check => {
+  const { resource, name } = world.vms[vm];
+  return resource !== null && world.resources[resource].state === 'Online'
+    ? refuse('failure-not-noticed', 'vm', { vm: name })
+    : null;
+};
+
+export const canShutDown = (world: ReadWorld, vm: VmId): Check => {
+  const { phase, name, integration, integrationServices } = world.vms[vm];
+  if (!integrationServices) return refuse('no-integration-services', 'vm', { vm: name });
+  if (!integration.shutdown) return refuse('shutdown-component-off', 'vm', { vm: name });
+  if (phase.kind !== 'running') return null;
+  if (phase.guest.kind === 'hung') return refuse('guest-hangs', 'vm', { vm: name });
+  const state = GUEST_BUSY[phase.guest.kind];
+  return state === undefined ? null : refuse('guest-not-ready', 'vm', { vm: name, state });
+};

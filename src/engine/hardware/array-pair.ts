@@ -1,0 +1,50 @@
+/** The two arrays of a replication: which LUNs it covers, and what lies between them. */
+import type { ArrayId, LunId } from '../../domain/ids.ts';
+import { payloadMBs } from '../../domain/replication/backlog.ts';
+import { serves } from './lun-access.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import { timingOf } from '../kernel/timing.ts';
+import { linkBetween } from './sites.ts';
+
+/** The arrays that have the writable side of a replication. */
+export const sourcesIn = (world: ReadWorld): ArrayId[] =>
+  allOf(world.arrays).flatMap(({ id, replication }) => (replication === null ? [] : [id]));
+
+export const replicationOf = (world: ReadWorld, source: ArrayId) => world.arrays[source].replication!;
+
+/** The source of the replication that an array takes part in, at either end. */
+export const sourceOf = (world: ReadWorld, array: ArrayId): ArrayId | undefined =>
+  sourcesIn(world).find((id) => id === array || replicationOf(world, id).to === array);
+
+export const replicatedLuns = (world: ReadWorld, source: ArrayId): LunId[] => {
+  const { skipped } = replicationOf(world, source);
+  return world.arrays[source].luns.filter((id) => !world.luns[id].witness && !skipped.includes(id));
+};
+
+/** What a full copy sends, MB. The array cannot see into a pass-through disk, so all of that counts. */
+export const dataMB = (world: ReadWorld, source: ArrayId): number =>
+  replicatedLuns(world, source)
+    .map((id) => world.luns[id])
+    .reduce((sum, { passThrough, sizeMB, usedMB }) => sum + (passThrough ? sizeMB : usedMB), 0) *
+  timingOf(world).megabytesPerMiB;
+
+/** A datacenter file is refused unless it has this link. */
+export const linkOf = (world: ReadWorld, source: ArrayId) =>
+  linkBetween(world, source, replicationOf(world, source).to)!;
+
+/** Why the arrays cannot exchange anything, as a clause; null if they can. */
+export const whyApart = (world: ReadWorld, source: ArrayId): string | null => {
+  const silent = [source, replicationOf(world, source).to].find((id) => !serves(world.arrays[id]));
+  if (silent) return `${world.arrays[silent].name} does not respond`;
+  return linkOf(world, source).up ? null : 'the link between their sites is down';
+};
+
+/** What the link carries for it now, MB/s. Replications in the same direction have equal shares. */
+export const sendsMBs = (world: ReadWorld, source: ArrayId): number => {
+  const sends = (id: ArrayId) => !replicationOf(world, id).suspended && whyApart(world, id) === null;
+  if (!sends(source)) return 0;
+  const wayOf = (id: ArrayId) => `${world.arrays[id].site} ${linkOf(world, id).id}`;
+  const sharing = sourcesIn(world).filter((id) => wayOf(id) === wayOf(source) && sends(id));
+  return payloadMBs(linkOf(world, source).mbits) / sharing.length;
+};

@@ -1,0 +1,52 @@
+/** How much longer I/O takes on an array whose writes wait for the other site (R-1101). */
+import type { ArrayId } from '../../domain/ids.ts';
+import { queueFactor } from '../../domain/load/contention.ts';
+import {
+  LOCAL_WRITE_MS,
+  synchronousWriteMs,
+  WRITE_SHARE,
+  writesMBs,
+} from '../../domain/replication/backlog.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { noteUntilNow } from '../kernel/activity-log.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import type { World } from '../kernel/world.ts';
+import { linkOf, sendsMBs, sourceOf } from '../hardware/array-pair.ts';
+
+/** What the link carries for writes that wait for it, MB/s; 0: they do not wait. */
+const waitsOnMBs = (world: ReadWorld, array: ArrayId): number =>
+  world.arrays[array].replication?.kind === 'synchronous' ? sendsMBs(world, array) : 0;
+
+const waitKey = (array: ArrayId): string => `mirror|${array}`;
+
+/** Logs what applied until now at both ends, because the direction may be about to change. */
+export const noteWait = (world: World, source: ArrayId): void => {
+  for (const array of [source, world.arrays[source].replication!.to]) {
+    const [log, value] = [world.series[waitKey(array)], waitsOnMBs(world, array)];
+    if (log?.at(-1) === value) log[log.length - 2] = world.now;
+    else noteUntilNow(world, waitKey(array), value);
+  }
+};
+
+export type Mirror = {
+  changes: SimMs[];
+  /** What the wait adds to the time of an average I/O, as a multiple of that at rest. */
+  addedAt: (at: SimMs, iops: number) => number;
+};
+
+/** Returns null for an array that takes part in no replication. */
+export const mirrorOf = (world: ReadWorld, array: ArrayId): Mirror | null => {
+  const source = sourceOf(world, array);
+  if (source === undefined) return null;
+  const log = world.series[waitKey(array)] ?? [];
+  const present = waitsOnMBs(world, array);
+  const distance = synchronousWriteMs(linkOf(world, source).km) / LOCAL_WRITE_MS - 1;
+  return {
+    changes: log.filter((_, i) => i % 2 === 0),
+    addedAt: (at, iops) => {
+      const next = log.findIndex((until, i) => i % 2 === 0 && until > at);
+      const carried = next === -1 ? present : log[next + 1];
+      return carried > 0 ? WRITE_SHARE * (distance + queueFactor(writesMBs(iops) / carried) - 1) : 0;
+    },
+  };
+};

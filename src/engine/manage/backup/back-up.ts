@@ -1,0 +1,167 @@
+/** A backup from the host: a snapshot of the volumes of a virtual machine, and its copy (R-1120 to R-1122). */
+import { can } from '../../../domain/versions.ts';
+import type { BackupWork } from '../../../domain/backup/backup.ts';
+import { GUESTS, type GuestKey } from '../../../domain/guests.ts';
+import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { beginMove } from '../../cluster/move.ts';
+import { diskOf } from '../../cluster/resource.ts';
+import { startSave } from '../../hyperv/saved-state.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { resume } from '../moving/ending.ts';
+import type { Machine } from '../moving/route.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
+import { checkTarget, isSettled, ownerAnswers } from '../../checks/cluster-checks.ts';
+import { accept, firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { stopAsAsked } from '../machines/stop.ts';
+import { isAtRest, isReadable } from '../../checks/vm-at-rest.ts';
+import { vmChecks } from '../../checks/vm-checks.ts';
+import { completeStep } from '../../vmm/job.ts';
+import {
+  backupMB,
+  followCopy,
+  forgetWork,
+  giveUp,
+  lookAgain,
+  markVolumes,
+  newWork,
+  startCopy,
+  update,
+  whyHostFails,
+} from './work.ts';
+
+/** Our assumption for preparing the writers and creating the shadow copy. */
+export const SNAPSHOT_MS = 10 * SECOND;
+
+/** These have no writer for the Volume Shadow Copy Service that the host could call. */
+const WITHOUT_WRITER: readonly GuestKey[] = ['windows-2000', 'windows-xp', 'sles-10'];
+
+/** Why a running virtual machine must be saved for its snapshot, as a clause; null if it keeps running. */
+export const whySaved = ({ phase, guest, integrationServices, integration }: Machine): string | null => {
+  if (phase.kind !== 'running') return null;
+  if (!integrationServices) return 'it has no integration components';
+  if (WITHOUT_WRITER.includes(guest)) return `${GUESTS[guest].label} cannot take part in a snapshot`;
+  return integration.backup ? null : 'its backup integration service is off';
+};
+
+export const hasNoPassThrough = (world: ReadWorld, { name: vm, disks }: Machine): Check => {
+  const through = disks.find(({ type }) => type === 'pass-through');
+  return through ? refuse('backup-pass-through', 'vm', { vm, lun: world.luns[through.lun].name }) : null;
+};
+
+export const sharedVolumesOf = (world: ReadWorld, { luns }: Machine): LunId[] =>
+  luns.filter((lun) => {
+    const { kind, cluster } = world.luns[lun];
+    // From 2012 R2, a backup needs no coordinator of its own (R-1367).
+    return kind === 'csv' && !can(world.clusters[cluster!].os, 'blockRedirection');
+  });
+
+const groupOfVolume = (world: ReadWorld, lun: LunId) => world.resources[diskOf(world, lun)!].group;
+
+/** The node that takes the snapshot must become the coordinator of the volume. */
+const canCoordinate = (world: ReadWorld, id: LunId, host: HostId): Check => {
+  const { name: lun, vms, mountedOn } = world.luns[id];
+  const other = vms
+    .map((vm) => world.vms[vm])
+    .find(({ backupWork }) => backupWork && backupWork.host !== host);
+  if (other && other.backupWork!.lun === null && other.backupWork!.stage !== 'starting')
+    return refuse('volume-is-backed-up', 'vm', {
+      lun,
+      other: other.name,
+      host: world.hosts[other.backupWork!.host].name,
+    });
+  const group = groupOfVolume(world, id);
+  const refusal =
+    isSettled(world, group, 'vm') ??
+    ownerAnswers(world, group, 'vm') ??
+    (mountedOn === host ? null : checkTarget(world, group, host, lun));
+  return refusal && { ...refusal, field: 'vm' };
+};
+
+export const checkBackup = (world: ReadWorld, id: VmId): Check =>
+  vmChecks(
+    world,
+    id,
+    () => hasNoPassThrough(world, world.vms[id]),
+    () => isAtRest(world, id),
+    () => isReadable(world, id),
+    () => filesReached(world, id),
+    () => {
+      const { name, goingDown, id: host } = world.hosts[keeperOf(world, id)!];
+      if (goingDown !== null) return refuse('host-going-down', 'vm', { host: name });
+      return firstOf(
+        ...sharedVolumesOf(world, world.vms[id]).map((lun) => () => canCoordinate(world, lun, host)),
+      );
+    },
+  );
+
+const beginSnapshot = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  update(ctx, id, { stage: 'snapshot', since: ctx.world.now });
+  lookAgain(ctx, id, cause);
+};
+
+export const backUpVm: CommandRule<'backUpVm'> = (ctx, { vm: id }) => {
+  const { world } = ctx;
+  const refusal = checkBackup(world, id);
+  if (refusal) return refusal;
+  const vm = world.vms[id];
+  const [host, why] = [keeperOf(world, id)!, whySaved(vm)];
+  const steps = [
+    ...(why ? ['Save the state of the virtual machine'] : []),
+    'Take a snapshot of its volumes',
+    'Copy its files to the backup server',
+  ];
+  const { cause, job } = accept(ctx, 'backUpVm', { vm: id, steps });
+  ctx.edit('vms', id).backupWork = newWork(world, { job, host, stage: 'saving', resumes: why !== null });
+  for (const lun of sharedVolumesOf(world, vm))
+    if (world.luns[lun].mountedOn !== host)
+      beginMove(ctx, groupOfVolume(world, lun), world.hosts[host].node!, 'move', cause);
+  if (why === null) beginSnapshot(ctx, id, cause);
+  else {
+    stopAsAsked(ctx, id, ctx.tell('backupSaves', { vm: id }, { data: { why }, cause }), startSave);
+    lookAgain(ctx, id, cause);
+  }
+  return { ok: true, value: { job } };
+};
+
+/** From here on the virtual machine is free for other actions, although most of them end its backup. */
+const beginReading = (ctx: Ctx, vm: Machine, { job, host, resumes }: BackupWork): void => {
+  const data = { megabytes: Math.round(backupMB(ctx.world, vm)) };
+  const told = ctx.tell('backupReading', { vm: vm.id, host }, { data });
+  completeStep(ctx, job, told);
+  update(ctx, vm.id, { stage: 'reading', since: ctx.world.now, resumes: false });
+  if (vm.job === job) ctx.edit('vms', vm.id).job = null;
+  markVolumes(ctx, vm.luns, told);
+  startCopy(ctx, vm.id, told);
+  if (resumes) resume(ctx, vm.id, told);
+};
+
+const whyBroken = (world: ReadWorld, vm: Machine, { host, stage, resumes }: BackupWork): string | null => {
+  const failure = whyHostFails(world, vm, host);
+  if (failure !== null) return failure;
+  if (keeperOf(world, vm.id) !== host) return `it left ${world.hosts[host].name}`;
+  const isKept = vm.phase.kind === 'saved' || (stage === 'saving' && vm.phase.kind === 'saving');
+  return !resumes || isKept ? null : 'it did not stay saved for the snapshot';
+};
+
+/** A save is never interrupted, not even by Cancel. */
+export const followBackup = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
+  const { world } = ctx;
+  const { stage, job, since, flow } = work;
+  if (stage === 'saving' && vm.phase.kind === 'saving') return lookAgain(ctx, vm.id);
+  if (world.jobs[job]?.state !== 'running') return giveUp(ctx, vm.id, null);
+  const why = whyBroken(world, vm, work);
+  if (why !== null) return giveUp(ctx, vm.id, why);
+  if (stage === 'saving') {
+    completeStep(ctx, job, ctx.cause);
+    return beginSnapshot(ctx, vm.id, ctx.cause);
+  }
+  if (stage === 'snapshot')
+    return world.now < since + SNAPSHOT_MS ? lookAgain(ctx, vm.id) : beginReading(ctx, vm, work);
+  if (flow !== null) return followCopy(ctx, vm);
+  const told = ctx.tell('backupCompleted', { vm: vm.id });
+  ctx.edit('vms', vm.id).lastBackup = { at: since };
+  forgetWork(ctx, vm.id, told);
+  completeStep(ctx, job, told);
+};

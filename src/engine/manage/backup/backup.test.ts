@@ -1,0 +1,180 @@
+/** Backups and restores: their times, what the diagnosis and the plan make of them, and faults at any moment. */
+import { describe, expect, it } from 'vitest';
+import type { ScenarioVm } from '../../../domain/scenario.ts';
+import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
+import { isServing } from '../../../domain/vm-status.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { createEngine, reopenEngine, type Engine } from '../../engine.ts';
+import { checkInvariants } from '../../invariants.ts';
+import { stateHash } from '../../kernel/hash.ts';
+import { answer } from '../../answers/queries.ts';
+import { storedForm } from '../../stored/form.ts';
+import { datacenter } from '../../testing/datacenters.ts';
+import { diceOf } from '../../testing/dice.ts';
+import { ORDERS } from '../../testing/random-orders.ts';
+import { accepted, factsOf, inject } from '../../testing/run.ts';
+
+const vm = 'vm:1';
+const RESTORE = { vm, lun: null, newLunMB: null } as const;
+
+/** Three nodes with a virtual machine each, and a second array that is empty. */
+const open = (settings: (index: number) => Partial<ScenarioVm> = () => ({}), isShared = false): Engine => {
+  const plain = datacenter({
+    nodes: 3,
+    vmsPerNode: 1,
+    quorumModel: 'NM',
+    vm: (i) => ({ diskMB: 10_000, ...settings(i) }),
+  });
+  const [array] = plain.arrays;
+  const volume = { name: 'CSV1', sizeMB: 204_800, letter: null, kind: 'csv' } as const;
+  return createEngine({
+    ...plain,
+    arrays: [
+      { ...array, raid: 'RAID-5', ...(isShared && { luns: [volume] }) },
+      { ...array, name: 'SPARE', luns: [] },
+    ],
+    ...(isShared && {
+      clusters: plain.clusters.map((cluster) => ({ ...cluster, os: '2008R2' })),
+      vms: plain.vms.map((one) => ({ ...one, luns: ['CSV1'] })),
+    }),
+  });
+};
+
+const loseLun = (engine: Engine) => inject(engine, { kind: 'lunLost', lun: engine.world.vms[vm].luns[0] });
+
+const nextStep = (engine: Engine): string => answer(engine, 'diagnosis', {}).problems[0].text;
+
+describe('given a backup from the host', () => {
+  it('then it takes 10 s and its size at 40 MB/s, and counts from its snapshot', () => {
+    const engine = open();
+    expect(answer(engine, 'backupOutlook', { vm })).toMatchObject({
+      backup: /copies 9.8 GB in about 4 min.*keeps running/,
+    });
+    accepted(engine, 'backUpVm', { vm });
+    engine.runUntil(HOUR);
+    const megabytes = factsOf(engine, 'backupReading')[0].data!.megabytes as number;
+    expect(megabytes / 10_000).toBeCloseTo(1.025, 1);
+    expect(Math.abs(factsOf(engine, 'backupCompleted')[0].at - (10 + megabytes / 40) * SECOND)).toBeLessThan(
+      50,
+    );
+    expect(engine.world.vms[vm].lastBackup).toEqual({ at: 10 * SECOND });
+  });
+
+  it('when its virtual machine is migrated live, then it fails, the older one stays, and redirection ends', () => {
+    const engine = open(() => ({ backupAgeHours: 5 }), true);
+    accepted(engine, 'backUpVm', { vm });
+    engine.runUntil(MINUTE);
+    const ways = () => engine.world.luns['lun:1'].access.map(({ how }) => how).sort();
+    expect(ways()).toEqual(['direct', 'redirected', 'redirected']);
+    accepted(engine, 'liveMigrate', { vm, to: 'host:2' });
+    engine.runUntil(2 * MINUTE);
+    expect(factsOf(engine, 'backupFailed')[0].data).toEqual({ why: 'it left NODE1' });
+    expect([ways(), engine.world.vms[vm].lastBackup]).toEqual([
+      ['direct', 'direct', 'direct'],
+      { at: -5 * HOUR },
+    ]);
+  });
+});
+
+describe('given a LUN that is gone', () => {
+  it('when there is no backup, then the diagnosis says so', () => {
+    const engine = open();
+    loseLun(engine);
+    engine.runUntil(10 * MINUTE);
+    expect(nextStep(engine)).toMatch(/ Present .* again\. VM01 has no backup\.$/);
+  });
+
+  it('when there is one, then the diagnosis names it, and the restore tells work lost and downtime', () => {
+    const engine = open(() => ({ backupAgeHours: 10 }));
+    loseLun(engine);
+    engine.runUntil(10 * MINUTE);
+    expect(nextStep(engine)).toMatch(/ Restore VM01 from backup, which loses 10 h.* of work, or present /);
+    // Presenting the LUN again loses nothing, so the plan prefers it.
+    expect(answer(engine, 'recoveryPlan', {}).stages[0].text).toMatch(/^Present /);
+    const { from } = engine.world.vms[vm].outage!;
+    accepted(engine, 'restoreVm', RESTORE);
+    engine.runUntil(HOUR);
+    const back = factsOf(engine, 'applicationReady').at(-1)!.at;
+    expect(engine.world.vms[vm].lastRestore).toMatchObject({
+      workLostMs: 10 * HOUR + from,
+      downtimeMs: back - from,
+    });
+    expect(engine.world.vms[vm].group).not.toBeNull();
+  });
+
+  it('when an array lost its data, then the plan restores from backups, and comes true', () => {
+    const engine = open(() => ({ backupAgeHours: 10 }));
+    inject(engine, { kind: 'diskFailure', array: 'array:1', rebuildMs: HOUR });
+    inject(engine, { kind: 'secondDiskFailure', array: 'array:1' });
+    engine.runUntil(10 * MINUTE);
+    const { stages, backAt } = answer(engine, 'recoveryPlan', {});
+    expect(stages.map(({ text }) => text)).toEqual(['Restore VM01, VM02 and VM03 from backup']);
+    for (const { name, args } of stages[0].steps) accepted(engine, name, args);
+    engine.runUntil(backAt);
+    expect(Object.values(engine.world.vms).map(isServing)).toEqual([true, true, true]);
+  });
+});
+
+it.each([5, 18, 100, 270])(
+  'given a backup and a restore, when the datacenter is stored and opened after %i s, then both end as they would have',
+  (seconds) => {
+    const engine = open((i) => ({ backupAgeHours: 1, integrationServices: i !== 1 }));
+    loseLun(engine);
+    engine.runUntil(10 * MINUTE);
+    accepted(engine, 'restoreVm', RESTORE);
+    accepted(engine, 'backUpVm', { vm: 'vm:2' });
+    engine.runUntil(10 * MINUTE + seconds * SECOND);
+    const opened = reopenEngine(
+      structuredClone(storedForm(engine.world)),
+      datacenter({ nodes: 3, vmsPerNode: 1 }),
+    );
+    for (const one of [engine, opened]) one.runUntil(HOUR);
+    expect(Object.values(opened.world.jobs).map(({ state }) => state)).toEqual(['completed', 'completed']);
+    expect(stateHash(opened.world)).toBe(stateHash(engine.world));
+  },
+);
+
+const MIX = [
+  'backUpVm',
+  'backUpVm',
+  'restoreVm',
+  'restoreVm',
+  'restoreVm',
+  'injectFault',
+  'healFault',
+  'cancelJob',
+] as const;
+const ANY = Object.keys(ORDERS) as (keyof typeof ORDERS)[];
+
+it.each(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`))(
+  'given backups, restores, other actions and faults at random (%s), then everything holds, and every job ends',
+  (seed) => {
+    const dice = diceOf(seed);
+    const engine = open((i) => ({ backupAgeHours: 1, integrationServices: i !== 1 }), dice.roll() < 0.5);
+    const runFor = (ms: number) => {
+      const end = engine.world.now + ms;
+      do {
+        engine.runUntil(Math.min(end, engine.nextAt() ?? end));
+        expect(checkInvariants(engine.world)).toEqual([]);
+      } while (engine.world.now < end);
+    };
+    for (let step = 0; step < 25; step += 1) {
+      const order = ORDERS[dice.pick(dice.roll() < 0.75 ? MIX : ANY)](engine, dice);
+      const { luns } = dice.pick([...Object.values(engine.world.vms), { luns: [] }]);
+      if (dice.roll() < 0.12 && luns.length > 0)
+        engine.order('injectFault', { fault: { kind: 'lunLost', lun: luns[0] } });
+      else if (order) engine.order(order.name, order.args);
+      runFor(dice.below(dice.pick([2, 20, 200]) * SECOND));
+    }
+    engine.order('healEverything', {});
+    runFor(6 * HOUR);
+    const { vms, luns, jobs } = engine.world;
+    expect(Object.values(vms).filter(({ backupWork }) => backupWork !== null)).toEqual([]);
+    expect(Object.values(luns).filter(({ backedUp }) => backedUp)).toEqual([]);
+    expect(
+      Object.values(jobs).filter(
+        ({ kind, state }) => /^(backUp|restore)Vm/.test(kind) && state === 'running',
+      ),
+    ).toEqual([]);
+  },
+);

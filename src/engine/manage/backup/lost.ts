@@ -1,0 +1,31 @@
+/** Whether the files of a virtual machine are out of reach for all hosts, and what a restore would lose (R-1124, R-1125). */
+import type { Blocked, Obstacle } from '../../../domain/diagnosis.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { isServed } from '../../hardware/lun-access.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+export const hasLostFiles = (world: ReadWorld, { luns }: Machine): boolean =>
+  luns.some((lun) => !isServed(world, world.luns[lun]));
+
+export const isRestorable = ({ lastBackup, disks }: Machine): boolean =>
+  lastBackup !== null && disks.every(({ type }) => type !== 'pass-through');
+
+/** From the snapshot until users last worked with it. For a virtual machine that has stopped and has a backup. */
+export const workLostMs = ({ lastBackup, outage, phase }: Machine): SimMs =>
+  Math.max(0, (outage?.from ?? phase.since) - lastBackup!.at);
+
+/** An array that is only off still has its data, so nobody would restore for that. */
+export const isLoss = (obstacle: Obstacle): boolean =>
+  (obstacle.kind === 'lun' && obstacle.why === 'lost') ||
+  (obstacle.kind === 'array' && obstacle.why === 'dataLost');
+
+/** Adds to an entry of a diagnosis which of its virtual machines a backup can bring back, if their LUN is gone. */
+export const withBackups = (world: ReadWorld, blocked: Blocked): Blocked => {
+  const { blocker, vms } = blocked;
+  if (blocker.kind !== 'obstacle' || !isLoss(blocker.obstacle)) return blocked;
+  const some = vms.map((id) => world.vms[id]).filter(isRestorable);
+  const mostLostMs = some.reduce((most, vm) => Math.max(most, workLostMs(vm)), 0);
+  return { ...blocked, backups: { vms: some.map(({ id }) => id), mostLostMs } };
+};

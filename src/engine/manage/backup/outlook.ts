@@ -1,0 +1,54 @@
+/** What a backup or a restore of a virtual machine would mean now. Times assume idle storage links. */
+import { formatMB } from '../../../format/format.ts';
+import type { BackupOutlook } from '../../../domain/backup/backup.ts';
+import { aboutText, sentences } from '../../../domain/diagnosis/wording.ts';
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { workText } from '../../../domain/replication/text.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { pathRate } from '../../hardware/links.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import type { Machine } from '../moving/route.ts';
+import { refuse } from '../../checks/order.ts';
+import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved } from './back-up.ts';
+import { workLostMs } from './lost.ts';
+import { checkRestore, planRestore } from './restore.ts';
+import { backupMB, STREAM_MBS } from './work.ts';
+
+const copyText = (world: ReadWorld, vm: Machine, host: HostId, direction: 'read' | 'write'): string => {
+  const megabytes = backupMB(world, vm);
+  const rate = Math.min(STREAM_MBS / SECOND, pathRate(world, host, world.luns[vm.luns[0]], direction));
+  const ms = megabytes / rate + (direction === 'read' ? SNAPSHOT_MS : 0);
+  return `${world.hosts[host].name} copies ${formatMB(megabytes / timingOf(world).megabytesPerMiB)} in about ${aboutText(ms)}`;
+};
+
+const backupText = (world: ReadWorld, vm: Machine): string => {
+  const why = whySaved(vm);
+  const volumes = sharedVolumesOf(world, vm).map((lun) => world.luns[lun].name);
+  return sentences(
+    `${copyText(world, vm, keeperOf(world, vm.id)!, 'read')}.`,
+    why !== null && `${vm.name} is saved, and unavailable until the snapshot is taken, because ${why}.`,
+    why === null && vm.phase.kind === 'running' && `${vm.name} keeps running.`,
+    volumes.length > 0 &&
+      `Meanwhile the other nodes redirect their I/O to ${listed(volumes)} and log event 5121.`,
+  );
+};
+
+const restoreText = (world: ReadWorld, vm: Machine): string => {
+  const { to } = planRestore(world, { vm: vm.id, lun: null, newLunMB: null });
+  return `A restore loses ${workText(workLostMs(vm))}. ${copyText(world, vm, to, 'write')}; then ${vm.name} boots.`;
+};
+
+const reasonOf = (refusal: Refusal | null): string | null => refusal && refusalText(refusal).reason;
+
+export const backupOutlook = (world: ReadWorld, { vm: id }: { vm: VmId }): BackupOutlook | Refusal => {
+  if (!Object.hasOwn(world.vms, id)) return refuse('unknown-vm', 'vm', { id });
+  const vm = world.vms[id];
+  return {
+    backup: reasonOf(checkBackup(world, id)) ?? backupText(world, vm),
+    restore: reasonOf(checkRestore(world, { vm: id, lun: null, newLunMB: null })) ?? restoreText(world, vm),
+  };
+};

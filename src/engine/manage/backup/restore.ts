@@ -1,0 +1,166 @@
+/** Restores a virtual machine whose LUN is gone, to another LUN of its host or cluster (R-1124). */
+import { formatDuration } from '../../../format/format.ts';
+import type { BackupWork, RestoreChoice } from '../../../domain/backup/backup.ts';
+import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
+import { workText } from '../../../domain/replication/text.ts';
+import { isActive, isServing, vmStatus } from '../../../domain/vm-status.ts';
+import { unpresentLun } from '../../cluster/presentation.ts';
+import { joinCluster } from '../../hyperv/availability.ts';
+import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
+import { discardState } from '../../hyperv/power.ts';
+import { leaveCluster } from '../../hyperv/removal.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { resume } from '../moving/ending.ts';
+import { releaseSpace, reserveSpace, switchFiles } from '../moving/files.ts';
+import { takeReceiver } from '../moving/order.ts';
+import { checkChoice, checkCopy, checkNames, planMove, type MovePlan } from '../moving/plan.ts';
+import { clauseOf, sourceLetsGo, storageStillFits } from '../moving/progress.ts';
+import type { Machine } from '../moving/route.ts';
+import { applySettings, settingsOf } from '../moving/settings.ts';
+import { filesMB } from '../moving/storage.ts';
+import { checkHostInService } from '../moving/target.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { unwant } from '../machines/stop.ts';
+import { isAtRest } from '../../checks/vm-at-rest.ts';
+import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { hasNoPassThrough } from './back-up.ts';
+import { hasLostFiles, workLostMs } from './lost.ts';
+import {
+  backupMB,
+  followCopy,
+  forgetWork,
+  giveUp,
+  lookAgain,
+  newWork,
+  startCopy,
+  update,
+  whyHostFails,
+} from './work.ts';
+
+/** The files are placed as in a move to another LUN on the same host. */
+const asMove = (choice: RestoreChoice) => ({ ...choice, to: null, transfer: 'network' as const });
+
+export const planRestore = (world: ReadWorld, choice: RestoreChoice): MovePlan =>
+  planMove(world, asMove(choice));
+
+const needsRestore = (world: ReadWorld, machine: Machine): Check => {
+  const { name: vm, lastBackup, phase } = machine;
+  if (lastBackup === null) return refuse('no-backup', 'vm', { vm });
+  if (!hasLostFiles(world, machine)) return refuse('restore-not-needed', 'vm', { vm });
+  return isActive(phase) ? refuse('restore-while-running', 'vm', { vm, state: vmStatus(phase) }) : null;
+};
+
+export const checkRestore = (world: ReadWorld, choice: RestoreChoice): Check => {
+  const unknown = checkNames(world, asMove(choice));
+  if (unknown) return unknown;
+  const vm = world.vms[choice.vm];
+  return (
+    checkChoice(vm, asMove(choice)) ??
+    needsRestore(world, vm) ??
+    hasNoPassThrough(world, vm) ??
+    vmChecks(
+      world,
+      vm.id,
+      () => isNoticed(world, vm.id),
+      () => isAtRest(world, vm.id),
+      () => {
+        const plan = planRestore(world, choice);
+        const refusal = checkHostInService(world, vm, plan.to, plan.clustered);
+        return refusal ? { ...refusal, field: 'vm' } : checkCopy(world, vm, plan);
+      },
+    )
+  );
+};
+
+const STEPS = ['Copy its files from the backup server', 'Start the virtual machine'];
+
+export const restoreVm: CommandRule<'restoreVm'> = (ctx, choice) => {
+  const { world } = ctx;
+  const refusal = checkRestore(world, choice);
+  if (refusal) return refusal;
+  const vm = world.vms[choice.vm];
+  const plan = planRestore(world, choice);
+  const { cause, job } = accept(ctx, 'restoreVm', { vm: vm.id, steps: STEPS });
+  const resumes = vm.resource !== null && world.resources[vm.resource].wanted;
+  const [lun, reservedMB] = [takeReceiver(ctx, plan, cause), filesMB(vm)];
+  unwant(ctx, vm.id, cause);
+  reserveSpace(ctx, vm.id, lun, reservedMB, cause);
+  const work = newWork(world, { job, host: plan.to, stage: 'writing', resumes });
+  ctx.edit('vms', vm.id).backupWork = { ...work, lun, reservedMB };
+  const data = { megabytes: Math.round(backupMB(world, vm)) };
+  startCopy(ctx, vm.id, ctx.tell('restoreWriting', { vm: vm.id, host: plan.to, lun }, { data, cause }));
+  return { ok: true, value: { job } };
+};
+
+/** The lost LUN leaves its cluster or host, so that no disk keeps failing for it. */
+const dropLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const lun = ctx.edit('luns', id);
+  lun.mountedUnder = lun.growth = null;
+  unpresentLun(ctx, id, cause);
+};
+
+/** The one instant at which the virtual machine becomes the one of its backup. */
+const arrive = (ctx: Ctx, id: VmId, { job, host, lun, reservedMB }: BackupWork): void => {
+  const { world } = ctx;
+  const lostMs = workLostMs(world.vms[id]);
+  const data = { lost: workText(lostMs), workLostMs: lostMs };
+  const told = ctx.tell('backupRestored', { vm: id, lun: lun! }, { data });
+  const [settings, emptied] = [settingsOf(world, id), lunsOwnedBy(world, [id])];
+  discardState(ctx, id, told);
+  leaveCluster(ctx, id, told);
+  releaseSpace(ctx, id, lun!, reservedMB, told);
+  switchFiles(ctx, id, lun!, told);
+  for (const it of emptied) dropLun(ctx, it, told);
+  const lastRestore = { at: world.now, workLostMs: lostMs, downtimeMs: null };
+  Object.assign(ctx.edit('vms', id), { lastHost: host, lastFact: told, lastRestore });
+  if (settings) {
+    joinCluster(ctx, id, told);
+    applySettings(ctx, id, settings, told);
+  }
+  completeStep(ctx, job, told);
+  update(ctx, id, { stage: 'starting', since: world.now, lun: null, reservedMB: 0, resumes: false });
+  resume(ctx, id, told);
+  lookAgain(ctx, id, told);
+};
+
+/** A cluster that is deciding something is waited for. */
+const finishWriting = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
+  const { world } = ctx;
+  const { job, host, lun, reservedMB } = work;
+  const clustered = vm.group !== null;
+  const refusal =
+    sourceLetsGo(world, vm, job) ??
+    checkHostInService(world, vm, host, clustered) ??
+    storageStillFits(world, vm, { from: host, to: host, lun, clustered, reservedMB });
+  if (refusal?.because === 'operation-pending' || refusal?.because === 'quorum-undecided')
+    return lookAgain(ctx, vm.id);
+  return refusal ? giveUp(ctx, vm.id, clauseOf(refusal)) : arrive(ctx, vm.id, work);
+};
+
+const isComingUp = (world: ReadWorld, { phase, group }: Machine): boolean =>
+  phase.kind === 'running'
+    ? phase.guest.kind === 'booting' || phase.guest.kind === 'applicationStarting'
+    : phase.kind === 'starting' || (group !== null && world.groups[group].work.kind !== 'none');
+
+const followStart = (ctx: Ctx, vm: Machine, { job, since }: BackupWork): void => {
+  if (isComingUp(ctx.world, vm)) return lookAgain(ctx, vm.id);
+  if (!isServing(vm)) return giveUp(ctx, vm.id, 'its files were restored, but it did not become available');
+  const outage = vm.pastOutages.find(({ from }) => from <= since);
+  const downtimeMs = (vm.pastOutages.at(0)?.to ?? ctx.world.now) - (outage?.from ?? since);
+  const data = { downtime: formatDuration(downtimeMs) };
+  const told = ctx.tell('restoredVmAvailable', { vm: vm.id }, { data, cause: vm.lastFact });
+  ctx.edit('vms', vm.id).lastRestore = { ...vm.lastRestore!, downtimeMs };
+  forgetWork(ctx, vm.id, told);
+  completeStep(ctx, job, told);
+};
+
+export const followRestore = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
+  const { world } = ctx;
+  if (world.jobs[work.job]?.state !== 'running') return giveUp(ctx, vm.id, null);
+  if (work.stage === 'starting') return followStart(ctx, vm, work);
+  const wasStarted = isActive(vm.phase) || vm.phase.since > work.since;
+  const why = whyHostFails(world, vm, work.host) ?? (wasStarted ? 'it was started meanwhile' : null);
+  if (why !== null) return giveUp(ctx, vm.id, why);
+  return work.flow === null ? finishWriting(ctx, vm, work) : followCopy(ctx, vm);
+};

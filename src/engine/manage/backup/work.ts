@@ -1,0 +1,139 @@
+/** What a backup and a restore have in common: their record, their copy, and how they end (R-1120, R-1123). */
+import { can } from '../../../domain/versions.ts';
+import { isRestore, type BackupWork } from '../../../domain/backup/backup.ts';
+import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { transferPath } from '../../hardware/links.ts';
+import { isStalled } from '../../hardware/lun-access.ts';
+import { storedOnMB } from '../../hyperv/own-luns.ts';
+import { lunOutOfReach } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { endFlow, rerouteFlow, stallFlow, startFlow } from '../../kernel/flows.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { resume, unplanOutage } from '../moving/ending.ts';
+import { releaseSpace } from '../moving/files.ts';
+import type { Machine } from '../moving/route.ts';
+import { endJob } from '../../vmm/job.ts';
+
+/** Our assumption for one stream to or from a backup server of 2008, MB/s. */
+export const STREAM_MBS = 40;
+
+/** Its disks and checkpoints, MB (10^6 bytes). */
+export const backupMB = (world: ReadWorld, vm: Machine): number =>
+  Math.max(
+    1,
+    vm.luns.reduce((sum, lun) => sum + storedOnMB(vm, lun), 0),
+  ) * timingOf(world).megabytesPerMiB;
+
+export const newWork = (
+  world: ReadWorld,
+  given: Pick<BackupWork, 'job' | 'host' | 'stage' | 'resumes'>,
+): BackupWork => ({
+  ...given,
+  since: world.now,
+  lookAt: null,
+  flow: null,
+  lun: null,
+  reservedMB: 0,
+});
+
+export const update = (ctx: Ctx, id: VmId, change: Partial<BackupWork>): void => {
+  const vm = ctx.edit('vms', id);
+  vm.backupWork = { ...vm.backupWork!, ...change };
+};
+
+/** The short stages wait for whatever may become of the virtual machine, so they look at it every second. */
+export const lookAgain = (ctx: Ctx, vm: VmId, cause = ctx.cause): void => {
+  const { now, vms } = ctx.world;
+  if ((vms[vm].backupWork!.lookAt ?? now) > now) return;
+  update(ctx, vm, { lookAt: now + SECOND });
+  ctx.after(SECOND, 'backup.goesOn', { vm }, { class: 8, cause });
+};
+
+/** The LUNs that are read, or the one that is written. */
+const lunsOf = ({ luns, backupWork }: Machine): readonly LunId[] =>
+  backupWork!.lun ? [backupWork!.lun] : luns;
+
+const wayOf = (world: ReadWorld, vm: Machine) => {
+  const { host, lun } = vm.backupWork!;
+  const luns = lunsOf(vm).map((id) => world.luns[id]);
+  return {
+    links: [...new Set(luns.flatMap((it) => transferPath(world, host, it, lun ? 'write' : 'read')))],
+    stalled: luns.some((it) => isStalled(world, host, it)),
+  };
+};
+
+export const startCopy = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const vm = ctx.world.vms[id];
+  const flow = startFlow(ctx, {
+    kind: 'backup',
+    vm: id,
+    host: vm.backupWork!.host,
+    lun: lunsOf(vm)[0],
+    total: backupMB(ctx.world, vm),
+    cap: STREAM_MBS / SECOND,
+    ...wayOf(ctx.world, vm),
+    next: 'backup.copied',
+    cause,
+  });
+  update(ctx, id, { flow, lookAt: null });
+};
+
+/** A flow that ended in this very instant may have passed its id on to another one. */
+const flowOf = ({ flows }: ReadWorld, { id, backupWork }: Machine) => {
+  const flow = backupWork!.flow === null ? undefined : flows[backupWork!.flow];
+  return flow?.kind === 'backup' && flow.vm === id ? flow.id : null;
+};
+
+/** The copy takes the present way to its LUNs, and waits while their I/O is paused. */
+export const followCopy = (ctx: Ctx, vm: Machine): void => {
+  const flow = flowOf(ctx.world, vm);
+  if (flow === null) return;
+  const { links, stalled } = wayOf(ctx.world, vm);
+  rerouteFlow(ctx, flow, links);
+  stallFlow(ctx, flow, stalled, ctx.cause);
+};
+
+/** Why a host cannot go on, as a clause; null if it can. */
+export const whyHostFails = (world: ReadWorld, vm: Machine, id: HostId): string | null => {
+  const { name, power, vmms } = world.hosts[id];
+  if (power.kind !== 'on') return `${name} went down`;
+  if (vmms === 'stopped') return `the Virtual Machine Management service on ${name} stopped`;
+  const lun = lunOutOfReach(world, lunsOf(vm), id);
+  return lun && `${name} lost access to ${world.luns[lun].name}`;
+};
+
+/** A Cluster Shared Volume is redirected for as long as a snapshot of it is read, but not from 2012 R2 (R-1122, R-1367). */
+export const markVolumes = (ctx: Ctx, luns: readonly LunId[], cause: CauseId): void => {
+  const { world } = ctx;
+  const isRead = (vm: VmId) => world.vms[vm].backupWork?.stage === 'reading';
+  for (const lun of luns) {
+    const { kind, vms, backedUp, cluster } = world.luns[lun];
+    if (kind !== 'csv' || vms.some(isRead) === backedUp) continue;
+    if (can(world.clusters[cluster!].os, 'blockRedirection')) continue;
+    ctx.edit('luns', lun).backedUp = !backedUp;
+    ctx.ask('volumeAccess', { lun }, cause);
+  }
+};
+
+export const forgetWork = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const flow = flowOf(ctx.world, ctx.world.vms[id]);
+  if (flow !== null) endFlow(ctx, flow);
+  const vm = ctx.edit('vms', id);
+  vm.backupWork = null;
+  markVolumes(ctx, vm.luns, cause);
+};
+
+/** Leaves the virtual machine and its last backup as they were. `why`: the reason; null if the job was canceled. */
+export const giveUp = (ctx: Ctx, id: VmId, why: string | null): void => {
+  const work = ctx.world.vms[id].backupWork!;
+  const { job, lun, reservedMB, resumes } = work;
+  const says = isRestore(work) ? 'restoreFailed' : 'backupFailed';
+  const told = why === null ? ctx.cause : ctx.tell(says, { vm: id }, { data: { why } });
+  if (why !== null) endJob(ctx, ctx.edit('jobs', job), 'failed', told);
+  forgetWork(ctx, id, told);
+  if (lun !== null) releaseSpace(ctx, id, lun, reservedMB, told);
+  if (!resumes) return;
+  if (why !== null) unplanOutage(ctx, id, told);
+  resume(ctx, id, told);
+};

@@ -1,0 +1,94 @@
+/** The order to add a node to a cluster that runs. */
+import { OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
+import type { ClusterId, HostId } from '../../../domain/ids.ts';
+import { canCluster } from '../../../domain/limits.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { deafTo, JOINS_MS } from '../../cluster/add-node.ts';
+import { otherOs } from '../../cluster/start-failure.ts';
+import { lacksDisk, witnessLun } from '../../cluster/witness-reach.ts';
+import { answers } from '../../hardware/directory.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
+import { noTrunkIsCut } from './evict.ts';
+import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
+  Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
+
+export const isFree = (world: ReadWorld, id: HostId): Check => {
+  const { name, cluster, power, goingDown, jobs, newCluster } = world.hosts[id];
+  if (cluster !== null)
+    return refuse('already-a-node', 'host', { host: name, cluster: world.clusters[cluster].name });
+  if (goingDown !== null) return refuse('host-going-down', 'host', { host: name });
+  if (power.kind !== 'on') return refuse('host-not-on', 'host', { host: name, state: power.kind });
+  return newCluster !== null || jobs.some((job) => world.jobs[job].kind === 'addNode')
+    ? refuse('operation-pending', 'host', { group: name, state: 'being added to a cluster' })
+    : null;
+};
+
+export const hasClustering = (world: ReadWorld, id: HostId, os: ClusterOs): Check => {
+  const { name, edition } = world.hosts[id];
+  return canCluster(edition, world.hosts[id].os ?? os)
+    ? null
+    : refuse('edition-cannot-cluster', 'host', { host: name });
+};
+
+const hasRoom = (world: ReadWorld, id: ClusterId): Check => {
+  const { name, nodes, os } = world.clusters[id];
+  const most = VERSIONS[os].nodes;
+  return nodes.length < most ? null : refuse('cluster-full', 'cluster', { cluster: name, most });
+};
+
+/** Every member must hear it on a network of the cluster, as for any join (rule R-15). */
+const isHeard = (world: ReadWorld, id: ClusterId, host: HostId): Check => {
+  const deaf = deafTo(world, id, host);
+  return deaf === undefined
+    ? null
+    : refuse('node-not-reached', 'host', { host: world.hosts[host].name, other: world.nodes[deaf].name });
+};
+
+const seesDisk = (world: ReadWorld, id: ClusterId, host: HostId): Check =>
+  lacksDisk(world, id, host)
+    ? refuse('lun-not-reached', 'host', { host: world.hosts[host].name, lun: witnessLun(world, id)!.name })
+    : null;
+
+/** Versions do not mix (F-44): rolling upgrades are not simulated. */
+export const isAlike = (world: ReadWorld, cluster: ClusterId, id: HostId): Check => {
+  const { name: host, otherOs: differs, os } = world.hosts[id];
+  const isBuiltOtherwise =
+    os !== null && os !== world.clusters[cluster].os && world.hosts[id].cluster === null;
+  return differs || isBuiltOtherwise
+    ? refuse('other-os', 'host', {
+        host,
+        os: isBuiltOtherwise ? OS_NAMES[os] : otherOs(world, cluster),
+        cluster: world.clusters[cluster].name,
+      })
+    : null;
+};
+
+/** Its computer is looked up like that of any node which joins (rule R-95). */
+export const isAuthenticated = (world: ReadWorld, host: HostId): Check =>
+  answers(world, 'directory') ? null : refuse('no-directory', 'host', { host: world.hosts[host].name });
+
+export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
+  const { world } = ctx;
+  const refusal =
+    knownHost(world, host, 'host') ??
+    knownCluster(world, cluster) ??
+    isFree(world, host) ??
+    hasClustering(world, host, world.clusters[cluster].os) ??
+    isAlike(world, cluster, host) ??
+    clusterIsUp(world, cluster, 'cluster') ??
+    isDecided(world, cluster, 'cluster') ??
+    hasRoom(world, cluster) ??
+    noTrunkIsCut(world, cluster, 'cluster') ??
+    isAuthenticated(world, host) ??
+    isHeard(world, cluster, host) ??
+    seesDisk(world, cluster, host);
+  if (refusal) return refusal as Reply<'addNode'>;
+  const subject = `${world.hosts[host].name} to ${world.clusters[cluster].name}`;
+  const { cause, job } = accept(ctx, 'addNode', { host }, subject);
+  ctx.after(JOINS_MS, 'cluster.nodeIsAdded', { cluster, host }, { class: 2, cause });
+  return { ok: true, value: { job } };
+};

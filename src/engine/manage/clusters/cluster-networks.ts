@@ -1,0 +1,156 @@
+/** The actions that change how nodes watch each other: heartbeat settings (R-360) and the roles of networks (R-361). */
+import { checkClusterResiliency, resiliencyChanges, setClusterResiliency } from './resiliency.ts';
+import {
+  HEARTBEAT_FIELDS,
+  HEARTBEAT_SETTINGS,
+  heartbeatSettingsOf,
+  NETWORK_ROLES,
+} from '../../../domain/cluster-networks.ts';
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import type { CauseId, ClusterId, NetworkId } from '../../../domain/ids.ts';
+import type { HeartbeatSettings } from '../../../domain/infrastructure.ts';
+import type { NetworkRole } from '../../../domain/records/hardware.ts';
+import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { clientNetwork } from '../../cluster/address.ts';
+import { clustersOn } from '../../cluster/connectivity.ts';
+import { writeDatabase } from '../../cluster/database.ts';
+import { redrawJitters } from '../../cluster/jitter.ts';
+import { recountTroubles } from '../../cluster/network-troubles.ts';
+import { hasConnectivity, hasRoute, isUnwired } from '../../cluster/routes.ts';
+import { isPlugged } from '../../hardware/network.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { knownCluster } from './add-node.ts';
+import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
+import { accept, firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+/** The cluster database can be written, and no heartbeat is being missed by the old settings. */
+const isSettled = (world: ReadWorld, id: ClusterId, field: string): Check =>
+  clusterIsUp(world, id, field) ?? isDecided(world, id, field);
+
+const suitsVersion = (
+  { name: cluster, os }: ReadWorld['clusters'][string],
+  field: keyof HeartbeatSettings,
+  value: number | undefined,
+): Check => {
+  const { label: what, property, least, most: widest, needs } = HEARTBEAT_SETTINGS[field];
+  if (value === undefined) return null;
+  if (needs && !can(os, needs))
+    return refuse('needs-later-version', field, {
+      what: property,
+      version: OS_NAMES[versionWith(needs)],
+      cluster,
+      os: OS_NAMES[os],
+    });
+  const most = property.endsWith('Threshold') ? VERSIONS[os].thresholdMost : widest;
+  return Number.isInteger(value) && value >= least && value <= most
+    ? null
+    : refuse('amount-out-of-range', field, { what, value, least, most });
+};
+
+const setHeartbeat = (ctx: Ctx, id: ClusterId, to: HeartbeatSettings, cause: CauseId): void => {
+  const cluster = ctx.edit('clusters', id);
+  cluster.heartbeat = { delayMs: to.delayMs, threshold: to.threshold };
+  cluster.crossSubnet = { delayMs: to.crossSubnetDelayMs, threshold: to.crossSubnetThreshold };
+  if (to.crossSiteDelayMs !== undefined && to.crossSiteThreshold !== undefined)
+    cluster.crossSite = { delayMs: to.crossSiteDelayMs, threshold: to.crossSiteThreshold };
+  if (to.routeHistoryLength !== undefined) cluster.routeHistoryLength = to.routeHistoryLength;
+  writeDatabase(ctx, id, cause);
+  recountTroubles(ctx, id, cause);
+  for (const node of cluster.nodes) redrawJitters(ctx, ctx.world.nodes[node].host, cause);
+};
+
+export const configureHeartbeat: CommandRule<'configureHeartbeat'> = (ctx, { cluster, ...changes }) => {
+  const { world } = ctx;
+  const refusal =
+    knownCluster(world, cluster) ??
+    firstOf(
+      ...HEARTBEAT_FIELDS.map((field) => () => suitsVersion(world.clusters[cluster], field, changes[field])),
+    ) ??
+    checkClusterResiliency(world, cluster, changes) ??
+    isSettled(world, cluster, 'cluster');
+  if (refusal) return refusal as Reply<'configureHeartbeat'>;
+  const settings = heartbeatSettingsOf(world.clusters[cluster]);
+  const changed = HEARTBEAT_FIELDS.filter((field) => (changes[field] ?? settings[field]) !== settings[field]);
+  const waiting = resiliencyChanges(world, cluster, changes);
+  if (changed.length + waiting.length === 0)
+    return refuse('same-heartbeat', 'cluster', {
+      cluster: world.clusters[cluster].name,
+    }) as Reply<'configureHeartbeat'>;
+  for (const field of changed) settings[field] = changes[field]!;
+  const { cause, job } = accept(ctx, 'configureHeartbeat', { cluster });
+  const said = changed.map(
+    (field) => `${HEARTBEAT_SETTINGS[field].property} ${settings[field]}${field.endsWith('Ms') ? ' ms' : ''}`,
+  );
+  const told = ctx.tell(
+    'heartbeatConfigured',
+    { cluster },
+    { data: { changes: [...said, ...waiting].join(', ') }, cause },
+  );
+  setHeartbeat(ctx, cluster, settings, told);
+  setClusterResiliency(ctx, cluster, changes, told);
+  completeStep(ctx, job, told);
+  return { ok: true, value: { job } };
+};
+
+const suitsNetwork = (world: ReadWorld, id: NetworkId, role: NetworkRole): Check => {
+  if (!Object.hasOwn(world.networks, id)) return refuse('unknown-network', 'network', { id });
+  const { name: network, purpose, role: present } = world.networks[id];
+  if (role === present) return refuse('same-network-role', 'role', { network, role: NETWORK_ROLES[role] });
+  return purpose === 'guest' && role !== 0 ? refuse('network-for-guests', 'network', { network }) : null;
+};
+
+/** Windows keeps a cluster from giving up its last network, also where the other ones are only broken. */
+const keepsRoutes = (world: ReadWorld, id: ClusterId, network: NetworkId): Check => {
+  const { name } = world.networks[network];
+  const without: ReadWorld = {
+    ...world,
+    networks: { ...world.networks, [network]: { ...world.networks[network], role: 0 } },
+  };
+  const nodes = world.clusters[id].nodes
+    .map((node) => world.nodes[node])
+    .filter(({ host }) => !isUnwired(world, host) && isPlugged(world, host, network));
+  const last = (host: string, other: string) =>
+    refuse('last-cluster-network', 'role', { network: name, host, other });
+  for (const [i, a] of nodes.entries()) {
+    const apart = nodes.slice(i + 1).find((b) => !hasRoute(without, a.host, b.host));
+    if (apart) return last(a.name, apart.name);
+    if (!hasConnectivity(without, a.id)) return last(a.name, 'other nodes');
+  }
+  return null;
+};
+
+const suitsCluster = (world: ReadWorld, id: ClusterId, network: NetworkId, role: NetworkRole): Check =>
+  isSettled(world, id, 'network') ??
+  (clientNetwork(world, id) === network
+    ? refuse('network-has-address', 'role', {
+        cluster: world.clusters[id].name,
+        network: world.networks[network].name,
+      })
+    : null) ??
+  (role === 0 ? keepsRoutes(world, id, network) : null);
+
+const setRole = (ctx: Ctx, network: NetworkId, role: NetworkRole, cause: CauseId): void => {
+  ctx.edit('networks', network).role = role;
+  for (const id of clustersOn(ctx.world, { network })) {
+    const cluster = ctx.edit('clusters', id);
+    // The IP address is on the first network for clients, and stays there when another one gets that role.
+    if (role === 3) cluster.networks = [...cluster.networks.filter((other) => other !== network), network];
+    if (role === 0) cluster.networkTroubles = cluster.networkTroubles.filter((it) => it.network !== network);
+    writeDatabase(ctx, id, cause);
+  }
+};
+
+export const changeNetworkRole: CommandRule<'changeNetworkRole'> = (ctx, { network, role }) => {
+  const { world } = ctx;
+  const refusal =
+    suitsNetwork(world, network, role) ??
+    firstOf(...clustersOn(world, { network }).map((id) => () => suitsCluster(world, id, network, role)));
+  if (refusal) return refusal as Reply<'changeNetworkRole'>;
+  const { cause, job } = accept(ctx, 'changeNetworkRole', { subject: world.networks[network].name });
+  const told = ctx.tell('networkRoleChanged', { network }, { data: { role: NETWORK_ROLES[role] }, cause });
+  setRole(ctx, network, role, told);
+  completeStep(ctx, job, told);
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,179 @@
+/** What a new cluster needs (R-364): hosts that can be its nodes, a witness that they all reach, and their validation. */
+import { DEFAULT_OS, hostOs, OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
+import type { HostId, LunId } from '../../../domain/ids.ts';
+import { witnessKind } from '../../../domain/quorum.ts';
+import { can as hasCapability } from '../../../domain/versions.ts';
+import type { ClusterPlan } from '../../../domain/records/failover-cluster.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import { sharePath } from '../../../domain/witness-share.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import type { Answer, QueryArgs } from '../../../protocol/queries.ts';
+import { hasRoute, isUnwired } from '../../cluster/routes.ts';
+import { arraysByRoom, freeLunName, type NewLun } from '../../hardware/new-lun.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { validateDraft } from '../validation/draft.ts';
+import { hasClustering, isAuthenticated, isFree } from './add-node.ts';
+import { checkNewLun, checkOwner, knownLun } from '../../checks/lun-checks.ts';
+import { firstOf, knownHost, refuse, type Check } from '../../checks/order.ts';
+import { fits, userOf, WITNESS_LEAST_MB } from './quorum.ts';
+import { versionHas } from '../../checks/version-has.ts';
+
+type Nodes = readonly HostId[];
+
+const at = (field: string, refusal: Check): Check => refusal && { ...refusal, field };
+const forEach = (nodes: Nodes, check: (host: HostId) => Check): Check =>
+  firstOf(...nodes.map((host) => () => check(host)));
+
+/** A host whose file names no version takes that of the others. */
+export const osOf = (world: ReadWorld, nodes: Nodes): ClusterOs =>
+  nodes.map((host) => world.hosts[host].os).find((os) => os !== null) ?? DEFAULT_OS;
+
+/** Hosts that can be tested: they exist, are on, and belong to no cluster. */
+export const areBare = (world: ReadWorld, nodes: Nodes): Check => {
+  const known = nodes.filter((host) => Object.hasOwn(world.hosts, host));
+  const most = VERSIONS[osOf(world, known)].nodes;
+  if (nodes.length === 0 || nodes.length > most || new Set(nodes).size < nodes.length)
+    return refuse('nodes-miscounted', 'nodes', { most });
+  return at(
+    'nodes',
+    forEach(nodes, (host) => knownHost(world, host, 'nodes') ?? isFree(world, host)),
+  );
+};
+
+const runsOwnVersion = (world: ReadWorld, id: HostId, os: ClusterOs): ClusterOs =>
+  hostOs(world.hosts[id], { os: world.hosts[id].os ?? os });
+
+const areAlike = (world: ReadWorld, nodes: Nodes): Check => {
+  const os = osOf(world, nodes);
+  const odd = nodes.find((host) => runsOwnVersion(world, host, os) !== os);
+  if (odd === undefined) return null;
+  const other = nodes.find((host) => runsOwnVersion(world, host, os) === os);
+  return refuse('nodes-differ', 'nodes', {
+    host: world.hosts[odd].name,
+    os: OS_NAMES[runsOwnVersion(world, odd, os)],
+    other: other === undefined ? 'the new cluster' : world.hosts[other].name,
+  });
+};
+
+/** A single node needs a cluster network too, or its cluster service would stop at once (R-10). */
+const isHeard = (world: ReadWorld, id: HostId, nodes: Nodes): Check => {
+  const host = world.hosts[id].name;
+  const hasLink = world.hosts[id].nics.some(
+    ({ network, link }) => network !== null && link === 'up' && world.networks[network].role !== 0,
+  );
+  if (!hasLink && !isUnwired(world, id)) return refuse('no-cluster-network', 'nodes', { host });
+  const deaf = nodes.find((other) => other !== id && !hasRoute(world, id, other));
+  return deaf === undefined
+    ? null
+    : refuse('node-not-reached', 'nodes', { host, other: world.hosts[deaf].name });
+};
+
+/** Without these no cluster can form, whatever the administrator makes of the validation report. */
+export const canForm = (world: ReadWorld, nodes: Nodes): Check =>
+  at(
+    'nodes',
+    forEach(
+      nodes,
+      (host) =>
+        hasClustering(world, host, osOf(world, nodes)) ??
+        isAuthenticated(world, host) ??
+        isHeard(world, host, nodes),
+    ) ?? areAlike(world, nodes),
+  );
+
+const suitsNodes = (world: ReadWorld, nodes: Nodes, disk: { array: NewLun['array']; id?: LunId }): Check => {
+  const { name: array, persistentReservations } = world.arrays[disk.array];
+  return persistentReservations
+    ? forEach(nodes, (host) => checkOwner(world, { host }, disk))
+    : refuse('array-without-reservations', 'lun', { array, cluster: 'the new cluster' });
+};
+
+const isWitnessDisk = (world: ReadWorld, nodes: Nodes, id: LunId): Check => {
+  const { name: lun, sizeMB, array } = world.luns[id];
+  if (sizeMB < WITNESS_LEAST_MB)
+    return refuse('lun-too-small', 'lun', { lun, sizeMB, least: WITNESS_LEAST_MB });
+  const owner = userOf(world, null, id);
+  return owner === null
+    ? suitsNodes(world, nodes, { array, id })
+    : refuse('lun-in-use', 'lun', { lun, owner });
+};
+
+const witnessDisks = (world: ReadWorld, nodes: Nodes): LunId[] =>
+  Object.values(world.luns)
+    .filter(
+      ({ id, vms, cluster }) =>
+        vms.length === 0 && cluster === null && isWitnessDisk(world, nodes, id) === null,
+    )
+    .sort((a, b) => a.sizeMB - b.sizeMB)
+    .map(({ id }) => id);
+
+/** Our choice: a larger LUN was probably made for something else, so it becomes the witness only if it is named. */
+const SMALL_LUN_MB = 2_048;
+
+const smallDisk = (world: ReadWorld, nodes: Nodes): LunId | null =>
+  witnessDisks(world, nodes).find((lun) => world.luns[lun].sizeMB <= SMALL_LUN_MB) ?? null;
+
+/** A new witness disk on the first array that can have it; null if none can. */
+export const newWitness = (
+  world: ReadWorld,
+  { name, nodes }: Pick<ClusterPlan, 'name' | 'nodes'>,
+): NewLun | null => {
+  const lun = { name: freeLunName(world, `${name.slice(0, 48)} Witness`), sizeMB: WITNESS_LEAST_MB };
+  const array = arraysByRoom(world).find(
+    (it) =>
+      (checkNewLun(world, { ...lun, array: it }, null) ?? suitsNodes(world, nodes, { array: it })) === null,
+  );
+  return array === undefined ? null : { ...lun, array };
+};
+
+export const needsNewLun = ({ model, lun }: ClusterPlan): boolean =>
+  witnessKind(model) === 'disk' && lun === null;
+
+export const hasWitness = (world: ReadWorld, plan: ClusterPlan): Check => {
+  const { nodes, lun } = plan;
+  const design = { name: plan.name, os: osOf(world, nodes) };
+  if (plan.model === 'NCM') return versionHas(design, 'cloudWitness', 'model', 'cloud witness') ?? fits(plan);
+  if (lun !== null) return fits(plan) ?? at('lun', knownLun(world, lun) ?? isWitnessDisk(world, nodes, lun));
+  // Any LUN stands for the new one here.
+  return fits(needsNewLun(plan) && newWitness(world, plan) !== null ? { ...plan, lun: 'lun:0' } : plan);
+};
+
+type Choices = Pick<Args<'createCluster'>, 'name' | 'nodes' | 'model' | 'lun' | 'share'>;
+
+/** Like the wizard of Windows: an even number of nodes gets a witness disk if there can be one, an odd number only with dynamic quorum. */
+const modelFor = (world: ReadWorld, { name, nodes, lun, share }: Choices): ClusterPlan['model'] => {
+  if (lun !== null) return 'NDM';
+  if (share !== null) return 'NFSM';
+  const isWanted = nodes.length % 2 === 0 || hasCapability(osOf(world, nodes), 'dynamicQuorum');
+  return isWanted && (smallDisk(world, nodes) ?? newWitness(world, { name, nodes })) !== null ? 'NDM' : 'NM';
+};
+
+export const planOf = (world: ReadWorld, choices: Choices): ClusterPlan => {
+  const { name, nodes, lun, share } = choices;
+  const model = choices.model ?? modelFor(world, choices);
+  const disk = lun ?? (witnessKind(model) === 'disk' ? smallDisk(world, nodes) : null);
+  return { name, nodes: [...nodes], model, lun: disk, share: share && sharePath(share) };
+};
+
+export const validationOf = (world: ReadWorld, plan: ClusterPlan) =>
+  validateDraft(world, plan, {
+    os: osOf(world, plan.nodes),
+    witness: needsNewLun(plan) ? newWitness(world, plan) : null,
+  });
+
+export const proposeCluster = (
+  world: ReadWorld,
+  { nodes }: QueryArgs<'clusterProposal'>,
+): Answer<'clusterProposal'> => {
+  const refusal = areBare(world, nodes);
+  if (refusal) return refusal;
+  const plan = planOf(world, { name: 'New', nodes, model: null, lun: null, share: null });
+  const created = smallDisk(world, nodes) === null ? newWitness(world, plan) : null;
+  return {
+    validation: validationOf(world, plan),
+    model: plan.model,
+    lun: plan.lun,
+    luns: witnessDisks(world, nodes),
+    newLunOn: created && world.arrays[created.array].name,
+  };
+};

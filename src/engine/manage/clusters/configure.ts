@@ -1,0 +1,233 @@
+/** Settings of groups and resources: written to the cluster's configuration at once, and heeded from then on. */
+import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/resiliency.ts';
+import { checkGroupResiliency, setGroupResiliency } from './resiliency.ts';
+import { OFFLINE_ACTIONS, type GroupSettings } from '../../../domain/group-settings.ts';
+import type { CauseId, GroupId, HostId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import { policiesOf, policiesSet, policyProblems } from '../../../domain/policies.ts';
+import type { Group } from '../../../domain/records/groups.ts';
+import { ROLE_FIELDS, roleIn, roleOf } from '../../../domain/roles/settings.ts';
+import { ROLE_SAYS } from '../../../domain/roles/words.ts';
+import type { Args, Reply } from '../../../protocol/commands.ts';
+import { writeDatabase } from '../../cluster/database.ts';
+import { awaitWindow } from '../../cluster/failback-window.ts';
+import { keepToBudget, keepToThreshold } from '../../cluster/failover-budget.ts';
+import { armRetry } from '../../cluster/failure.ts';
+import { placeStranded } from '../../cluster/group.ts';
+import { lookByPolicy } from '../../cluster/health.ts';
+import { asItIs } from '../../cluster/unheard.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { Before } from '../../kernel/world.ts';
+import { checkRole } from '../roles/settings.ts';
+import { follow } from '../../vmm/job.ts';
+import { clusterIsUp, knownGroup } from '../../checks/cluster-checks.ts';
+import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { machinesOf } from './settings.ts';
+
+const isOfVms = (world: ReadWorld, id: GroupId, field: string): Check =>
+  world.groups[id].kind === 'vm' ? null : refuse('not-a-vm-group', field, { group: world.groups[id].name });
+
+/** Nodes of the group's cluster, each once. */
+const areNodes = (
+  world: ReadWorld,
+  id: GroupId,
+  hosts: readonly HostId[] | null | undefined,
+  field: string,
+): Check => {
+  const { cluster } = world.groups[id];
+  const checks = (hosts ?? []).map((host, i) => (): Check => {
+    const unknown = knownHost(world, host, field);
+    if (unknown !== null) return unknown;
+    const { name, cluster: of } = world.hosts[host];
+    if (of !== cluster)
+      return refuse('target-not-in-cluster', field, { host: name, cluster: world.clusters[cluster].name });
+    return hosts!.indexOf(host) === i ? null : refuse('owner-twice', field, { host: name });
+  });
+  return firstOf(...checks);
+};
+
+const nodesFor = (world: ReadWorld, hosts: readonly HostId[]): NodeId[] =>
+  hosts.map((host) => world.hosts[host].node!);
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+// ------------------------------------------------------------------------------------------------ groups
+
+const yes = (value: boolean): string => (value ? 'on' : 'off');
+const listed = (names: readonly string[]): string => names.join(', ') || 'none';
+
+const SAYS: {
+  [K in keyof GroupSettings]-?: (value: Exclude<GroupSettings[K], undefined>, world: ReadWorld) => string;
+} = {
+  ...ROLE_SAYS,
+  preferredOwners: (hosts, world) => `preferred owners: ${listed(hosts.map((it) => world.hosts[it].name))}`,
+  antiAffinity: (names) => `anti-affinity class: ${listed(names)}`,
+  autoFailback: (value) => `failback: ${yes(value)}`,
+  failbackWindow: (value) =>
+    value === null ? 'failback window: any time' : `failback window: ${value.start}:00 to ${value.end}:00`,
+  failoverThreshold: (value) => `failover threshold: ${value ?? 'one less than the number of nodes'}`,
+  failoverPeriodMs: (value) => `failover period: ${value / 1_000} s`,
+  persistent: (value) => `persistent mode: ${yes(value)}`,
+  autoStart: (value) => `auto start: ${yes(value)}`,
+  resiliencyPeriodSeconds: (value) =>
+    `resiliency period: ${value === null ? 'that of the cluster' : `${value} s`}`,
+  criticalErrorAction: (value) => `if storage is lost: ${value === 'pause' ? 'pause' : 'turn off'}`,
+  criticalErrorMinutes: (value) => `wait for storage: ${value} min`,
+  offlineAction: (value) => `offline action: ${OFFLINE_ACTIONS[value]}`,
+};
+
+/** What is otherwise than it was. */
+const changed = (world: ReadWorld, id: GroupId, settings: Partial<GroupSettings>): Partial<GroupSettings> => {
+  const group = { ...world.groups[id], ...groupResiliency(world.groups[id]), ...roleOf(world.groups[id]) };
+  const differs = (name: keyof GroupSettings): boolean => {
+    if (name === 'offlineAction')
+      return machinesOf(world, id).some((vm) => world.vms[vm].offlineAction !== settings.offlineAction);
+    if (name !== 'preferredOwners') return !isSame(group[name], settings[name]);
+    return !isSame(group.preferredOwners, nodesFor(world, settings.preferredOwners!));
+  };
+  const names = (Object.keys(SAYS) as (keyof GroupSettings)[]).filter(
+    (name) => settings[name] !== undefined && differs(name),
+  );
+  return Object.fromEntries(names.map((name) => [name, settings[name]]));
+};
+
+const sentence = (world: ReadWorld, settings: Partial<GroupSettings>): string =>
+  (Object.keys(settings) as (keyof GroupSettings)[])
+    .map((name) => (SAYS[name] as (value: unknown, world: ReadWorld) => string)(settings[name], world))
+    .join('; ');
+
+export const configureGroup: CommandRule<'configureGroup'> = (ctx, { group: id, ...given }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownGroup(world, id),
+    () => isOfVms(world, id, 'group'),
+    () => clusterIsUp(world, world.groups[id].cluster, 'group'),
+    () => areNodes(world, id, given.preferredOwners, 'preferredOwners'),
+    () => checkGroupResiliency(world, id, given),
+    () => checkRole(world, id, given),
+    () =>
+      Object.keys(changed(world, id, given)).length === 0
+        ? refuse('nothing-to-change', 'group', { what: world.groups[id].name })
+        : null,
+  );
+  if (refusal) return refusal as Reply<'configureGroup'>;
+  const settings = changed(world, id, given);
+  const { cause, job } = accept(ctx, 'configureGroup', {}, world.groups[id].name);
+  const what = sentence(world, settings);
+  const told = ctx.tell('groupConfigured', { group: id }, { data: { what }, cause });
+  const { name, cluster } = world.groups[id];
+  writeDatabase(ctx, cluster, told, { what: `${name} (${what})`, before: writeWithRole(ctx, id, settings) });
+  // Another window, or another owner to go back to: the opening that it waited for is void.
+  ctx.edit('groups', id).failbackAt = null;
+  awaitWindow(ctx, ctx.world.groups[id], told);
+  follow(ctx, job, 'groupConfigured', told);
+  return { ok: true, value: { job } };
+};
+
+/** The settings that later versions added are kept together, so that a group without any has no such field. */
+const writeWithRole = (ctx: Ctx, id: GroupId, settings: Partial<GroupSettings>): Before[] => {
+  const others = Object.entries(settings).filter(([name]) => !(ROLE_FIELDS as string[]).includes(name));
+  const before = write(ctx, id, Object.fromEntries(others));
+  const role = roleIn(settings);
+  if (role === undefined) return before;
+  const group = ctx.edit('groups', id);
+  const was = { role: group.role ?? {} };
+  group.role = { ...was.role, ...role };
+  return [...before, { kind: 'groups', id, was }];
+};
+
+/** Returns what was there before. */
+const write = (ctx: Ctx, id: GroupId, settings: Partial<GroupSettings>): Before[] => {
+  const { preferredOwners, offlineAction } = settings;
+  const vms = offlineAction === undefined ? [] : machinesOf(ctx.world, id);
+  const names = Object.keys(settings).filter(
+    (name) => name !== 'offlineAction' && !(name in GROUP_RESILIENCY),
+  ) as (keyof Group)[];
+  const before = [
+    asItIs(ctx.world, 'groups', id, names),
+    ...setGroupResiliency(ctx, id, settings),
+    ...vms.map((vm) => asItIs(ctx.world, 'vms', vm, ['offlineAction'])),
+  ];
+  const group: Group = ctx.edit('groups', id);
+  for (const name of names) Object.assign(group, { [name]: settings[name as keyof GroupSettings] });
+  if (preferredOwners !== undefined) group.preferredOwners = nodesFor(ctx.world, preferredOwners);
+  for (const vm of vms) ctx.edit('vms', vm).offlineAction = offlineAction!;
+  keepToBudget(ctx, id);
+  return before;
+};
+
+// ------------------------------------------------------------------------------------------------ resources
+
+type ResourceArgs = Omit<Args<'configureResource'>, 'resource'>;
+
+const inRange = (world: ReadWorld, id: ResourceId, { policies }: ResourceArgs): Check => {
+  const [wrong] = policyProblems(policies ?? {}, world.resources[id].policies);
+  if (wrong === undefined) return null;
+  const { field, value, least, most } = wrong;
+  return refuse('amount-out-of-range', `policies.${field}`, { what: field, value, least, most });
+};
+
+/** It runs, or comes Online, on a node that may not have it any more (I-14). */
+const ownerStays = (world: ReadWorld, id: ResourceId, { possibleOwners }: ResourceArgs): Check => {
+  if (possibleOwners === undefined || possibleOwners === null) return null;
+  const { name, state, group } = world.resources[id];
+  if (possibleOwners.length === 0) return refuse('no-possible-owner', 'possibleOwners', { resource: name });
+  const { owner, work } = world.groups[group];
+  const rests = (state === 'Offline' || state === 'Failed') && work.kind !== 'comingOnline';
+  if (owner === null || rests || nodesFor(world, possibleOwners).includes(owner)) return null;
+  const facts = { resource: name, state, host: world.nodes[owner].name, group: world.groups[group].name };
+  return refuse('owner-must-stay-possible', 'possibleOwners', facts);
+};
+
+/** In node order, so that one set is written in one way. */
+const ownersOf = (world: ReadWorld, id: ResourceId, { possibleOwners }: ResourceArgs): NodeId[] | null => {
+  if (possibleOwners === undefined) return world.resources[id].possibleOwners as NodeId[] | null;
+  if (possibleOwners === null) return null;
+  const nodes = nodesFor(world, possibleOwners);
+  return world.clusters[world.groups[world.resources[id].group].cluster].nodes.filter((it) =>
+    nodes.includes(it),
+  );
+};
+
+/** What was left Failed for good, by the policies that it had, has a next try now. */
+const retryAfterAll = (ctx: Ctx, id: ResourceId, cause: CauseId): void => {
+  const resource = ctx.world.resources[id];
+  const { restartAction, retryPeriodMs } = policiesOf(resource);
+  const waits = resource.retryAt !== null || resource.timer !== null || restartAction === 0;
+  if (resource.state === 'Failed' && !waits && ctx.world.groups[resource.group].work.kind === 'none')
+    armRetry(ctx, resource.group, retryPeriodMs, cause);
+};
+
+export const configureResource: CommandRule<'configureResource'> = (ctx, { resource: id, ...given }) => {
+  const { world } = ctx;
+  const policies = () => policiesSet({ ...world.resources[id].policies, ...given.policies });
+  const refusal = firstOf(
+    () => (Object.hasOwn(world.resources, id) ? null : refuse('unknown-resource', 'resource', { id })),
+    () => isOfVms(world, world.resources[id].group, 'resource'),
+    () => clusterIsUp(world, world.groups[world.resources[id].group].cluster, 'resource'),
+    () => areNodes(world, world.resources[id].group, given.possibleOwners, 'possibleOwners'),
+    () => ownerStays(world, id, given),
+    () => inRange(world, id, given),
+    () =>
+      isSame(policies(), world.resources[id].policies) &&
+      isSame(ownersOf(world, id, given), world.resources[id].possibleOwners)
+        ? refuse('nothing-to-change', 'resource', { what: world.resources[id].name })
+        : null,
+  );
+  if (refusal) return refusal as Reply<'configureResource'>;
+  const { cause, job } = accept(ctx, 'configureResource', {}, world.resources[id].name);
+  const told = ctx.tell('resourceConfigured', { resource: id, group: world.resources[id].group }, { cause });
+  const before = [asItIs(world, 'resources', id, ['policies', 'possibleOwners'])];
+  const resource = ctx.edit('resources', id);
+  resource.policies = policies();
+  resource.possibleOwners = ownersOf(world, id, given);
+  keepToThreshold(ctx, id);
+  const { cluster } = world.groups[resource.group];
+  writeDatabase(ctx, cluster, told, { what: `policies or possible owners of ${resource.name}`, before });
+  lookByPolicy(ctx, id);
+  // A node may have become eligible for it (rule R-78).
+  placeStranded(ctx, world.clusters[world.groups[resource.group].cluster], told);
+  awaitWindow(ctx, ctx.world.groups[resource.group], told);
+  retryAfterAll(ctx, id, told);
+  follow(ctx, job, 'resourceConfigured', told);
+  return { ok: true, value: { job } };
+};

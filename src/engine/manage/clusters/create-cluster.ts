@@ -1,0 +1,156 @@
+/** The job that creates a cluster (R-364). Nothing exists before its last step, so a job that fails leaves nothing behind (R-365). */
+import type { CauseId, ClusterId, JobId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import { MODEL_NAMES } from '../../../domain/quorum.ts';
+import { countAmong } from '../../../domain/votes.ts';
+import type { ClusterCreation, ClusterPlan } from '../../../domain/records/failover-cluster.ts';
+import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { buildCluster, usualSettings } from '../../build/clusters.ts';
+import { adviseQuorum, adviseShare } from '../../cluster/advice.ts';
+import { registerName } from '../../cluster/name-registration.ts';
+import { addLun } from '../../hardware/new-lun.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { completeStep, endJob } from '../../vmm/job.ts';
+import { isNewComputer } from '../hosts/add-host.ts';
+import {
+  areBare,
+  canForm,
+  hasWitness,
+  needsNewLun,
+  newWitness,
+  osOf,
+  planOf,
+  validationOf,
+} from './cluster-plan.ts';
+import { hasRoomFor } from '../hosts/host-groups.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+/** The durations are our assumptions. */
+const STEPS = [
+  { name: 'Validate the configuration', ms: 60 * SECOND },
+  { name: 'Create the computer object of the cluster', ms: 5 * SECOND },
+  { name: 'Configure the cluster service on each node', ms: 20 * SECOND },
+  { name: 'Form the cluster and configure quorum', ms: 5 * SECOND },
+];
+
+const passesValidation = (world: ReadWorld, plan: ClusterPlan): Check => {
+  const test = validationOf(world, plan).tests.find(({ result }) => result === 'Failed');
+  const finding = test?.findings.find(({ level }) => level === 'Failed');
+  return test && finding
+    ? refuse('validation-failed', 'nodes', { test: test.name, finding: finding.text.replace(/\.$/, '') })
+    : null;
+};
+
+const awaitStep = (ctx: Ctx, { job, nodes }: ClusterCreation, step: number, cause: CauseId): void =>
+  ctx.after(STEPS[step].ms, 'vmm.creationGoesOn', { job, host: nodes[0] }, { class: 8, cause });
+
+export const createCluster: CommandRule<'createCluster'> = (ctx, args) => {
+  const { world } = ctx;
+  const unusable =
+    isNewComputer(world, args.name) ?? hasRoomFor(world, 'clusters') ?? areBare(world, args.nodes);
+  if (unusable) return unusable as Reply<'createCluster'>;
+  const plan = planOf(world, args);
+  const refusal =
+    canForm(world, plan.nodes) ??
+    hasWitness(world, plan) ??
+    (args.ignoreFailedTests ? null : passesValidation(world, plan));
+  if (refusal) return refusal as Reply<'createCluster'>;
+  const { cause, job } = accept(ctx, 'createCluster', {
+    subject: plan.name,
+    steps: STEPS.map(({ name }) => name),
+  });
+  for (const host of plan.nodes)
+    ctx.edit('hosts', host).newCluster = { ...plan, nodes: [...plan.nodes], job };
+  awaitStep(ctx, { ...plan, job }, 0, cause);
+  return { ok: true, value: { job } };
+};
+
+/** The hosts are free for something else again. */
+export const releaseHosts = (ctx: Ctx, job: JobId): void => {
+  for (const { id, newCluster } of Object.values(ctx.world.hosts))
+    if (newCluster?.job === job) ctx.edit('hosts', id).newCluster = null;
+};
+
+const fail = (ctx: Ctx, { job, name }: ClusterCreation, reason: string): void => {
+  releaseHosts(ctx, job);
+  endJob(
+    ctx,
+    ctx.edit('jobs', job),
+    'failed',
+    ctx.tell('clusterNotCreated', { job }, { data: { name, reason } }),
+  );
+};
+
+/** Rule: a host that was to become a node has gone down, or is shutting down. */
+export const creationBreaks: Rule = (ctx, ids) => {
+  const { name, newCluster, goingDown } = ctx.world.hosts[ids.host!];
+  if (newCluster !== null) fail(ctx, newCluster, `${name} ${goingDown ? 'is shutting down' : 'went down'}`);
+};
+
+/** The reason of a refusal as the end of a sentence. Most begin with a name, which keeps its capital. */
+const clauseOf = (obstacle: Refusal): string =>
+  obstacle.because === 'witness-missing'
+    ? 'no array could provide the witness disk'
+    : refusalText(obstacle)
+        .reason.replace(/^(No|The|There)\b/, (word) => word.toLowerCase())
+        .replace(/\.$/, '');
+
+/** Rule: the time of a step is over. Networks, storage and the directory must still allow the cluster. */
+export const creationGoesOn: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const creation = world.hosts[ids.host!].newCluster;
+  if (creation === null || creation.job !== ids.job) return;
+  const obstacle = canForm(world, creation.nodes) ?? hasWitness(world, creation);
+  if (obstacle) return fail(ctx, creation, clauseOf(obstacle));
+  const next = world.jobs[creation.job].steps.findIndex(({ state }) => state === 'waiting');
+  if (next < 0) return completeStep(ctx, creation.job, form(ctx, creation));
+  completeStep(ctx, creation.job, ctx.cause);
+  awaitStep(ctx, creation, next, ctx.cause);
+};
+
+/** The builder writes to the tables directly, so its records are announced afterward. */
+const announce = (ctx: Ctx, id: ClusterId): void => {
+  const { clusters, components, nodes, groups, resources } = ctx.world as World;
+  const cluster = clusters[id];
+  const core = groups[cluster.coreGroup];
+  ctx.add('clusters', cluster);
+  ctx.add('components', components[cluster.component!]);
+  for (const node of cluster.nodes) ctx.add('nodes', nodes[node]);
+  ctx.add('groups', core);
+  for (const resource of core.resources) ctx.add('resources', resources[resource]);
+};
+
+const form = (ctx: Ctx, creation: ClusterCreation): CauseId => {
+  const { world } = ctx;
+  const { name, nodes, model, share, job } = creation;
+  const witness = needsNewLun(creation) ? addLun(ctx, newWitness(world, creation)!, ctx.cause) : creation.lun;
+  if (witness !== null) ctx.edit('luns', witness);
+  releaseHosts(ctx, job);
+  for (const host of nodes) ctx.edit('hosts', host).hostGroup = world.hosts[nodes[0]].hostGroup;
+  const design = {
+    ...usualSettings(osOf(world, nodes)),
+    name,
+    nodes,
+    quorumModel: model,
+    witness,
+    share,
+  };
+  const cluster = buildCluster(world as World, design);
+  announce(ctx, cluster);
+  ctx.edit('jobs', job).cluster = cluster;
+  const { total, need } = countAmong(world.clusters[cluster], [], false);
+  const hosts = listed(nodes.map((host) => world.hosts[host].name));
+  const told = ctx.tell(
+    'clusterCreated',
+    { cluster },
+    { data: { hosts, model: MODEL_NAMES[model], total, need } },
+  );
+  adviseQuorum(ctx, cluster, told);
+  adviseShare(ctx, cluster, told);
+  for (const resource of world.groups[world.clusters[cluster].coreGroup].resources)
+    if (world.resources[resource].type === 'Network Name') registerName(ctx, resource, told);
+  return told;
+};

@@ -1,0 +1,144 @@
+/** Orders to whole groups: move, offline, online (R-88, R-401). */
+import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import { groupState } from '../../../domain/records/groups.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { checkTarget, groupChecks } from '../../checks/cluster-checks.ts';
+import { adviseApart } from '../../cluster/advice.ts';
+import { retryNow } from '../../cluster/failure.ts';
+import { bestTarget, isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { beginOffline, beginOnline } from '../../cluster/group.ts';
+import { beginMove } from '../../cluster/move.ts';
+import { placedIn, resourcesOf } from '../../cluster/resource.ts';
+import { setWanted } from '../../cluster/wanted.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { storageReached } from '../../checks/storage-checks.ts';
+import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { whyNotTo } from '../../checks/reasons.ts';
+
+const stateOf = (world: ReadWorld, id: GroupId) =>
+  groupState(resourcesOf(world, world.groups[id]).map((it) => it.state));
+
+/** The best possible node, of those that reach the storage of the group. */
+const chosenTarget = (world: ReadWorld, id: GroupId): NodeId | null =>
+  bestTarget(world, id, (node) => storageReached(world, id, world.nodes[node].host) === null);
+
+/** Each other node with its reason. One that could be named but is not chosen is on the other side of a partition. */
+const whyNoTarget = (world: ReadWorld, id: GroupId): string => {
+  const { cluster, owner, name } = world.groups[id];
+  const reasons = world.clusters[cluster].nodes
+    .filter((node) => node !== owner)
+    .map((node) => {
+      const { host } = world.nodes[node];
+      const refusal = checkTarget(world, id, host, name);
+      return refusal === null
+        ? `${world.hosts[host].name} is not an active member`
+        : whyNotTo(world, host, refusal);
+    });
+  return reasons.join('; ') || 'its cluster has only one node';
+};
+
+export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
+  const { world } = ctx;
+  const refusal = groupChecks(
+    world,
+    id,
+    () => (to === null ? null : knownHost(world, to, 'to')),
+    () => (to === null ? null : checkTarget(world, id, to, world.groups[id].name)),
+    () =>
+      to === null && chosenTarget(world, id) === null
+        ? refuse('no-eligible-node', 'to', { group: world.groups[id].name, reasons: whyNoTarget(world, id) })
+        : null,
+  );
+  if (refusal) return refusal as Reply<'moveGroup'>;
+  const target = to === null ? chosenTarget(world, id)! : world.hosts[to].node!;
+  const { cause, job } = accept(ctx, 'moveGroup', { group: id, target: world.nodes[target].host });
+  if (to !== null) adviseApart(ctx, id, target, cause);
+  beginMove(ctx, id, target, 'move', cause);
+  return { ok: true, value: { job } };
+};
+
+const wantAll = (ctx: Ctx, id: GroupId, wanted: boolean, cause: CauseId): readonly ResourceId[] => {
+  const group = ctx.world.groups[id];
+  const placed = placedIn(ctx.world, group).map((resource) => resource.id);
+  return setWanted(ctx, placed, wanted, group.name, cause);
+};
+
+/** What runs on all nodes from a Cluster Shared Volume would lose its files. */
+const volumeUnused = (world: ReadWorld, id: GroupId): Check => {
+  const { kind, resources, name } = world.groups[id];
+  if (kind !== 'csv') return null;
+  const { vms } = world.luns[world.resources[resources[0]].lun!];
+  const count = vms.filter((vm) => isActive(world.vms[vm].phase)).length;
+  return count === 0 ? null : refuse('volume-serves', 'group', { group: name, count });
+};
+
+/** It would start by itself, as soon as a node is up that may have it. */
+const waitsToStart = (world: ReadWorld, id: GroupId): boolean =>
+  placedIn(world, world.groups[id]).some(({ wanted }) => wanted);
+
+const isOffline = (world: ReadWorld, id: GroupId): boolean =>
+  placedIn(world, world.groups[id]).every(({ state }) => state === 'Offline');
+
+/** Takes a settled group Offline until an administrator brings it back. */
+export const stayOffline = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  const stopped = wantAll(ctx, id, false, cause);
+  const group = ctx.edit('groups', id);
+  if (isOffline(ctx.world, id)) {
+    group.because = ctx.tell('groupStaysOffline', { group: id }, { cause });
+    return;
+  }
+  group.retryAt = null;
+  group.tried = [];
+  beginOffline(ctx, id, null, 'admin', cause);
+  group.work = { kind: 'goingOffline', to: null, reason: 'admin', stopped };
+};
+
+/**
+ * Taking a group Offline that is Offline already records that it is to stay so (MS-CMRP 3.1.4.2.19): it may wait for its
+ * only possible owner.
+ */
+export const offlineGroup: CommandRule<'offlineGroup'> = (ctx, { group: id }) => {
+  const { world } = ctx;
+  const refusal = groupChecks(world, id, () =>
+    isOffline(world, id) && !waitsToStart(world, id)
+      ? refuse('group-is-offline', 'group', { group: world.groups[id].name })
+      : null,
+  );
+  const inUse = refusal ?? volumeUnused(world, id);
+  if (inUse) return inUse as Reply<'offlineGroup'>;
+  const { cause, job } = accept(ctx, 'offlineGroup', { group: id });
+  stayOffline(ctx, id, cause);
+  return { ok: true, value: { job } };
+};
+
+/** A Paused node, one that leaves, or one that is no possible owner starts nothing of it. */
+const ownerCanStart = (world: ReadWorld, id: GroupId): Check => {
+  const { owner, kind, name } = world.groups[id];
+  const node = world.nodes[owner!];
+  const no = (state: string) =>
+    refuse('owner-cannot-start', 'group', { group: name, host: node.name, state });
+  if (node.leaving !== null) return no('stopping its cluster service');
+  if (node.paused && kind !== 'core') return no('Paused');
+  return isPossibleOwner(world, id, owner!) ? null : no('not one of its possible owners');
+};
+
+export const onlineGroup: CommandRule<'onlineGroup'> = (ctx, { group: id }) => {
+  const { world } = ctx;
+  const refusal = groupChecks(
+    world,
+    id,
+    () =>
+      stateOf(world, id) === 'Online'
+        ? refuse('group-is-online', 'group', { group: world.groups[id].name })
+        : null,
+    () => ownerCanStart(world, id),
+  );
+  if (refusal) return refusal as Reply<'onlineGroup'>;
+  const { cause, job } = accept(ctx, 'onlineGroup', { group: id });
+  wantAll(ctx, id, true, cause);
+  const failed = placedIn(ctx.world, ctx.world.groups[id]).some(({ state }) => state === 'Failed');
+  if (failed) retryNow(ctx, id, cause, 'admin');
+  else beginOnline(ctx, id, 'admin', cause);
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,132 @@
+/** The action that adds a host (R-362). */
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import type { NetworkId } from '../../../domain/ids.ts';
+import { editionIn } from '../../../domain/limits.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../../domain/new-host.ts';
+import { formatMB } from '../../../format/format.ts';
+import type { Args, Reply } from '../../../protocol/commands.ts';
+import { buildHost, type HostDesign } from '../../build/hardware.ts';
+import { isSiteDark } from '../../hardware/site-power.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { record } from '../../kernel/series.ts';
+import type { World } from '../../kernel/world.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { hasRoomFor, knownHostGroup } from './host-groups.ts';
+import { accept, inRange, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+type Host = ReadWorld['hosts'][string];
+
+/** Hosts and clusters are computers of one domain, so no two of them have the same name. */
+export const isNewComputer = (world: ReadWorld, name: string): Check => {
+  const hosts = Object.values(world.hosts);
+  const clusters = [...Object.values(world.clusters), ...hosts.flatMap(({ newCluster }) => newCluster ?? [])];
+  const hasIt = (other: { name: string }) => nameKey(other.name) === nameKey(name);
+  const host = hosts.find(hasIt);
+  const other = host ?? clusters.find(hasIt);
+  return other
+    ? refuse('computer-name-taken', 'name', { what: host ? 'host' : 'cluster', name: other.name })
+    : null;
+};
+
+/** An adapter is that of the other host where it has one; a further one joins the team and the subnet of the last. */
+const adaptersOn = (world: ReadWorld, networks: readonly NetworkId[], like: Host): HostDesign['nics'] =>
+  networks.map((network, i) => {
+    const place = networks.slice(0, i).filter((other) => other === network).length;
+    const others = like.nics.filter((nic) => nic.network === network);
+    const { name, purpose } = world.networks[network];
+    const { team = null, subnet = null } = others.at(place) ?? others.at(-1) ?? {};
+    return {
+      name: others.at(place)?.name ?? (place === 0 ? name : `${name} #${place + 1}`),
+      purpose,
+      network,
+      team,
+      subnet,
+    };
+  });
+
+/** What was built into the other host, without what has gone wrong with it since. */
+const designOf = (world: ReadWorld, args: Args<'addHost'>, like: Host) => {
+  const likeOs = osLike(like, Object.values(world.clusters));
+  const os = args.os ?? likeOs;
+  const fabric = args.fabric ?? like.fabric;
+  return {
+    name: args.name,
+    model: args.model ?? like.model,
+    os,
+    edition: args.edition ?? like.edition,
+    install: args.install ?? like.install,
+    ramMB: args.ramMB ?? like.ramMB,
+    logicalCpus: args.logicalCpus ?? Math.min(like.logicalCpus, mostHostCpus(os)),
+    logo: args.logo ?? like.logo,
+    cpu: like.cpu,
+    site: like.site,
+    processorUpdate: like.processorUpdate,
+    fabric,
+    ...(os === likeOs && { powerPlan: like.powerPlan, mpio: fabric === like.fabric ? like.mpio : null }),
+    ...(like.shutdownGraceIsSet && { shutdownGraceMs: like.shutdownGraceMs }),
+    nics:
+      args.adapters === null
+        ? like.nics.map(({ name, purpose, network, team, subnet }) => ({
+            name,
+            purpose,
+            network,
+            team,
+            subnet,
+          }))
+        : adaptersOn(world, args.adapters, like),
+    power: 'on',
+  } satisfies HostDesign;
+};
+
+const isSupported = ({ ramMB, logicalCpus, nics, os, edition }: ReturnType<typeof designOf>): Check =>
+  inRange('ramMB', `The memory in MB with the ${edition} edition`, ramMB, [
+    HOST_LIMITS.ramMB[0],
+    mostHostMB(edition, os),
+  ]) ??
+  inRange('logicalCpus', `The number of logical processors with ${OS_NAMES[os]}`, logicalCpus, [
+    1,
+    mostHostCpus(os),
+  ]) ??
+  inRange('adapters', 'The number of adapters', nics.length, [0, HOST_LIMITS.adapters]);
+
+const knownNetworks = (world: ReadWorld, networks: readonly NetworkId[]): Check => {
+  const id = networks.find((network) => !Object.hasOwn(world.networks, network));
+  return id === undefined ? null : refuse('unknown-network', 'adapters', { id });
+};
+
+export const addHost: CommandRule<'addHost'> = (ctx, args) => {
+  const { world } = ctx;
+  const like = args.like ?? Object.values(world.hosts).at(-1)!.id;
+  const unusable =
+    isNewComputer(world, args.name) ??
+    knownHost(world, like, 'like') ??
+    knownNetworks(world, args.adapters ?? []) ??
+    knownHostGroup(world, args.hostGroup, 'hostGroup') ??
+    hasRoomFor(world, 'hosts') ??
+    (isSiteDark(world, world.hosts[like].site)
+      ? refuse('host-has-no-power', 'name', {
+          host: args.name,
+          fault: FAULT_CATALOGUE[isSiteDark(world) ? 'sitePowerLoss' : 'siteLoss'].label,
+        })
+      : null);
+  if (unusable) return unusable as Reply<'addHost'>;
+  const design = designOf(world, args, world.hosts[like]);
+  const unsupported = isSupported(design);
+  if (unsupported) return unsupported as Reply<'addHost'>;
+  const host = buildHost(world as World, design);
+  ctx.add('hosts', (world as World).hosts[host]);
+  const { updateLevel, reserves } = world.hosts[like];
+  Object.assign(ctx.edit('hosts', host), {
+    hostGroup: args.hostGroup,
+    updateLevel,
+    reserves: reserves && { ...reserves },
+  });
+  record(world as World, `memory|${host}`, 0);
+  const { cause, job } = accept(ctx, 'addHost', { host });
+  const { model, ramMB, os, edition, install } = design;
+  const hardware = `${model} with ${formatMB(ramMB)} of memory and ${OS_NAMES[os]} ${editionIn(edition, os)} (${install})`;
+  completeStep(ctx, job, ctx.tell('hostAdded', { host }, { data: { hardware }, cause }));
+  return { ok: true, value: { job } };
+};

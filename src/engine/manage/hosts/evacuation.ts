@@ -1,0 +1,249 @@
+/**
+ * A host that is being emptied: machines leave it one after another, then what is to be saved is saved side by side. If
+ * one can't leave nothing is saved, and its job fails; what has left it stays where it is. So it goes into maintenance
+ * mode (VMM 2008 R2), and so a paused node is emptied as an administrator would do it by hand.
+ */
+import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import type { DepartureChoice } from '../../../domain/maintenance.ts';
+import type { Evacuation, Leaving } from '../../../domain/records/hardware.ts';
+import type { Job, JobStep } from '../../../domain/records/management.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import { vmHost } from '../../../domain/vm-status.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
+import { beginLive } from '../../hyperv/live-migration.ts';
+import { beginMigration } from '../../hyperv/quick-migration.ts';
+import { startSave } from '../../hyperv/saved-state.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { byPriority, canDrain, drainVm } from '../roles/drain.ts';
+import { endJob } from '../../vmm/job.ts';
+import type { Check } from '../../checks/order.ts';
+import { passes, placeVm } from '../placement/targets.ts';
+import { whyStays } from '../../checks/reasons.ts';
+import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
+import { stopAsAsked } from '../machines/stop.ts';
+
+/** Whatever is in the way of a machine is looked at again after this long, for so long. */
+const LOOK_MS = 10 * SECOND;
+const PATIENCE_MS = 15 * MINUTE;
+
+const isOn = (world: ReadWorld, vm: VmId, host: HostId): boolean => vmHost(world.vms[vm].phase) === host;
+
+/** A paused machine can't be migrated live; maintenance mode saves it. */
+const howToLeave = (world: ReadWorld, vm: VmId, choice: DepartureChoice): Leaving['how'] => {
+  const { group, phase } = world.vms[vm];
+  if (choice === 'save' || group === null) return 'save';
+  if (choice === 'migrate') return phase.kind === 'paused' ? 'save' : 'live';
+  const isLive = can(world.clusters[world.groups[group].cluster].os, 'liveMigration');
+  return isLive && phase.kind !== 'paused' && vmsOf(world, group).length === 1 ? 'live' : 'quick';
+};
+
+/**
+ * What runs there or is on its way there, migrations first. What no cluster can move stays on a paused node: it is the
+ * administrator's.
+ */
+export const leavingOf = (world: ReadWorld, host: HostId, choice: DepartureChoice): Leaving[] => {
+  const arriving = Object.values(world.migrations).filter(
+    ({ to, endedAt }) => to === host && endedAt === null,
+  );
+  const there = new Set([...world.hosts[host].vms, ...arriving.map(({ vm }) => vm)]);
+  const all = byPriority(world, [...there]).map((vm): Leaving => ({
+    vm,
+    how: howToLeave(world, vm, choice),
+  }));
+  const moved = all.filter(({ how }) => how !== 'save');
+  return choice === 'move' ? moved : [...moved, ...all.filter(({ how }) => how === 'save')];
+};
+
+const stepOf = (name: string): JobStep => ({ name, state: 'waiting', since: null, endedAt: null });
+
+const STEPS: Record<Leaving['how'], string> = {
+  live: 'Live migrate',
+  quick: 'Quick migrate',
+  save: 'Save the state of',
+};
+
+/** The last step of the job is the one that it was opened with. */
+export const beginEvacuation = (
+  ctx: Ctx,
+  id: HostId,
+  choice: DepartureChoice,
+  job: JobId,
+  cause: CauseId,
+): void => {
+  const machines = leavingOf(ctx.world, id, choice);
+  const lines = machines.map(({ vm, how }) => stepOf(`${STEPS[how]} ${ctx.world.vms[vm].name}`));
+  const edited = ctx.edit('jobs', job);
+  edited.steps = [...lines, stepOf(edited.steps[0].name)];
+  ctx.edit('hosts', id).evacuation = { job, machines, lookAt: null };
+  ctx.after(0, 'vmm.evacuationGoesOn', { host: id }, { class: 8, cause });
+};
+
+/** The step of one machine, with what it needs to be told of. */
+type Part = { host: HostId; vm: VmId; how: Leaving['how']; step: JobStep };
+
+const isOpen = ({ step }: Part): boolean => step.state === 'waiting' || step.state === 'running';
+
+const run = (ctx: Ctx, { step }: Part): void => {
+  if (step.state === 'running') return;
+  step.state = 'running';
+  step.since = ctx.world.now;
+};
+
+const end = (ctx: Ctx, { step }: Part, state: 'completed' | 'failed'): void => {
+  step.since ??= ctx.world.now;
+  step.state = state;
+  step.endedAt = ctx.world.now;
+};
+
+const stay = (ctx: Ctx, part: Part, reason: string): void => {
+  end(ctx, part, 'failed');
+  ctx.tell('vmStaysOnHost', { vm: part.vm, host: part.host }, { data: { reason } });
+};
+
+/** It is tried again later, unless it was in vain for too long. */
+const wait = (ctx: Ctx, part: Part, reason: string): boolean => {
+  run(ctx, part);
+  if (ctx.world.now - part.step.since! < PATIENCE_MS) return true;
+  stay(ctx, part, reason);
+  return false;
+};
+
+/** From 2012 R2 on, all live migrations are queued at once. True while one of them is queued or in progress. */
+const drainLive = (ctx: Ctx, parts: readonly Part[], job: JobId): boolean => {
+  const live = parts.filter((part) => isOpen(part) && part.how === 'live');
+  for (const { vm, host } of live) {
+    const { queued, migration } = ctx.world.vms[vm];
+    if (!(queued?.job ?? migration) && isOn(ctx.world, vm, host))
+      drainVm(ctx, vm, job, ctx.world.jobs[job].because);
+  }
+  return live.length > 0;
+};
+
+/** True while something is under way or waited for. */
+const migrateNext = (ctx: Ctx, parts: readonly Part[], job: JobId): boolean => {
+  if (parts.some((part) => isOpen(part) && movesFor(ctx.world, part.vm, job))) return true;
+  for (const part of parts.filter(isOpen)) {
+    const { vm, how } = part;
+    const place = placeVm(ctx.world, vm, how === 'live');
+    if ('to' in place) {
+      run(ctx, part);
+      (how === 'live' ? beginLive : beginMigration)(ctx, vm, place.to, job, ctx.cause);
+      return true;
+    }
+    if ('why' in place) stay(ctx, part, place.why);
+    else if (wait(ctx, part, 'other migrations or operations did not finish in time')) return true;
+  }
+  return false;
+};
+
+const movesFor = (world: ReadWorld, vm: VmId, job: JobId): boolean => {
+  const { migration } = world.vms[vm];
+  return migration !== null && world.migrations[migration].job === job;
+};
+
+const canSave = (world: ReadWorld, vm: VmId): Check => vmChecks(world, vm, () => isRunning(world, vm, true));
+
+/** All at once; they share the link of the host. */
+const saveRest = (ctx: Ctx, parts: readonly Part[]): boolean => {
+  for (const part of parts.filter(isOpen)) {
+    const { vm, host } = part;
+    const refusal = canSave(ctx.world, vm);
+    if (refusal === null) {
+      run(ctx, part);
+      const told = ctx.tell('vmSavedForMaintenance', { vm, host });
+      stopAsAsked(ctx, vm, told, startSave);
+    } else if (passes(refusal))
+      wait(ctx, part, 'another operation on the virtual machine did not finish in time');
+    else stay(ctx, part, whyStays(refusal));
+  }
+  return parts.some(isOpen);
+};
+
+const partsOf = (host: HostId, machines: readonly Leaving[], job: Job): Part[] =>
+  machines.map(({ vm, how }, i) => ({ host, vm, how, step: job.steps[i] }));
+
+/** Rule: a machine has left the host or stopped there, its node was resumed, or it is time to look again. */
+export const evacuationGoesOn: Rule = (ctx, { vm, node, host }) => {
+  if (vm !== undefined) return goOn(ctx, ctx.world.vms[vm].lastHost);
+  goOn(ctx, node === undefined ? host! : ctx.world.nodes[node].host);
+};
+
+/** Rule: one of its migrations has ended, well or not. */
+export const evacuationMoves: Rule = (ctx, ids) => {
+  const { from, to, job: id, phase, live } = ctx.world.migrations[ids.migration!];
+  const { evacuation } = ctx.world.hosts[from];
+  if (evacuation?.job !== id) return;
+  const part = partsOf(from, evacuation.machines, ctx.edit('jobs', id)).find(({ vm }) => vm === ids.vm);
+  // A target that died on the way is no reason to stay: it runs on, and goes to another one.
+  const lost = live !== null && !isActiveNode(ctx.world, ctx.world.hosts[to].node);
+  if (phase.kind === 'failed' && !lost && part && isOpen(part)) end(ctx, part, 'failed');
+  goOn(ctx, from);
+};
+
+const goOn = (ctx: Ctx, host: HostId): void => {
+  const { evacuation, power } = ctx.world.hosts[host];
+  // A host that has lost its power ends the job by itself.
+  if (evacuation === null || power.kind !== 'on') return;
+  const { job: id, machines } = evacuation;
+  const job = ctx.edit('jobs', id);
+  if (job.state !== 'running') return;
+  if (job.kind === 'evacuateNode' && !isPaused(ctx.world, host))
+    return giveUp(ctx, host, job, 'the node was resumed');
+  const parts = partsOf(host, machines, job);
+  for (const part of parts) if (isOpen(part) && hasLeft(ctx.world, part)) end(ctx, part, 'completed');
+  const [moved, rest] = [
+    parts.filter(({ how }) => how !== 'save'),
+    parts.filter(({ how }) => how === 'save'),
+  ];
+  const stays = () => parts.filter(({ step }) => step.state === 'failed');
+  const isDraining = canDrain(ctx.world, host) && drainLive(ctx, moved, id);
+  if (isDraining || migrateNext(ctx, moved, id)) return lookLater(ctx, host);
+  if (stays().length === 0 && saveRest(ctx, rest)) return lookLater(ctx, host);
+  const names = stays().map(({ vm }) => ctx.world.vms[vm].name);
+  if (names.length > 0) return giveUp(ctx, host, job, `${listed(names, Infinity)} could not be moved`);
+  isEmpty(ctx, host, job);
+};
+
+const isPaused = (world: ReadWorld, host: HostId): boolean => {
+  const { node } = world.hosts[host];
+  return node !== null && world.nodes[node].paused;
+};
+
+/** A quick migration takes it off the host before it is anywhere else. */
+const hasLeft = (world: ReadWorld, { vm, host }: Part): boolean =>
+  !isOn(world, vm, host) && world.vms[vm].migration === null;
+
+const isEmpty = (ctx: Ctx, host: HostId, job: Job): void => {
+  const last = job.steps.at(-1)!;
+  last.state = 'completed';
+  last.since = last.endedAt = ctx.world.now;
+  const edited = ctx.edit('hosts', host);
+  edited.evacuation = null;
+  if (job.kind === 'startMaintenanceMode') edited.maintenance = { since: ctx.world.now, starting: false };
+  const fact = job.kind === 'startMaintenanceMode' ? 'maintenanceModeStarted' : 'nodeEvacuated';
+  endJob(ctx, job, 'completed', ctx.tell(fact, { host }));
+};
+
+/** One look at a time is waited for, however often something happens meanwhile. */
+const lookLater = (ctx: Ctx, host: HostId): void => {
+  const evacuation = ctx.edit('hosts', host).evacuation as Evacuation;
+  if (evacuation.lookAt !== null && evacuation.lookAt > ctx.world.now) return;
+  evacuation.lookAt = ctx.world.now + LOOK_MS;
+  ctx.after(LOOK_MS, 'vmm.evacuationGoesOn', { host }, { class: 8 });
+};
+
+const giveUp = (ctx: Ctx, host: HostId, job: Job, reason: string): void => {
+  const fact = job.kind === 'startMaintenanceMode' ? 'maintenanceModeNotStarted' : 'nodeNotEvacuated';
+  endJob(ctx, job, 'failed', ctx.tell(fact, { host }, { data: { reason } }));
+};
+
+/** Rule: its job has failed or was canceled, whatever the reason: a host that was to go into maintenance mode is in service as before. */
+export const evacuationEnds: Rule = (ctx, ids) => {
+  const host = ctx.world.jobs[ids.job!]?.host ?? null;
+  if (host === null || ctx.world.hosts[host].evacuation?.job !== ids.job) return;
+  const edited = ctx.edit('hosts', host);
+  edited.evacuation = null;
+  if (edited.maintenance?.starting) edited.maintenance = null;
+};

@@ -1,0 +1,129 @@
+/** The actions on host groups (R-366). They change nothing but the tree, so they work whatever is down. */
+import { ROOT_GROUP } from '../../../domain/host-groups.ts';
+import type { HostGroupId, HostId, Ids } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import { nameKey } from '../../../domain/names.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { newHostGroup } from '../../records/hardware.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { knownCluster } from '../clusters/add-node.ts';
+import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+/** The limits of a datacenter file. */
+const MOST = { hosts: 1_000, clusters: 64, hostGroups: 256 };
+
+export const hasRoomFor = (world: ReadWorld, kind: keyof typeof MOST, count = 1): Check =>
+  Object.keys(world[kind]).length + count <= MOST[kind]
+    ? null
+    : refuse('datacenter-full', 'name', {
+        most: MOST[kind],
+        what: kind === 'hostGroups' ? 'host groups' : kind,
+      });
+
+/** null is All Hosts. */
+export const knownHostGroup = (world: ReadWorld, id: HostGroupId | null, field: string): Check =>
+  id === null || Object.hasOwn(world.hostGroups, id) ? null : refuse('unknown-host-group', field, { id });
+
+const nameOf = (world: ReadWorld, id: HostGroupId | null): string =>
+  id === null ? ROOT_GROUP : world.hostGroups[id].name;
+
+/** A group that is renamed may keep its name in other capitals. */
+const isNewName = (world: ReadWorld, name: string, renamed?: HostGroupId): Check => {
+  const others = Object.values(world.hostGroups).filter((it) => it.id !== renamed || it.name === name);
+  const taken = [ROOT_GROUP, ...others.map((it) => it.name)].find(
+    (other) => nameKey(other) === nameKey(name),
+  );
+  return taken === undefined ? null : refuse('host-group-name-taken', 'name', { name: taken });
+};
+
+const createHostGroup: CommandRule<'createHostGroup'> = (ctx, { name, parent }) => {
+  const { world } = ctx;
+  const refusal =
+    knownHostGroup(world, parent, 'parent') ?? isNewName(world, name) ?? hasRoomFor(world, 'hostGroups');
+  if (refusal) return refusal as Reply<'createHostGroup'>;
+  const { cause, job } = accept(ctx, 'createHostGroup', { subject: name });
+  ctx.add('hostGroups', newHostGroup({ id: `hostGroup:${ctx.newNumber('hostGroup')}`, name, parent }));
+  completeStep(
+    ctx,
+    job,
+    ctx.tell('hostGroupCreated', {}, { data: { name, parent: nameOf(world, parent) }, cause }),
+  );
+  return { ok: true, value: { job } };
+};
+
+const renameHostGroup: CommandRule<'renameHostGroup'> = (ctx, { hostGroup, name }) => {
+  const { world } = ctx;
+  const refusal = knownHostGroup(world, hostGroup, 'hostGroup') ?? isNewName(world, name, hostGroup);
+  if (refusal) return refusal as Reply<'renameHostGroup'>;
+  const before = nameOf(world, hostGroup);
+  const { cause, job } = accept(ctx, 'renameHostGroup', { subject: `${before} to ${name}` });
+  ctx.edit('hostGroups', hostGroup).name = name;
+  completeStep(ctx, job, ctx.tell('hostGroupRenamed', {}, { data: { before, name }, cause }));
+  return { ok: true, value: { job } };
+};
+
+const isEmpty = (world: ReadWorld, id: HostGroupId): Check => {
+  const groups = Object.values(world.hostGroups).filter(({ parent }) => parent === id);
+  const members = Object.values(world.hosts)
+    .filter(({ hostGroup }) => hostGroup === id)
+    .map((host) => (host.cluster === null ? host : world.clusters[host.cluster]));
+  const content = listed([...groups, ...new Set(members)].map(({ name }) => name));
+  return content === ''
+    ? null
+    : refuse('host-group-not-empty', 'hostGroup', { hostGroup: nameOf(world, id), content });
+};
+
+const deleteHostGroup: CommandRule<'deleteHostGroup'> = (ctx, { hostGroup }) => {
+  const { world } = ctx;
+  const refusal = knownHostGroup(world, hostGroup, 'hostGroup') ?? isEmpty(world, hostGroup);
+  if (refusal) return refusal as Reply<'deleteHostGroup'>;
+  const name = nameOf(world, hostGroup);
+  const { cause, job } = accept(ctx, 'deleteHostGroup', { subject: name });
+  ctx.remove('hostGroups', hostGroup);
+  completeStep(ctx, job, ctx.tell('hostGroupDeleted', {}, { data: { name }, cause }));
+  return { ok: true, value: { job } };
+};
+
+/** A host or a cluster, and the hosts that move with it. */
+type Member = { name: string; on: Pick<Ids, 'host' | 'cluster'>; hosts: readonly HostId[] };
+
+const move = (
+  ctx: Ctx,
+  kind: 'moveHost' | 'moveCluster',
+  { name, on, hosts }: Member,
+  to: HostGroupId | null,
+) => {
+  const unknown = knownHostGroup(ctx.world, to, 'to');
+  if (unknown) return unknown;
+  const hostGroup = nameOf(ctx.world, to);
+  if (ctx.world.hosts[hosts[0]].hostGroup === to) return refuse('same-host-group', 'to', { name, hostGroup });
+  const { cause, job } = accept(ctx, kind, on, `${name} to ${hostGroup}`);
+  for (const host of hosts) ctx.edit('hosts', host).hostGroup = to;
+  completeStep(ctx, job, ctx.tell('hostGroupEntered', on, { data: { name, to: hostGroup }, cause }));
+  return { ok: true, value: { job } };
+};
+
+const standsAlone = (world: ReadWorld, id: HostId): Check => {
+  const { name: host, cluster } = world.hosts[id];
+  return cluster === null
+    ? null
+    : refuse('node-moves-with-cluster', 'host', { host, cluster: world.clusters[cluster].name });
+};
+
+const moveHost: CommandRule<'moveHost'> = (ctx, { host, to }) => {
+  const refusal = knownHost(ctx.world, host, 'host') ?? standsAlone(ctx.world, host);
+  if (refusal) return refusal as Reply<'moveHost'>;
+  const { name } = ctx.world.hosts[host];
+  return move(ctx, 'moveHost', { name, on: { host }, hosts: [host] }, to) as Reply<'moveHost'>;
+};
+
+const moveCluster: CommandRule<'moveCluster'> = (ctx, { cluster, to }) => {
+  const refusal = knownCluster(ctx.world, cluster);
+  if (refusal) return refusal as Reply<'moveCluster'>;
+  const { name, nodes } = ctx.world.clusters[cluster];
+  const hosts = nodes.map((node) => ctx.world.nodes[node].host);
+  return move(ctx, 'moveCluster', { name, on: { cluster }, hosts }, to) as Reply<'moveCluster'>;
+};
+
+export const hostGroupOrders = { createHostGroup, renameHostGroup, deleteHostGroup, moveHost, moveCluster };

@@ -1,0 +1,103 @@
+/**
+ * Orders that empty a host. Maintenance mode, as VMM 2008 R2 has it, is a matter of the manager alone; the evacuation of a
+ * node pauses it, which is what the cluster knows.
+ */
+import type { HostId } from '../../../domain/ids.ts';
+import { can } from '../../../domain/versions.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { shownState } from '../../cluster/component.ts';
+import { pauseNode } from '../../cluster/pause.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { follow } from '../../vmm/job.ts';
+import { beginEvacuation } from './evacuation.ts';
+import { goesOn, isNode, isOn, serviceAnswers } from './nodes.ts';
+import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+/** Nothing else is emptying it, or has begun to. */
+const isDecided = (world: ReadWorld, host: HostId): Check => {
+  const { maintenance, evacuation, name } = world.hosts[host];
+  if (maintenance?.starting) return refuse('maintenance-mode-starts', 'host', { host: name });
+  return evacuation === null ? null : refuse('node-evacuating', 'host', { host: name });
+};
+
+const inService = (world: ReadWorld, host: HostId): Check =>
+  isDecided(world, host) ??
+  (world.hosts[host].maintenance === null
+    ? null
+    : refuse('in-maintenance-mode', 'host', { host: world.hosts[host].name }));
+
+const migratesLive = (world: ReadWorld, host: HostId): Check => {
+  const { cluster, name } = world.hosts[host];
+  return cluster !== null && can(world.clusters[cluster].os, 'liveMigration')
+    ? null
+    : refuse('no-live-migration', 'machines', { host: name });
+};
+
+export const startMaintenanceMode: CommandRule<'startMaintenanceMode'> = (
+  ctx,
+  { host, machines, forecast = null },
+) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => inService(world, host),
+    () => isOn(world, host),
+    () => goesOn(world, host),
+    () => serviceAnswers(world, host),
+    () => (machines === 'migrate' ? migratesLive(world, host) : null),
+  );
+  if (refusal) return refusal as Reply<'startMaintenanceMode'>;
+  const { cause, job } = accept(ctx, 'startMaintenanceMode', { host });
+  ctx.edit('jobs', job).forecast = forecast;
+  ctx.edit('hosts', host).maintenance = { since: ctx.world.now, starting: true };
+  beginEvacuation(ctx, host, machines, job, cause);
+  return { ok: true, value: { job } };
+};
+
+/** Pauses the node, if nobody has, and moves its virtual machines away one after another. */
+export const evacuateNode: CommandRule<'evacuateNode'> = (ctx, { host, forecast = null }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isNode(world, host),
+    () => serviceAnswers(world, host),
+    () => isMember(world, host),
+    () => isDecided(world, host),
+    () => goesOn(world, host),
+  );
+  if (refusal) return refusal as Reply<'evacuateNode'>;
+  const { cause, job } = accept(ctx, 'evacuateNode', { host });
+  ctx.edit('jobs', job).forecast = forecast;
+  const node = world.hosts[host].node!;
+  if (!world.nodes[node].paused) pauseNode(ctx, node, cause);
+  beginEvacuation(ctx, host, 'move', job, cause);
+  return { ok: true, value: { job } };
+};
+
+/** One that died and was not removed yet sends nothing away. */
+const isMember = (world: ReadWorld, host: HostId): Check => {
+  const { node, name } = world.hosts[host];
+  const shown = shownState(world, node!);
+  const isThere = shown === 'Up' || shown === 'Paused';
+  if (isThere && isActiveNode(world, node)) return null;
+  return refuse('node-not-up', 'host', { host: name, state: isThere ? 'not responding' : shown });
+};
+
+export const stopMaintenanceMode: CommandRule<'stopMaintenanceMode'> = (ctx, { host }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isDecided(world, host),
+    () =>
+      world.hosts[host].maintenance === null
+        ? refuse('not-in-maintenance-mode', 'host', { host: world.hosts[host].name })
+        : null,
+  );
+  if (refusal) return refusal as Reply<'stopMaintenanceMode'>;
+  const { cause, job } = accept(ctx, 'stopMaintenanceMode', { host });
+  ctx.edit('hosts', host).maintenance = null;
+  const told = ctx.tell('maintenanceModeStopped', { host }, { cause });
+  follow(ctx, job, 'maintenanceModeStopped', told);
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,167 @@
+/** Orders to hosts and to their cluster service. */
+import { endQuarantine } from '../../cluster/quarantine.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import { takesPower } from '../../../domain/faults/power.ts';
+import { shownState } from '../../cluster/component.ts';
+import { beginLeave } from '../../cluster/leave.ts';
+import { pauseNode, resumeNode } from '../../cluster/pause.ts';
+import { startService } from '../../cluster/service.ts';
+import { turnOnHost } from '../../hardware/host.ts';
+import { beginShutdown } from '../../hyperv/host-shutdown.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { endDrain } from '../roles/drain.ts';
+import { follow } from '../../vmm/job.ts';
+import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { versionHas } from '../../checks/version-has.ts';
+
+export const isNode = (world: ReadWorld, host: HostId): Check =>
+  world.hosts[host].node === null ? refuse('not-a-node', 'host', { host: world.hosts[host].name }) : null;
+
+export const isOn = (world: ReadWorld, host: HostId): Check => {
+  const { power, name } = world.hosts[host];
+  return power.kind === 'on' ? null : refuse('host-not-on', 'host', { host: name, state: power.kind });
+};
+
+export const goesOn = (world: ReadWorld, host: HostId): Check =>
+  world.hosts[host].goingDown === null
+    ? null
+    : refuse('host-going-down', 'host', { host: world.hosts[host].name });
+
+export const serviceAnswers = (world: ReadWorld, host: HostId): Check => {
+  const { node, name } = world.hosts[host];
+  return node !== null && world.nodes[node].hungUntil !== null
+    ? refuse('service-hung', 'host', { host: name })
+    : null;
+};
+
+const nodeOf = (world: ReadWorld, host: HostId) => world.nodes[world.hosts[host].node!];
+
+export const nodeOrder = <N extends 'pauseNode' | 'resumeNode'>(
+  ctx: Ctx,
+  kind: N,
+  host: HostId,
+  failback = false,
+): Reply<N> => {
+  const { world } = ctx;
+  const wanted = kind === 'pauseNode' ? 'Up' : 'Paused';
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isNode(world, host),
+    () => {
+      const state = shownState(world, nodeOf(world, host).id);
+      return state === wanted
+        ? null
+        : refuse(kind === 'pauseNode' ? 'node-not-up' : 'node-not-paused', 'host', {
+            host: world.hosts[host].name,
+            state,
+          });
+    },
+    () =>
+      failback
+        ? versionHas(world.clusters[world.hosts[host].cluster!], 'drain', 'failback', 'failing roles back')
+        : null,
+  );
+  if (refusal) return refusal as Reply<N>;
+  const { cause, job } = accept(ctx, kind, { host });
+  (kind === 'pauseNode' ? pauseNode : resumeNode)(ctx, world.hosts[host].node!, cause);
+  if (kind === 'resumeNode') endDrain(ctx, host, failback, cause);
+  follow(ctx, job, kind === 'pauseNode' ? 'nodePaused' : 'nodeResumed', cause);
+  return { ok: true, value: { job } } as Reply<N>;
+};
+
+export const stopClusterService: CommandRule<'stopClusterService'> = (ctx, { host }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isNode(world, host),
+    () => isOn(world, host),
+    () => serviceAnswers(world, host),
+    () => {
+      const node = nodeOf(world, host);
+      if (node.phase.kind === 'stopped')
+        return refuse('service-not-running', 'host', { host: node.name, state: node.phase.kind });
+      return node.leaving === null ? null : refuse('node-leaving', 'host', { host: node.name });
+    },
+  );
+  if (refusal) return refusal as Reply<'stopClusterService'>;
+  const { cause, job } = accept(ctx, 'stopClusterService', { host });
+  beginLeave(ctx, nodeOf(ctx.world, host).id, cause);
+  return { ok: true, value: { job } };
+};
+
+/** One that is told to stop runs until its groups have left, and is started once it has stopped. */
+export const serviceIsStopped = (world: ReadWorld, host: HostId): Check => {
+  const { phase, leaving, id, name } = nodeOf(world, host);
+  if (phase.kind === 'stopped') return null;
+  return leaving === null
+    ? refuse('service-running', 'host', { host: name, state: shownState(world, id) })
+    : refuse('service-stopping', 'host', { host: name });
+};
+
+export const startClusterService: CommandRule<'startClusterService'> = (ctx, { host }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isNode(world, host),
+    () => isOn(world, host),
+    () => goesOn(world, host),
+    () => serviceIsStopped(world, host),
+  );
+  if (refusal) return refusal as Reply<'startClusterService'>;
+  const { cause, job } = accept(ctx, 'startClusterService', { host });
+  const { id } = nodeOf(world, host);
+  startService(ctx, id, endQuarantine(ctx, id, 'an administrator cleared it', cause));
+  return { ok: true, value: { job } };
+};
+
+const endHost = (ctx: Ctx, host: HostId, kind: 'shutDownHost' | 'restartHost') => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => isOn(world, host),
+    () => goesOn(world, host),
+    () => serviceAnswers(world, host),
+  );
+  if (refusal) return refusal;
+  const { cause, job } = accept(ctx, kind, { host });
+  beginShutdown(ctx, host, kind === 'restartHost', cause);
+  return { ok: true, value: { job } };
+};
+
+export const shutDownHost: CommandRule<'shutDownHost'> = (ctx, { host }) =>
+  endHost(ctx, host, 'shutDownHost') as Reply<'shutDownHost'>;
+
+export const restartHost: CommandRule<'restartHost'> = (ctx, { host }) =>
+  endHost(ctx, host, 'restartHost') as Reply<'restartHost'>;
+
+/** Whether something keeps the power away from it. */
+const hasPower = (world: ReadWorld, host: HostId): Check => {
+  const cut = Object.values(world.faults).find(({ fault }) =>
+    takesPower(fault, host, world.hosts[host].site),
+  );
+  return cut
+    ? refuse('host-has-no-power', 'host', {
+        host: world.hosts[host].name,
+        fault: FAULT_CATALOGUE[cut.fault.kind].label,
+      })
+    : null;
+};
+
+export const startHost: CommandRule<'startHost'> = (ctx, { host }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => goesOn(world, host),
+    () => {
+      const { power, name } = world.hosts[host];
+      return power.kind === 'off' ? null : refuse('host-not-off', 'host', { host: name, state: power.kind });
+    },
+    () => hasPower(world, host),
+  );
+  if (refusal) return refusal as Reply<'startHost'>;
+  const { cause, job } = accept(ctx, 'startHost', { host });
+  turnOnHost(ctx, host, cause);
+  return { ok: true, value: { job } };
+};

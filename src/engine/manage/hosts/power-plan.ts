@@ -1,0 +1,58 @@
+/** The power plan of a host, and what it draws: worked out when somebody looks (Core Parking, 2008 R2). */
+import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { canPark, hostDraw, POWER_PLAN_NAMES, type HostDraw, type PowerPlan } from '../../../domain/power.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { loadOfHost, momentNow } from '../../load/present.ts';
+import { isOn } from './nodes.ts';
+import { firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+
+const clusterOf = (world: ReadWorld, id: HostId) => {
+  const { cluster } = world.hosts[id];
+  return cluster === null ? null : world.clusters[cluster];
+};
+
+export const drawOf = (world: ReadWorld, id: HostId): HostDraw =>
+  hostDraw(world.hosts[id], clusterOf(world, id), loadOfHost(world, id, momentNow(world)).processors);
+
+const parks = (world: ReadWorld, id: HostId): Check => {
+  const host = world.hosts[id];
+  const cluster = clusterOf(world, id);
+  return canPark(host, cluster)
+    ? null
+    : refuse('no-core-parking', 'host', { host: host.name, os: OS_NAMES[hostOs(host, cluster)] });
+};
+
+const isOther = (world: ReadWorld, id: HostId, plan: PowerPlan): Check => {
+  const { name, powerPlan } = world.hosts[id];
+  return powerPlan === plan
+    ? refuse('same-power-plan', 'plan', { host: name, plan: POWER_PLAN_NAMES[plan] })
+    : null;
+};
+
+export const changePowerPlan: CommandRule<'changePowerPlan'> = (ctx, { host: id, plan }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, id, 'host'),
+    () => parks(world, id),
+    () => isOn(world, id),
+    () => isOther(world, id, plan),
+  );
+  if (refusal) return refusal as Reply<'changePowerPlan'>;
+  const name = POWER_PLAN_NAMES[plan];
+  const cause = ctx.tell(
+    'ordered',
+    { host: id },
+    { data: { command: 'Change power plan', subject: `${world.hosts[id].name} to ${name}` } },
+  );
+  const host = ctx.edit('hosts', id);
+  host.powerPlan = plan;
+  const { parked, watts } = drawOf(ctx.world, id);
+  ctx.tell(
+    'powerPlanChanged',
+    { host: id },
+    { data: { plan: name, parked, of: host.logicalCpus, watts }, cause },
+  );
+  return { ok: true, value: { at: ctx.world.now } };
+};

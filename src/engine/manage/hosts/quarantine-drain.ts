@@ -1,0 +1,49 @@
+/** A quarantined node that still runs virtual machines joins, migrates them live one by one, and leaves (R-1357). */
+import type { HostId, NodeId, VmId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { bestTarget } from '../../cluster/failover-policy.ts';
+import { beginLeave } from '../../cluster/leave.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { beginLive } from '../../hyperv/live-migration.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { numberOf } from '../../kernel/world.ts';
+import { busyWith, checkLive } from '../../checks/live-checks.ts';
+
+const targetOf = (world: ReadWorld, vm: VmId): HostId | null => {
+  const { group } = world.vms[vm];
+  const node = group && bestTarget(world, group, (it) => checkLive(world, vm, world.nodes[it].host) === null);
+  return node && world.nodes[node].host;
+};
+
+const lookAgain = (ctx: Ctx, node: NodeId, cause = ctx.cause): void =>
+  ctx.after(SECOND, 'vmm.quarantineDrains', { node }, { class: 8, cause });
+
+/** Rule: a quarantined node has joined. */
+export const quarantinedJoins: Rule = (ctx, ids) => {
+  const { quarantine } = ctx.edit('nodes', ids.node!);
+  if (!quarantine) return;
+  quarantine.drained = 0;
+  lookAgain(ctx, ids.node!, ctx.tell('quarantineDrains', { node: ids.node }, { cause: quarantine.because }));
+};
+
+/** Rule: its next virtual machine leaves. What cannot move live goes by its offline action when the node leaves. */
+export const quarantineDrains: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const node = ids.node!;
+  if (!isActiveNode(world, node)) return;
+  const { quarantine, leaving, host } = world.nodes[node];
+  if (!quarantine || leaving !== null) return;
+  const { vms } = world.hosts[host];
+  if (vms.some((vm) => world.vms[vm].migration !== null)) return lookAgain(ctx, node);
+  const left = vms.filter((vm) => numberOf(vm) > (quarantine.drained ?? 0));
+  for (const vm of left.sort((a, b) => numberOf(a) - numberOf(b))) {
+    const to = targetOf(world, vm);
+    if (to === null) continue;
+    if (busyWith(world, vm, to) === null) {
+      ctx.edit('nodes', node).quarantine!.drained = numberOf(vm);
+      beginLive(ctx, vm, to, null, ctx.cause);
+    }
+    return lookAgain(ctx, node);
+  }
+  beginLeave(ctx, node, ctx.cause);
+};

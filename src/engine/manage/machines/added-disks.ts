@@ -1,0 +1,112 @@
+/** Add a virtual hard disk to a machine, and take one out: while it is off, or runs on 2008 R2 (R-630). */
+import {
+  diskName,
+  diskNamed,
+  freePlaces,
+  isPlace,
+  nextPlace,
+  placeOf,
+  plugObstacle,
+  takenBy,
+} from '../../../domain/disk-places.ts';
+import type { LunId, VmId } from '../../../domain/ids.ts';
+import { vmStatus } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { osOf } from '../../hyperv/added-disks.ts';
+import { addDisk as add, removeDisk as remove } from '../../hyperv/disk-orders.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
+import { fitsFile, hasRoom, isFile, noCheckpoints } from './disks.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+
+const canPlug = (world: ReadWorld, id: VmId, place: string): Check => {
+  const vm = world.vms[id];
+  const obstacle = plugObstacle(vm, osOf(world, id), place);
+  if (obstacle === null) return vm.phase.kind === 'off' ? isNoticed(world, id) : null;
+  const facts = { vm: vm.name, place, state: vmStatus(vm.phase) };
+  return refuse(obstacle, obstacle === 'disk-needs-scsi' ? 'place' : 'vm', facts);
+};
+
+const isFree = (world: ReadWorld, id: VmId, place: string): Check => {
+  if (!isPlace(place)) return refuse('no-such-place', 'place', { place });
+  const vm = world.vms[id];
+  const by = takenBy(vm, place);
+  if (by === undefined) return null;
+  return refuse('place-taken', 'place', { vm: vm.name, place, by, free: freePlaces(vm)[0] ?? 'none' });
+};
+
+/** The LUNs that go wherever it goes: those of its group, and the volumes that all nodes have mounted. */
+const lunsBeside = (world: ReadWorld, id: VmId): LunId[] => {
+  const { group, luns } = world.vms[id];
+  if (group === null) {
+    const host = keeperOf(world, id);
+    const ofHost = Object.values(world.luns).filter((it) => it.cluster === null && it.mountedOn === host);
+    return [...new Set([...luns, ...ofHost.map((it) => it.id)])];
+  }
+  const { resources, cluster } = world.groups[group];
+  const ofGroup = resources.flatMap((it) => world.resources[it].lun ?? []);
+  return [...new Set([...luns, ...ofGroup, ...world.clusters[cluster].volumes])];
+};
+
+const canLieOn = (world: ReadWorld, id: VmId, lun: LunId): Check => {
+  if (!Object.hasOwn(world.luns, lun)) return refuse('unknown-lun', 'lun', { id: lun });
+  const { name, passThrough } = world.luns[lun];
+  if (passThrough) return refuse('lun-has-no-files', 'lun', { lun: name });
+  const beside = lunsBeside(world, id);
+  if (beside.includes(lun)) return filesReached(world, id, [lun]);
+  const known = beside.filter((it) => !world.luns[it].passThrough).map((it) => world.luns[it].name);
+  return refuse('lun-not-of-vm', 'lun', { vm: world.vms[id].name, lun: name, known: known.join(', ') });
+};
+
+const isNewName = (world: ReadWorld, id: VmId, name: string): Check =>
+  diskNamed(world.vms[id], name) === undefined
+    ? null
+    : refuse('disk-name-taken', 'disk', { vm: world.vms[id].name, disk: name });
+
+export const addDisk: CommandRule<'addDisk'> = (ctx, { vm: id, disk, type, sizeMB, ...where }) => {
+  const { world } = ctx;
+  const vm = Object.hasOwn(world.vms, id) ? world.vms[id] : undefined;
+  const place = where.place ?? nextPlace(vm?.disks.map(placeOf) ?? []);
+  const lun = where.lun ?? vm?.luns[0];
+  const refusal = vmChecks(
+    world,
+    id,
+    () => canPlug(world, id, place),
+    () => noCheckpoints(world, id),
+    () => isNewName(world, id, disk),
+    () => isFree(world, id, place),
+    () => canLieOn(world, id, lun!),
+    () => fitsFile(world, id, sizeMB, 1),
+    () => hasRoom(world, lun!, type === 'fixed' ? sizeMB : 0),
+  );
+  if (refusal) return refusal as Reply<'addDisk'>;
+  const { cause, job } = accept(ctx, 'addDisk', { vm: id }, `${disk} to ${vm!.name}`);
+  add(ctx, id, { name: disk, place, lun: lun!, type, sizeMB }, cause);
+  return { ok: true, value: { job } };
+};
+
+export const removeDisk: CommandRule<'removeDisk'> = (ctx, { vm: id, disk: name }) => {
+  const { world } = ctx;
+  const refusal = vmChecks(
+    world,
+    id,
+    () => isFile(world, id, name),
+    () => {
+      const vm = world.vms[id];
+      const disk = diskNamed(vm, name)!;
+      return disk === vm.disks[0]
+        ? refuse('disk-is-system', 'disk', { vm: vm.name, disk: diskName(vm, disk) })
+        : canPlug(world, id, placeOf(disk));
+    },
+    () => noCheckpoints(world, id),
+    () => filesReached(world, id),
+  );
+  if (refusal) return refusal as Reply<'removeDisk'>;
+  const vm = world.vms[id];
+  const disk = diskName(vm, diskNamed(vm, name)!);
+  const { cause, job } = accept(ctx, 'removeDisk', { vm: id }, `${disk} of ${vm.name}`);
+  remove(ctx, id, disk, cause);
+  return { ok: true, value: { job } };
+};

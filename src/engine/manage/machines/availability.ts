@@ -1,0 +1,103 @@
+/** The actions that make a virtual machine highly available, and take that back. */
+import type { VmId } from '../../../domain/ids.ts';
+import { isActive, vmStatus } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { shownState } from '../../cluster/component.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { becomeStandalone, joinCluster } from '../../hyperv/availability.ts';
+import { companionsOf, lunsNeededBy } from '../../hyperv/own-luns.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
+import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
+import { checkOwner } from '../../checks/lun-checks.ts';
+import { accept, firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isAtRest, isReadable } from '../../checks/vm-at-rest.ts';
+import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+
+const isStopped = (world: ReadWorld, id: VmId, asked: VmId): Check => {
+  const { name, phase } = world.vms[id];
+  if (!isActive(phase)) return null;
+  const facts = { vm: world.vms[asked].name, state: vmStatus(phase) };
+  return id === asked
+    ? refuse('availability-needs-stop', 'vm', facts)
+    : refuse('companion-must-stop', 'vm', { ...facts, other: name });
+};
+
+/** Checks the virtual machine, and each that shares a LUN with it. */
+const allCanChange = (world: ReadWorld, asked: VmId, more: (vm: VmId) => Check): Check =>
+  firstOf(
+    ...companionsOf(world, asked).map(
+      (vm) => () =>
+        vmChecks(world, vm) ??
+        isStopped(world, vm, asked) ??
+        isNoticed(world, vm) ??
+        isAtRest(world, vm) ??
+        isReadable(world, vm) ??
+        more(vm),
+    ),
+  );
+
+const hostTakesGroups = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, lastHost } = world.vms[id];
+  const { name: host, cluster, node } = world.hosts[lastHost];
+  if (cluster === null || node === null) return refuse('host-not-clustered', 'vm', { vm, host });
+  const takes = (): Check => {
+    const state = shownState(world, node);
+    if (state === 'Up' && isActiveNode(world, node) && world.nodes[node].leaving === null) return null;
+    return refuse('node-takes-no-group', 'vm', { vm, host, state: state === 'Up' ? 'not available' : state });
+  };
+  return clusterIsUp(world, cluster, 'vm') ?? isDecided(world, cluster, 'vm') ?? takes();
+};
+
+const lunsCanJoin = (world: ReadWorld, id: VmId): Check => {
+  const cluster = world.hosts[world.vms[id].lastHost].cluster!;
+  const refusal = firstOf(
+    ...lunsNeededBy(world, id).map((lun) => () => checkOwner(world, { cluster }, world.luns[lun])),
+  );
+  return refusal && { ...refusal, field: 'vm' };
+};
+
+const checkMakeHighlyAvailable = (world: ReadWorld, vm: VmId): Check =>
+  vmChecks(
+    world,
+    vm,
+    () =>
+      world.vms[vm].group === null
+        ? null
+        : refuse('already-highly-available', 'vm', { vm: world.vms[vm].name }),
+    () => hostTakesGroups(world, vm),
+    () => allCanChange(world, vm, (one) => filesReached(world, one) ?? lunsCanJoin(world, one)),
+  );
+
+const hasOwnLuns = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, luns } = world.vms[id];
+  const shared = luns.find((lun) => world.luns[lun].kind !== 'plain');
+  return shared ? refuse('vm-on-shared-volume', 'vm', { vm, lun: world.luns[shared].name }) : null;
+};
+
+const checkRemoveHighAvailability = (world: ReadWorld, vm: VmId): Check =>
+  vmChecks(
+    world,
+    vm,
+    () =>
+      world.vms[vm].group === null ? refuse('not-highly-available', 'vm', { vm: world.vms[vm].name }) : null,
+    () => hasOwnLuns(world, vm),
+    () => allCanChange(world, vm, (one) => hasOwnLuns(world, one)),
+  );
+
+export const makeHighlyAvailable: CommandRule<'makeHighlyAvailable'> = (ctx, { vm }) => {
+  const refusal = checkMakeHighlyAvailable(ctx.world, vm);
+  if (refusal) return refusal as Reply<'makeHighlyAvailable'>;
+  const { cause, job } = accept(ctx, 'makeHighlyAvailable', { vm });
+  completeStep(ctx, job, joinCluster(ctx, vm, cause));
+  return { ok: true, value: { job } };
+};
+
+export const removeHighAvailability: CommandRule<'removeHighAvailability'> = (ctx, { vm }) => {
+  const refusal = checkRemoveHighAvailability(ctx.world, vm);
+  if (refusal) return refusal as Reply<'removeHighAvailability'>;
+  const { cause, job } = accept(ctx, 'removeHighAvailability', { vm });
+  completeStep(ctx, job, becomeStandalone(ctx, vm, cause));
+  return { ok: true, value: { job } };
+};

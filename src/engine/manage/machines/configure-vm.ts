@@ -1,0 +1,174 @@
+/** The actions that change the properties of a virtual machine (R-534), its DVD (R-537) and its connection (R-536). */
+import { OFFLINE_ACTIONS } from '../../../domain/group-settings.ts';
+import type { CauseId, JobId, VmId } from '../../../domain/ids.ts';
+import { integrationOf, integrationText } from '../../../domain/integration.ts';
+import { adaptersOf } from '../../../domain/mac-addresses.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { adapterObstacle, type VmAdapter } from '../../../domain/vm-devices.ts';
+import { START_ACTIONS, type VmProperties } from '../../../domain/vm-settings.ts';
+import { vmHost } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { writeDatabase } from '../../cluster/database.ts';
+import { asItIs } from '../../cluster/unheard.ts';
+import { adaptersFrom, nextDynamicMac } from '../../hyperv/adapters.ts';
+import { replug } from '../../hyperv/virtual-machine.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { changeMemory, changesMemory } from './memory.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isReadable } from '../../checks/vm-at-rest.ts';
+import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
+import { changesIn, checkChanges, type Changes } from './vm-properties.ts';
+
+/** Its group and its resources are named after it. */
+const rename = (ctx: Ctx, vm: Vm, name: string): void => {
+  if (vm.group !== null) {
+    const group = ctx.edit('groups', vm.group);
+    if (group.name === vm.name) group.name = name;
+    for (const id of group.resources)
+      if (ctx.world.resources[id].vm === vm.id)
+        ctx.edit('resources', id).name = id === vm.resource ? name : `Configuration ${name}`;
+  }
+  vm.name = name;
+};
+
+const adapterText = ({ macType, mac, dhcpReservation, connected }: VmAdapter): string =>
+  `${mac} (${macType}${dhcpReservation ? ', DHCP reservation' : ''}${connected ? '' : ', not connected'})`;
+
+type Own = Omit<VmProperties, 'ramMB' | 'dynamicMemory'>;
+
+/** Each changes one property, and returns it in words. */
+const SETTERS: { [K in keyof Own]: (vm: Vm, value: Own[K], ctx: Ctx) => string } = {
+  name: (vm, name, ctx) => {
+    const text = `renamed from ${vm.name} to ${name}`;
+    rename(ctx, vm, name);
+    return text;
+  },
+  vcpus: (vm, vcpus) => {
+    vm.vcpus = vcpus;
+    return `processors: ${vcpus}`;
+  },
+  cpuCompatibility: (vm, isOn) => {
+    vm.cpuCompatibility = isOn;
+    return `processor compatibility: ${isOn ? 'on' : 'off'}`;
+  },
+  adapters: (vm, settings, ctx) => {
+    const newDynamic = () => nextDynamicMac(ctx, keeperOf(ctx.world, vm.id)!);
+    vm.adapters = adaptersFrom(settings, { id: vm.id, present: adaptersOf(vm), newDynamic });
+    return `network adapters: ${vm.adapters.map(adapterText).join(', ')}`;
+  },
+  dvd: (vm, dvd, { world }) => {
+    const host = dvd?.source === 'host' ? keeperOf(world, vm.id) : null;
+    vm.dvd = dvd && { iso: dvd.iso, host };
+    return `DVD drive: ${dvd === null ? 'empty' : `${dvd.iso}, ${host ? `on ${world.hosts[host].name}` : 'shared'}`}`;
+  },
+  integrationServices: (vm, isInstalled) => {
+    vm.integration = integrationOf(isInstalled);
+    vm.integrationServices = isInstalled;
+    return `integration components: ${isInstalled ? 'installed' : 'removed'}`;
+  },
+  integration: (vm, services) => {
+    vm.integration = { ...vm.integration, ...services };
+    if (!vm.integration.heartbeat) vm.silentSince = null;
+    return `integration services: ${integrationText(vm.integrationServices, vm.integration)}`;
+  },
+  startAction: (vm, action) => {
+    vm.startsWithHost = action === 'always';
+    vm.startsIfRunning = action === 'ifRunning';
+    return `start action: ${START_ACTIONS[action]}`;
+  },
+  startDelaySeconds: (vm, seconds) => {
+    vm.startDelayMs = seconds * SECOND;
+    return `start delay: ${seconds} s`;
+  },
+  offlineAction: (vm, action) => `stop action: ${OFFLINE_ACTIONS[(vm.offlineAction = action)]}`,
+};
+
+/** Tells what was changed, lets the connection follow, and ends the job. */
+const finish = (
+  ctx: Ctx,
+  id: VmId,
+  what: string,
+  { cause, job }: { cause: CauseId; job: JobId },
+): CauseId => {
+  const vm = ctx.edit('vms', id);
+  const told = (vm.lastFact = ctx.tell('vmConfigured', { vm: id }, { data: { what }, cause }));
+  const host = vmHost(vm.phase);
+  if (host !== null) replug(ctx, host, told);
+  completeStep(ctx, job, told);
+  return told;
+};
+
+const applyChanges = (
+  ctx: Ctx,
+  id: VmId,
+  changes: Changes,
+  accepted: { cause: CauseId; job: JobId },
+): void => {
+  const vm = ctx.edit('vms', id);
+  const before = [asItIs(ctx.world, 'vms', id, ['offlineAction'])];
+  const ofMemory = changesMemory(ctx.world, id, changes) && changeMemory(ctx, id, changes, accepted.cause);
+  const what = (Object.keys(SETTERS) as (keyof Own)[])
+    .filter((field) => field in changes)
+    // Each setter takes the value of its own field, which the compiler cannot follow.
+    .map((field) => SETTERS[field](vm, changes[field] as never, ctx))
+    .join('; ');
+  if (what === '' && ofMemory) return completeStep(ctx, accepted.job, ofMemory);
+  const told = finish(ctx, id, what, accepted);
+  // The stop action of a highly available virtual machine is part of the cluster's configuration.
+  if (vm.group !== null && changes.offlineAction)
+    writeDatabase(ctx, ctx.world.groups[vm.group].cluster, told, {
+      what: `the stop action of ${vm.name}`,
+      before,
+    });
+};
+
+const hostAnswers = (world: ReadWorld, id: VmId): Check =>
+  world.hosts[keeperOf(world, id)!].power.kind === 'on'
+    ? null
+    : refuse('vm-has-no-host', 'vm', { vm: world.vms[id].name });
+
+const canConfigure = (world: ReadWorld, id: VmId, ...more: (() => Check)[]): Check =>
+  vmChecks(world, id, () => hostAnswers(world, id) ?? isReadable(world, id), ...more);
+
+export const configureVm: CommandRule<'configureVm'> = (ctx, { vm: id, ...given }) => {
+  const { world } = ctx;
+  const changes = () => changesIn(world.vms[id], given);
+  const refusal = canConfigure(world, id, () => checkChanges(world, id, changes()));
+  if (refusal) return refusal as Reply<'configureVm'>;
+  const accepted = accept(ctx, 'configureVm', { vm: id });
+  applyChanges(ctx, id, changes(), accepted);
+  return { ok: true, value: { job: accepted.job } };
+};
+
+export const ejectDvd: CommandRule<'ejectDvd'> = (ctx, { vm: id }) => {
+  const { world } = ctx;
+  const refusal = vmChecks(world, id, () =>
+    world.vms[id].dvd ? null : refuse('dvd-empty', 'vm', { vm: world.vms[id].name }),
+  );
+  if (refusal) return refusal as Reply<'ejectDvd'>;
+  const accepted = accept(ctx, 'ejectDvd', { vm: id });
+  applyChanges(ctx, id, { dvd: null }, accepted);
+  return { ok: true, value: { job: accepted.job } };
+};
+
+/** What an administrator does at the console of the guest and on the DHCP server. */
+export const reconnectVm: CommandRule<'reconnectVm'> = (ctx, { vm: id }) => {
+  const { world } = ctx;
+  const refusal = vmChecks(
+    world,
+    id,
+    () => isRunning(world, id),
+    () => (adapterObstacle(world.vms[id]) ? null : refuse('adapters-work', 'vm', { vm: world.vms[id].name })),
+  );
+  if (refusal) return refusal as Reply<'reconnectVm'>;
+  const accepted = accept(ctx, 'reconnectVm', { vm: id });
+  const adapters = ctx.edit('vms', id).adapters!;
+  const used = adapters.find(({ connected }) => connected) ?? adapters[0];
+  used.connected = true;
+  used.guestMac = used.mac;
+  finish(ctx, id, `its guest now uses the network adapter ${used.mac}`, accepted);
+  return { ok: true, value: { job: accepted.job } };
+};

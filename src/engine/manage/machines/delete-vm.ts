@@ -1,0 +1,67 @@
+/** The action that deletes a virtual machine. */
+import type { VmId } from '../../../domain/ids.ts';
+import type { ServerRole } from '../../../domain/records/hardware.ts';
+import { FILE_WORK, isActive, vmStatus } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { lunsGoingWith, lunsOwnedBy } from '../../hyperv/own-luns.ts';
+import { removeVm } from '../../hyperv/removal.ts';
+import { keeperOf, lunOutOfReach } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isAtRest } from '../../checks/vm-at-rest.ts';
+import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+
+const ROLES: Record<ServerRole, string> = { directory: 'domain controller', dns: 'DNS server' };
+
+/** No action brings back a node of a guest cluster or a server of the hosts, so they could not do without it. */
+const isDispensable = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, guestCluster } = world.vms[id];
+  if (guestCluster !== null)
+    return refuse('vm-is-guest-node', 'vm', { vm, guestCluster: world.guestClusters[guestCluster].name });
+  const rolesOf = (isOwn: boolean) =>
+    allOf(world.servers).flatMap((server) => ((server.vm === id) === isOwn ? server.roles : []));
+  const only = rolesOf(true).find((role) => !rolesOf(false).includes(role));
+  return only ? refuse('vm-is-last-server', 'vm', { vm, role: ROLES[only] }) : null;
+};
+
+const isStopped = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, phase, fileWork } = world.vms[id];
+  if (isActive(phase)) return refuse('vm-must-stop', 'vm', { vm, state: vmStatus(phase) });
+  // A merge is called off, as it is for a start.
+  return fileWork === null || fileWork.kind === 'merge'
+    ? isNoticed(world, id)
+    : refuse('files-busy', 'vm', { vm, state: FILE_WORK[fileWork.kind] });
+};
+
+/** Its host deletes the files on LUNs that others use. A LUN of its own is cleared by the array, and lost files need nobody. */
+const filesCanGo = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, luns } = world.vms[id];
+  const host = world.hosts[keeperOf(world, id)!];
+  if (host.power.kind !== 'on') return refuse('vm-has-no-host', 'vm', { vm });
+  const owned = lunsOwnedBy(world, [id]);
+  const shared = luns.filter((it) => !owned.includes(it) && !world.arrays[world.luns[it].array].dataLost);
+  const lun = lunOutOfReach(world, shared, host.id);
+  return lun && refuse('files-not-reached', 'vm', { vm, host: host.name, lun: world.luns[lun].name });
+};
+
+export const checkDeleteVm = (world: ReadWorld, vm: VmId): Check =>
+  vmChecks(
+    world,
+    vm,
+    () => isDispensable(world, vm),
+    () => isStopped(world, vm),
+    () => isAtRest(world, vm),
+    () => filesCanGo(world, vm),
+  );
+
+export const deleteVm: CommandRule<'deleteVm'> = (ctx, { vm, keepLuns }) => {
+  const refusal = checkDeleteVm(ctx.world, vm);
+  if (refusal) return refusal as Reply<'deleteVm'>;
+  const { cause, job } = accept(ctx, 'deleteVm', { vm });
+  const told = ctx.tell('vmDeleted', { vm }, { data: { disks: ctx.world.vms[vm].disks.length }, cause });
+  completeStep(ctx, job, told);
+  removeVm(ctx, vm, told, keepLuns ? [] : lunsGoingWith(ctx.world, [vm]));
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,106 @@
+/** "Edit disk": convert and expand virtual hard disks of machines that are off (R-626). */
+import { diskName, diskNamed } from '../../../domain/disk-places.ts';
+import type { LunId, VmId } from '../../../domain/ids.ts';
+import type { VmDisk } from '../../../domain/records/virtual-machines.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import { convertedMB, DISK_TYPES, expansionMB } from '../../../domain/virtual-disks.ts';
+import { vmStatus } from '../../../domain/vm-status.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { convertDisk as convert, expandDisk as expand } from '../../hyperv/disk-orders.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
+import { accept, firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+
+const isOff = (world: ReadWorld, id: VmId): Check => {
+  const { phase, name } = world.vms[id];
+  return phase.kind === 'off'
+    ? isNoticed(world, id)
+    : refuse('disk-in-use', 'vm', { vm: name, state: vmStatus(phase) });
+};
+
+/** It is there, and a file. */
+export const isFile = (world: ReadWorld, id: VmId, name: string): Check => {
+  const vm = world.vms[id];
+  const disk = diskNamed(vm, name);
+  const known = vm.disks.map((it) => diskName(vm, it)).join(', ');
+  if (disk === undefined) return refuse('no-such-disk', 'disk', { vm: vm.name, disk: name, known });
+  return disk.type === 'pass-through'
+    ? refuse('lun-has-no-files', 'disk', { lun: world.luns[disk.lun].name })
+    : null;
+};
+
+export const noCheckpoints = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, checkpoints } = world.vms[id];
+  const count = checkpoints.length;
+  return count === 0 ? null : refuse('disk-has-checkpoints', 'vm', { vm, count });
+};
+
+export const hasRoom = (world: ReadWorld, lun: LunId, needMB: number): Check => {
+  const freeMB = freeSpaceMB(world, lun);
+  return freeMB >= needMB
+    ? null
+    : refuse('no-space-for-disk', 'lun', {
+        lun: world.luns[lun].name,
+        needMB: Math.ceil(needMB),
+        freeMB,
+      });
+};
+
+export const fitsFile = (world: ReadWorld, vm: VmId, sizeMB: number, least: number): Check => {
+  const most = VERSIONS[versionOn(world, world.vms[vm].lastHost)].diskMB;
+  return sizeMB >= least && sizeMB <= most
+    ? null
+    : refuse('amount-out-of-range', 'sizeMB', { what: 'The new size in MB', value: sizeMB, least, most });
+};
+
+/** What both ask for, then what is particular to one. */
+const checks = (world: ReadWorld, id: VmId, name: string, more: (disk: VmDisk, facts: Facts) => Check) =>
+  vmChecks(
+    world,
+    id,
+    () => isOff(world, id),
+    () => isFile(world, id, name),
+    () => noCheckpoints(world, id),
+    () => filesReached(world, id),
+    () => {
+      const vm = world.vms[id];
+      const disk = diskNamed(vm, name)!;
+      return more(disk, { vm: vm.name, disk: diskName(vm, disk) });
+    },
+  );
+type Facts = { vm: string; disk: string };
+
+export const convertDisk: CommandRule<'convertDisk'> = (ctx, { vm, disk: name, type }) => {
+  const { world } = ctx;
+  const refusal = checks(world, vm, name, (disk, facts) =>
+    disk.type === type
+      ? refuse('disk-same-type', 'type', { ...facts, type })
+      : hasRoom(world, disk.lun, convertedMB(disk, type)),
+  );
+  if (refusal) return refusal as Reply<'convertDisk'>;
+  const disk = diskName(world.vms[vm], diskNamed(world.vms[vm], name)!);
+  const subject = `${disk} of ${world.vms[vm].name} to ${DISK_TYPES[type].toLowerCase()}`;
+  const { cause, job } = accept(ctx, 'convertDisk', { vm }, subject);
+  convert(ctx, vm, disk, type, cause);
+  return { ok: true, value: { job } };
+};
+
+export const expandDisk: CommandRule<'expandDisk'> = (ctx, { vm, disk: name, sizeMB }) => {
+  const { world } = ctx;
+  const refusal = checks(world, vm, name, (disk, facts) =>
+    firstOf(
+      () => (disk.type === 'differencing' ? refuse('disk-differencing', 'disk', facts) : null),
+      () => fitsFile(world, vm, sizeMB, disk.sizeMB + 1),
+      () => hasRoom(world, disk.lun, expansionMB(disk, sizeMB)),
+    ),
+  );
+  if (refusal) return refusal as Reply<'expandDisk'>;
+  const disk = diskName(world.vms[vm], diskNamed(world.vms[vm], name)!);
+  const subject = `${disk} of ${world.vms[vm].name} to ${sizeMB} MB`;
+  const { cause, job } = accept(ctx, 'expandDisk', { vm }, subject);
+  expand(ctx, vm, disk, sizeMB, cause);
+  return { ok: true, value: { job } };
+};

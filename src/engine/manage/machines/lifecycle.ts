@@ -1,0 +1,87 @@
+/** The actions that change or delete a virtual machine, and the queries that tell beforehand what they would do. */
+import { diskName } from '../../../domain/disk-places.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { USUAL_MEMORY } from '../../../domain/memory-settings.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
+import { LOCKABLE, type Deletion, type VmOptions } from '../../../domain/vm-settings.ts';
+import { lunsGoingWith } from '../../hyperv/own-luns.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { makeHighlyAvailable, removeHighAvailability } from './availability.ts';
+import { configureVm, ejectDvd, reconnectVm } from './configure-vm.ts';
+import { checkDeleteVm, deleteVm } from './delete-vm.ts';
+import { checkMemory, memoryIsFixed } from './memory.ts';
+import type { Check } from '../../checks/order.ts';
+import {
+  hasCompatibilityMode,
+  hostStartsIt,
+  isOff,
+  mostVcpus,
+  processorsCanChange,
+  propertiesOf,
+} from './vm-properties.ts';
+
+export const lifecycleRules = {
+  configureVm,
+  ejectDvd,
+  reconnectVm,
+  makeHighlyAvailable,
+  removeHighAvailability,
+  deleteVm,
+};
+
+const textOf = (refusal: NonNullable<Check>): string => reasonAndNext(refusalText(refusal));
+
+const optionsOf = (world: ReadWorld, id: VmId): VmOptions => {
+  const vm = world.vms[id];
+  const otherMemory = vm.dynamicMemory ? null : { ...USUAL_MEMORY, maximumMB: vm.ramMB };
+  const refusals: Record<(typeof LOCKABLE)[number], Check> = {
+    vcpus: processorsCanChange(world, vm, 'vcpus'),
+    cpuCompatibility:
+      (vm.cpuCompatibility ? null : hasCompatibilityMode(world, vm)) ??
+      processorsCanChange(world, vm, 'cpuCompatibility'),
+    ramMB: memoryIsFixed(world, id, 'ramMB'),
+    dynamicMemory: checkMemory(world, id, { dynamicMemory: otherMemory }),
+    adapters: isOff(world, vm, 'adapters', 'network adapters and their MAC addresses'),
+    integrationServices: isOff(world, vm, 'integrationServices', 'integration components'),
+    startAction: hostStartsIt(vm, 'startAction'),
+  };
+  const locks = LOCKABLE.flatMap((field) =>
+    refusals[field] ? [[field, textOf(refusals[field])] as const] : [],
+  );
+  return { mostVcpus: mostVcpus(world, vm), locks: Object.fromEntries(locks) };
+};
+
+const deletionOf = (world: ReadWorld, asked: readonly VmId[]): Deletion => {
+  const checked = [...new Set(asked)].map((vm) => ({ vm, refusal: checkDeleteVm(world, vm) }));
+  const going = checked.flatMap(({ vm, refusal }) => (refusal ? [] : world.vms[vm]));
+  return {
+    vms: going.map(({ id, name, checkpoints, phase }) => ({
+      vm: id,
+      name,
+      checkpoints: checkpoints.filter(({ deleted }) => !deleted).length,
+      hasSavedState: phase.kind === 'saved',
+    })),
+    disks: going.flatMap((vm) =>
+      vm.disks.map((disk) => ({
+        vm: vm.id,
+        name: diskName(vm, disk),
+        lun: disk.lun,
+        usedMB: Math.round(disk.usedMB),
+      })),
+    ),
+    luns: lunsGoingWith(
+      world,
+      going.map(({ id }) => id),
+    ).map((lun) => ({ lun, name: world.luns[lun].name, sizeMB: world.luns[lun].sizeMB })),
+    refused: checked.flatMap(({ vm, refusal }) => (refusal ? { vm, reason: textOf(refusal) } : [])),
+  };
+};
+
+export const lifecycleQueries = {
+  vmProperties: (world: ReadWorld, { vm }: { vm: VmId }) =>
+    Object.hasOwn(world.vms, vm) ? propertiesOf(world.vms[vm]) : null,
+  vmOptions: (world: ReadWorld, { vm }: { vm: VmId }) =>
+    Object.hasOwn(world.vms, vm) ? optionsOf(world, vm) : null,
+  deletion: (world: ReadWorld, { vms }: { vms: readonly VmId[] }) => deletionOf(world, vms),
+};

@@ -1,0 +1,57 @@
+/**
+ * A node of 2008 R2 takes part in one live migration at a time. One that finds either node busy waits in its job: the manager tries
+ * again after 10 s, then waits twice as long each time, two minutes at most, and gives up after 15 minutes (VMM 2008 R2;
+ * its first and its longest interval are our choice).
+ */
+import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { beginLive } from '../../hyperv/live-migration.ts';
+import type { Ctx, Rule } from '../../kernel/context.ts';
+import { enqueue } from '../roles/queue.ts';
+import { endJob } from '../../vmm/job.ts';
+import { busyWith, checkLive } from '../../checks/live-checks.ts';
+import { passes } from '../placement/targets.ts';
+import { whyNotTo } from '../../checks/reasons.ts';
+
+const FIRST_MS = 10 * SECOND;
+const MOST_MS = 2 * MINUTE;
+const PATIENCE_MS = 15 * MINUTE;
+
+/** Begins it, or lets it wait its turn; all other preconditions hold. */
+export const migrateOrWait = (ctx: Ctx, vm: VmId, to: HostId, job: JobId, cause: CauseId): void => {
+  if (can(versionOn(ctx.world, to), 'migrationQueue')) return enqueue(ctx, vm, { to, job, cause });
+  const busy = busyWith(ctx.world, vm, to);
+  if (busy === null) return begin(ctx, vm, to, job, cause);
+  tryLater(ctx, job, ctx.tell('liveMigrationWaits', { vm, host: busy }, { cause }));
+};
+
+const begin = (ctx: Ctx, vm: VmId, to: HostId, job: JobId, cause: CauseId): void => {
+  ctx.edit('jobs', job).migration = beginLive(ctx, vm, to, job, cause);
+};
+
+const tryLater = (ctx: Ctx, job: JobId, cause: CauseId): void => {
+  const waited = ctx.world.now - ctx.world.jobs[job].startedAt;
+  // Intervals that double add up to the next one, less the first.
+  const ms = Math.min(waited + FIRST_MS, MOST_MS, PATIENCE_MS - waited);
+  ctx.after(ms, 'vmm.liveTriedAgain', { job }, { class: 8, cause });
+};
+
+/** Rule: the manager tries again what had to wait. */
+export const liveTriedAgain: Rule = (ctx, ids) => {
+  const job = ctx.world.jobs[ids.job!];
+  if (job?.state !== 'running') return;
+  const [vm, to] = [job.vm!, job.target!];
+  const refusal = checkLive(ctx.world, vm, to);
+  const busy = busyWith(ctx.world, vm, to);
+  if (refusal === null && busy === null) return begin(ctx, vm, to, job.id, ctx.cause);
+  const waits = refusal === null || passes(refusal);
+  if (waits && ctx.world.now - job.startedAt < PATIENCE_MS) return tryLater(ctx, job.id, ctx.cause);
+  const reason =
+    refusal === null
+      ? 'other live migrations kept the nodes busy for 15 minutes'
+      : whyNotTo(ctx.world, to, refusal);
+  const told = ctx.tell('liveMigrationNotStarted', { vm, host: to }, { data: { reason } });
+  endJob(ctx, ctx.edit('jobs', job.id), 'failed', told);
+};

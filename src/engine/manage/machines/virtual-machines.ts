@@ -1,0 +1,188 @@
+/** Orders to one virtual machine: quick migration, start and stop, pause, saved states. */
+import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
+import type { JobKind } from '../../../domain/records/management.ts';
+import { isActive, vmStatus } from '../../../domain/vm-status.ts';
+import type { CommandName, Reply } from '../../../protocol/commands.ts';
+import { adviseApart } from '../../cluster/advice.ts';
+import { retryNow } from '../../cluster/failure.ts';
+import { powerUp } from '../../hyperv/boot.ts';
+import { reset } from '../../hyperv/inside.ts';
+import { deleteCheckpoint, goBack, takeCheckpoint } from '../../hyperv/checkpoint-orders.ts';
+import { discardState, pause, resume, startShutdown, turnOff } from '../../hyperv/power.ts';
+import { beginMigration } from '../../hyperv/quick-migration.ts';
+import { checkpointNamed } from '../../hyperv/vm-files.ts';
+import { startSave } from '../../hyperv/saved-state.ts';
+import { setWanted } from '../../cluster/wanted.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { hasSpace } from '../../checks/storage-checks.ts';
+import { placeToStart } from '../vmware/hosts.ts';
+import { checkCreate, checkDelete, checkRestore } from '../../checks/checkpoint-checks.ts';
+import { checkLive } from '../../checks/live-checks.ts';
+import { migrateOrWait } from './live-queue.ts';
+import { accept, refuse, type CommandRule } from '../../checks/order.ts';
+import { stopAsAsked, unwant, type Act } from './stop.ts';
+import {
+  canShutDown,
+  checkMigration,
+  hasStorage,
+  isNoticed,
+  isRunning,
+  isSaved,
+  ownerCanStart,
+  vmChecks,
+} from '../../checks/vm-checks.ts';
+
+/** A resource needs what it depends on; other virtual machines of its group are none of its business. */
+const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
+  id,
+  ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
+];
+
+const goOffline = (ctx: Ctx, kind: JobKind, vm: VmId, act: Act) => {
+  const { cause, job } = accept(ctx, kind, { vm });
+  stopAsAsked(ctx, vm, cause, act);
+  return { ok: true as const, value: { job } };
+};
+
+const startVm: CommandRule<'startVm'> = (ctx, { vm }) => {
+  const { world } = ctx;
+  const refusal = vmChecks(
+    world,
+    vm,
+    () =>
+      world.vms[vm].phase.kind === 'off' || world.vms[vm].phase.kind === 'saved'
+        ? null
+        : refuse('vm-not-stopped', 'vm', { vm: world.vms[vm].name, state: vmStatus(world.vms[vm].phase) }),
+    () => (world.vms[vm].esx ? null : ownerCanStart(world, vm)),
+    () => isNoticed(world, vm),
+  );
+  if (refusal) return refusal as Reply<'startVm'>;
+  const { resource, group, lastHost, name, esx } = world.vms[vm];
+  const host = esx ? placeToStart(world, world.vms[vm]) : lastHost;
+  if (typeof host !== 'string') return host as Reply<'startVm'>;
+  const { cause, job } = accept(ctx, 'startVm', { vm });
+  if (resource === null || group === null) {
+    powerUp(ctx, vm, host, cause);
+    return { ok: true, value: { job } };
+  }
+  const whole = withNeeded(world, resource);
+  setWanted(ctx, whole, true, name, cause);
+  retryNow(ctx, group, cause, 'admin', whole);
+  return { ok: true, value: { job } };
+};
+
+const carryOut = (ctx: Ctx, kind: JobKind, vm: VmId, act: Act) => {
+  const { cause, job } = accept(ctx, kind, { vm });
+  act(ctx, vm, cause);
+  return { ok: true as const, value: { job } };
+};
+
+/** It is off, and the cluster starts it as soon as a node is up that may have it. */
+const waitsToStart = (world: ReadWorld, vm: VmId): boolean => {
+  const { phase, resource } = world.vms[vm] ?? { resource: null };
+  if (resource === null || isActive(phase)) return false;
+  const { state, wanted } = world.resources[resource];
+  return state === 'Offline' && wanted;
+};
+
+const keepOff: Act = (ctx, vm, cause) => {
+  unwant(ctx, vm, cause);
+  ctx.tell('vmStaysOff', { vm }, { cause });
+};
+
+/** It must not run; the cluster takes it for Offline by order. */
+const restoreCheckpoint: CommandRule<'restoreCheckpoint'> = (ctx, { vm, checkpoint }) => {
+  const refusal = checkRestore(ctx.world, vm, checkpoint);
+  if (refusal) return refusal as Reply<'restoreCheckpoint'>;
+  const { number } = checkpointNamed(ctx.world.vms[vm], checkpoint)!;
+  const act = (_: Ctx, id: VmId, cause: CauseId) => {
+    if (isActive(ctx.world.vms[id].phase)) turnOff(ctx, id, cause);
+    // Also one that was off, and that the cluster was about to start.
+    unwant(ctx, id, cause);
+    goBack(ctx, id, number, cause);
+  };
+  return isActive(ctx.world.vms[vm].phase)
+    ? goOffline(ctx, 'restoreCheckpoint', vm, act)
+    : carryOut(ctx, 'restoreCheckpoint', vm, act);
+};
+
+/** What can be ordered of a virtual machine. */
+export const vmOrders = {
+  liveMigrate: (ctx, { vm, to, forecast = null }) => {
+    const refusal = checkLive(ctx.world, vm, to);
+    if (refusal) return refusal as Reply<'liveMigrate'>;
+    const { cause, job } = accept(ctx, 'liveMigrate', { vm, target: to });
+    ctx.edit('jobs', job).forecast = forecast;
+    adviseApart(ctx, ctx.world.vms[vm].group!, ctx.world.hosts[to].node!, cause);
+    migrateOrWait(ctx, vm, to, job, cause);
+    return { ok: true, value: { job } };
+  },
+  quickMigrate: (ctx, { vm, to, forecast = null }) => {
+    const refusal = checkMigration(ctx.world, vm, to);
+    if (refusal) return refusal as Reply<'quickMigrate'>;
+    const { cause, job } = accept(ctx, 'quickMigrate', { vm, target: to });
+    ctx.edit('jobs', job).forecast = forecast;
+    adviseApart(ctx, ctx.world.vms[vm].group!, ctx.world.hosts[to].node!, cause);
+    ctx.edit('jobs', job).migration = beginMigration(ctx, vm, to, job, cause);
+    return { ok: true, value: { job } };
+  },
+  startVm,
+  shutDownVm: (ctx, { vm }) =>
+    (vmChecks(
+      ctx.world,
+      vm,
+      () => isRunning(ctx.world, vm),
+      () => canShutDown(ctx.world, vm),
+    ) as Reply<'shutDownVm'> | null) ?? goOffline(ctx, 'shutDownVm', vm, startShutdown),
+  turnOffVm: (ctx, { vm }) =>
+    (waitsToStart(ctx.world, vm)
+      ? ((vmChecks(ctx.world, vm) as Reply<'turnOffVm'> | null) ?? carryOut(ctx, 'turnOffVm', vm, keepOff))
+      : null) ??
+    (vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm, true)) as Reply<'turnOffVm'> | null) ??
+    goOffline(ctx, 'turnOffVm', vm, turnOff),
+  saveVm: (ctx, { vm }) =>
+    (vmChecks(
+      ctx.world,
+      vm,
+      () => isRunning(ctx.world, vm, true),
+      () => hasStorage(ctx.world, vm),
+    ) as Reply<'saveVm'> | null) ?? goOffline(ctx, 'saveVm', vm, startSave),
+  pauseVm: (ctx, { vm }) =>
+    (vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm)) as Reply<'pauseVm'> | null) ??
+    carryOut(ctx, 'pauseVm', vm, pause),
+  resumeVm: (ctx, { vm }) => {
+    const { phase, name } = ctx.world.vms[vm] ?? { phase: null, name: '' };
+    const notPaused = () =>
+      phase?.kind === 'paused' ? null : refuse('vm-not-paused', 'vm', { vm: name, state: vmStatus(phase!) });
+    return (
+      (vmChecks(
+        ctx.world,
+        vm,
+        notPaused,
+        () => hasStorage(ctx.world, vm),
+        () => hasSpace(ctx.world, vm),
+      ) as Reply<'resumeVm'> | null) ?? carryOut(ctx, 'resumeVm', vm, resume)
+    );
+  },
+  discardSavedState: (ctx, { vm }) =>
+    (vmChecks(ctx.world, vm, () => isSaved(ctx.world, vm)) as Reply<'discardSavedState'> | null) ??
+    carryOut(ctx, 'discardSavedState', vm, discardState),
+  createCheckpoint: (ctx, { vm, checkpoint: name, description }) =>
+    (checkCreate(ctx.world, vm, name) as Reply<'createCheckpoint'> | null) ??
+    carryOut(ctx, 'createCheckpoint', vm, (_, id, cause) =>
+      takeCheckpoint(ctx, id, { name, description }, cause),
+    ),
+  restoreCheckpoint,
+  deleteCheckpoint: (ctx, { vm, checkpoint }) =>
+    (checkDelete(ctx.world, vm, checkpoint) as Reply<'deleteCheckpoint'> | null) ??
+    carryOut(ctx, 'deleteCheckpoint', vm, (_, id, cause) =>
+      deleteCheckpoint(ctx, id, checkpointNamed(ctx.world.vms[id], checkpoint)!.number, cause),
+    ),
+  resetVm: (ctx, { vm }) =>
+    (vmChecks(
+      ctx.world,
+      vm,
+      () => isRunning(ctx.world, vm, true),
+      () => hasStorage(ctx.world, vm),
+    ) as Reply<'resetVm'> | null) ?? carryOut(ctx, 'resetVm', vm, reset),
+} satisfies { [N in CommandName]?: CommandRule<N> };

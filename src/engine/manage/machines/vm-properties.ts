@@ -1,0 +1,159 @@
+/** The present properties of a virtual machine, and which of them can be changed to what (R-534). */
+import { diskName } from '../../../domain/disk-places.ts';
+import { GUESTS } from '../../../domain/guests.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { adaptersOf } from '../../../domain/mac-addresses.ts';
+import { memorySettingsOf } from '../../../domain/memory-settings.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { same } from '../../../domain/same.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { can, VERSIONS } from '../../../domain/versions.ts';
+import type { AdapterSettings, VmAdapter } from '../../../domain/vm-devices.ts';
+import type { VmProperties } from '../../../domain/vm-settings.ts';
+import { vmStatus } from '../../../domain/vm-status.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { adaptersFrom } from '../../hyperv/adapters.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { changesMemory, checkMemory } from './memory.ts';
+import { firstOf, refuse, type Check } from '../../checks/order.ts';
+import { isNoticed } from '../../checks/vm-checks.ts';
+
+type Machine = ReadWorld['vms'][string];
+export type Changes = Partial<VmProperties>;
+
+const settingsOf = ({ macType, mac, dhcpReservation, connected }: VmAdapter): AdapterSettings => ({
+  macType,
+  mac,
+  dhcpReservation,
+  connected,
+});
+
+export const propertiesOf = (vm: Machine): VmProperties => ({
+  name: vm.name,
+  vcpus: vm.vcpus,
+  cpuCompatibility: vm.cpuCompatibility,
+  ramMB: vm.ramMB,
+  dynamicMemory: vm.dynamicMemory && memorySettingsOf(vm.dynamicMemory),
+  adapters: adaptersOf(vm).map(settingsOf),
+  dvd: vm.dvd && { iso: vm.dvd.iso, source: vm.dvd.host === null ? 'library' : 'host' },
+  integrationServices: vm.integrationServices,
+  integration: { ...vm.integration },
+  startAction: vm.startsWithHost ? 'always' : vm.startsIfRunning ? 'ifRunning' : 'never',
+  startDelaySeconds: vm.startDelayMs / SECOND,
+  offlineAction: vm.offlineAction,
+});
+
+/** The adapters as they would be. One that is added as dynamic has no address yet. */
+const adaptersWith = (vm: Machine, settings: readonly AdapterSettings[]): VmAdapter[] =>
+  adaptersFrom(settings, { id: vm.id, present: adaptersOf(vm), newDynamic: () => '' });
+
+/** Leaves out what is already so. */
+export const changesIn = (vm: Machine, given: Changes): Changes => {
+  const present = propertiesOf(vm);
+  const completed: Changes = {
+    ...given,
+    adapters: given.adapters && adaptersWith(vm, given.adapters).map(settingsOf),
+    integration: given.integration && { ...present.integration, ...given.integration },
+  };
+  const fields = (Object.keys(present) as (keyof VmProperties)[]).filter(
+    (field) => completed[field] !== undefined && !same(completed[field], present[field]),
+  );
+  return Object.fromEntries(fields.map((field) => [field, given[field]]));
+};
+
+/** Its system disk is named after it, so the name of another of its disks is taken too. */
+const isFreeName = (world: ReadWorld, vm: Machine, name: string): Check => {
+  const isSame = (other: string) => nameKey(other) === nameKey(name);
+  const namesake = allOf(world.vms).find((other) => other.id !== vm.id && isSame(other.name));
+  if (namesake)
+    return refuse('name-in-use', 'name', { what: 'Another virtual machine', name: namesake.name });
+  const isOfDisk = vm.disks.slice(1).some((disk) => isSame(diskName(vm, disk)));
+  return isOfDisk ? refuse('name-in-use', 'name', { what: `A disk of ${vm.name}`, name }) : null;
+};
+
+export const isOff = (world: ReadWorld, { id, name, phase }: Machine, field: string, what: string): Check =>
+  phase.kind === 'off'
+    ? isNoticed(world, id)
+    : refuse('hardware-in-use', field, { vm: name, state: vmStatus(phase), what });
+
+export const processorsCanChange = (world: ReadWorld, vm: Machine, field: string): Check =>
+  isOff(world, vm, field, 'processors') ??
+  (vm.checkpoints.some(({ memory }) => memory !== null)
+    ? refuse('hardware-has-checkpoints', field, { vm: vm.name })
+    : null);
+
+export const mostVcpus = (world: ReadWorld, vm: Machine): number =>
+  Math.min(
+    GUESTS[vm.guest].maxVcpus,
+    VERSIONS[versionOn(world, vm.lastHost)].vmCpus,
+    world.hosts[keeperOf(world, vm.id) ?? vm.lastHost].logicalCpus,
+  );
+
+const vcpusFit = (world: ReadWorld, vm: Machine, value: number): Check => {
+  const most = mostVcpus(world, vm);
+  const what = `The number of processors for ${GUESTS[vm.guest].label} on this host`;
+  return value >= 1 && value <= most
+    ? null
+    : refuse('amount-out-of-range', 'vcpus', { what, value, least: 1, most });
+};
+
+export const hasCompatibilityMode = (world: ReadWorld, { name, lastHost }: Machine): Check => {
+  const { cluster } = world.hosts[lastHost];
+  return cluster !== null && can(world.clusters[cluster].os, 'processorCompatibility')
+    ? null
+    : refuse('compatibility-needs-r2', 'cpuCompatibility', { vm: name });
+};
+
+export const hostStartsIt = ({ name, group }: Machine, field: string): Check =>
+  group === null ? null : refuse('cluster-starts-vm', field, { vm: name });
+
+const adaptersCanChange = (world: ReadWorld, vm: Machine, settings: readonly AdapterSettings[]): Check => {
+  const [present, next] = [adaptersOf(vm), adaptersWith(vm, settings)];
+  const hardware = (adapters: readonly VmAdapter[]) => adapters.map(({ macType, mac }) => macType + mac);
+  if (same(hardware(present), hardware(next))) return null;
+  const isTaken = ({ mac }: VmAdapter, place: number): Check => {
+    const hasIt = (other: Machine) =>
+      (other.id === vm.id ? next.slice(0, place) : adaptersOf(other)).some((it) => it.mac === mac);
+    const owner = mac === '' ? undefined : allOf(world.vms).find(hasIt);
+    return owner ? refuse('mac-taken', `adapters[${place}].mac`, { vm: owner.name, mac }) : null;
+  };
+  return (
+    isOff(world, vm, 'adapters', 'network adapters and their MAC addresses') ??
+    firstOf(...next.map((adapter, place) => () => isTaken(adapter, place)))
+  );
+};
+
+const isIso = (world: ReadWorld, iso: string): Check =>
+  allOf(world.library).some(({ kind, name }) => kind === 'iso' && name === iso)
+    ? null
+    : refuse('no-such-iso', 'dvd', { iso });
+
+const hasComponents = (
+  vm: Machine,
+  { integrationServices = vm.integrationServices, integration = {} }: Changes,
+): Check =>
+  integrationServices || !Object.values(integration).includes(true)
+    ? null
+    : refuse('no-integration-services', 'integration', { vm: vm.name });
+
+export const checkChanges = (world: ReadWorld, id: VmId, changes: Changes): Check => {
+  const vm = world.vms[id];
+  const { name, vcpus, cpuCompatibility, adapters, dvd, integrationServices, startAction } = changes;
+  const when = (value: unknown, check: () => Check) => () => (value === undefined ? null : check());
+  return firstOf(
+    () => (Object.keys(changes).length === 0 ? refuse('nothing-to-change', 'vm', { what: vm.name }) : null),
+    when(name, () => isFreeName(world, vm, name!)),
+    when(vcpus, () => vcpusFit(world, vm, vcpus!) ?? processorsCanChange(world, vm, 'vcpus')),
+    () => (cpuCompatibility ? hasCompatibilityMode(world, vm) : null),
+    when(cpuCompatibility, () => processorsCanChange(world, vm, 'cpuCompatibility')),
+    () => (changesMemory(world, id, changes) ? checkMemory(world, id, changes) : null),
+    when(adapters, () => adaptersCanChange(world, vm, adapters!)),
+    () => (dvd ? isIso(world, dvd.iso) : null),
+    when(integrationServices, () => isOff(world, vm, 'integrationServices', 'integration components')),
+    () => hasComponents(vm, changes),
+    when(startAction, () => hostStartsIt(vm, 'startAction')),
+    when(changes.startDelaySeconds, () => hostStartsIt(vm, 'startDelaySeconds')),
+  );
+};

@@ -1,0 +1,77 @@
+/** The one instant at which a virtual machine stops being at the source of its move and is at the target (R-650). */
+import type { CauseId, ClusterId, LunId, VmId } from '../../../domain/ids.ts';
+import { integrationOf } from '../../../domain/integration.ts';
+import { listed } from '../../../domain/listed.ts';
+import type { VmMove } from '../../../domain/vm-move.ts';
+import { addDiskTo, availableStorage, presentLun } from '../../cluster/presentation.ts';
+import { joinCluster } from '../../hyperv/availability.ts';
+import { settleGrowth } from '../../hyperv/disk-growth.ts';
+import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
+import { leaveCluster } from '../../hyperv/removal.ts';
+import { extendMemoryFile, stopWaiting } from '../../hyperv/memory-file.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { releaseSpace, switchFiles } from './files.ts';
+import { keepOnline } from './live.ts';
+import { applySettings, settingsOf } from './settings.ts';
+
+/** An empty LUN stays with its single host, or goes into Available Storage of its cluster. */
+const leaveEmpty = (ctx: Ctx, id: LunId, cause: CauseId): void => {
+  const lun = ctx.edit('luns', id);
+  lun.mountedUnder = lun.growth = null;
+  if (lun.cluster === null) return;
+  const group = availableStorage(ctx, lun.cluster);
+  addDiskTo(ctx, group, id, ctx.tell('moveLeftLun', { lun: id, group }, { cause }));
+};
+
+const availabilityText = (world: ReadWorld, before: ClusterId | null, { to, clustered }: VmMove): string => {
+  const after = clustered ? world.hosts[to].cluster : null;
+  if (before === after) return '';
+  return after === null
+    ? ', and is no longer highly available'
+    : `, and is highly available in ${world.clusters[after].name}`;
+};
+
+/** Returns the event that tells of it. */
+export const arrive = (ctx: Ctx, id: VmId, move: VmMove): CauseId => {
+  const { world } = ctx;
+  const { to, lun, clustered, reservedMB } = move;
+  const luns = lun === null ? world.vms[id].luns : [lun];
+  const { group } = world.vms[id];
+  const before = group && world.groups[group].cluster;
+  const data = {
+    lun: listed(luns.map((it) => world.luns[it].name)),
+    availability: availabilityText(world, before, move),
+  };
+  // The event names a cluster that is left, because earlier outages are explained with that cluster.
+  const ids = { vm: id, host: to, ...(before !== null && data.availability !== '' && { cluster: before }) };
+  const told = ctx.tell(move.converts ? 'vmConverted' : 'vmMoved', ids, { data });
+  const settings = settingsOf(world, id);
+  const emptied = lun === null ? [] : lunsOwnedBy(world, [id]);
+  // Between shared volumes, a virtual machine that keeps running keeps its group.
+  const keepsGroup =
+    move.live && [...world.vms[id].luns, ...luns].every((it) => world.luns[it].kind !== 'plain');
+  if (move.live) for (const it of world.vms[id].luns) settleGrowth(ctx, it);
+  if (move.live) ctx.after(0, 'hyperv.growthChanges', { vm: id }, { class: 7, cause: told });
+  if (!keepsGroup) leaveCluster(ctx, id, told);
+  if (lun !== null) {
+    releaseSpace(ctx, id, lun, reservedMB, told);
+    // The memory file of a virtual machine that keeps running may have waited for space on the old LUN.
+    if (move.live) stopWaiting(ctx, world.vms[id]);
+    switchFiles(ctx, id, lun, told);
+    if (move.live) extendMemoryFile(ctx, id, told);
+  } else if (!clustered) for (const it of luns) presentLun(ctx, it, { host: to }, told);
+  for (const it of emptied) leaveEmpty(ctx, it, told);
+  Object.assign(ctx.edit('vms', id), { lastHost: to, lastFact: told });
+  // The conversion replaces VMware Tools with the integration components.
+  if (move.converts)
+    Object.assign(ctx.edit('vms', id), {
+      esx: null,
+      integrationServices: true,
+      integration: integrationOf(true),
+    });
+  if (keepsGroup) return told;
+  if (clustered) joinCluster(ctx, id, told);
+  if (clustered && settings) applySettings(ctx, id, settings, told);
+  if (move.live) keepOnline(ctx, id, told);
+  return told;
+};

@@ -1,0 +1,103 @@
+/** How a move ends: the virtual machine runs again if it did before, at the target or else at its source (R-653). */
+import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import type { VmMove } from '../../../domain/vm-move.ts';
+import { retryNow } from '../../cluster/failure.ts';
+import { presentLun } from '../../cluster/presentation.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { setWanted } from '../../cluster/wanted.ts';
+import { powerUp } from '../../hyperv/boot.ts';
+import { startFailure } from '../../hyperv/start-checks.ts';
+import { canWork, keeperOf } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { endFlow } from '../../kernel/flows.ts';
+import { checkOwner, userOfLun } from '../../checks/lun-checks.ts';
+import { endJob } from '../../vmm/job.ts';
+import { releaseSpace } from './files.ts';
+import { wakeQueued } from './live.ts';
+import type { Machine } from './route.ts';
+
+const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
+  id,
+  ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
+];
+
+/** Starts or restores it where it is. A cluster that is busy with its group does so when it has finished. */
+export const resume = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const { world } = ctx;
+  const { resource, group, name, lastHost } = world.vms[id];
+  if (resource === null || group === null) {
+    if (canWork(world, id, lastHost) && world.hosts[lastHost].goingDown === null)
+      powerUp(ctx, id, lastHost, cause);
+    return;
+  }
+  const whole = withNeeded(world, resource);
+  setWanted(ctx, whole, true, name, cause);
+  const { work, owner, stranded } = world.groups[group];
+  if (work.kind === 'comingOnline') ctx.after(0, 'cluster.advance', { group }, { class: 6, cause });
+  if (work.kind === 'none' && !stranded && isActiveNode(world, owner))
+    retryNow(ctx, group, cause, 'admin', whole);
+};
+
+const canResume = (world: ReadWorld, vm: Machine): boolean => {
+  const host = keeperOf(world, vm.id);
+  if (vm.phase.kind !== 'saved' || host === null) return isActive(vm.phase);
+  return canWork(world, vm.id, host) && startFailure(world, vm, world.hosts[host]) === null;
+};
+
+/** From here on it is down although nobody wanted that. */
+export const unplanOutage = (ctx: Ctx, id: VmId, because: CauseId): void => {
+  const vm = ctx.edit('vms', id);
+  if (vm.outage?.planned) vm.outage = { ...vm.outage, planned: false, because };
+};
+
+/** Checkpoints that were removed are merged once it has stopped moving. */
+export const forgetMove = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const vm = ctx.edit('vms', id);
+  const { live, from } = vm.move!;
+  vm.move = null;
+  if (live) wakeQueued(ctx, from, cause);
+  if (vm.checkpoint !== null) ctx.after(0, 'hyperv.mergeLook', { vm: id }, { class: 7, cause });
+};
+
+/** Deletes the partial copy. A LUN that was taken for a cluster goes into its Available Storage, if the cluster can take it. */
+const dropCopy = (
+  ctx: Ctx,
+  id: VmId,
+  { flow, lun, to, clustered, reservedMB }: VmMove,
+  cause: CauseId,
+): void => {
+  const { world } = ctx;
+  if (flow !== null && world.flows[flow]?.kind === 'move' && world.flows[flow].vm === id) endFlow(ctx, flow);
+  if (lun === null) return;
+  releaseSpace(ctx, id, lun, reservedMB, cause);
+  const { cluster } = world.hosts[to];
+  if (!clustered || cluster === null || world.luns[lun].cluster !== null || userOfLun(world, lun) !== null)
+    return;
+  if (checkOwner(world, { cluster }, world.luns[lun]) === null) presentLun(ctx, lun, { cluster }, cause);
+};
+
+/** Leaves it at its source. `why`: the reason for the failure; null if the job was canceled. */
+export const undoMove = (ctx: Ctx, id: VmId, why: string | null): void => {
+  const { world } = ctx;
+  const vm = ctx.edit('vms', id);
+  const move = vm.move!;
+  const target = (move.from === move.to ? world.luns[move.lun!] : world.hosts[move.to]).name;
+  const data = {
+    target,
+    lun: listed(vm.luns.map((it) => world.luns[it].name)),
+    ...(why !== null && { why }),
+  };
+  const [canceled, failed] = move.converts
+    ? (['conversionCanceled', 'conversionFailed'] as const)
+    : (['moveCanceled', 'moveFailed'] as const);
+  const told = ctx.tell(why === null ? canceled : failed, { vm: id }, { data });
+  vm.lastFact = told;
+  if (why !== null) endJob(ctx, ctx.edit('jobs', move.job), 'failed', told);
+  dropCopy(ctx, id, move, told);
+  forgetMove(ctx, id, told);
+  if (!move.resumes || move.converts) return;
+  if (!canResume(world, vm)) unplanOutage(ctx, id, told);
+  resume(ctx, id, told);
+};

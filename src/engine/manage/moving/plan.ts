@@ -1,0 +1,100 @@
+/** Completes what was asked of a move with the choices of the datacenter, and checks the result (R-650). */
+import type { HostId, LunId } from '../../../domain/ids.ts';
+import type { MoveChoice, Transfer } from '../../../domain/vm-move.ts';
+import type { NewLun } from '../../hardware/new-lun.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
+import { checkNewLun, knownLun, planLun } from '../../checks/lun-checks.ts';
+import { firstOf, knownHost, refuse, type Check } from '../../checks/order.ts';
+import { isAtRest, isReadable } from '../../checks/vm-at-rest.ts';
+import { hasNoSharedIso, isNoticed, vmChecks } from '../../checks/vm-checks.ts';
+import { checkEsxMove } from '../vmware/move-checks.ts';
+import { copyNetwork, type Machine } from './route.ts';
+import {
+  at,
+  checkReceiver,
+  checkSan,
+  hasRoom,
+  ownerAt,
+  receiversOf,
+  usualLunMB,
+  type Target,
+} from './storage.ts';
+import { checkMoveTarget, isClusteredOn } from './target.ts';
+
+/** In a network transfer, `newLun` is created unless `lun` is set. */
+export type MovePlan = Target & { from: HostId; transfer: Transfer; lun: LunId | null; newLun: NewLun };
+
+export const checkNames = (world: ReadWorld, { vm, to, lun }: MoveChoice): Check =>
+  (Object.hasOwn(world.vms, vm) ? null : refuse('unknown-vm', 'vm', { id: vm })) ??
+  (to && knownHost(world, to, 'to')) ??
+  (lun && knownLun(world, lun));
+
+/** VMM prefers the SAN, because no file is copied. For a choice whose names are known. */
+export const planMove = (world: ReadWorld, choice: MoveChoice): MovePlan => {
+  const vm = world.vms[choice.vm];
+  const from = keeperOf(world, vm.id) ?? vm.lastHost;
+  const to = choice.to ?? from;
+  const target = { to, clustered: isClusteredOn(world, vm, to) };
+  const namesLun = choice.lun !== null || choice.newLunMB !== null;
+  const transfer = choice.transfer ?? (namesLun || checkSan(world, vm, from, target) ? 'network' : 'san');
+  const best = () =>
+    receiversOf(world, vm, target).find(({ id }) => checkReceiver(world, vm, id, target) === null);
+  const lun = namesLun || transfer === 'san' ? choice.lun : (best()?.id ?? null);
+  const sizeMB = choice.newLunMB ?? usualLunMB(world, vm);
+  return {
+    ...target,
+    from,
+    transfer,
+    lun,
+    newLun: planLun(world, sizeMB, ownerAt(world, target), `LUN ${vm.name}`),
+  };
+};
+
+const checkSource = (world: ReadWorld, { id, phase }: Machine): Check =>
+  vmChecks(
+    world,
+    id,
+    () => (phase.kind === 'off' ? isNoticed(world, id) : null),
+    () => isAtRest(world, id),
+    () => isReadable(world, id),
+    () => hasNoSharedIso(world, id),
+    () => filesReached(world, id),
+    () => {
+      const { name: host, goingDown } = world.hosts[keeperOf(world, id)!];
+      return goingDown && refuse('host-going-down', 'vm', { host });
+    },
+  );
+
+export const checkCopy = (world: ReadWorld, vm: Machine, plan: MovePlan): Check => {
+  const { from, to, lun, newLun } = plan;
+  const through = vm.disks.find(({ type }) => type === 'pass-through');
+  if (through)
+    return refuse('move-pass-through', 'transfer', { vm: vm.name, lun: world.luns[through.lun].name });
+  if (from !== to && copyNetwork(world, from, to) === undefined)
+    return refuse('move-needs-network', 'to', { from: world.hosts[from].name, host: world.hosts[to].name });
+  if (lun !== null) return checkReceiver(world, vm, lun, plan);
+  return at(
+    'newLunMB',
+    checkNewLun(world, newLun, ownerAt(world, plan)) ?? hasRoom(world, vm, 'the new LUN', newLun.sizeMB),
+  );
+};
+
+export const checkChoice = (vm: Machine, { lun, newLunMB, transfer }: MoveChoice): Check => {
+  if (lun !== null && newLunMB !== null) return refuse('move-two-luns', 'newLunMB', { vm: vm.name });
+  return transfer === 'san' && (lun !== null || newLunMB !== null)
+    ? refuse('move-no-san', 'transfer', { vm: vm.name, why: 'another LUN was chosen for its files' })
+    : null;
+};
+
+export const checkMove = (world: ReadWorld, choice: MoveChoice, plan: MovePlan): Check => {
+  const vm = world.vms[choice.vm];
+  return firstOf(
+    () => checkChoice(vm, choice),
+    () => checkEsxMove(world, vm, plan.to),
+    () => checkSource(world, vm),
+    () => checkMoveTarget(world, vm, plan.to, plan.clustered),
+    () => (plan.transfer === 'san' ? checkSan(world, vm, plan.from, plan) : checkCopy(world, vm, plan)),
+  );
+};

@@ -1,0 +1,183 @@
+/** The stages of a move: save, transfer, restore. */
+import type { CauseId, JobId, VmId } from '../../../domain/ids.ts';
+import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import type { VmMove } from '../../../domain/vm-move.ts';
+import { addNetworkLinks } from '../../hardware/links.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import { followMoves } from '../../hardware/moves.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { rerouteFlow, stallFlow, startFlow } from '../../kernel/flows.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import type { World } from '../../kernel/world.ts';
+import { clusterIsUp, isDecided, isSettled, ownerAnswers } from '../../checks/cluster-checks.ts';
+import { checkOwner, shortage } from '../../checks/lun-checks.ts';
+import { refuse, type Check } from '../../checks/order.ts';
+import { completeStep, endJob } from '../../vmm/job.ts';
+import { arrive } from './arrival.ts';
+import { forgetMove, resume, undoMove, unplanOutage } from './ending.ts';
+import { hasItsTurn } from './live.ts';
+import { isWaiting, linksOf, whyBroken, type Machine } from './route.ts';
+import { checkSan, filesMB, isSharedVolume, ownerAt } from './storage.ts';
+import { checkMoveTarget } from './target.ts';
+
+/** Our assumption for unmasking the LUNs, a rescan on the target, and mounting them. */
+const SAN_MS = 30 * SECOND;
+
+const update = (ctx: Ctx, id: VmId, change: Partial<VmMove>): VmMove => {
+  const vm = ctx.edit('vms', id);
+  return (vm.move = { ...vm.move!, ...change });
+};
+
+const lookAgain = (ctx: Ctx, vm: VmId): void => ctx.after(SECOND, 'vmm.moveGoesOn', { vm }, { class: 8 });
+
+/** A SAN transfer is a flow of one megabyte, so that it shows progress and waits with the storage, as a copy does. */
+export const beginTransfer = (ctx: Ctx, id: VmId, because: CauseId): void => {
+  const { world } = ctx;
+  const vm = world.vms[id];
+  const move = update(ctx, id, { stage: 'transferring', since: world.now });
+  const { from, to, lun } = move;
+  const { megabytesPerMiB, stream } = timingOf(world);
+  const cause =
+    lun === null
+      ? ctx.tell('moveOverSan', { vm: id, host: to }, { cause: because })
+      : ctx.tell(
+          move.converts ? 'vmConverting' : 'moveCopying',
+          { vm: id, host: to, lun },
+          { data: { megabytes: Math.round(filesMB(vm)) }, cause: because },
+        );
+  ctx.edit('vms', id).lastFact = cause;
+  for (const host of [from, to]) addNetworkLinks(world as World, host);
+  const work =
+    lun === null
+      ? { total: 1, cap: 1 / SAN_MS }
+      : { total: Math.max(1, filesMB(vm)) * megabytesPerMiB, cap: stream / 1000 };
+  const way = { links: linksOf(world, vm, move), stalled: isWaiting(world, vm, move) };
+  const flow = startFlow(ctx, {
+    kind: 'move',
+    vm: id,
+    host: from,
+    lun: vm.luns[0],
+    ...work,
+    ...way,
+    next: 'vmm.moveTransferred',
+    cause,
+  });
+  update(ctx, id, { flow });
+};
+
+export const sourceLetsGo = (world: ReadWorld, { group }: Machine, job: JobId): Check => {
+  if (group === null) return null;
+  const { cluster } = world.groups[group];
+  return (
+    clusterIsUp(world, cluster, 'vm') ??
+    isDecided(world, cluster, 'vm') ??
+    isSettled(world, group, 'vm', job) ??
+    ownerAnswers(world, group)
+  );
+};
+
+type Placed = Pick<VmMove, 'from' | 'to' | 'lun' | 'clustered' | 'reservedMB'>;
+
+/** Hours may have passed since the LUN was chosen. */
+export const storageStillFits = (world: ReadWorld, vm: Machine, move: Placed): Check => {
+  if (move.lun === null) return checkSan(world, vm, move.from, move);
+  const lun = world.luns[move.lun];
+  const [needMB, freeMB] = [Math.ceil(filesMB(vm)), freeSpaceMB(world, lun.id) + Math.ceil(move.reservedMB)];
+  if (needMB > freeMB)
+    return refuse('move-lacks-space', 'lun', { vm: vm.name, lun: lun.name, ...shortage(needMB, freeMB) });
+  if (isSharedVolume(lun)) return null;
+  const other =
+    move.clustered || lun.cluster !== null
+      ? [...lun.vms, ...lun.incoming].find((it) => it !== vm.id)
+      : undefined;
+  if (other !== undefined)
+    return refuse('lun-not-empty', 'lun', { lun: lun.name, user: world.vms[other].name });
+  return checkOwner(world, ownerAt(world, move), lun);
+};
+
+/** The first sentence of its reason, as a clause for an event. */
+export const clauseOf = (refusal: Refusal): string =>
+  refusalText(refusal)
+    .reason.replace(/\.( [A-Z].*)?$/, '')
+    .replace(/^(The|No) /, (word) => word.toLowerCase());
+
+/** Nothing is taken from the source unless the target can have it. A cluster that is deciding something is waited for. */
+const finishTransfer = (ctx: Ctx, vm: Machine, move: VmMove): void => {
+  const { world } = ctx;
+  const refusal =
+    sourceLetsGo(world, vm, move.job) ??
+    checkMoveTarget(world, vm, move.to, move.clustered) ??
+    storageStillFits(world, vm, move);
+  if (refusal?.because === 'operation-pending' || refusal?.because === 'quorum-undecided')
+    return lookAgain(ctx, vm.id);
+  if (refusal) return undoMove(ctx, vm.id, clauseOf(refusal));
+  const told = arrive(ctx, vm.id, move);
+  completeStep(ctx, move.job, told);
+  if (!move.resumes) return forgetMove(ctx, vm.id, told);
+  update(ctx, vm.id, { stage: 'restoring', reservedMB: 0 });
+  resume(ctx, vm.id, told);
+  ctx.after(SECOND, 'vmm.moveGoesOn', { vm: vm.id }, { class: 8, cause: told });
+};
+
+const followTransfer = (ctx: Ctx, vm: Machine, move: VmMove): void => {
+  const { world } = ctx;
+  const why = whyBroken(world, vm, move);
+  if (why !== null) return undoMove(ctx, vm.id, why);
+  const stalled = isWaiting(world, vm, move);
+  if (move.flow === null) return stalled ? lookAgain(ctx, vm.id) : finishTransfer(ctx, vm, move);
+  // Its flow may have ended in this very instant, and another one may have its id.
+  if (world.flows[move.flow]?.vm !== vm.id) return;
+  rerouteFlow(ctx, move.flow, linksOf(world, vm, move));
+  stallFlow(ctx, move.flow, stalled, ctx.cause);
+};
+
+/** A restore that fails is left to the cluster, which may try other nodes; the job waits for that. */
+const followRestore = (ctx: Ctx, { id, phase, group, lastFact }: Machine, { job, to }: VmMove): void => {
+  const isRunning = phase.kind === 'running' || phase.kind === 'paused';
+  const isTried = isActive(phase) || (group !== null && ctx.world.groups[group].work.kind !== 'none');
+  if (!isRunning && isTried) return lookAgain(ctx, id);
+  forgetMove(ctx, id, lastFact);
+  if (isRunning) return completeStep(ctx, job, lastFact);
+  const told = ctx.tell('moveNotRestored', { vm: id, host: to }, { cause: lastFact });
+  unplanOutage(ctx, id, told);
+  endJob(ctx, ctx.edit('jobs', job), 'failed', told);
+};
+
+const awaitTurn = (ctx: Ctx, vm: Machine, move: VmMove): void => {
+  const why = whyBroken(ctx.world, vm, move);
+  if (why !== null) undoMove(ctx, vm.id, why);
+  else if (hasItsTurn(ctx.world, vm.id)) beginTransfer(ctx, vm.id, ctx.world.jobs[move.job].because);
+};
+
+/** Rule: something happened that a move may depend on. A save is never interrupted, not even by Cancel. */
+const moveGoesOn: Rule = (ctx, ids) => {
+  const vm = ctx.world.vms[ids.vm!];
+  const { move, phase } = vm;
+  if (move === null || (move.stage === 'saving' && phase.kind === 'saving')) return;
+  if (ctx.world.jobs[move.job]?.state !== 'running') return undoMove(ctx, vm.id, null);
+  if (move.stage === 'restoring') return followRestore(ctx, vm, move);
+  if (move.stage === 'transferring') return followTransfer(ctx, vm, move);
+  if (move.stage === 'queued') return awaitTurn(ctx, vm, move);
+  const why =
+    phase.kind === 'saved'
+      ? whyBroken(ctx.world, vm, { ...move, since: ctx.world.now })
+      : 'its state could not be saved';
+  if (why !== null) return undoMove(ctx, vm.id, why);
+  completeStep(ctx, move.job, ctx.cause);
+  beginTransfer(ctx, vm.id, ctx.cause);
+};
+
+/** Rule: the last byte has arrived. */
+const moveTransferred: Rule = (ctx, ids) => {
+  if (ctx.world.vms[ids.vm!].move?.stage !== 'transferring') return;
+  update(ctx, ids.vm!, { flow: null });
+  moveGoesOn(ctx, ids);
+};
+
+export const moveRules: Record<string, Rule> = {
+  'vmm.moveGoesOn': moveGoesOn,
+  'vmm.moveTransferred': moveTransferred,
+  'vmm.movesFollow': (ctx) => followMoves(ctx, ctx.cause),
+};

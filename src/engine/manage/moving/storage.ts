@@ -1,0 +1,131 @@
+/** Which storage a virtual machine can have at the target of a move (R-651, R-652). */
+import type { HostId, LunId } from '../../../domain/ids.ts';
+import { lunsOfOwner, ownerName, ownerOfLun, type LunOwner } from '../../cluster/presentation.ts';
+import { freeSpaceMB, grownMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
+import { assignedMB, stateFileMB } from '../../hyperv/memory.ts';
+import { storedOnMB } from '../../hyperv/own-luns.ts';
+import { lunOutOfReach } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { checkOwner, mayLeave, shortage, userOfLun } from '../../checks/lun-checks.ts';
+import { firstOf, refuse, type Check } from '../../checks/order.ts';
+import type { Machine } from './route.ts';
+
+export type Target = { to: HostId; clustered: boolean };
+type Lun = ReadWorld['luns'][string];
+
+const GB = 1_024;
+/** Our assumption: a new LUN gets a tenth more than the virtual machine can fill. */
+const SPARE = 1.1;
+
+export const ownerAt = (world: ReadWorld, { to, clustered }: Target): LunOwner =>
+  clustered ? { cluster: world.hosts[to].cluster! } : { host: to };
+
+export const at = (field: string, refusal: Check): Check => refusal && { ...refusal, field };
+
+const storedMB = (vm: Machine): number => vm.luns.reduce((sum, lun) => sum + storedOnMB(vm, lun), 0);
+
+/** Its disks, its checkpoints and its saved state, MiB. */
+export const filesMB = (vm: Machine): number => storedMB(vm) + stateFileMB(vm);
+
+/** The free space with which it can run on another LUN, MiB. It includes what disks have written since they were measured. */
+const neededMB = (world: ReadWorld, vm: Machine): number => {
+  const grown = vm.luns.reduce((sum, lun) => sum + grownMB(world, lun), 0);
+  return (
+    Math.ceil(storedMB(vm) + grown + Math.max(stateFileMB(vm), assignedMB(world, vm.id))) + PAUSE_BELOW_MB
+  );
+};
+
+/** The size of a LUN on which every disk can reach its full size, as it may in a merge, MiB. */
+export const usualLunMB = (world: ReadWorld, vm: Machine): number => {
+  const toGrow = vm.disks.map(({ sizeMB, usedMB }, i) => sizeMB - (vm.checkpoints.at(0)?.files[i] ?? usedMB));
+  const mostMB = toGrow.reduce((sum, sizeMB) => sum + Math.max(0, sizeMB), neededMB(world, vm));
+  return Math.ceil((mostMB * SPARE) / GB) * GB;
+};
+
+const isMountPoint = (world: ReadWorld, { id, mountedUnder }: Lun): boolean =>
+  mountedUnder !== null || Object.values(world.luns).some((other) => other.mountedUnder === id);
+
+const whyNoSan = (world: ReadWorld, vm: Machine, lun: Lun): string | null => {
+  const other = [...lun.vms, ...lun.incoming].find((it) => it !== vm.id);
+  if (lun.kind !== 'plain') return `${lun.name} is a shared volume of its cluster`;
+  if (other !== undefined) return `${lun.name} also has files of ${world.vms[other].name}`;
+  return isMountPoint(world, lun) ? `${lun.name} is joined to another disk by a mount point` : null;
+};
+
+/** As in VMM 2008, each of its LUNs must be its own, and the target must reach them. */
+export const checkSan = (world: ReadWorld, vm: Machine, from: HostId, target: Target): Check => {
+  const no = (why: string) => refuse('move-no-san', 'transfer', { vm: vm.name, why });
+  if (from === target.to) return no('it stays on its host');
+  const checks = vm.luns.map((id) => () => {
+    const why = whyNoSan(world, vm, world.luns[id]);
+    return why === null ? at('transfer', checkOwner(world, ownerAt(world, target), world.luns[id])) : no(why);
+  });
+  return firstOf(...checks);
+};
+
+const isOfTarget = (world: ReadWorld, owner: LunOwner, { to, clustered }: Target): boolean =>
+  'host' in owner ? owner.host === to : clustered && owner.cluster === world.hosts[to].cluster;
+
+export const isSharedVolume = ({ kind, cluster }: Lun): boolean => kind !== 'plain' && cluster !== null;
+
+const whyNotOn = (world: ReadWorld, vm: Machine, lun: Lun, target: Target): string | null => {
+  const owner = ownerOfLun(world, lun.id);
+  if (vm.luns.includes(lun.id)) return 'the virtual machine is already on it';
+  if (owner !== null && !isOfTarget(world, owner, target)) return `it belongs to ${ownerName(world, owner)}`;
+  if (lun.passThrough) return 'it is a pass-through disk';
+  if (lun.mountedUnder !== null) return 'it is mounted in a folder of another disk';
+  // A plain LUN of a cluster moves with one group, so it cannot take the files of another (R-611).
+  const canBeShared = isSharedVolume(lun) || (owner !== null && !target.clustered);
+  const user = canBeShared ? null : userOfLun(world, lun.id);
+  return user === null ? null : `it is used by ${user}`;
+};
+
+/** Whether the target has the LUN mounted, or can take it from Available Storage or from the array. */
+const isAtHand = (world: ReadWorld, vm: Machine, lun: Lun, target: Target): Check => {
+  const isMounted = isSharedVolume(lun) || (lun.cluster === null && lun.reservedBy !== null);
+  if (isMounted && lunOutOfReach(world, [lun.id], target.to) !== null)
+    return refuse('files-not-reached', 'lun', {
+      vm: vm.name,
+      host: world.hosts[target.to].name,
+      lun: lun.name,
+    });
+  return isSharedVolume(lun)
+    ? null
+    : (mayLeave(world, lun.id) ?? at('lun', checkOwner(world, ownerAt(world, target), lun)));
+};
+
+export const hasRoom = (world: ReadWorld, vm: Machine, lun: string, freeMB: number): Check => {
+  const needMB = neededMB(world, vm);
+  return needMB <= freeMB
+    ? null
+    : refuse('move-lacks-space', 'lun', { vm: vm.name, lun, ...shortage(needMB, freeMB) });
+};
+
+export const checkReceiver = (world: ReadWorld, vm: Machine, id: LunId, target: Target): Check => {
+  const lun = world.luns[id];
+  const why = whyNotOn(world, vm, lun, target);
+  if (why !== null) return refuse('move-lun-unfit', 'lun', { vm: vm.name, lun: lun.name, why });
+  return isAtHand(world, vm, lun, target) ?? hasRoom(world, vm, lun.name, freeSpaceMB(world, id));
+};
+
+const byFreeSpace = (world: ReadWorld, luns: Lun[]): Lun[] =>
+  luns.sort((a, b) => freeSpaceMB(world, b.id) - freeSpaceMB(world, a.id));
+
+/** The LUNs of the target that could take files of this virtual machine if they had room, those with the most first. */
+export const receiversOf = (world: ReadWorld, vm: Machine, target: Target): Lun[] => {
+  const ofCluster = target.clustered ? lunsOfOwner(world, ownerAt(world, target)) : [];
+  const luns = [...ofCluster, ...lunsOfOwner(world, { host: target.to })];
+  return byFreeSpace(
+    world,
+    luns.filter((lun) => whyNotOn(world, vm, lun, target) === null),
+  );
+};
+
+/** The same of the LUNs that are presented to no host. One of them is taken only if it is named. */
+export const sparesFor = (world: ReadWorld, vm: Machine, target: Target): Lun[] => {
+  const spare = Object.values(world.luns).filter(({ id }) => ownerOfLun(world, id) === null);
+  return byFreeSpace(
+    world,
+    spare.filter((lun) => whyNotOn(world, vm, lun, target) === null),
+  );
+};

@@ -1,0 +1,111 @@
+/** Whether a host can have a virtual machine that moves there with its files (R-650). */
+import { hostOs } from '../../../domain/cluster-os.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { fitsVersion } from '../../../domain/limits.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { can } from '../../../domain/versions.ts';
+import { lacksIso } from '../../../domain/vm-devices.ts';
+import { shownState } from '../../cluster/component.ts';
+import { isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { hasSubnetOf, reachesGuest } from '../../hardware/network.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
+import { hasProcessorsFor } from '../../hyperv/processors.ts';
+import { isFull } from '../../hyperv/virtual-machine.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
+import { processorsFit } from '../../checks/live-checks.ts';
+import { firstOf, refuse, type Check } from '../../checks/order.ts';
+import type { Machine } from './route.ts';
+
+/** On its own host it stays as it is. Elsewhere it is highly available exactly if the host is a node. */
+export const isClusteredOn = (world: ReadWorld, vm: Machine, to: HostId): boolean =>
+  to === keeperOf(world, vm.id) ? vm.group !== null : world.hosts[to].node !== null;
+
+const isInService = (world: ReadWorld, vm: Machine, to: HostId): Check => {
+  const { name: host, power, goingDown, vmms } = world.hosts[to];
+  if (power.kind !== 'on') return refuse('target-down', 'to', { host, state: power.kind });
+  if (goingDown !== null) return refuse('host-going-down', 'to', { host });
+  return vmms === 'stopped' ? refuse('vmms-stopped', 'to', { vm: vm.name, host }) : null;
+};
+
+const nodeTakesGroups = (world: ReadWorld, to: HostId): Check => {
+  const { name: host, node, cluster } = world.hosts[to];
+  if (node === null || cluster === null) return refuse('not-a-node', 'to', { host });
+  const down = clusterIsUp(world, cluster, 'to');
+  if (down) return down;
+  const state = shownState(world, node);
+  if (state === 'Paused') return refuse('target-paused', 'to', { host });
+  if (world.nodes[node].hungUntil !== null) return refuse('service-hung', 'to', { host });
+  if (state !== 'Up' || !isActiveNode(world, node))
+    return refuse('target-down', 'to', { host, state: state === 'Up' ? 'Down' : state });
+  return world.nodes[node].leaving === null
+    ? isDecided(world, cluster, 'to')
+    : refuse('target-leaving', 'to', { host });
+};
+
+const whyUnfit = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
+  const host = world.hosts[to];
+  const { name } = host;
+  if (!hasProcessorsFor(host, vm)) return `${name} has too few logical processors`;
+  if (!fitsVersion(vm, versionOn(world, to)))
+    return `the version of Windows Server on ${name} does not support a virtual machine of this size`;
+  if (isFull(world, host)) return `${name} already runs its maximum number of virtual machines`;
+  if (
+    vm.dynamicMemory !== null &&
+    !can(hostOs(host, host.cluster && world.clusters[host.cluster]), 'dynamicMemory')
+  )
+    return `${name} does not support Dynamic Memory`;
+  if (lacksIso(vm, to)) return `${name} cannot open the ISO image in its DVD drive`;
+  if (!hasSubnetOf(world, host, vm)) return `${name} is not on its subnet ${vm.subnet}`;
+  return reachesGuest(world, host, vm) ? null : `${name} has no working virtual network`;
+};
+
+/** Other virtual machines that are on their way to a host take no memory there yet, but count on it. */
+const promisedMB = (world: ReadWorld, vm: Machine, to: HostId): number =>
+  allOf(world.jobs).reduce((sum, job) => {
+    const move =
+      job.state === 'running' && job.vm !== null && job.vm !== vm.id ? world.vms[job.vm].move : null;
+    const isComing = move?.to === to && move.from !== to && move.resumes && move.stage !== 'restoring';
+    return isComing ? sum + vmMemoryMB(assignedMB(world, job.vm!)) : sum;
+  }, 0);
+
+const hasMemory = (world: ReadWorld, vm: Machine, to: HostId): Check => {
+  const needMB = vmMemoryMB(assignedMB(world, vm.id));
+  const freeMB = Math.max(0, freeMemoryMB({ world }, to, HOST_RESERVE_MB) - promisedMB(world, vm, to));
+  const facts = { vm: vm.name, host: world.hosts[to].name, needMB, freeMB };
+  return needMB <= freeMB ? null : refuse('move-lacks-memory', 'to', facts);
+};
+
+/** A group that no node may have is held by one all the same (R-78). */
+const mayKeep = (world: ReadWorld, { group }: Machine, to: HostId): Check => {
+  const { name: host, node } = world.hosts[to];
+  return group === null || (node !== null && isPossibleOwner(world, group, node))
+    ? null
+    : refuse('target-not-possible-owner', 'to', { host, group: world.groups[group].name });
+};
+
+const takesAnother = (world: ReadWorld, vm: Machine, to: HostId): Check => {
+  const { name: host, cluster, maintenance } = world.hosts[to];
+  if (vm.group !== null && world.groups[vm.group].cluster === cluster)
+    return refuse('move-within-cluster', 'to', { vm: vm.name, host, cluster: world.clusters[cluster].name });
+  if (maintenance !== null) return refuse('target-in-maintenance', 'to', { host });
+  const why = whyUnfit(world, vm, to);
+  if (why !== null) return refuse('move-target-unfit', 'to', { vm: vm.name, why });
+  return processorsFit(world, vm.id, to) ?? hasMemory(world, vm, to);
+};
+
+/** Checked when the move is ordered, and again before the virtual machine leaves its source. */
+export const checkMoveTarget = (world: ReadWorld, vm: Machine, to: HostId, clustered: boolean): Check =>
+  firstOf(
+    () => isInService(world, vm, to),
+    () => (to === keeperOf(world, vm.id) ? mayKeep(world, vm, to) : takesAnother(world, vm, to)),
+    () => (clustered ? nodeTakesGroups(world, to) : null),
+  );
+
+/** The same for the host that keeps a virtual machine, when only its files change. */
+export const checkHostInService = (world: ReadWorld, vm: Machine, host: HostId, clustered: boolean): Check =>
+  isInService(world, vm, host) ?? (clustered ? nodeTakesGroups(world, host) : null);

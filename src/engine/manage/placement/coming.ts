@@ -1,0 +1,10 @@
+import type { HostId } from '../../../domain/ids.ts';
+import { vmMemoryMB } from '../../../domain/memory.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+
+/** The memory that the virtual machines that are being created on a host will need there, MiB. Each of them has one flow. */
+export const comingMB = (world: ReadWorld, host: HostId): number =>
+  allOf(world.flows)
+    .filter((flow) => flow.host === host && (flow.kind === 'deploy' || flow.kind === 'setup'))
+    .reduce((sum, { vm }) => sum + vmMemoryMB(world.vms[vm].ramMB), 0);

@@ -1,0 +1,118 @@
+/** Rates hosts for virtual machines that exist or are planned. */
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { vmMemoryMB } from '../../../domain/memory.ts';
+import { isBlocked } from '../../../domain/placement.ts';
+import type { HostRating, PlannedVm, RatingRequest, Ratings } from '../../../domain/placement.ts';
+import { addLoad, NO_LOAD, type Load } from '../../../domain/utilisation.ts';
+import { rivals } from '../../cluster/failover-policy.ts';
+import { stateFileMB } from '../../hyperv/memory.ts';
+import { travellers } from '../../hyperv/migration-forecast.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { byRank, demandOf, scoreOf, starsOf, utilizationOf } from './score.ts';
+import { siteOf, type Site } from './site.ts';
+import { spread } from './spread.ts';
+import { availableMB, zeroStarReasons, type Candidate } from './zero-stars.ts';
+
+type Mover = Candidate & { demand: Load; host: HostId | null };
+
+/** VMM expects this share of its processors, and no I/O, of a virtual machine that has never run. */
+const EXPECTED_CPU = 0.2;
+
+const plannedMover = (vm: PlannedVm): Mover => ({
+  ...vm,
+  id: null,
+  name: 'the new virtual machine',
+  cluster: null,
+  host: null,
+  demand: { ...NO_LOAD, processors: EXPECTED_CPU * vm.vcpus, memoryMB: vmMemoryMB(vm.ramMB) },
+});
+
+const moverOf = ({ world, moment }: Site, id: VmId): Mover => {
+  const vm = world.vms[id];
+  const group = vm.group === null ? null : world.groups[vm.group];
+  const files = vm.disks.filter(({ type }) => type !== 'pass-through');
+  return {
+    id,
+    name: vm.name,
+    ramMB: vm.ramMB,
+    vcpus: vm.vcpus,
+    diskMB: files.reduce((sum, { usedMB }) => sum + usedMB, stateFileMB(vm)),
+    highlyAvailable: group !== null,
+    dynamicMemory: vm.dynamicMemory !== null,
+    cluster: group?.cluster ?? null,
+    host: group?.owner ? world.nodes[group.owner].host : vm.lastHost,
+    demand: demandOf(world, [id], moment),
+  };
+};
+
+const keepApartFrom = (world: ReadWorld, host: HostId, machines: readonly Mover[]): string[] => {
+  const { node, cluster } = world.hosts[host];
+  const groups = machines
+    .filter((vm) => vm.cluster !== null && vm.cluster === cluster)
+    .flatMap(({ id }) => rivals(world, world.vms[id!].group!, node!));
+  return [...new Set(groups)].map((group) => world.groups[group].name);
+};
+
+const rate = (site: Site, id: HostId, movers: readonly Mover[]): HostRating => {
+  const { world } = site;
+  const host = world.hosts[id];
+  const machines = movers.filter((vm) => vm.host !== id);
+  const demand = machines.reduce((sum, vm) => addLoad(sum, vm.demand), NO_LOAD);
+  const use = utilizationOf(world, id, addLoad(site.carried(id), demand));
+  const score = scoreOf(use, site.settings);
+  const reasons = zeroStarReasons({ site, host, machines, demand, use });
+  return {
+    host: id,
+    cluster: host.cluster,
+    stars: reasons.length === 0 ? starsOf(score) : 0,
+    score,
+    use,
+    availableMB: host.power.kind === 'on' ? availableMB(world, id) : 0,
+    reasons,
+    keepApartFrom: keepApartFrom(world, id, machines),
+  };
+};
+
+const bestFirst = (world: ReadWorld, all: readonly HostRating[]): HostRating[] =>
+  all
+    .map((it) => ({
+      it,
+      name: world.hosts[it.host].name,
+      rank: [Number(isBlocked(it)), it.reasons.length, it.keepApartFrom.length, -it.score, -it.availableMB],
+    }))
+    .sort((a, b) => byRank(a, b) || (a.name < b.name ? -1 : 1))
+    .map(({ it }) => it);
+
+/** Returns a function that rates a host for one virtual machine after another, each with those that arrived before it. */
+export const starsInTurn = (world: ReadWorld): ((vm: VmId, host: HostId) => number) => {
+  const site = siteOf(world);
+  const arrived = new Map<HostId, Mover[]>();
+  return (vm, host) => {
+    arrived.set(host, [...(arrived.get(host) ?? []), moverOf(site, vm)]);
+    return rate(site, host, arrived.get(host)!).stars;
+  };
+};
+
+/** The virtual machines of the request must exist. */
+export const ratings = (world: ReadWorld, request: RatingRequest): Ratings => {
+  const site = siteOf(world, request.goal);
+  const rated = (movers: readonly Mover[], hosts = Object.values(world.hosts)) => ({
+    settings: site.settings,
+    items: bestFirst(
+      world,
+      hosts.map(({ id }) => rate(site, id, movers)),
+    ),
+    spread: { quick: [], live: [] },
+  });
+  if ('planned' in request) return rated([plannedMover(request.planned)]);
+  const { vms, among = 'cluster' } = request;
+  // A virtual machine of ESX has no nodes to choose from.
+  if (among === 'datacenter' || vms.some((id) => world.vms[id].esx))
+    return rated(vms.map((id) => moverOf(site, id)));
+  const together = new Set(vms.flatMap((id) => (world.vms[id].group === null ? [] : travellers(world, id))));
+  const movers = [...together].map((id) => moverOf(site, id));
+  const clusters = new Set(movers.map(({ cluster }) => cluster));
+  const nodes = Object.values(world.hosts).filter(({ cluster }) => clusters.has(cluster));
+  const by = (way: 'quick' | 'live') => (vms.length > 1 ? spread(site, vms, way) : []);
+  return { ...rated(movers, nodes), spread: { quick: by('quick'), live: by('live') } };
+};

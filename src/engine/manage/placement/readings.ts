@@ -1,0 +1,97 @@
+/** The status and the present load of all virtual machines and of all hosts, each in one answer. */
+import {
+  hitHosts,
+  hostStatus,
+  isLeftBehind,
+  isSilent,
+  shownVmStatus,
+  updateStageOn,
+  type VmReading,
+} from '../../../domain/console-status.ts';
+import type { MemoryState } from '../../../domain/dynamic-memory.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, keptMB } from '../../../domain/memory.ts';
+import { nodeState, type Node } from '../../../domain/records/failover-cluster.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import { roleOf } from '../../../domain/roles/settings.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { vmLoad, type Moment } from '../../../domain/utilisation.ts';
+import { vmHost, vmStatus } from '../../../domain/vm-status.ts';
+import type { PlacementQueries } from '../../../protocol/placement.ts';
+import { balloonedMB, dynamicMemoryOn, freeMemoryMB } from '../../hyperv/memory.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { numberOf, type World } from '../../kernel/world.ts';
+import { reservesOf } from './score.ts';
+import { loadOfHost, momentsIn } from '../../load/present.ts';
+
+const inOrder = <T extends { id: Parameters<typeof numberOf>[0] }>(table: Record<string, T>): T[] =>
+  Object.values(table).sort((a, b) => numberOf(a.id) - numberOf(b.id));
+
+/** The middle of the present minute, as in the column CPU Average. */
+const momentOf = (world: ReadWorld): Moment =>
+  momentsIn(world)((Math.floor(world.now / MINUTE) + 0.5) * MINUTE);
+
+const readingOf = (world: World, vm: Vm, moment: Moment, memory: MemoryState | undefined): VmReading => {
+  const { id, name, ramMB, vcpus, phase } = vm;
+  const group = vm.group === null ? undefined : world.groups[vm.group];
+  const owner = group?.owner ? world.nodes[group.owner].host : undefined;
+  const on = vmHost(phase);
+  return {
+    id,
+    name,
+    ramMB,
+    vcpus,
+    status: shownVmStatus(vm, group, isLeftBehind(vm, owner) ? world.hosts[vm.lastHost] : undefined),
+    phase: phase.kind,
+    since: phase.since,
+    critical: vmStatus(phase) === 'Paused-Critical',
+    host: on ?? owner ?? vm.lastHost,
+    highlyAvailable: vm.esx?.restarts ?? group !== undefined,
+    protectedNetwork: roleOf(group ?? {}).protectedNetwork,
+    cpuPercent: phase.kind === 'running' ? Math.round((100 * vmLoad(vm, moment).processors) / vcpus) : 0,
+    assignedMB: memory?.assignedMB ?? (on === null ? 0 : keptMB(vm)),
+    demandMB: memory?.demandMB ?? null,
+    memoryStatus: memory?.status ?? null,
+  };
+};
+
+export const vmStatuses = (read: ReadWorld): VmReading[] => {
+  // The functions of the domain only read, but their types do not say so.
+  const world = read as World;
+  const moment = momentOf(world);
+  const memory = new Map<VmId, MemoryState>(
+    Object.values(world.hosts).flatMap(({ id }) => [...dynamicMemoryOn(world, id)]),
+  );
+  return inOrder(world.vms).map((vm) => readingOf(world, vm, moment, memory.get(vm.id)));
+};
+
+const shownState = (world: World, node: Node) => {
+  const { component } = world.clusters[node.cluster];
+  return nodeState(node, component === null ? [] : world.components[component].members);
+};
+
+export const hostStatuses = (read: ReadWorld): PlacementQueries['hostStatuses']['answer'] => {
+  const world = read as World;
+  const [moment, hit] = [momentOf(world), hitHosts(Object.values(world.faults))];
+  return inOrder(world.hosts).map((host) => {
+    const { id, power, logicalCpus } = host;
+    const node = host.node === null ? undefined : world.nodes[host.node];
+    const signs = {
+      node: node ? shownState(world, node) : null,
+      isUpdating: updateStageOn(host, node && world.clusters[node.cluster].updateRun, node) !== null,
+    };
+    const isOn = power.kind === 'on';
+    return {
+      id,
+      status: hostStatus(host, { ...signs, isHit: hit.has(id) || (node !== undefined && isSilent(node)) }),
+      evident: hostStatus(host, { ...signs, isHit: node !== undefined && node.phase.kind !== 'active' }),
+      node: signs.node,
+      cpuPercent: isOn ? Math.round((100 * loadOfHost(world, id, moment).processors) / logicalCpus) : 0,
+      // Like the column Available Memory, this leaves out what the parent partition takes beyond its reserve.
+      availableMB: isOn
+        ? freeMemoryMB({ world }, id, HOST_RESERVE_MB) + host.pressureMB - balloonedMB(world, id)
+        : 0,
+      reserves: { ...reservesOf(world, id) },
+    };
+  });
+};

@@ -1,0 +1,129 @@
+/** The actions that change how hosts are rated (R-884), and the queries of load and placement. */
+import type { ClusterId } from '../../../domain/ids.ts';
+import {
+  CLUSTER_RESERVE_AMOUNTS,
+  GOAL_NAMES,
+  RATED_RESOURCES,
+  RESERVE_AMOUNTS,
+  WEIGHT_AMOUNTS,
+  type Amounts,
+  type PlacementArgs,
+} from '../../../domain/placement.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import type { PlacementQueries } from '../../../protocol/placement.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { loadHistory } from '../../load/history.ts';
+import { hostStatuses, vmStatuses } from './readings.ts';
+import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { completeStep, type JobOn } from '../../vmm/job.ts';
+import { ratings } from './ratings.ts';
+import { placementOf, reservesOf } from './score.ts';
+import { slotsOf } from './slot-nodes.ts';
+
+const changed = <T extends object>(present: T, given: Partial<T>): T => ({
+  ...present,
+  ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
+});
+
+const inRange = <K extends string>(amounts: Amounts<K>, values: Record<NoInfer<K>, number>): Check => {
+  for (const field of Object.keys(amounts) as K[]) {
+    const [[what, least, most], value] = [amounts[field], values[field]];
+    if (!Number.isInteger(value) || value < least || value > most)
+      return refuse('amount-out-of-range', field, { what, value, least, most });
+  }
+  return null;
+};
+
+const differs = <T extends object>(present: T, next: T, field: string, what: string): Check =>
+  (Object.keys(next) as (keyof T)[]).every((key) => present[key] === next[key])
+    ? refuse('nothing-to-change', field, { what })
+    : null;
+
+const knownCluster = (world: ReadWorld, id: ClusterId): Check =>
+  Object.hasOwn(world.clusters, id) ? null : refuse('unknown-cluster', 'cluster', { id });
+
+/** These settings belong to VMM, so they can be changed while the host or cluster is down. */
+const saved = (ctx: Ctx, kind: keyof PlacementArgs, on: JobOn, what: string) => {
+  const { cause, job } = accept(ctx, kind, on);
+  const ids = { ...(on.host && { host: on.host }), ...(on.cluster && { cluster: on.cluster }) };
+  completeStep(ctx, job, ctx.tell('placementConfigured', ids, { data: { what }, cause }));
+  return { ok: true, value: { job } } as const;
+};
+
+const configurePlacement: CommandRule<'configurePlacement'> = (ctx, given) => {
+  const present = placementOf(ctx.world);
+  const next = changed(present, given);
+  const weights = RATED_RESOURCES.map((resource) => next[`${resource}Weight`]);
+  const refusal =
+    inRange(WEIGHT_AMOUNTS, next) ??
+    (weights.some((weight) => weight > 0) ? null : refuse('no-placement-weight', 'cpuWeight', {})) ??
+    differs(present, next, 'goal', 'Placement');
+  if (refusal) return refusal as Reply<'configurePlacement'>;
+  (ctx.world as World).placement = next;
+  const [cpu, memory, disk, network] = weights;
+  const what = `${GOAL_NAMES[next.goal]}, with weights of ${cpu} for CPU, ${memory} for memory, ${disk} for disk I/O and ${network} for network`;
+  return saved(ctx, 'configurePlacement', { subject: 'All Hosts' }, what);
+};
+
+const configureHostReserves: CommandRule<'configureHostReserves'> = (ctx, { host, ...given }) => {
+  const { world } = ctx;
+  const next = () => changed(reservesOf(world, host), given);
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () =>
+      inRange(
+        { ...RESERVE_AMOUNTS, memoryMB: [RESERVE_AMOUNTS.memoryMB[0], 0, world.hosts[host].ramMB] },
+        next(),
+      ),
+    () => differs(reservesOf(world, host), next(), 'host', world.hosts[host].name),
+  );
+  if (refusal) return refusal as Reply<'configureHostReserves'>;
+  const reserves = next();
+  ctx.edit('hosts', host).reserves = reserves;
+  const { cpuPercent, memoryMB, diskSpaceMB, maximumIops, networkPercent } = reserves;
+  const what = `${world.hosts[host].name} reserves ${cpuPercent} % of its CPU, ${memoryMB} MB of memory, ${diskSpaceMB} MB of disk space and ${networkPercent} % of its network, with a maximum of ${maximumIops} I/Os per second`;
+  return saved(ctx, 'configureHostReserves', { host }, what);
+};
+
+const configureClusterReserve: CommandRule<'configureClusterReserve'> = (ctx, { cluster: id, nodes }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownCluster(world, id),
+    () => differs({ nodes: world.clusters[id].reserveNodes }, { nodes }, 'nodes', world.clusters[id].name),
+    () =>
+      inRange(
+        { nodes: [CLUSTER_RESERVE_AMOUNTS.nodes[0], 0, world.clusters[id].nodes.length - 1] },
+        { nodes },
+      ),
+  );
+  if (refusal) return refusal as Reply<'configureClusterReserve'>;
+  ctx.edit('clusters', id).reserveNodes = nodes;
+  const state = slotsOf(world, id).isOverCommitted ? 'Over-committed' : 'OK';
+  const what = `${world.clusters[id].name} has a reserve of ${formatQuantity(nodes, 'node')}, and is ${state}`;
+  return saved(ctx, 'configureClusterReserve', { cluster: id }, what);
+};
+
+export const placementOrders = { configurePlacement, configureHostReserves, configureClusterReserve };
+
+export const placementAnswers: {
+  [N in keyof PlacementQueries]: (
+    world: ReadWorld,
+    args: PlacementQueries[N]['args'],
+  ) => PlacementQueries[N]['answer'];
+} = {
+  placementSettings: (world) => ({ ...placementOf(world) }),
+  hostReserves: (world, { host }) =>
+    Object.hasOwn(world.hosts, host) ? { ...reservesOf(world, host) } : null,
+  clusterReserve: (world, { cluster }) =>
+    knownCluster(world, cluster) ? null : { nodes: world.clusters[cluster].reserveNodes },
+  clusterSlots: (world, { cluster }) => (knownCluster(world, cluster) ? null : slotsOf(world, cluster)),
+  loadHistory,
+  vmStatuses,
+  hostStatuses,
+  ratings: (world, request) => {
+    const id = 'vms' in request ? request.vms.find((vm) => !Object.hasOwn(world.vms, vm)) : undefined;
+    return id === undefined ? ratings(world, request) : refuse('unknown-vm', 'vms', { id });
+  },
+};

@@ -1,0 +1,82 @@
+/** What all ratings of one request share. Each part is calculated when it is first needed, and only once. */
+import { pathsOf } from '../../../domain/fabrics.ts';
+import type { ClusterId, HostId } from '../../../domain/ids.ts';
+import { vmMemoryMB } from '../../../domain/memory.ts';
+import type { Goal } from '../../../domain/placement.ts';
+import { ascending, countSlots, slotSizeOf, slotsOn } from '../../../domain/slots.ts';
+import { serves } from '../../hardware/lun-access.ts';
+import { freeSpaceMB } from '../../hardware/lun-space.ts';
+import { unallocatedMB } from '../../hardware/new-lun.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { momentNow } from '../../load/present.ts';
+import { carriedBy, placementOf } from './score.ts';
+import { slotNodesOf } from './slot-nodes.ts';
+
+const cached = <K, V>(calculate: (key: K) => V): ((key: K) => V) => {
+  const known = new Map<K, V>();
+  return (key) => {
+    if (!known.has(key)) known.set(key, calculate(key));
+    return known.get(key)!;
+  };
+};
+
+type Owner = HostId | ClusterId | 'arrays';
+
+/** The most free space on one volume of each host and cluster, and the largest LUN that an array could add. */
+const largestSpaces = (world: ReadWorld): Map<Owner, number> => {
+  const largest = new Map<Owner, number>();
+  const offer = (owner: Owner, mb: number) => largest.set(owner, Math.max(mb, largest.get(owner) ?? 0));
+  for (const array of Object.values(world.arrays))
+    if (serves(array)) offer('arrays', unallocatedMB(world, array.id));
+  for (const { id, cluster, reservedBy, witness, passThrough, lost, kind, vms } of Object.values(
+    world.luns,
+  )) {
+    const owner = cluster ?? reservedBy;
+    // A disk of a cluster moves with its virtual machine, so a second one needs another disk.
+    const isTaken = cluster !== null && kind === 'plain' && vms.length > 0;
+    if (owner !== null && !witness && !passThrough && !lost && !isTaken) offer(owner, freeSpaceMB(world, id));
+  }
+  return largest;
+};
+
+/** Returns a function that says whether the cluster would be over-committed with these virtual machines on a node. */
+const slotCheck = (world: ReadWorld, id: ClusterId, addedMB: readonly number[]) => {
+  const nodes = slotNodesOf(world, id);
+  const slotMB = Math.max(slotSizeOf(nodes), ...addedMB);
+  const before = nodes.map((node) => slotsOn(node, slotMB));
+  return (name: string): boolean => {
+    const after = nodes.map((node, i) => {
+      if (node.name !== name) return before[i];
+      const availableMB = addedMB.reduce((left, mb) => left - vmMemoryMB(mb), node.availableMB);
+      return slotsOn({ name, availableMB, vmsMB: ascending([...node.vmsMB, ...addedMB]) }, slotMB);
+    });
+    return countSlots(after, slotMB, world.clusters[id].reserveNodes).isOverCommitted;
+  };
+};
+
+export const siteOf = (world: ReadWorld, goal: Goal = placementOf(world).goal) => {
+  const moment = momentNow(world);
+  let spaces: Map<Owner, number> | undefined;
+  const slotChecks = cached((id: ClusterId) =>
+    cached((sizes: string) => slotCheck(world, id, sizes.split(' ').map(Number))),
+  );
+  return {
+    world,
+    moment,
+    settings: { ...placementOf(world), goal },
+    carried: cached((host: HostId) => carriedBy(world, host, moment)),
+    /** The most space for the files of one virtual machine: on a volume that is there, or on a new LUN. */
+    spaceMB: (host: HostId, isClustered: boolean): number => {
+      spaces ??= largestSpaces(world);
+      const { cluster } = world.hosts[host];
+      const onNewLun = pathsOf(world.hosts[host]).up > 0 ? (spaces.get('arrays') ?? 0) : 0;
+      return Math.max(onNewLun, spaces.get(isClustered ? (cluster ?? host) : host) ?? 0);
+    },
+    wouldOverCommit: (host: HostId, addedMB: readonly number[]): boolean => {
+      const { cluster, node } = world.hosts[host];
+      return slotChecks(cluster!)(addedMB.join(' '))(world.nodes[node!].name);
+    },
+  };
+};
+
+export type Site = ReturnType<typeof siteOf>;

@@ -1,0 +1,55 @@
+/** A node for each of several virtual machines. */
+import type { Move } from '../../../domain/forecast.ts';
+import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
+import { addLoad, NO_LOAD, type Load } from '../../../domain/utilisation.ts';
+import { rivals } from '../../cluster/failover-policy.ts';
+import { travellers } from '../../hyperv/migration-forecast.ts';
+import { checkLive, processorsFit } from '../../checks/live-checks.ts';
+import { whyUnfit } from './targets.ts';
+import { checkMigration } from '../../checks/vm-checks.ts';
+import { byRank, demandOf, scoreOf, utilizationOf } from './score.ts';
+import type { Site } from './site.ts';
+import { availableMB } from './zero-stars.ts';
+
+/**
+ * The largest is placed first, on the node with the best score once those before it have arrived. Processors that can run
+ * it, enough memory and anti-affinity count before the score, and a node that one of them leaves comes last.
+ * One that can go nowhere is left out.
+ */
+export const spread = (site: Site, vms: readonly VmId[], way: 'quick' | 'live'): Move[] => {
+  const { world, moment, settings } = site;
+  const arriving = new Map<HostId, Load>();
+  const moved = new Map<GroupId, NodeId>();
+  const check = way === 'live' ? checkLive : checkMigration;
+  const clustered = vms.filter((id) => world.vms[id].group !== null);
+  const sources = new Set(clustered.map((id) => world.vms[id].lastHost));
+  const demands = new Map(clustered.map((id) => [id, demandOf(world, travellers(world, id), moment)]));
+  for (const id of clustered.toSorted((a, b) => demands.get(b)!.memoryMB - demands.get(a)!.memoryMB)) {
+    const group = world.vms[id].group!;
+    // Virtual machines that share a LUN share a group, and move together.
+    if (moved.has(group)) continue;
+    const best = world.clusters[world.groups[group].cluster].nodes
+      .map((node) => ({ node, host: world.nodes[node].host }))
+      .filter(({ host }) => check(world, id, host) === null && whyUnfit(world, id, host) === null)
+      .map(({ node, host }) => {
+        const added = addLoad(arriving.get(host) ?? NO_LOAD, demands.get(id)!);
+        const rank = [
+          Number(processorsFit(world, id, host) !== null),
+          Number(world.hosts[host].power.kind !== 'on' || added.memoryMB > availableMB(world, host)),
+          rivals(world, group, node, moved).length,
+          Number(sources.has(host)),
+          -scoreOf(utilizationOf(world, host, addLoad(site.carried(host), added)), settings),
+        ];
+        return { node, host, added, rank };
+      })
+      .sort(byRank)
+      .at(0);
+    if (!best) continue;
+    arriving.set(best.host, best.added);
+    moved.set(group, best.node);
+  }
+  return clustered.flatMap((vm) => {
+    const node = moved.get(world.vms[vm].group!);
+    return node === undefined ? [] : [{ vm, to: world.nodes[node].host }];
+  });
+};

@@ -1,0 +1,125 @@
+/** Where the manager sends a virtual machine that is to leave its host, as it places one by itself. */
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import type { RefusalCode } from '../../../domain/refusals.ts';
+import { addLoad } from '../../../domain/utilisation.ts';
+import { breaksRule } from '../../cluster/affinity.ts';
+import { rivals } from '../../cluster/failover-policy.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { hasSubnetOf, reachesGuest } from '../../hardware/network.ts';
+import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
+import { travellers } from '../../hyperv/migration-forecast.ts';
+import { hasProcessorsFor } from '../../hyperv/processors.ts';
+import { isFull } from '../../hyperv/virtual-machine.ts';
+import { lacksIso } from '../../../domain/vm-devices.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { momentNow } from '../../load/present.ts';
+import { byRank, carriedBy, demandOf, placementOf, reservesOf, scoreOf, utilizationOf } from './score.ts';
+import { liveLimit, liveNow } from '../../checks/in-flight.ts';
+import { busyWith, checkLive, processorsFit } from '../../checks/live-checks.ts';
+import type { Check } from '../../checks/order.ts';
+import { whyNotTo, whyStays } from '../../checks/reasons.ts';
+import { checkMigration } from '../../checks/vm-checks.ts';
+
+type Place = { to: HostId } | { wait: true } | { why: string };
+
+/** What passes by itself: it is looked at again. */
+const PASSES: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
+  'operation-pending',
+  'no-quorum',
+  'no-directory-to-form',
+]);
+export const passes = (refusal: Check): boolean => refusal !== null && PASSES.has(refusal.because);
+
+const seeksNetwork = (world: ReadWorld, vm: ReadWorld['vms'][string]): boolean =>
+  vm.queued !== undefined &&
+  Object.values(world.hosts).some(
+    (host) =>
+      host.cluster === world.hosts[vm.lastHost].cluster &&
+      host.power.kind === 'on' &&
+      reachesGuest(world, host, vm),
+  );
+
+/**
+ * Why a machine would not run on a node, or not be reached there, although the cluster would move it: completes "It stays,
+ * since …". Null: nothing keeps it.
+ */
+export const whyUnfit = (world: ReadWorld, id: VmId, host: HostId): string | null => {
+  const target = world.hosts[host];
+  const vm = world.vms[id];
+  const { name, lastHost } = vm;
+  // Until the others have missed its heartbeats, its cluster takes it for Up.
+  if (target.power.kind !== 'on') return null;
+  if (!travellers(world, id).every((one) => hasProcessorsFor(target, world.vms[one])))
+    return `${target.name} has too few logical processors`;
+  if (travellers(world, id).some((one) => lacksIso(world.vms[one], host)))
+    return `${target.name} cannot open the ISO image in the DVD drive`;
+  // Where its users can't reach it now, they lose nothing; but the queue of later versions looks for a node that has its network.
+  const isCutOff = !reachesGuest(world, world.hosts[lastHost], vm);
+  if (reachesGuest(world, target, vm) || (isCutOff && !seeksNetwork(world, vm))) return null;
+  if (!hasSubnetOf(world, target, vm))
+    return `${target.name} is not on the subnet ${vm.subnet}, so users could not reach ${name} there`;
+  return `${target.name} has no ${target.guestNetwork ? 'working' : 'virtual'} network for ${name}`;
+};
+
+/** The cluster would send it, and it would come back: no memory is restored by processors that can't run it (rule R-81). */
+const checkQuick = (world: ReadWorld, id: VmId, host: HostId): Check =>
+  checkMigration(world, id, host) ??
+  travellers(world, id).reduce<Check>((refusal, vm) => refusal ?? processorsFit(world, vm, host), null);
+
+const rankOf = (world: ReadWorld, id: VmId, host: HostId, leftMB: number): number[] => {
+  const moment = momentNow(world);
+  const use = utilizationOf(
+    world,
+    host,
+    addLoad(carriedBy(world, host, moment), demandOf(world, [id], moment)),
+  );
+  const [group, node] = [world.vms[id].group!, world.hosts[host].node!];
+  // Where several run at once, a rival may be on its way there.
+  const coming = liveLimit(world, host) > 1 ? liveNow(world) : [];
+  const moved = new Map(coming.map((it) => [it.group, world.hosts[it.to].node!]));
+  return [
+    Number(rivals(world, group, node, moved).length > 0),
+    Number(breaksRule(world, group, node)),
+    Number(leftMB < reservesOf(world, host).memoryMB || Math.max(use.cpu, use.disk, use.network) > 1),
+    -scoreOf(use, placementOf(world)),
+  ];
+};
+
+/**
+ * The node with the best score (R-881), of those that may have it and have the room: the manager looks at memory, other
+ * than the cluster. One that has what it shall be kept apart from comes last (rule R-87), and a reserve is used only if
+ * no other node has room. `takenMB`: memory that a plan has promised to other virtual machines.
+ */
+export const placeVm = (
+  world: ReadWorld,
+  id: VmId,
+  live: boolean,
+  takenMB: (host: HostId) => number = () => 0,
+): Place => {
+  const { group, lastHost } = world.vms[id];
+  const nodes = world.clusters[world.groups[group!].cluster].nodes.map((node) => world.nodes[node].host);
+  const needMB = vmMemoryMB(assignedMB(world, id));
+  const reasons: string[] = [];
+  let waits = false;
+  const suitable: { to: HostId; rank: number[] }[] = [];
+  for (const host of nodes) {
+    if (host === lastHost) continue;
+    const refusal = (live ? checkLive : checkQuick)(world, id, host);
+    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - takenMB(host) - needMB;
+    const busy = live && refusal === null && busyWith(world, id, host) !== null;
+    // One that died is a member until it is missed; the manager gets no answer from it.
+    const silent = refusal === null && !isActiveNode(world, world.hosts[host].node);
+    const unfit = refusal === null && !silent ? whyUnfit(world, id, host) : null;
+    if (unfit !== null) reasons.push(unfit);
+    else if (passes(refusal) || busy || silent) waits = true;
+    else if (refusal?.field === 'vm') return { why: whyStays(refusal) };
+    else if (refusal !== null) reasons.push(whyNotTo(world, host, refusal));
+    else if (leftMB < 0) reasons.push(`${world.hosts[host].name} does not have enough memory`);
+    else if (isFull(world, world.hosts[host]))
+      reasons.push(`${world.hosts[host].name} already runs its maximum number of virtual machines`);
+    else suitable.push({ to: host, rank: rankOf(world, id, host, leftMB) });
+  }
+  if (suitable.length > 0) return { to: suitable.sort(byRank)[0].to };
+  return waits ? { wait: true } : { why: reasons.join('; ') || 'its cluster has no other node' };
+};

@@ -1,0 +1,113 @@
+/** What Implement would do about a condition, or why it can do nothing (R-391). */
+import { GUESTS } from '../../../domain/guests.ts';
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import type { Finding } from '../../../domain/pro.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import { formatDuration, formatMB } from '../../../format/format.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
+import { predictMigrations, travellers } from '../../hyperv/migration-forecast.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { placeVm } from '../placement/targets.ts';
+import { canShutDown } from '../../checks/vm-checks.ts';
+import { controllerHindrance, isController, meetsRival, movesLive } from '../updates/moves.ts';
+import type { Monitor } from './samples.ts';
+
+export type Advice = Pick<Finding, 'advice' | 'remedy'>;
+
+/** The share of a host's processors is that of VMM's own monitor; that of its memory is our choice. */
+export const HOST_LIMITS = { cpu: 0.75, memory: 0.9 };
+
+export const usedMB = (world: ReadWorld, host: HostId): number =>
+  world.hosts[host].ramMB - freeMemoryMB({ world }, host, HOST_RESERVE_MB);
+
+export const memoryOf = (world: ReadWorld, vm: VmId): number => vmMemoryMB(assignedMB(world, vm));
+
+export const only = (advice: string): Advice => ({ advice, remedy: null });
+
+/** A move that would cause a tip at its target is no remedy: automatic tips would move virtual machines back and forth. */
+const wouldCauseTip = ({ world, now }: Monitor, vm: VmId, id: HostId): boolean => {
+  const host = world.hosts[id];
+  const all = travellers(world, vm);
+  const processors = all.reduce((sum, one) => sum + now.loadOf(one).processors, now.loadOn(id).processors);
+  const megabytes = all.reduce((sum, one) => sum + memoryOf(world, one), usedMB(world, id));
+  const hasController = (vms: readonly VmId[]) => vms.some((one) => isController(world, one));
+  return (
+    processors > HOST_LIMITS.cpu * host.logicalCpus ||
+    megabytes > HOST_LIMITS.memory * host.ramMB ||
+    meetsRival(world, vm, id) ||
+    (hasController(all) && hasController(host.vms))
+  );
+};
+
+const migrationOf = (monitor: Monitor, vm: VmId): Advice | null => {
+  const { world } = monitor;
+  const { group, name, lastHost } = world.vms[vm];
+  if (group === null) return null;
+  const isLive = movesLive(world, vm);
+  const all = travellers(world, vm);
+  const restarts = !isLive && all.some((one) => isController(world, one));
+  if (restarts && (all.length > 1 || controllerHindrance(world, all) !== null)) return null;
+  const place = placeVm(world, vm, isLive, (host) => (wouldCauseTip(monitor, vm, host) ? Infinity : 0));
+  if (!('to' in place)) return null;
+  const { to } = place;
+  const target = world.hosts[to].name;
+  if (isLive) return { advice: `Live migrate ${name} to ${target}.`, remedy: { kind: 'live', vm, to } };
+  if (restarts)
+    return {
+      advice: `Shut down ${name}, move it to ${target} and start it there.`,
+      remedy: { kind: 'restart', vm, to },
+    };
+  const [{ saveMs, ownerMs, restoreMs }] = predictMigrations(world, all, lastHost, to);
+  return {
+    advice: `Quick migrate ${name} to ${target}, with about ${formatDuration(saveMs + ownerMs + restoreMs)} of downtime.`,
+    remedy: { kind: 'quick', vm, to },
+  };
+};
+
+/** Moves the first of these virtual machines that another node can take. */
+export const migrateFirst = (monitor: Monitor, vms: readonly VmId[]): Advice => {
+  for (const vm of vms) {
+    const advice = migrationOf(monitor, vm);
+    if (advice !== null) return advice;
+  }
+  return only(
+    'No virtual machine can move to another node now. Shut one down, or add a node to the cluster.',
+  );
+};
+
+/** Hyper-V 2008 changes processors and memory only while a virtual machine is off. */
+const whileOff = (world: ReadWorld, change: string, remedy: NonNullable<Advice['remedy']>): Advice => {
+  const { name } = world.vms[remedy.vm];
+  return canShutDown(world, remedy.vm) === null
+    ? { advice: `Shut down ${name}, give it ${change} and start it again.`, remedy }
+    : only(`VMM cannot shut down ${name}. Turn it off, then give it ${change}.`);
+};
+
+export const addProcessor = (world: ReadWorld, vm: VmId): Advice => {
+  const { name, vcpus, guest, lastHost } = world.vms[vm];
+  return vcpus <
+    Math.min(
+      GUESTS[guest].maxVcpus,
+      VERSIONS[versionOn(world, lastHost)].vmCpus,
+      world.hosts[lastHost].logicalCpus,
+    )
+    ? whileOff(world, `${vcpus + 1} processors`, { kind: 'processors', vm, amount: vcpus + 1 })
+    : only(
+        `${name} cannot have more processors. Reduce its load, or divide it among several virtual machines.`,
+      );
+};
+
+const MORE_MEMORY = 1.25;
+
+export const addMemory = (world: ReadWorld, vm: VmId): Advice => {
+  const { name, ramMB, lastHost, checkpoints } = world.vms[vm];
+  // Hyper-V assigns memory in steps of 2 MB.
+  const amount = 2 * Math.ceil((ramMB * MORE_MEMORY) / 2);
+  if (amount > VERSIONS[versionOn(world, lastHost)].vmMB) return only(`${name} cannot have more memory.`);
+  if (checkpoints.length > 0) return only(`Remove the checkpoints of ${name}, then give it more memory.`);
+  if (vmMemoryMB(amount) - vmMemoryMB(ramMB) > freeMemoryMB({ world }, lastHost, HOST_RESERVE_MB))
+    return only(`Move ${name} to a host with more free memory, then give it ${formatMB(amount)}.`);
+  return whileOff(world, `${formatMB(amount)} of memory`, { kind: 'memory', vm, amount });
+};

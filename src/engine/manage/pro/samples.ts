@@ -1,0 +1,76 @@
+/**
+ * The samples that PRO would have taken in the last minutes (R-390). Load is a function of time, so they are calculated when
+ * somebody asks, and no timer has to take them.
+ */
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { addLoad, NO_LOAD, PARENT_LOAD, workingLoad, type Load } from '../../../domain/utilisation.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { memoizeById } from '../../kernel/memoize-by-id.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { momentsIn } from '../../load/present.ts';
+
+export const SAMPLE_EVERY_MS = MINUTE;
+
+export type Sample = {
+  at: SimMs;
+  /** The virtual machines that run on a host now, and already did at this sample. */
+  machinesOn: (host: HostId) => VmId[];
+  loadOf: (vm: VmId) => Load;
+  loadOn: (host: HostId) => Load;
+};
+
+export type Monitor = {
+  world: ReadWorld;
+  now: Sample;
+  /** Whether something is true now, and was in each of so many samples. */
+  lasts: (samples: number, isTrue: (sample: Sample) => boolean) => boolean;
+  /** When a fault of a kind began on a virtual machine or host; 0 without one. */
+  faultSince: (kind: 'cpuSurge' | 'memorySurge' | 'hostMemoryPressure', on: VmId | HostId) => SimMs;
+};
+
+const isWorking = ({ phase }: ReadWorld['vms'][string]): boolean =>
+  phase.kind === 'running' && phase.guest.kind === 'ready';
+
+const sampleAt = (world: ReadWorld, at: SimMs, faultSince: Monitor['faultSince']): Sample => {
+  const moment = momentsIn(world)(at);
+  const ranThen = (vm: VmId): boolean => {
+    const { phase } = world.vms[vm];
+    return phase.kind === 'running' && phase.since <= at;
+  };
+  // A guest that boots is busy, but that passes without a tip.
+  const loadOf = memoizeById((id: VmId): Load => {
+    const vm = world.vms[id];
+    if (!ranThen(id) || !isWorking(vm)) return NO_LOAD;
+    if (!vm.surge) return workingLoad(vm, moment);
+    const processors = faultSince('cpuSurge', id) <= at ? vm.surge.processors : 0;
+    const memoryMB = faultSince('memorySurge', id) <= at ? vm.surge.memoryMB : 0;
+    return workingLoad({ ...vm, surge: { processors, memoryMB } }, moment);
+  });
+  return {
+    at,
+    machinesOn: (host) => world.hosts[host].vms.filter(ranThen),
+    loadOf,
+    loadOn: memoizeById((host: HostId) => world.hosts[host].vms.map(loadOf).reduce(addLoad, PARENT_LOAD)),
+  };
+};
+
+export const monitorOf = (world: ReadWorld): Monitor => {
+  const began = new Map(
+    allOf(world.faults).map(({ fault, since }) => [
+      `${fault.kind} ${'vm' in fault ? fault.vm : 'host' in fault ? fault.host : ''}`,
+      since,
+    ]),
+  );
+  const faultSince: Monitor['faultSince'] = (kind, on) => began.get(`${kind} ${on}`) ?? 0;
+  const now = sampleAt(world, world.now, faultSince);
+  const latest = world.now - (world.now % SAMPLE_EVERY_MS);
+  const taken: Sample[] = [];
+  const lasts: Monitor['lasts'] = (samples, isTrue) => {
+    if (latest < (samples - 1) * SAMPLE_EVERY_MS || !isTrue(now)) return false;
+    for (let i = 0; i < samples; i += 1)
+      if (!isTrue((taken[i] ??= sampleAt(world, latest - i * SAMPLE_EVERY_MS, faultSince)))) return false;
+    return true;
+  };
+  return { world, now, lasts, faultSince };
+};

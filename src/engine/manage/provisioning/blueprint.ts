@@ -1,0 +1,63 @@
+/** All that a virtual machine is made from, whether that comes from the library or from another virtual machine. */
+import { DEFAULT_OS } from '../../../domain/cluster-os.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { memorySettingsOf } from '../../../domain/memory-settings.ts';
+import type { GuestSystem, Hardware, LibraryDisk, VmOptions } from '../../../domain/records/library.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import { convertedMB } from '../../../domain/virtual-disks.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+export type Blueprint = {
+  hardware: Hardware;
+  system: GuestSystem;
+  disks: LibraryDisk[];
+  options: VmOptions | null;
+};
+
+export const filesMB = ({ disks }: Pick<Blueprint, 'disks'>): number =>
+  disks.reduce((sum, { usedMB }) => sum + usedMB, 0);
+
+/** A copy stands alone: it contains the checkpoints and the parent of a disk, and a pass-through disk becomes a file. */
+const copiesOf = ({ disks, checkpoints }: ReadWorld['vms'][string]): LibraryDisk[] =>
+  disks.map((disk, i) => {
+    const sizeMB =
+      disk.type === 'pass-through' ? Math.min(disk.sizeMB, VERSIONS[DEFAULT_OS].diskMB) : disk.sizeMB;
+    if (disk.type === 'fixed' || disk.type === 'pass-through')
+      return { type: 'fixed', sizeMB, usedMB: sizeMB };
+    const ownMB = checkpoints.reduce((sum, { files }) => sum + files[i], disk.usedMB);
+    const wholeMB = disk.type === 'dynamic' ? ownMB : convertedMB({ ...disk, usedMB: ownMB }, 'dynamic');
+    return {
+      type: 'dynamic',
+      sizeMB,
+      usedMB: Math.min(sizeMB, Math.ceil(wholeMB)),
+      growMBPerHour: disk.growMBh,
+    };
+  });
+
+export const blueprintOf = (world: ReadWorld, id: VmId): Blueprint => {
+  const vm = world.vms[id];
+  const { dynamicMemory: memory } = vm;
+  return {
+    hardware: { ramMB: vm.ramMB, vcpus: vm.vcpus, highlyAvailable: vm.esx?.restarts ?? vm.group !== null },
+    system: { guest: vm.guest, app: vm.app },
+    disks: copiesOf(vm),
+    options: {
+      usedMB: vm.usedMB,
+      offlineAction: vm.offlineAction,
+      integrationServices: vm.integrationServices && { ...vm.integration },
+      changesMBPerHour: vm.changesMBh,
+      ...(vm.load && { load: { ...vm.load } }),
+      startsWithHost: vm.startsWithHost,
+      startsIfRunning: vm.startsIfRunning,
+      startDelaySeconds: vm.startDelayMs / SECOND,
+      dynamicMemory: memory && {
+        ...memorySettingsOf(memory),
+        demandMB: Math.round(memory.demandMB.reduce((sum, one) => sum + one, 0) / memory.demandMB.length),
+      },
+      checkHeartbeat: vm.checkHeartbeat,
+      cpuCompatibility: vm.cpuCompatibility,
+      ...(vm.esx && { isOfEsx: true }),
+    },
+  };
+};

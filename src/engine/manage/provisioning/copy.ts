@@ -1,0 +1,75 @@
+/**
+ * Copies of the files of virtual machines, to a host or to the library (R-865). Like the transfers of VMM, which use BITS,
+ * a copy finds out by itself that its other end is gone, waits for a while, and continues where it was.
+ */
+import type { CauseId, VmId } from '../../../domain/ids.ts';
+import type { Deployment, Storing } from '../../../domain/records/library.ts';
+import type { FileWork } from '../../../domain/records/virtual-machines.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { Ctx, DeepReadonly, Rule } from '../../kernel/context.ts';
+import { rerouteFlow, stallFlow } from '../../kernel/flows.ts';
+import { notCreated } from './deployment.ts';
+import { copyObstacle, filesObstacle, routeOf, type End, type Obstacle } from './routes.ts';
+import { notStored } from './storing.ts';
+
+/** Both are our assumptions. */
+const CHECK_MS = 5 * SECOND;
+const GIVE_UP_MS = 2 * MINUTE;
+
+type Copy = Extract<FileWork, Deployment | Storing>;
+
+export const isCopy = (work: DeepReadonly<FileWork> | null): work is Copy =>
+  work !== null && 'waitsSince' in work;
+
+export const isVm = (id: string): id is VmId => id.startsWith('vm:');
+
+/** null: a blank disk is written. */
+export const endsOf = (vm: VmId, work: Deployment | Storing): [from: End | null, to: End] =>
+  work.kind === 'store' ? [vm, 'library'] : [work.from && (isVm(work.from) ? work.from : 'library'), vm];
+
+export const checkLater = (ctx: Ctx, vm: VmId, cause: CauseId): void =>
+  ctx.after(CHECK_MS, 'vmm.copyChecked', { vm }, { class: 7, owner: { kind: 'vms', id: vm }, cause });
+
+/** Takes back all that a copy has done. Its job fails, unless it was canceled. */
+export const giveUpCopy = (ctx: Ctx, vm: VmId, { why, because = ctx.cause }: Obstacle): void =>
+  (ctx.world.vms[vm].fileWork!.kind === 'store' ? notStored : notCreated)(ctx, vm, why, because);
+
+const wait = (ctx: Ctx, vm: VmId, work: Copy, { why, because }: Obstacle): CauseId => {
+  const cause =
+    work.waitsSince === null ? ctx.tell('copyWaits', { vm }, { data: { why }, cause: because }) : ctx.cause;
+  ctx.edit('vms', vm).fileWork = { ...work, waitsSince: work.waitsSince ?? ctx.world.now };
+  stallFlow(ctx, work.flow, true, cause);
+  return cause;
+};
+
+/** The source may be on another host by now. */
+const goOn = (ctx: Ctx, vm: VmId, work: Copy): CauseId => {
+  const { links, stalled } = routeOf(ctx.world, ...endsOf(vm, work));
+  rerouteFlow(ctx, work.flow, links);
+  stallFlow(ctx, work.flow, stalled, ctx.cause);
+  if (work.waitsSince !== null) {
+    ctx.edit('vms', vm).fileWork = { ...work, waitsSince: null };
+    ctx.tell('copyContinues', { vm });
+  }
+  return ctx.world.flows[work.flow].cause;
+};
+
+/** Rule: the time for a check has come, or something happened to the host that does the copy or to its LUN. */
+export const copyChecked: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const { id, fileWork: work } = world.vms[ids.vm!];
+  if (!isCopy(work)) return;
+  const lost =
+    keeperOf(world, id) === work.on ? filesObstacle(world, id) : { why: 'it changed its owner node' };
+  if (lost) return giveUpCopy(ctx, id, lost);
+  // It ended in this very instant.
+  if (work.kind === 'setup' || world.flows[work.flow]?.vm !== id) return;
+  const [from, to] = endsOf(id, work);
+  if (from !== null && from !== 'library' && !Object.hasOwn(world.vms, from))
+    return giveUpCopy(ctx, id, { why: 'its source no longer exists' });
+  const obstacle = from && copyObstacle(world, from, to);
+  if (obstacle && world.now - (work.waitsSince ?? world.now) >= GIVE_UP_MS)
+    return giveUpCopy(ctx, id, { why: obstacle.why });
+  checkLater(ctx, id, obstacle ? wait(ctx, id, work, obstacle) : goOn(ctx, id, work));
+};

@@ -1,0 +1,143 @@
+/** Which LUN gets the files of a new virtual machine (R-863). */
+import type { Destination } from '../../../domain/deployment.ts';
+import type { HostId, LunId } from '../../../domain/ids.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { storageGroup } from '../../cluster/available-storage.ts';
+import { ownerName, ownerOfLun } from '../../cluster/presentation.ts';
+import { freeSpaceMB, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../../hardware/lun-space.ts';
+import type { NewLun } from '../../hardware/new-lun.ts';
+import { lunOutOfReach } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { isSettled } from '../../checks/cluster-checks.ts';
+import { checkNewLun, checkOwner, dependentOfLun, knownLun, planLun } from '../../checks/lun-checks.ts';
+import { refuse, type Check } from '../../checks/order.ts';
+import { filesMB } from './blueprint.ts';
+import { isCopy } from './copy.ts';
+import { checkMountPoint, newLunField } from './paths.ts';
+import type { Wish } from './sources.ts';
+
+/** A virtual machine that is to go to a host. */
+export type Arrival = { wish: Wish; host: HostId; highlyAvailable: boolean };
+export type Home = { id: LunId } | NewLun;
+
+const GIB = 1_024;
+const HEADROOM = 1.1;
+
+const atField = (refusal: Check, field: string): Check => refusal && { ...refusal, field };
+
+const clustersOn = (
+  world: ReadWorld,
+  { host, highlyAvailable }: Arrival,
+  array: string,
+  field: string,
+): Check => {
+  const { name, persistentReservations } = world.arrays[array];
+  if (!highlyAvailable || persistentReservations) return null;
+  return refuse('array-without-reservations', field, {
+    array: name,
+    cluster: world.clusters[world.hosts[host].cluster!].name,
+  });
+};
+
+/** Completes "LUN1 cannot hold the files of SQL01: …". */
+export const whyUnfit = (world: ReadWorld, { host, highlyAvailable }: Arrival, id: LunId): string | null => {
+  const { kind, cluster, vms, passThrough, mountedUnder } = world.luns[id];
+  const server = world.hosts[host].esx?.virtualCenter ?? null;
+  if (world.luns[id].virtualCenter !== server)
+    return server === null ? 'it is a VMFS datastore' : `it is not a datastore of ${server}`;
+  if (server !== null) return null;
+  const owner = ownerOfLun(world, id);
+  const isOfHost = owner !== null && 'host' in owner && owner.host === host;
+  if (owner !== null && !isOfHost && (cluster === null || cluster !== world.hosts[host].cluster))
+    return `it belongs to ${ownerName(world, owner)}`;
+  if (kind !== 'plain' && cluster === null) return 'it is a shared volume that no cluster uses';
+  if (kind !== 'plain')
+    return highlyAvailable ? null : 'a shared volume is only for highly available virtual machines';
+  const user = dependentOfLun(world, id);
+  if (user === null) return null;
+  const isShareable = isOfHost && !highlyAvailable && !passThrough && mountedUnder === null && vms.length > 0;
+  if (isShareable && !vms.some((vm) => isCopy(world.vms[vm].fileWork))) return null;
+  return `${user} uses it${highlyAvailable ? ', and a virtual machine needs its own LUN to fail over alone' : ''}`;
+};
+
+/** Whether the LUN is presented to the host first, which takes it out of Available Storage. */
+export const isIdle = ({ kind, vms }: ReadWorld['luns'][string]): boolean =>
+  kind === 'plain' && vms.length === 0;
+
+export const isUsable = (world: ReadWorld, arrival: Arrival, id: LunId): Check => {
+  const lun = world.luns[id];
+  const { host } = arrival;
+  if (!isIdle(lun))
+    return (
+      lunOutOfReach(world, [id], host) &&
+      refuse('array-not-reached', 'lun', { host: world.hosts[host].name, what: lun.name })
+    );
+  const storage = lun.cluster && storageGroup(world, lun.cluster);
+  return (
+    (storage && isSettled(world, storage, 'lun')) ??
+    atField(checkOwner(world, { host }, lun), 'lun') ??
+    clustersOn(world, arrival, lun.array, 'lun')
+  );
+};
+
+const checkLun = (world: ReadWorld, arrival: Arrival, id: LunId): Check => {
+  const unknown = knownLun(world, id);
+  if (unknown) return unknown;
+  const { wish } = arrival;
+  const names = { lun: world.luns[id].name, vm: wish.name };
+  const why = whyUnfit(world, arrival, id);
+  if (why !== null) return refuse('lun-unfit', 'lun', { ...names, why });
+  const [needMB, freeMB] = [filesMB(wish) + wish.hardware.ramMB + PAUSE_BELOW_MB, freeSpaceMB(world, id)];
+  return needMB > freeMB
+    ? refuse('no-space-for-vm', 'lun', { ...names, needMB, freeMB })
+    : (checkMountPoint(world, arrival, id) ?? isUsable(world, arrival, id));
+};
+
+/** A new LUN has room for the full size of the disks and for the memory file, and a tenth more if an array has that. */
+export const newHome = (world: ReadWorld, arrival: Arrival, name: string | null): NewLun | Refusal => {
+  const { wish, host } = arrival;
+  if (world.hosts[host].esx !== null)
+    return refuse('no-datastore', name === null ? 'lun' : 'newLun', {
+      host: world.hosts[host].name,
+      vm: wish.name,
+    });
+  const fullMB = wish.disks.reduce((sum, { sizeMB }) => sum + sizeMB, wish.hardware.ramMB + WARN_BELOW_MB);
+  const { cluster } = world.hosts[host];
+  let refusal: Check = null;
+  for (const sizeMB of [Math.ceil((fullMB * HEADROOM) / GIB) * GIB, fullMB]) {
+    const planned = planLun(
+      world,
+      sizeMB,
+      cluster ? { cluster } : { host },
+      `LUN-${wish.name.replace(/^VM-/, '')}`,
+    );
+    const lun = { ...planned, name: name ?? planned.name };
+    refusal = checkNewLun(world, lun, { host }) ?? clustersOn(world, arrival, lun.array, 'newLun');
+    if (refusal === null) return lun;
+  }
+  return { ...refusal!, field: refusal!.field === 'host' ? 'host' : name === null ? 'lun' : 'newLun' };
+};
+
+/** The LUNs that could take the files, those with the most free space first. */
+export const fittingLuns = (world: ReadWorld, arrival: Arrival, among: readonly LunId[]): LunId[] =>
+  among
+    .filter((id) => checkLun(world, arrival, id) === null)
+    .sort((a, b) => freeSpaceMB(world, b) - freeSpaceMB(world, a));
+
+export const allLuns = (world: ReadWorld): LunId[] =>
+  Object.values(world.luns).flatMap((lun) =>
+    lun.kind === 'plain' && lun.cluster !== null && lun.vms.length > 0 ? [] : lun.id,
+  );
+
+/** The LUN that was asked for. Otherwise a shared volume, else a new LUN, else any LUN that fits. */
+export const homeFor = (world: ReadWorld, arrival: Arrival, destination: Destination): Home | Refusal => {
+  const { lun, newLun } = destination;
+  if (lun !== null) return checkLun(world, arrival, lun) ?? { id: lun };
+  if (newLun !== null || newLunField(destination)) return newHome(world, arrival, newLun);
+  const { cluster } = world.hosts[arrival.host];
+  const shared = fittingLuns(world, arrival, cluster ? world.clusters[cluster].volumes : []).at(0);
+  if (shared) return { id: shared };
+  const fresh = newHome(world, arrival, null);
+  const other = 'ok' in fresh ? fittingLuns(world, arrival, allLuns(world)).at(0) : undefined;
+  return other ? { id: other } : fresh;
+};

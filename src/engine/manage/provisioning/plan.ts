@@ -1,0 +1,132 @@
+/** Where a new virtual machine goes, or why it cannot be created. The action and its forecast share this. */
+import type { PlannedDeployment } from '../../../domain/deployment.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { fitsVersion } from '../../../domain/limits.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { nameKey } from '../../../domain/names.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { limitedRefusal } from '../../../domain/vmware/limits.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { versionOn } from '../../hardware/version.ts';
+import { freeMemoryMB } from '../../hyperv/memory.ts';
+import { hasProcessorsFor } from '../../hyperv/processors.ts';
+import { isFull } from '../../hyperv/virtual-machine.ts';
+import { keeperOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { knownHost, refuse, type Check } from '../../checks/order.ts';
+import { isVm } from './copy.ts';
+import { comingMB } from '../placement/coming.ts';
+import { homeFor, type Arrival, type Home } from './luns.ts';
+import { checkPassThrough } from './pass-through.ts';
+import { checkNewLunChoice } from './paths.ts';
+import { hostsByRating } from './rating.ts';
+import { networkObstacle } from './routes.ts';
+import { wishOf, type Wish } from './sources.ts';
+
+export type Plan = Arrival & { home: Home };
+
+const isNewName = (world: ReadWorld, name: string): Check => {
+  const key = nameKey(name);
+  const other = allOf(world.vms).find((vm) => nameKey(vm.name) === key);
+  return other ? refuse('vm-name-taken', 'name', { vm: other.name }) : null;
+};
+
+/** Completes "HOST1 cannot take SQL01: …". */
+const whyUnfit = (world: ReadWorld, { wish, host: id, highlyAvailable }: Arrival): string | null => {
+  const host = world.hosts[id];
+  if (wish.from !== null && (host.esx !== null) !== (wish.options?.isOfEsx === true))
+    return host.esx
+      ? 'it runs VMware ESX, which cannot use VHD files'
+      : 'it runs Hyper-V, which cannot use VMDK files';
+  if (host.power.kind !== 'on' || host.goingDown !== null) return 'it is not running, or is shutting down';
+  if (host.vmms === 'stopped') return 'its Virtual Machine Management service is stopped';
+  if (host.maintenance !== null) return 'it is in maintenance mode';
+  if (!hasProcessorsFor(host, wish.hardware)) return 'it has too few logical processors';
+  if (!fitsVersion({ ...wish.hardware, disks: wish.disks }, versionOn(world, id)))
+    return 'its version of Windows Server does not support a virtual machine of this size';
+  if (isFull(world, host)) return 'it already runs its maximum number of virtual machines';
+  if (!highlyAvailable) return null;
+  if (host.node === null) return 'only a cluster node can have a highly available virtual machine';
+  if (!isActiveNode(world, host.node) || world.nodes[host.node].leaving !== null) return 'its node is not Up';
+  return world.nodes[host.node].paused ? 'its node is paused' : null;
+};
+
+const checkHost = (world: ReadWorld, arrival: Arrival): Check => {
+  const { wish, host } = arrival;
+  const names = { host: world.hosts[host].name, vm: wish.name };
+  const why = whyUnfit(world, arrival);
+  if (why !== null) return refuse('host-unfit', 'host', { ...names, why });
+  if (world.hosts[host].esx?.credentials === false) return limitedRefusal(names.host, 'host');
+  const needMB = vmMemoryMB(wish.hardware.ramMB);
+  const freeMB = Math.max(0, freeMemoryMB({ world }, host, HOST_RESERVE_MB) - comingMB(world, host));
+  if (needMB > freeMB) return refuse('host-lacks-memory', 'host', { ...names, needMB, freeMB });
+  const { from } = wish;
+  const obstacle = from && networkObstacle(world, isVm(from) ? keeperOf(world, from) : null, host);
+  return obstacle && refuse('copy-blocked', 'host', { why: obstacle.why });
+};
+
+/** Unless the action says so, a virtual machine is highly available if its source is and its host is a cluster node. */
+export const arrivalAt = (
+  world: ReadWorld,
+  planned: PlannedDeployment,
+  wish: Wish,
+  host: HostId,
+): Arrival => ({
+  wish,
+  host,
+  highlyAvailable:
+    planned.highlyAvailable ?? (wish.hardware.highlyAvailable && world.hosts[host].node !== null),
+});
+
+const planOn = (world: ReadWorld, planned: PlannedDeployment, wish: Wish, host: HostId): Plan | Refusal => {
+  const arrival = arrivalAt(world, planned, wish, host);
+  const home = checkHost(world, arrival) ?? homeFor(world, arrival, planned);
+  if ('ok' in home) return home;
+  return (
+    checkNewLunChoice(world, arrival, planned, home) ??
+    checkPassThrough(world, arrival, home) ?? { ...arrival, home }
+  );
+};
+
+/** Looking for a LUN takes long among thousands, and hosts without space have the worst ratings anyway. */
+const MOST_LUN_SEARCHES = 16;
+
+/** Of the refusals of all hosts, that of the host that came closest: it lacked only a LUN, or had the most free memory. */
+const closest = (refusals: readonly Refusal[]): Refusal =>
+  refusals.find(({ field }) => field !== 'host') ??
+  refusals
+    .filter(({ because }) => because === 'host-lacks-memory')
+    .sort((a, b) => Number(b.facts.freeMB) - Number(a.facts.freeMB))
+    .at(0) ??
+  refusals[0];
+
+/** The best rated host that can take it. */
+const planOnBest = (world: ReadWorld, planned: PlannedDeployment, wish: Wish): Plan | Refusal => {
+  const refusals: Refusal[] = [];
+  let searches = 0;
+  for (const host of hostsByRating(world, wish, planned.highlyAvailable)) {
+    const plan = planOn(world, planned, wish, host);
+    if (!('ok' in plan)) return plan;
+    refusals.push(plan);
+    if (planned.lun === null && plan.field !== 'host') searches += 1;
+    if (searches === MOST_LUN_SEARCHES) break;
+  }
+  return closest(refusals);
+};
+
+export const planDeployment = (world: ReadWorld, planned: PlannedDeployment): Plan | Refusal => {
+  const wish = wishOf(world, planned);
+  if ('ok' in wish) return wish;
+  const { host, lun, newLun } = planned;
+  const plan =
+    isNewName(world, wish.name) ??
+    (lun !== null && newLun !== null ? refuse('two-luns', 'newLun', {}) : null) ??
+    (host === null
+      ? planOnBest(world, planned, wish)
+      : (knownHost(world, host, 'host') ?? planOn(world, planned, wish, host)));
+  // Whoever entered an amount of memory looks for the answer there.
+  const isOfMemory =
+    'ok' in plan && plan.because === 'host-lacks-memory' && 'ramMB' in planned && planned.ramMB !== null;
+  return isOfMemory ? { ...plan, field: 'ramMB' } : plan;
+};

@@ -1,0 +1,24 @@
+/** The order in which hosts are tried for a new virtual machine. */
+import type { HostId } from '../../../domain/ids.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { ratings } from '../placement/ratings.ts';
+import { filesMB } from './blueprint.ts';
+import type { Wish } from './sources.ts';
+
+/**
+ * The best first. A virtual machine that is meant to be highly available tries all cluster nodes before any single host,
+ * even those whose cluster it would over-commit.
+ */
+export const hostsByRating = (world: ReadWorld, wish: Wish, asked: boolean | null): HostId[] => {
+  const { ramMB, vcpus } = wish.hardware;
+  const highlyAvailable = asked ?? wish.hardware.highlyAvailable;
+  const { items } = ratings(world, {
+    planned: { ramMB, vcpus, diskMB: filesMB(wish) + ramMB, highlyAvailable },
+  });
+  const isAlone = ({ cluster }: (typeof items)[number]) => Number(highlyAvailable && cluster === null);
+  const isForeign = ({ host }: (typeof items)[number]) =>
+    Number((world.hosts[host].esx !== null) !== (wish.options?.isOfEsx === true));
+  return items
+    .toSorted((a, b) => isForeign(a) - isForeign(b) || isAlone(a) - isAlone(b))
+    .map(({ host }) => host);
+};

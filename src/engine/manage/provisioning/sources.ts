@@ -1,0 +1,161 @@
+/** What each action wants to create, or why its source and its settings cannot be used. */
+import type { CloneVm, CreateVm, DeployVm, PlannedDeployment } from '../../../domain/deployment.ts';
+import { GUESTS } from '../../../domain/guests.ts';
+import type { LibraryItemId, LunId, VmId } from '../../../domain/ids.ts';
+import { MEMORY_LIMITS } from '../../../domain/memory-settings.ts';
+import type { LibraryItem, LibraryKind } from '../../../domain/records/library.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import { FILE_WORK } from '../../../domain/vm-status.ts';
+import { installedDisk } from '../../build/library.ts';
+import { newestVersion } from '../../hardware/version.ts';
+import { copy } from '../../kernel/copy.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { firstOf, inRange, refuse, type Check } from '../../checks/order.ts';
+import { blueprintOf, type Blueprint } from './blueprint.ts';
+import { isCopy } from './copy.ts';
+import { filesObstacle } from './routes.ts';
+
+/** A virtual machine that does not exist yet. `from` is null for a blank disk, which may be the LUN `passThrough`. */
+export type Wish = Blueprint & {
+  name: string;
+  from: VmId | LibraryItemId | null;
+  setupMs: number;
+  passThrough?: LunId | undefined;
+};
+
+/**
+ * Our assumptions. With the first, a template with 9 GB takes the three minutes that EMC reported for each virtual machine
+ * over a 1 GbE network.
+ */
+const CUSTOMIZE_MS = 90 * SECOND;
+const INSTALL_MS = 20 * MINUTE;
+
+const USUAL_HARDWARE = { ramMB: 1_024, vcpus: 1, highlyAvailable: true };
+const USUAL_SYSTEM = { guest: 'windows-2008-full', app: 'none' } as const;
+
+/** For each field that names a library item: the kinds that it takes, also in words. */
+const TAKES = {
+  source: [['template', 'disk'], 'a template or a virtual hard disk'],
+  hardwareProfile: [['hardwareProfile'], 'a hardware profile'],
+  guestProfile: [['guestProfile'], 'a guest OS profile'],
+  libraryItem: [['storedVm'], 'a stored virtual machine'],
+} satisfies Record<string, [LibraryKind[], string]>;
+
+export const knownItem = (world: ReadWorld, id: LibraryItemId, field: string): Check =>
+  Object.hasOwn(world.library, id) ? null : refuse('unknown-library-item', field, { id });
+
+const isOfKind = (world: ReadWorld, id: LibraryItemId | null, field: keyof typeof TAKES): Check => {
+  if (id === null) return null;
+  const [kinds, needed]: [LibraryKind[], string] = TAKES[field];
+  return (
+    knownItem(world, id, field) ??
+    (kinds.includes(world.library[id].kind)
+      ? null
+      : refuse('wrong-library-item', field, { item: world.library[id].name, needed }))
+  );
+};
+
+/** Refuses while a virtual machine is copied from the item, or has it in its DVD drive. */
+export const isUnused = (world: ReadWorld, id: LibraryItemId): Check => {
+  const { name: item, kind } = world.library[id];
+  const user = allOf(world.vms).find(({ fileWork, dvd }) =>
+    kind === 'iso'
+      ? dvd?.iso === item && dvd.host === null
+      : isCopy(fileWork) && fileWork.kind !== 'store' && fileWork.from === id,
+  );
+  return user ? refuse('library-item-in-use', 'libraryItem', { item, vm: user.name }) : null;
+};
+
+/** The host is not known yet, so the limits are those of the newest version in the datacenter. */
+export const checkHardware = (
+  world: ReadWorld,
+  { ramMB, vcpus }: Blueprint['hardware'],
+  guest?: keyof typeof GUESTS,
+): Check => {
+  const { vmMB, vmCpus } = VERSIONS[newestVersion(world)];
+  return (
+    inRange('ramMB', 'The memory in MB', ramMB, [MEMORY_LIMITS.ramMB[0], vmMB]) ??
+    inRange('vcpus', `The number of processors${guest ? ` for ${GUESTS[guest].label}` : ''}`, vcpus, [
+      1,
+      Math.min(vmCpus, guest ? GUESTS[guest].maxVcpus : vmCpus),
+    ])
+  );
+};
+
+/** A copy, so that the new virtual machine shares nothing with the library. */
+const itemOf = (world: ReadWorld, id: LibraryItemId | null) => id && copy(world.library[id] as LibraryItem);
+
+const fitsSource = (
+  args: CreateVm,
+  { name: item, system }: LibraryItem,
+  { guest }: Blueprint['system'],
+): Check => {
+  const field = (['diskMB', 'diskType'] as const).find((it) => args[it] !== null);
+  if (field) return refuse('only-for-blank-disk', field, { item });
+  const facts = { item, installed: GUESTS[system!.guest].label, wanted: GUESTS[guest].label };
+  return guest === system!.guest
+    ? null
+    : refuse('guest-differs', args.guest ? 'guest' : 'guestProfile', facts);
+};
+
+const toCreate = (world: ReadWorld, args: CreateVm): Wish | Refusal => {
+  const unfit = firstOf(
+    ...(['source', 'hardwareProfile', 'guestProfile'] as const).map(
+      (it) => () => isOfKind(world, args[it], it),
+    ),
+  );
+  if (unfit) return unfit;
+  const source = itemOf(world, args.source);
+  const profile = itemOf(world, args.hardwareProfile)?.hardware ?? source?.hardware ?? USUAL_HARDWARE;
+  const hardware = { ...profile, ramMB: args.ramMB ?? profile.ramMB, vcpus: args.vcpus ?? profile.vcpus };
+  const given = itemOf(world, args.guestProfile)?.system ?? source?.system ?? USUAL_SYSTEM;
+  const system = { guest: args.guest ?? given.guest, app: args.app ?? given.app };
+  const blank = installedDisk(system.guest, {
+    diskType: args.diskType ?? 'fixed',
+    diskMB: args.diskMB ?? undefined,
+  });
+  const { label, installedMB } = GUESTS[system.guest];
+  return (
+    (source
+      ? fitsSource(args, source, system)
+      : inRange('diskMB', `The size in MB of a disk for ${label}`, blank.sizeMB, [
+          installedMB,
+          VERSIONS[newestVersion(world)].diskMB,
+        ])) ??
+    checkHardware(world, hardware, system.guest) ?? {
+      name: args.name,
+      from: args.source,
+      hardware,
+      system,
+      disks: source?.disks ?? (args.passThrough ? [] : [blank]),
+      passThrough: args.passThrough,
+      // What the source used of its memory says nothing about another amount.
+      options: source?.options ? { ...source.options, usedMB: null } : null,
+      setupMs: source === null ? INSTALL_MS : source.kind === 'template' ? CUSTOMIZE_MS : 0,
+    }
+  );
+};
+
+const toClone = (world: ReadWorld, { vm, name }: CloneVm): Wish | Refusal => {
+  if (!Object.hasOwn(world.vms, vm)) return refuse('unknown-vm', 'vm', { id: vm });
+  const { fileWork, name: group } = world.vms[vm];
+  if (isCopy(fileWork)) return refuse('operation-pending', 'vm', { group, state: FILE_WORK[fileWork.kind] });
+  const obstacle = filesObstacle(world, vm);
+  if (obstacle) return refuse('copy-blocked', 'vm', { why: obstacle.why });
+  return { ...blueprintOf(world, vm), name, from: vm, setupMs: 0 };
+};
+
+const toDeploy = (world: ReadWorld, { libraryItem: from, name }: DeployVm): Wish | Refusal => {
+  const refusal = isOfKind(world, from, 'libraryItem') ?? isUnused(world, from);
+  if (refusal) return refusal;
+  const { hardware, system, disks, options, name: own } = itemOf(world, from)!;
+  return { hardware: hardware!, system: system!, disks, options, name: name ?? own, from, setupMs: 0 };
+};
+
+export const wishOf = (world: ReadWorld, planned: PlannedDeployment): Wish | Refusal => {
+  if (planned.action === 'createVm') return toCreate(world, planned);
+  return planned.action === 'cloneVm' ? toClone(world, planned) : toDeploy(world, planned);
+};

@@ -1,0 +1,79 @@
+/**
+ * The backlog of a replication at any later instant (R-1102, R-1103). Its record is brought up to date before each action
+ * and fault, so the link and the settings have been the same since then, and the logs of load tell who wrote when.
+ */
+import { timeOfDay } from '../../../domain/failback.ts';
+import type { ArrayId } from '../../../domain/ids.ts';
+import { advance, backlogMB, lagOf, payloadMBs, type Queue } from '../../../domain/replication/backlog.ts';
+import type { Backlog, CopyState } from '../../../domain/replication/replication.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { linkOf, replicationOf, sendsMBs } from '../../hardware/array-pair.ts';
+import { writesSince } from './writes.ts';
+
+/** The curves of load are straight within such a step of the clock, so its middle gives the exact sum. */
+const STEP_MS = 10 * MINUTE;
+
+/** The next multiple of a period on the clock of the datacenter. */
+export const nextMultiple = ({ datacenter }: ReadWorld, after: SimMs, period: SimMs): SimMs => {
+  const offset = timeOfDay(datacenter.startsAt);
+  return (Math.floor((after + offset) / period) + 1) * period - offset;
+};
+
+/** `visit` is called at each full step. An instant in the future assumes that nothing changes. */
+export const backlogAt = (
+  world: ReadWorld,
+  source: ArrayId,
+  until: SimMs,
+  visit?: { from: SimMs; everyMs?: SimMs; step: (backlog: Backlog) => void },
+): Backlog => {
+  const { backlog, kind, intervalMinutes } = replicationOf(world, source);
+  const queue: Queue = { ...backlog, unsent: [...backlog.unsent] };
+  if (queue.at >= until) return queue;
+  const sends = sendsMBs(world, source);
+  const { changes, peakMBs, whileAsAt } = writesSince(world, source, queue.at);
+  // A synchronous write waits for the copy, however narrow the link is.
+  const staysEmpty = sends > 0 && (kind === 'synchronous' || (kind === 'asynchronous' && peakMBs <= sends));
+  const offset = timeOfDay(world.datacenter.startsAt);
+  for (const end of [...changes.filter((at) => at < until), until]) {
+    const writesAt = whileAsAt(queue.at);
+    while (queue.at < end) {
+      const isIdle = staysEmpty && queue.resyncMB === 0 && queue.unsent.length === 0;
+      if (isIdle) queue.at = Math.min(end, Math.max(queue.at, (visit?.from ?? end) - 1));
+      const stepMs = (visit && queue.at >= visit.from && visit.everyMs) || STEP_MS;
+      const step = (Math.floor((queue.at + offset) / stepMs) + 1) * stepMs - offset;
+      const snapshotAt =
+        kind === 'scheduled' ? nextMultiple(world, queue.at, intervalMinutes * MINUTE) : null;
+      const to = Math.min(end, step, snapshotAt ?? end);
+      advance(queue, {
+        to,
+        writesMBs: isIdle ? 0 : writesAt((queue.at + to) / 2),
+        sendsMBs: sends,
+        snapshotAt,
+      });
+      if (visit && to === step && to >= visit.from) visit.step(queue);
+    }
+  }
+  return queue;
+};
+
+const msFor = (megabytes: number, rateMBs: number): SimMs => Math.ceil((megabytes / rateMBs) * SECOND);
+
+export const copyOf = (world: ReadWorld, source: ArrayId): CopyState => {
+  const { suspended } = replicationOf(world, source);
+  const backlog = backlogAt(world, source, world.now);
+  const [megabytes, sends] = [backlogMB(backlog), sendsMBs(world, source)];
+  const lag = suspended ? null : lagOf(backlog);
+  const sending = backlog.resyncMB > 0 ? 'resynchronizing' : megabytes > 0 ? 'behind' : 'current';
+  return {
+    state: suspended ? 'suspended' : sends === 0 ? 'interrupted' : sending,
+    backlogMB: megabytes,
+    currentTo: lag?.currentTo ?? null,
+    workLostMs: lag?.workLostMs ?? null,
+    drainMs: sends === 0 ? null : msFor(megabytes, sends),
+  };
+};
+
+/** How long the working link needs for all that the copy lacks, if nothing more is written. */
+export const resyncMs = (world: ReadWorld, source: ArrayId): SimMs =>
+  msFor(backlogMB(backlogAt(world, source, world.now)), payloadMBs(linkOf(world, source).mbits));

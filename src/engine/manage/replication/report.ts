@@ -1,0 +1,95 @@
+/** What the console and the API show of a replication. */
+import type { ArrayId } from '../../../domain/ids.ts';
+import {
+  lagOf,
+  LOCAL_WRITE_MS,
+  payloadMBs,
+  synchronousWriteMs,
+} from '../../../domain/replication/backlog.ts';
+import type { ReplicationReport, ReplicationSettings } from '../../../domain/replication/replication.ts';
+import { narrowLinkText, summaryText } from '../../../domain/replication/text.ts';
+import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { backlogAt, copyOf, nextMultiple } from './copy.ts';
+import { chartUntil } from './follow.ts';
+import { checkReplicated } from './orders.ts';
+import {
+  linkOf,
+  replicatedLuns,
+  replicationOf,
+  sendsMBs,
+  sourceOf,
+  whyApart,
+} from '../../hardware/array-pair.ts';
+import { writesSince } from './writes.ts';
+
+const settingsOf = (world: ReadWorld, source: ArrayId): ReplicationSettings => {
+  const { kind, intervalMinutes } = replicationOf(world, source);
+  return { kind, intervalMinutes, linkMbits: linkOf(world, source).mbits };
+};
+
+/** A synchronous link must carry the busiest hour; any other can catch up at night and on the weekend. */
+const neededMbits = (world: ReadWorld, source: ArrayId, writesAt: (at: SimMs) => number): number => {
+  const first = nextMultiple(world, world.now, HOUR) + HOUR / 2;
+  const week = Array.from({ length: 7 * 24 }, (_, hour) => writesAt(first + hour * HOUR));
+  const average = week.reduce((sum, rate) => sum + rate, 0) / week.length;
+  const isWaitedFor = replicationOf(world, source).kind === 'synchronous';
+  return Math.ceil((isWaitedFor ? Math.max(...week) : average) / payloadMBs(1));
+};
+
+const worstLossMs = (world: ReadWorld, source: ArrayId): SimMs | null => {
+  const losses: SimMs[] = [];
+  backlogAt(world, source, world.now + DAY, {
+    from: world.now,
+    everyMs: MINUTE,
+    step: (backlog) => losses.push(lagOf(backlog)?.workLostMs ?? -1),
+  });
+  const worst = Math.max(...losses);
+  return worst < 0 || replicationOf(world, source).suspended ? null : worst;
+};
+
+const chartOf = (world: ReadWorld, source: ArrayId, nowMB: number): ReplicationReport['chart'] => {
+  const { pairs } = chartUntil(world, source, world.now + DAY);
+  const points = pairs.flatMap((at, i) =>
+    i % 2 === 0 && at !== world.now ? { at, backlogMB: pairs[i + 1] } : [],
+  );
+  return [...points, { at: world.now, backlogMB: Math.round(nowMB) }].sort((a, b) => a.at - b.at);
+};
+
+const reportOf = (world: ReadWorld, source: ArrayId): ReplicationReport => {
+  const { to: target, kind } = replicationOf(world, source);
+  const { mbits, km } = linkOf(world, source);
+  const copy = copyOf(world, source);
+  const writesAt = writesSince(world, source, world.now).whileAsAt(world.now);
+  const needed = neededMbits(world, source, writesAt);
+  const names = { source: world.arrays[source].name, target: world.arrays[target].name };
+  const waits = kind === 'synchronous' && sendsMBs(world, source) > 0;
+  return {
+    at: world.now,
+    source,
+    target,
+    luns: replicatedLuns(world, source),
+    ...settingsOf(world, source),
+    ...copy,
+    km,
+    writesMBs: writesAt(world.now),
+    linkMBs: payloadMBs(mbits),
+    writeLatencyMs: waits ? synchronousWriteMs(km) : LOCAL_WRITE_MS,
+    neededMbits: needed,
+    summary: summaryText(copy, names, whyApart(world, source)),
+    warning: needed > mbits ? narrowLinkText(kind, mbits, needed) : null,
+    chart: chartOf(world, source, copy.backlogMB),
+    worstLossMs: worstLossMs(world, source),
+  };
+};
+
+const ofEitherEnd =
+  <T>(answer: (world: ReadWorld, source: ArrayId) => T) =>
+  (world: ReadWorld, { array }: { array: ArrayId }): T | Refusal =>
+    checkReplicated(world, array) ?? answer(world, sourceOf(world, array)!);
+
+export const replicationAnswers = {
+  replication: ofEitherEnd(reportOf),
+  replicationSettings: ofEitherEnd(settingsOf),
+};

@@ -1,0 +1,71 @@
+/** Makes the copy writable, which turns the replication around (R-1105). */
+import { CONTROLLERS, otherController } from '../../../domain/controllers.ts';
+import type { ArrayId, CauseId, LunId } from '../../../domain/ids.ts';
+import { lagOf } from '../../../domain/replication/backlog.ts';
+import { workText } from '../../../domain/replication/text.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { arrayChanged } from '../../hardware/storage-changes.ts';
+import type { Ctx } from '../../kernel/context.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import { takeOut } from '../../kernel/list.ts';
+import type { World } from '../../kernel/world.ts';
+import { chartKey, settleReplication, update } from './follow.ts';
+import { dataMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
+
+/** A scheduled replication takes a snapshot now, as it does before a planned failover. */
+export const sendNow = (ctx: Ctx, source: ArrayId): void => {
+  settleReplication(ctx);
+  const { backlog } = replicationOf(ctx.world, source);
+  const unsent = backlog.unsent.map((it) =>
+    it.snapshotAt === null ? it : { ...it, snapshotAt: Math.min(it.snapshotAt, backlog.at) },
+  );
+  update(ctx, source, { backlog: { ...backlog, unsent } });
+};
+
+const moveLun = (ctx: Ctx, id: LunId, to: ArrayId): void => {
+  const lun = ctx.edit('luns', id);
+  takeOut(ctx.edit('arrays', lun.array).luns, id);
+  const { luns, controllers, controllersOut } = ctx.edit('arrays', to);
+  const preferred = CONTROLLERS[luns.length % controllers];
+  lun.array = to;
+  lun.preferredController = preferred;
+  lun.controller =
+    controllersOut.includes(preferred) && controllers > 1 ? otherController(preferred) : preferred;
+  luns.push(id);
+};
+
+export type TakenOver = { luns: LunId[]; currentTo: SimMs; workLostMs: SimMs; told: CauseId };
+
+/**
+ * The LUNs keep their ids and are on the other array from now on, which has the suspended replication. The copy must be
+ * usable. If the former source has writes that the copy lacks, or lost its data, only a full copy makes them equal again.
+ */
+export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): TakenOver => {
+  settleReplication(ctx);
+  const { world } = ctx;
+  const before = replicationOf(world, source);
+  const lag = before.suspended ? null : lagOf(before.backlog);
+  invariant(lag !== null, 'only a usable copy is made writable');
+  const luns = replicatedLuns(world, source);
+  const differs = lag.workLostMs > 0 || world.arrays[source].dataLost;
+  const resyncMB = differs ? dataMB(world, source) : 0;
+  const skipped = [...new Set([...before.skipped, ...world.arrays[before.to].luns])];
+  for (const lun of luns) moveLun(ctx, lun, before.to);
+  ctx.edit('arrays', source).replication = null;
+  delete (world as World).series[chartKey(source)];
+  ctx.edit('arrays', before.to).replication = {
+    ...before,
+    to: source,
+    skipped,
+    suspended: true,
+    interrupted: false,
+    backlog: { at: world.now, resyncMB, unsent: [] },
+    resyncLookAt: null,
+    takenOver: { at: world.now, ...lag },
+  };
+  const lost = workText(lag.workLostMs);
+  const data = { source: world.arrays[source].name, luns: luns.length, lost, workLostMs: lag.workLostMs };
+  const told = ctx.tell('copyMadeWritable', { array: before.to }, { data, cause });
+  arrayChanged(ctx, before.to, told);
+  return { luns, ...lag, told };
+};

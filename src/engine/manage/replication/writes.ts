@@ -1,0 +1,62 @@
+/** What the virtual machines write to the replicated LUNs of an array, as a function of time (R-1102). */
+import type { ArrayId, VmId } from '../../../domain/ids.ts';
+import { calendarAt, localMs } from '../../../domain/load/curves.ts';
+import { writesMBs } from '../../../domain/replication/backlog.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { loadDuring, momentsOf } from '../../../domain/utilisation.ts';
+import { serves } from '../../hardware/lun-access.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { covers, peakDemand, type User } from '../../load/demand.ts';
+import { growthAt, growthChanges } from '../../load/growth.ts';
+import { spellsOn } from '../../load/past.ts';
+import { replicatedLuns } from '../../hardware/array-pair.ts';
+
+/** The I/O of a virtual machine is divided evenly among its disks. */
+const usersSince = (world: ReadWorld, source: ArrayId, since: SimMs): User[] => {
+  const luns = new Set(serves(world.arrays[source]) ? replicatedLuns(world, source) : []);
+  const writers = new Set<VmId | null>([...luns].flatMap((lun) => world.luns[lun].vms));
+  return Object.values(world.hosts)
+    .flatMap(({ id }) => spellsOn(world, id, since, (vm) => writers.has(vm)) as User['spell'][])
+    .map((spell) => {
+      const { disks } = world.vms[spell.vm];
+      return { spell, share: disks.filter(({ lun }) => luns.has(lun)).length / Math.max(1, disks.length) };
+    });
+};
+
+export type Writes = {
+  /** The instants at which a virtual machine started or stopped, or the customers changed, in order. */
+  changes: SimMs[];
+  /** More than is ever written, MB/s. */
+  peakMBs: number;
+  /** Returns MB/s by the time, for the virtual machines that run at an instant. After now, those that run now. */
+  whileAsAt: (at: SimMs) => (at: SimMs) => number;
+};
+
+/** Noise is left out, because it cancels out over a backlog. Like days then have like rates, which are calculated once. */
+export const writesSince = (world: ReadWorld, source: ArrayId, since: SimMs): Writes => {
+  const users = usersSince(world, source, since);
+  const { startsAt } = world.datacenter;
+  const start = localMs(startsAt);
+  const momentAt = momentsOf({ startsAt, seed: '', timing: { jitter: false } });
+  const rateOf = (running: readonly User[], at: SimMs, instant: SimMs): number => {
+    const moment = { ...momentAt(at), growth: growthAt(world, instant) };
+    const iopsOf = ({ spell, share }: User) =>
+      share * loadDuring(spell.activity, world.vms[spell.vm], moment).iops;
+    return writesMBs(running.reduce((sum, user) => sum + iopsOf(user), 0));
+  };
+  const edges = new Set([...users.flatMap(({ spell }) => [spell.from, spell.to]), ...growthChanges(world)]);
+  const { iops, bootIops } = peakDemand(world, users, since);
+  return {
+    changes: [...edges].filter((at) => at > since && at < Infinity).sort((a, b) => a - b),
+    peakMBs: writesMBs(iops + bootIops),
+    whileAsAt: (instant) => {
+      const running = users.filter(({ spell }) => covers(spell, instant));
+      const known = new Map<number, number>();
+      return (at) => {
+        const { time, isWeekend, isMondayMorning, isMonthEnd } = calendarAt(start + at);
+        const key = 16 * time + 4 * Number(isWeekend) + 2 * Number(isMondayMorning) + Number(isMonthEnd);
+        return known.get(key) ?? known.set(key, rateOf(running, at, instant)).get(key)!;
+      };
+    },
+  };
+};

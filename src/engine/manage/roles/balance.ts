@@ -1,0 +1,121 @@
+/** Load balancing: nodes above a limit give up their smallest virtual machines to the least loaded ones (R-1390). */
+import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
+import { clusterRolesOf } from '../../../domain/roles/settings.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import type { Moment } from '../../../domain/utilisation.ts';
+import { breaksRule } from '../../cluster/affinity.ts';
+import { rivals } from '../../cluster/failover-policy.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { isFull } from '../../hyperv/virtual-machine.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { loadOfHost, momentsIn } from '../../load/present.ts';
+import { checkLive } from '../../checks/live-checks.ts';
+import { whyUnfit } from '../placement/targets.ts';
+import { carriedBy, demandOf } from '../placement/score.ts';
+import { BALANCE_EVERY_MS, balancesRegularly, loadLimit } from './build.ts';
+import { checkIn, untilNext, whenDue } from './checks.ts';
+import { movableOn } from './drain.ts';
+import { enqueue, queuedIn } from './queue.ts';
+
+const WHILE_BUSY_MS = 10 * SECOND;
+const MINUTES_BACK = [0, 1, 2, 3, 4];
+
+/** A node as it will be once the planned moves are over. */
+type Loaded = { host: ReadWorld['hosts'][string]; memoryMB: number; processors: number };
+type Demand = Pick<Loaded, 'memoryMB' | 'processors'>;
+
+const shareOf = ({ host, memoryMB, processors }: Loaded, more: Demand = { memoryMB: 0, processors: 0 }) =>
+  Math.max((memoryMB + more.memoryMB) / host.ramMB, (processors + more.processors) / host.logicalCpus);
+
+const loadsIn = (world: ReadWorld, cluster: ClusterId, moments: readonly Moment[]): Loaded[] =>
+  world.clusters[cluster].nodes
+    .filter((node) => isActiveNode(world, node) && !world.nodes[node].paused)
+    .map((node) => world.hosts[world.nodes[node].host])
+    .map((host) => ({
+      host,
+      memoryMB: carriedBy(world, host.id, moments[0]).memoryMB,
+      processors:
+        moments.reduce((sum, at) => sum + loadOfHost(world, host.id, at).processors, 0) / moments.length,
+    }));
+
+type Plan = Map<VmId, HostId>;
+
+const suits = (world: ReadWorld, vm: VmId, host: Loaded['host'], plan: Plan): boolean => {
+  const { group, lastHost } = world.vms[vm];
+  const moved = new Map([...plan].map(([one, to]) => [world.vms[one].group!, world.hosts[to].node!]));
+  const rule = world.groups[group!].role?.affinityRule;
+  const hasPartnerPlanned = [...moved.keys()].some(
+    (other) => rule && world.groups[other].role?.affinityRule?.name === rule.name,
+  );
+  return (
+    host.site === world.hosts[lastHost].site &&
+    !hasPartnerPlanned &&
+    !isFull(world, host) &&
+    (checkLive(world, vm, host.id) ?? whyUnfit(world, vm, host.id)) === null &&
+    rivals(world, group!, host.node!, moved).length === 0 &&
+    !breaksRule(world, group!, host.node!)
+  );
+};
+
+type Run = { loads: Loaded[]; limit: number; moment: Moment; plan: Plan };
+
+/** Returns the virtual machines that leave, and notes their targets in the plan. */
+const relieve = (world: ReadWorld, from: Loaded, { loads, limit, moment, plan }: Run): VmId[] => {
+  const smallestFirst = movableOn(world, from.host.id)
+    .map((vm) => ({ vm, demand: demandOf(world, [vm], moment) }))
+    .toSorted((a, b) => a.demand.memoryMB - b.demand.memoryMB);
+  return smallestFirst.flatMap(({ vm, demand }) => {
+    if (shareOf(from) <= limit) return [];
+    const to = loads
+      .filter((one) => one !== from && shareOf(one, demand) <= Math.min(limit, 1))
+      .toSorted((a, b) => shareOf(a) - shareOf(b))
+      .find(({ host }) => suits(world, vm, host, plan));
+    if (to === undefined) return [];
+    for (const what of ['memoryMB', 'processors'] as const) {
+      from[what] -= demand[what];
+      to[what] += demand[what];
+    }
+    plan.set(vm, to.host.id);
+    return vm;
+  });
+};
+
+/** Loads mean little while virtual machines are on their way. */
+const isBusy = (world: ReadWorld, cluster: ClusterId): boolean =>
+  queuedIn(world, cluster).length > 0 ||
+  world.clusters[cluster].groups.some((id) => world.groups[id].work.kind !== 'none');
+
+const balance = (check: 'balance' | 'balanceOnJoin'): Rule =>
+  whenDue(check, (ctx, id) => {
+    const { world } = ctx;
+    const cluster = world.clusters[id];
+    const isOn =
+      check === 'balance' ? balancesRegularly(cluster) : clusterRolesOf(cluster).balancing !== 'off';
+    if (!isOn || cluster.component === null || cluster.updateRun !== null) return;
+    if (isBusy(world, id)) return checkIn(ctx, id, check, WHILE_BUSY_MS);
+    const momentAt = momentsIn(world);
+    const moments = MINUTES_BACK.map((back) => momentAt(Math.max(0, world.now - back * MINUTE)));
+    const loads = loadsIn(world, id, moments);
+    const shares = loads.map((one) => shareOf(one));
+    const run: Run = { loads, limit: loadLimit(cluster, shares), moment: moments[0], plan: new Map() };
+    for (const from of loads.toSorted((a, b) => shareOf(b) - shareOf(a))) {
+      const percent = Math.ceil(100 * shareOf(from));
+      const vms = shareOf(from) > run.limit ? relieve(world, from, run) : [];
+      if (vms.length === 0) continue;
+      const data = { count: vms.length, percent, limit: Math.floor(100 * run.limit) };
+      const cause = ctx.tell('nodeBalanced', { host: from.host.id }, { data });
+      for (const vm of vms) enqueue(ctx, vm, { to: run.plan.get(vm)!, job: null, cause });
+    }
+  });
+
+export const balanceRules: Record<string, Rule> = {
+  'roles.balance': balance('balance'),
+  'roles.balanceOnJoin': balance('balanceOnJoin'),
+  'roles.nodeJoined': (ctx, { cluster }) => checkIn(ctx, cluster!, 'balanceOnJoin', 0),
+};
+
+/** The run at the next half hour is simulated only if something has happened since the last one. No event is its cause. */
+export const balanceLater = (ctx: Ctx, cluster: ClusterId): void => {
+  if (balancesRegularly(ctx.world.clusters[cluster]))
+    checkIn(ctx, cluster, 'balance', untilNext(ctx.world, BALANCE_EVERY_MS), 0);
+};

@@ -1,0 +1,36 @@
+/** A cluster has at most one pending entry for each of its checks, however many events call for it. */
+import type { ClusterId, Ids } from '../../../domain/ids.ts';
+import type { RoleCheck } from '../../../domain/roles/records.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+
+export const checkIn = (
+  ctx: Ctx,
+  cluster: ClusterId,
+  check: RoleCheck,
+  ms: number,
+  cause = ctx.cause,
+): void => {
+  const at = ctx.world.now + ms;
+  const { roleChecks } = ctx.world.clusters[cluster];
+  if ((roleChecks?.[check] ?? Infinity) <= at) return;
+  ctx.edit('clusters', cluster).roleChecks = { ...roleChecks, [check]: at };
+  ctx.after(ms, `roles.${check}`, { cluster }, { class: 8, cause });
+};
+
+/** Returns the rule of a check. An entry that an earlier one has replaced does nothing. */
+export const whenDue =
+  (check: RoleCheck, run: (ctx: Ctx, cluster: ClusterId) => void): Rule =>
+  (ctx, ids) => {
+    const cluster = ids.cluster!;
+    const { [check]: at, ...others } = ctx.world.clusters[cluster].roleChecks ?? {};
+    if (at !== ctx.world.now) return;
+    ctx.edit('clusters', cluster).roleChecks = others;
+    run(ctx, cluster);
+  };
+
+export const untilNext = ({ now }: Pick<ReadWorld, 'now'>, periodMs: number): number =>
+  periodMs - (now % periodMs);
+
+/** The cluster of the virtual machine or the host that an event names. */
+export const clusterIn = ({ vms, hosts }: ReadWorld, { vm, host }: Ids): ClusterId | null =>
+  hosts[vm === undefined ? host! : vms[vm].lastHost].cluster;

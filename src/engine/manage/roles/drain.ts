@@ -1,0 +1,64 @@
+/** Draining a node, and failing its roles back (R-1383, R-1384). */
+import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
+import { clusterRolesOf, priorityOf } from '../../../domain/roles/settings.ts';
+import { can } from '../../../domain/versions.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { enqueue } from './queue.ts';
+
+export const canDrain = (world: ReadWorld, host: HostId): boolean => {
+  const { cluster } = world.hosts[host];
+  return cluster !== null && can(world.clusters[cluster].os, 'drain');
+};
+
+/** Returns the virtual machines with those of the highest priority first. */
+export const byPriority = (world: ReadWorld, vms: readonly VmId[]): VmId[] => {
+  const rankOf = (vm: VmId) => {
+    const { group } = world.vms[vm];
+    return priorityOf(group === null ? {} : world.groups[group]);
+  };
+  return vms.toSorted((a, b) => rankOf(b) - rankOf(a));
+};
+
+/** Whether the cluster can put it into the queue without getting in the way of a job. */
+export const isFreeToMove = (world: ReadWorld, vm: VmId): boolean => {
+  const { group, phase, queued, migration, move } = world.vms[vm];
+  if (group === null || phase.kind !== 'running' || migration !== null || move !== null) return false;
+  return (queued?.job ?? null) === null && vmsOf(world, group).length === 1;
+};
+
+/** Queues a virtual machine for the best node, and notes where it fails back to. */
+export const drainVm = (ctx: Ctx, vm: VmId, job: JobId | null, cause: CauseId): void => {
+  const { group, lastHost } = ctx.world.vms[vm];
+  ctx.edit('groups', group!).drainedFrom = lastHost;
+  enqueue(ctx, vm, { to: null, job, cause });
+};
+
+export const movableOn = (world: ReadWorld, host: HostId): VmId[] =>
+  byPriority(world, world.hosts[host].vms).filter((vm) => isFreeToMove(world, vm));
+
+/** Rule: a node is leaving because its host shuts down. What cannot move live then moves as it always did. */
+export const drainFirst: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const host = ids.host!;
+  const { nodes, ...cluster } = world.clusters[world.hosts[host].cluster!];
+  const vms = clusterRolesOf(cluster).drainOnShutdown && nodes.length > 1 ? movableOn(world, host) : [];
+  if (vms.length === 0) return;
+  const cause = ctx.tell('nodeDrainsFirst', { host }, { data: { count: vms.length } });
+  for (const vm of vms) enqueue(ctx, vm, { to: null, job: null, cause });
+};
+
+/** A node was resumed: the roles that were drained from it move back, or stay where they are for good. */
+export const endDrain = (ctx: Ctx, host: HostId, failsBack: boolean, because: CauseId): void => {
+  const { world } = ctx;
+  const groups = world.clusters[world.hosts[host].cluster!].groups.filter(
+    (id) => world.groups[id].drainedFrom === host,
+  );
+  for (const id of groups) ctx.edit('groups', id).drainedFrom = undefined;
+  const away = groups
+    .flatMap((id) => vmsOf(world, id))
+    .filter((vm) => world.vms[vm].lastHost !== host && isFreeToMove(world, vm));
+  if (!failsBack || away.length === 0) return;
+  const cause = ctx.tell('nodeFailsBack', { host }, { data: { count: away.length }, cause: because });
+  for (const vm of byPriority(world, away)) enqueue(ctx, vm, { to: host, job: null, cause });
+};

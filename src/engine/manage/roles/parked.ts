@@ -1,0 +1,98 @@
+/** Groups that were preempted, or that a hard rule keeps Offline, start as soon as a node can have them (R-1387, R-1391). */
+import type { CauseId, GroupId, NodeId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import type { Parked } from '../../../domain/roles/records.ts';
+import { priorityOf } from '../../../domain/roles/settings.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { hardConflict } from '../../cluster/affinity.ts';
+import { firstFit, nodeList } from '../../cluster/failover-policy.ts';
+import { retryNow } from '../../cluster/failure.ts';
+import { beginOffline, isFrozen, settleGroup } from '../../cluster/group.ts';
+import { isActiveNode, isPending, resourcesOf, setState, vmsOf } from '../../cluster/resource.ts';
+import { obstacleOn } from '../../checks/obstacles.ts';
+import { freeMemoryMB } from '../../hyperv/memory.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { checkIn, whenDue } from './checks.ts';
+import { higherThan, type Group } from './waits.ts';
+
+const WHILE_BUSY_MS = 5 * SECOND;
+
+/** Its virtual machines that should run and do not. */
+const missingOf = (world: ReadWorld, id: GroupId) =>
+  vmsOf(world, id)
+    .map((vm) => world.vms[vm])
+    .filter(({ resource, phase }) => world.resources[resource!].wanted && !isActive(phase));
+
+/** The first of these nodes on which all of them would start now. */
+export const homeAmong = (world: ReadWorld, id: GroupId, nodes: readonly NodeId[]): NodeId | null => {
+  const vms = missingOf(world, id);
+  const needMB = vms.reduce((sum, vm) => sum + vmMemoryMB(keptMB(vm)), 0);
+  const able = nodes.filter((node) => {
+    const { host } = world.nodes[node];
+    return (
+      isActiveNode(world, node) &&
+      needMB <= freeMemoryMB({ world }, host, HOST_RESERVE_MB) &&
+      vms.every((vm) => obstacleOn(world, vm, host) === null) &&
+      hardConflict(world, id, node) === null
+    );
+  });
+  return firstFit(world, id, able);
+};
+
+/** Takes back the starts that have not begun. */
+export const callOffStarts = (ctx: Ctx, id: GroupId, cause: CauseId): void => {
+  for (const { resource } of missingOf(ctx.world, id))
+    if (ctx.world.resources[resource!].state === 'OnlinePending') setState(ctx, resource!, 'Offline', cause);
+};
+
+const CONFLICTS = { antiAffinity: 'Anti-Affinity Conflict', affinityRule: 'Affinity Rule Conflict' };
+
+export const park = (ctx: Ctx, { id, owner }: Group, parked: Parked): void => {
+  const data = { conflict: CONFLICTS[parked.why as keyof typeof CONFLICTS], by: parked.by };
+  const told = ctx.tell('groupKeptOffline', { group: id, node: owner! }, { data });
+  callOffStarts(ctx, id, told);
+  settleGroup(ctx, id);
+  Object.assign(ctx.edit('groups', id), { parked, because: told });
+  for (const { id: vm, outage } of missingOf(ctx.world, id))
+    Object.assign(ctx.edit('vms', vm), {
+      lastFact: told,
+      outage: outage?.planned ? { ...outage, planned: false, because: told } : outage,
+    });
+};
+
+const isBusy = (world: ReadWorld, group: Group): boolean =>
+  group.work.kind !== 'none' ||
+  group.heldFailure !== null ||
+  isFrozen(world, group.id) ||
+  resourcesOf(world, group).some(({ state }) => isPending(state)) ||
+  vmsOf(world, group.id).some((vm) => world.vms[vm].move !== null || world.vms[vm].fileWork !== null) ||
+  higherThan(world, group) !== undefined;
+
+const startOn = (ctx: Ctx, { id, owner }: Group, node: NodeId): void => {
+  const told = ctx.tell('groupUnparked', { group: id, node });
+  const group = ctx.edit('groups', id);
+  group.parked = undefined;
+  group.tried = [];
+  if (node === owner) retryNow(ctx, id, told, 'retry');
+  else beginOffline(ctx, id, node, 'placement', told);
+};
+
+/** One group starts at a time, the highest first, so that no memory is counted on twice. */
+export const parkedChecked = whenDue('parked', (ctx, cluster) => {
+  const { world } = ctx;
+  const all = world.clusters[cluster].groups.map((id) => world.groups[id]);
+  const parked = all.filter((group) => group.parked && isActiveNode(world, group.owner) && !group.stranded);
+  const isStarting = all.some(({ work }) => work.kind !== 'none' && work.kind !== 'movingLive');
+  for (const group of parked.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
+    if (isStarting || isBusy(world, group)) return checkIn(ctx, cluster, 'parked', WHILE_BUSY_MS);
+    if (missingOf(world, group.id).length === 0) {
+      ctx.edit('groups', group.id).parked = undefined;
+      continue;
+    }
+    const node = homeAmong(world, group.id, [group.owner!, ...nodeList(world, group.id)]);
+    if (node === null) continue;
+    startOn(ctx, group, node);
+    return checkIn(ctx, cluster, 'parked', WHILE_BUSY_MS);
+  }
+});

@@ -1,0 +1,74 @@
+/** Preemption: if no node has the memory for a virtual machine, those of lower priority are saved (R-1387). */
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import type { StartWait } from '../../../domain/roles/diagnosis-text.ts';
+import { priorityOf } from '../../../domain/roles/settings.ts';
+import { nodeList } from '../../cluster/failover-policy.ts';
+import { setState, vmsOf } from '../../cluster/resource.ts';
+import { obstacleOn } from '../../checks/obstacles.ts';
+import { startSave } from '../../hyperv/saved-state.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { unplanOutage } from '../moving/ending.ts';
+import { vmChecks } from '../../checks/vm-checks.ts';
+import { homeAmong } from './parked.ts';
+import type { Group } from './waits.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+const missingMB = (world: ReadWorld, vm: Machine, host: HostId): number => {
+  const obstacle = obstacleOn(world, vm, host);
+  return obstacle?.kind === 'memory' ? obstacle.needMB - obstacle.freeMB : 0;
+};
+
+const runningIn = (world: ReadWorld, { id }: Group): VmId[] =>
+  vmsOf(world, id).filter((vm) => world.vms[vm].phase.kind === 'running');
+
+const sizeOf = (world: ReadWorld, group: Group): number =>
+  runningIn(world, group).reduce((sum, vm) => sum + vmMemoryMB(keptMB(world.vms[vm])), 0);
+
+/** The lowest priority first, and within it the largest. None if even all of them would not make enough room. */
+const victimsFor = (world: ReadWorld, vm: Machine, host: HostId): Group[] => {
+  let missing = missingMB(world, vm, host);
+  if (missing === 0) return [];
+  const own = priorityOf(world.groups[vm.group!]);
+  const lower = [...new Set(world.hosts[host].vms.flatMap((id) => world.vms[id].group ?? []))]
+    .map((id) => world.groups[id])
+    .filter((group) => priorityOf(group) < own && sizeOf(world, group) > 0)
+    .filter((group) => runningIn(world, group).every((id) => vmChecks(world, id) === null))
+    .toSorted((a, b) => priorityOf(a) - priorityOf(b) || sizeOf(world, b) - sizeOf(world, a));
+  const victims: Group[] = [];
+  for (const group of lower) {
+    victims.push(group);
+    missing -= sizeOf(world, group);
+    if (missing <= 0) return victims;
+  }
+  return [];
+};
+
+/** Memory that is being freed is waited for, so that nothing more is preempted than is needed. */
+export const preemptionWait = (world: ReadWorld, vm: Machine, host: HostId): StartWait | null => {
+  const isSaving = world.hosts[host].vms.some((id) => {
+    const { group, phase } = world.vms[id];
+    return phase.kind === 'saving' && group !== null && world.groups[group].parked?.why === 'preempted';
+  });
+  return isSaving && missingMB(world, vm, host) > 0
+    ? { why: 'preemption', by: world.hosts[host].name, until: null }
+    : null;
+};
+
+/** Their resources stay wanted, so they come back by themselves. */
+export const preemptFor = (ctx: Ctx, vm: Machine, host: HostId): void => {
+  const { world } = ctx;
+  const victims = victimsFor(world, vm, host);
+  if (victims.length === 0 || homeAmong(world, vm.group!, nodeList(world, vm.group!)) !== null) return;
+  const by = world.groups[vm.group!].name;
+  for (const group of victims) {
+    const told = ctx.tell('groupPreempted', { group: group.id, node: group.owner! }, { data: { by } });
+    Object.assign(ctx.edit('groups', group.id), { parked: { why: 'preempted', by }, because: told });
+    for (const id of runningIn(world, group)) {
+      setState(ctx, world.vms[id].resource!, 'OfflinePending', told);
+      startSave(ctx, id, told);
+      unplanOutage(ctx, id, told);
+    }
+  }
+};

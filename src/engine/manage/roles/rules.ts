@@ -1,0 +1,52 @@
+/** The rules of roles, by name. */
+import { can } from '../../../domain/versions.ts';
+import { headedFor, keepsTogether, partnersOf, satisfies } from '../../cluster/affinity.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import type { Rule } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { balanceLater, balanceRules } from './balance.ts';
+import { checkIn } from './checks.ts';
+import { drainFirst, isFreeToMove } from './drain.ts';
+import { networkLost, networksChecked } from './network.ts';
+import { parkedChecked } from './parked.ts';
+import { enqueue, migrationEnded, queueGoesOn } from './queue.ts';
+import { startRules } from './start.ts';
+
+/** Changes come in bursts, which one check after this long serves together. */
+const SETTLE_MS = 1_000;
+
+const roomChanged: Rule = (ctx) => {
+  for (const { id, os } of allOf(ctx.world.clusters)) {
+    if (!can(os, 'priorities')) continue;
+    checkIn(ctx, id, 'parked', SETTLE_MS);
+    balanceLater(ctx, id);
+  }
+};
+
+/** Rule: a group that a rule keeps together with others has moved live (R-1392). */
+const partnersFollow: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const host = ids.host!;
+  const group = world.groups[world.vms[ids.vm!].group!];
+  const rule = group.role!.affinityRule!;
+  for (const partner of keepsTogether(rule) ? partnersOf(world, group) : []) {
+    const [vm] = vmsOf(world, partner.id);
+    if (world.vms[vm].queued || !isFreeToMove(world, vm)) continue;
+    if (satisfies(world, rule, headedFor(partner) ?? group.owner!, group.owner!)) continue;
+    const cause = ctx.tell('vmFollowsPartner', { vm, host }, { data: { by: group.name, rule: rule.name } });
+    enqueue(ctx, vm, { to: host, job: null, cause });
+  }
+};
+
+export const roleRules: Record<string, Rule> = {
+  'roles.queue': queueGoesOn,
+  'roles.migrationEnded': migrationEnded,
+  'roles.drainFirst': drainFirst,
+  'roles.networkLost': networkLost,
+  'roles.networks': networksChecked,
+  'roles.parked': parkedChecked,
+  'roles.roomChanged': roomChanged,
+  'roles.partnersFollow': partnersFollow,
+  ...startRules,
+  ...balanceRules,
+};

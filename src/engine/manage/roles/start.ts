@@ -1,0 +1,136 @@
+/** What a cluster of 2012 R2 or later decides between bringing a virtual machine online and starting it. */
+import type { FactName } from '../../../domain/facts.ts';
+import type { Ids, NodeId } from '../../../domain/ids.ts';
+import { waitText, type StartWait } from '../../../domain/roles/diagnosis-text.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { hardConflict } from '../../cluster/affinity.ts';
+import { isEligible, isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { beginOffline, isFrozen } from '../../cluster/group.ts';
+import { untried } from '../../cluster/receiver.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
+import { powerUp, startAgain } from '../../hyperv/boot.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { resume } from '../moving/ending.ts';
+import { isNoticed, ownerCanStart, vmChecks } from '../../checks/vm-checks.ts';
+import { callOffStarts, homeAmong, park } from './parked.ts';
+import { preemptFor, preemptionWait } from './preempt.ts';
+import {
+  ownerWait,
+  preferredOwnersOf,
+  priorityWait,
+  providersOf,
+  reasonOf,
+  setWait,
+  startsAnew,
+  type Group,
+} from './waits.ts';
+
+type Machine = ReadWorld['vms'][string];
+
+const CHECK_EVERY_MS = SECOND;
+
+/** Returns what a virtual machine that is about to be started has to wait for. */
+export const startWait = (world: ReadWorld, vm: Machine): StartWait | null => {
+  const group = world.groups[vm.group!];
+  if (!startsAnew(group) || group.owner === null) return null;
+  return (
+    ownerWait(world, group) ??
+    setWait(world, group) ??
+    priorityWait(world, group) ??
+    preemptionWait(world, vm, world.nodes[group.owner].host)
+  );
+};
+
+/** Whoever starts a group also starts the groups that it needs (R-1389). */
+const startProviders = (ctx: Ctx, group: Group): void => {
+  const { world } = ctx;
+  for (const provider of providersOf(world, group))
+    for (const vm of vmsOf(world, provider.id)) {
+      const refusal = vmChecks(
+        world,
+        vm,
+        () => ownerCanStart(world, vm),
+        () => isNoticed(world, vm),
+      );
+      if (refusal !== null || isActive(world.vms[vm].phase)) continue;
+      const data = { by: group.name, set: provider.role!.inSet! };
+      resume(ctx, vm, ctx.tell('vmStartedForSet', { vm }, { data }));
+    }
+};
+
+const moveOn = (ctx: Ctx, { id }: Group, node: NodeId, says: FactName, data = {}): void => {
+  const told = ctx.tell(says, { group: id, node }, { data });
+  callOffStarts(ctx, id, told);
+  beginOffline(ctx, id, node, 'placement', told);
+};
+
+/** True if the group does not start on its owner: it goes to a preferred owner, or a hard rule forbids it. */
+const leavesOwner = (ctx: Ctx, vm: Machine, group: Group): boolean => {
+  const { world } = ctx;
+  const { id, work } = group;
+  const isUnderWay = vmsOf(world, id).some((one) => isActive(world.vms[one].phase));
+  if (work.kind !== 'comingOnline' || vm.migration !== null || isUnderWay) return false;
+  const preferred = preferredOwnersOf(world, group).filter((node) => isEligible(world, id, node));
+  const home = preferred.length === 0 ? null : homeAmong(world, id, preferred);
+  if (home !== null) {
+    moveOn(ctx, group, home, 'groupGoesToPreferred');
+    return true;
+  }
+  const conflict = hardConflict(world, id, group.owner!);
+  if (conflict === null) return false;
+  const other = homeAmong(world, id, untried(world, id, group.owner));
+  if (other === null) park(ctx, group, conflict);
+  else moveOn(ctx, group, other, 'groupAvoidsConflict', { by: conflict.by });
+  return true;
+};
+
+const SAYS: Partial<Record<StartWait['why'], FactName>> = {
+  priority: 'startWaitsForPriority',
+  set: 'startWaitsForSet',
+  preferredOwner: 'startWaitsForOwner',
+};
+
+const wait = (ctx: Ctx, ids: Ids, waits: StartWait, isFirst: boolean): void => {
+  const says = isFirst ? SAYS[waits.why] : undefined;
+  const cause = says ? ctx.tell(says, { vm: ids.vm }, { data: { what: waitText(waits) } }) : ctx.cause;
+  const ms = Math.min(CHECK_EVERY_MS, (waits.until ?? Infinity) - ctx.world.now);
+  const owner = { kind: 'resources', id: ids.resource! } as const;
+  ctx.after(ms, 'roles.startGoesOn', ids, { class: 7, owner, cause });
+};
+
+const decide = (ctx: Ctx, ids: Ids, isFirst: boolean): void => {
+  const { world } = ctx;
+  const vm = world.vms[ids.vm!];
+  const group = world.groups[vm.group!];
+  const { host } = world.nodes[group.owner!];
+  if (leavesOwner(ctx, vm, group)) return;
+  if (isFirst && reasonOf(group) === 'admin') startProviders(ctx, group);
+  if (startsAnew(group) && startWait(world, vm) === null) preemptFor(ctx, vm, host);
+  const waits = startWait(world, vm);
+  if (waits !== null) return wait(ctx, ids, waits, isFirst);
+  powerUp(ctx, vm.id, host, ctx.cause);
+  if (!isActive(vm.phase)) return;
+  if (group.parked) ctx.edit('groups', group.id).parked = undefined;
+  if (group.role?.inSet) ctx.edit('groups', group.id).startedAt = world.now;
+};
+
+/** Rule: it has waited. Its node may have been paused or lost meanwhile, and nothing starts during a regroup. */
+const startGoesOn: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const { id, owner } = world.groups[ids.group!];
+  if (!isActiveNode(world, owner) || world.nodes[owner].paused || !isPossibleOwner(world, id, owner))
+    return startAgain(ctx, ids);
+  if (!isFrozen(world, id)) return decide(ctx, ids, false);
+  ctx.after(CHECK_EVERY_MS, 'roles.startGoesOn', ids, {
+    class: 7,
+    owner: { kind: 'resources', id: ids.resource! },
+  });
+};
+
+export const startRules: Record<string, Rule> = {
+  'roles.start': (ctx, ids) => {
+    if (ctx.world.resources[ids.resource!].state === 'OnlinePending') decide(ctx, ids, true);
+  },
+  'roles.startGoesOn': startGoesOn,
+};

@@ -1,0 +1,97 @@
+/** The events that concern the roles of a cluster of 2012 R2 or later. Other clusters get no queue entry for them. */
+import type { FactName } from '../../../domain/facts.ts';
+import type { Ids } from '../../../domain/ids.ts';
+import { can, type Capability } from '../../../domain/versions.ts';
+import type { Wiring } from '../../kernel/kernel.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+
+const hostCan =
+  (capability: Capability) =>
+  ({ hosts, clusters }: World, { host }: Ids): boolean => {
+    const { cluster } = hosts[host!]!;
+    return cluster !== null && can(clusters[cluster]!.os, capability);
+  };
+
+/** The end of a live migration makes room for the next one. */
+const queueMoves = { rule: 'roles.migrationEnded', class: 8, when: hostCan('migrationQueue') } as const;
+
+/** So does the end of a job whose migration is still queued. */
+const queueShrinks = {
+  rule: 'roles.migrationEnded',
+  class: 8,
+  when: ({ vms, jobs, hosts, clusters }: World, ids: Ids) => {
+    if (ids.vm !== undefined) return vms[ids.vm]?.queued !== undefined;
+    const { host, cluster } = jobs[ids.job!];
+    const id = cluster ?? (host && hosts[host]?.cluster);
+    return Boolean(id && clusters[id]?.roleChecks?.queue !== undefined);
+  },
+} as const;
+
+/** Before the node sends its groups away. */
+const drainsFirst = {
+  rule: 'roles.drainFirst',
+  class: 5,
+  when: (world: World, ids: Ids) =>
+    world.hosts[ids.host!]!.goingDown !== null && hostCan('drain')(world, ids),
+} as const;
+
+const protects = { rule: 'roles.networkLost', class: 8, when: hostCan('protectedNetwork') } as const;
+
+const partnersFollow = {
+  rule: 'roles.partnersFollow',
+  class: 8,
+  when: ({ vms, groups }: World, { vm }: Ids) => Boolean(groups[vms[vm!]!.group!]?.role?.affinityRule),
+} as const;
+
+/** Memory, load, nodes or settings may have changed. */
+const roomChanges = {
+  rule: 'roles.roomChanged',
+  class: 8,
+  when: ({ clusters }: World) => allOf(clusters).some(({ os }) => can(os, 'priorities')),
+} as const;
+
+const balancesOnJoin = {
+  rule: 'roles.nodeJoined',
+  class: 8,
+  when: ({ clusters }: World, { cluster }: Ids) => can(clusters[cluster!]!.os, 'loadBalancing'),
+} as const;
+
+const HEARS: Wiring['hears'] = {
+  liveMigrationCompleted: [queueMoves, partnersFollow, roomChanges],
+  liveMigrationFailed: [queueMoves],
+  jobFailed: [queueShrinks],
+  jobCanceled: [queueShrinks],
+  nodeLeaving: [drainsFirst],
+  vmWithoutLink: [protects],
+  vmDisconnected: [protects],
+  nodeJoined: [roomChanges, balancesOnJoin],
+  ...Object.fromEntries(
+    (
+      [
+        'ordered',
+        'faultInjected',
+        'faultHealed',
+        'nodeResumed',
+        'groupOwnerChanged',
+        'groupFailed',
+        'groupKeptOffline',
+        'volumeBack',
+        'vmStarted',
+        'vmRestored',
+        'vmSaved',
+        'vmShutDown',
+        'vmTurnedOff',
+        'vmDied',
+      ] satisfies FactName[]
+    ).map((fact) => [fact, [roomChanges]]),
+  ),
+};
+
+/** Returns the subscribers of the wiring, followed by those of roles. */
+export const withRoles = (hears: Wiring['hears']): Wiring['hears'] => ({
+  ...hears,
+  ...Object.fromEntries(
+    Object.entries(HEARS).map(([fact, own]) => [fact, [...(hears[fact as FactName] ?? []), ...own]]),
+  ),
+});

@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { HOUR, MINUTE } from '../../../domain/units.ts';
+import { USUAL_UPDATE } from '../../../domain/updates.ts';
+import type { Shape } from '../../testing/datacenters.ts';
+import { roleCluster } from '../../testing/role-clusters.ts';
+import { accepted, factsOf, kill } from '../../testing/run.ts';
+import { forecastUpdate } from '../../answers/forecast/update.ts';
+
+const args = { cluster: 'cluster:1', ...USUAL_UPDATE } as const;
+
+const updating = (shape: Shape) => {
+  const cluster = roleCluster(shape);
+  const forecast = forecastUpdate(cluster.world, args);
+  const { job } = accepted(cluster.engine, 'updateCluster', args);
+  return { ...cluster, forecast, job: cluster.world.jobs[job] };
+};
+
+describe('Cluster-Aware Updating', () => {
+  it('given 4 nodes and 20 machines, then one node is paused at a time, none restarts, and all fail back', () => {
+    const { engine, world, runFor, job, forecast } = updating({ nodes: 4, vmsPerNode: 5 });
+    const paused = () => Object.values(world.nodes).filter((node) => node.paused).length;
+    expect(runFor(2 * HOUR, paused)).toBe(1);
+    expect([job.state, job.endedAt, forecast.moves.length]).toEqual(['completed', forecast.ms, 40]);
+    expect([...factsOf(engine, 'vmStarting'), ...factsOf(engine, 'vmSaved')]).toEqual([]);
+    expect(Object.values(world.vms).map(({ lastHost }) => lastHost)).toEqual(
+      Array.from({ length: 20 }, (_, i) => `host:${(i % 4) + 1}`),
+    );
+  });
+
+  it('given a node that does not come back, then it is retried three times, and the others are updated', () => {
+    const { engine, world, runFor, job } = updating({ nodes: 4, vmsPerNode: 1 });
+    while (world.hosts['host:1'].power.kind !== 'booting') runFor(5_000);
+    const { since } = world.clusters['cluster:1'].updateRun!.cau!;
+    kill(engine, 'NODE1');
+    runFor(3 * HOUR);
+    expect(factsOf(engine, 'updateRetried').map(({ at }) => Math.floor((at - since) / MINUTE))).toEqual([
+      15, 30, 45,
+    ]);
+    expect(factsOf(engine, 'updatesInstalled').map(({ ids }) => ids.host)).toEqual([
+      'host:2',
+      'host:3',
+      'host:4',
+    ]);
+    expect(factsOf(engine, 'updateStopped')[0].data).toEqual({ reason: 'NODE1 could not be updated' });
+    expect([job.state, world.nodes['node:1'].paused]).toEqual(['failed', true]);
+  });
+
+  it('given two nodes at 60 % memory, then the run cannot drain, stops as foretold, and turns nothing off', () => {
+    const { world, runFor, job, forecast } = updating({ nodes: 2, vmsPerNode: 2, ramMB: 8_704 });
+    runFor(HOUR);
+    expect([job.state, forecast.stops]).toEqual([
+      'failed',
+      expect.stringContaining('does not have enough memory'),
+    ]);
+    expect(Object.values(world.vms).map(({ phase }) => phase.kind)).toEqual(Array(4).fill('running'));
+    expect(Object.values(world.hosts).map(({ vms, power }) => [vms.length, power.since])).toEqual([
+      [2, 0],
+      [2, 0],
+    ]);
+    expect(Object.values(world.nodes).some((node) => node.paused)).toBe(false);
+  });
+});

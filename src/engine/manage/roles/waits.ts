@@ -1,0 +1,119 @@
+/** What a virtual machine waits for before its cluster starts it. The rules and the diagnosis ask the same function. */
+import type { ClusterId, NodeId } from '../../../domain/ids.ts';
+import type { StartWait } from '../../../domain/roles/diagnosis-text.ts';
+import { needsItself } from '../../../domain/roles/sets.ts';
+import { clusterRolesOf, priorityOf, roleOf } from '../../../domain/roles/settings.ts';
+import { PRIORITY_NAMES } from '../../../domain/roles/words.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { headedFor } from '../../cluster/affinity.ts';
+import { livingMembers } from '../../cluster/component.ts';
+import { isPossibleOwner } from '../../cluster/failover-policy.ts';
+import { isActiveNode, resourcesOf } from '../../cluster/resource.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+export type Group = ReadWorld['groups'][string];
+
+/** Starts that nobody planned, in which many groups come Online at once. */
+const TOGETHER = new Set(['nodeLoss', 'clusterStart', 'placement']);
+const ANEW = new Set([...TOGETHER, 'admin', 'retry', 'resourceFailure']);
+
+export const reasonOf = ({ work }: Group): string =>
+  work.kind === 'comingOnline' || work.kind === 'changingOwner' ? work.reason : '';
+
+/** Whether it is being started, as opposed to moved or restarted in place. */
+export const startsAnew = (group: Group): boolean => ANEW.has(reasonOf(group));
+
+/** By the record of a cluster. Every change of a group's settings makes a new version of the cluster database. */
+const known = new WeakMap<object, { version: string; groups: Group[] }>();
+
+/** The groups that have settings of their own. Thousands of starts would otherwise each search all groups. */
+export const configuredIn = (world: ReadWorld, id: ClusterId): Group[] => {
+  const cluster = world.clusters[id];
+  const version = `${cluster.dbEpoch} ${cluster.epoch} ${cluster.groups.length}`;
+  if (known.get(cluster)?.version !== version) {
+    const groups = cluster.groups
+      .map((group) => world.groups[group])
+      .filter(({ role }) => role !== undefined);
+    known.set(cluster, { version, groups });
+  }
+  return known.get(cluster)!.groups;
+};
+
+const machinesOf = (world: ReadWorld, group: Group) =>
+  resourcesOf(world, group).filter(({ type }) => type === 'Virtual Machine');
+
+/** A node that answers is working on it, and one of its virtual machines has neither started nor failed. */
+const isComing = (world: ReadWorld, group: Group): boolean =>
+  reasonOf(group) !== '' &&
+  isActiveNode(world, headedFor(group)) &&
+  machinesOf(world, group).some(({ wanted, state }) => wanted && state !== 'Online' && state !== 'Failed');
+
+/** The groups in the sets that a group needs. Sets that have come to need each other wait for nothing. */
+export const providersOf = (world: ReadWorld, group: Group): Group[] => {
+  const role = roleOf(group);
+  if (role.needsSets.length === 0) return [];
+  const all = configuredIn(world, group.cluster);
+  if (needsItself(role, all.map(roleOf))) return [];
+  return all.filter(({ role: other }) => other?.inSet && role.needsSets.includes(other.inSet));
+};
+
+/** Null while that is not known yet; 0 if there is nothing to wait for. */
+const readyAt = (world: ReadWorld, provider: Group): number | null => {
+  const { readyWhen, readyDelaySeconds } = roleOf(provider);
+  const machines = machinesOf(world, provider);
+  const hasBegun = machines.some(({ vm }) => !['off', 'saved'].includes(world.vms[vm!].phase.kind));
+  if (isComing(world, provider) && (readyWhen === 'online' || !hasBegun)) return null;
+  if (provider.startedAt === undefined || !hasBegun) return 0;
+  const onlineAt = Math.max(...machines.map(({ since }) => since));
+  return (readyWhen === 'online' ? onlineAt : provider.startedAt) + readyDelaySeconds * SECOND;
+};
+
+export const setWait = (world: ReadWorld, group: Group): StartWait | null => {
+  const waits = providersOf(world, group)
+    .map((provider) => ({ by: provider.role!.inSet!, until: readyAt(world, provider) }))
+    .filter(({ until }) => until === null || until > world.now);
+  const last =
+    waits.find(({ until }) => until === null) ?? waits.toSorted((a, b) => b.until! - a.until!).at(0);
+  return last ? { why: 'set', ...last } : null;
+};
+
+export const preferredOwnersOf = (world: ReadWorld, group: Group): NodeId[] =>
+  reasonOf(group) !== 'clusterStart' || group.preferredOwners.includes(group.owner!)
+    ? []
+    : group.preferredOwners.filter(
+        (node) => !world.nodes[node].paused && isPossibleOwner(world, group.id, node),
+      );
+
+/** The wait counts from the instant at which the cluster formed, when its oldest member became one. */
+export const ownerWait = (world: ReadWorld, group: Group): StartWait | null => {
+  const [first] = preferredOwnersOf(world, group) as (NodeId | undefined)[];
+  const cluster = world.clusters[group.cluster];
+  if (first === undefined || cluster.component === null) return null;
+  const since = livingMembers(world, cluster.component).map((node) => world.nodes[node].phase.since);
+  const until = Math.min(world.now, ...since) + clusterRolesOf(cluster).preferredOwnerWaitSeconds * SECOND;
+  return until > world.now ? { why: 'preferredOwner', by: world.nodes[first].name, until } : null;
+};
+
+const MEDIUM = priorityOf({});
+
+/** A higher group that is itself waiting holds nobody back, because it may be waiting for this very one. */
+export const higherThan = (world: ReadWorld, group: Group): Group | undefined => {
+  const own = priorityOf(group);
+  const { cluster } = group;
+  const others =
+    own < MEDIUM
+      ? world.clusters[cluster].groups.map((id) => world.groups[id])
+      : configuredIn(world, cluster);
+  return others.find(
+    (other) =>
+      priorityOf(other) > own &&
+      TOGETHER.has(reasonOf(other)) &&
+      isComing(world, other) &&
+      (setWait(world, other) ?? ownerWait(world, other)) === null,
+  );
+};
+
+export const priorityWait = (world: ReadWorld, group: Group): StartWait | null => {
+  const higher = TOGETHER.has(reasonOf(group)) ? higherThan(world, group) : undefined;
+  return higher ? { why: 'priority', by: PRIORITY_NAMES[roleOf(higher).priority], until: null } : null;
+};

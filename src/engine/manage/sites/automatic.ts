@@ -1,0 +1,81 @@
+/** From 2016, a cluster that outlives a site makes the synchronous copies of its disks writable (R-1330, R-1331). */
+import type { ArrayId, ClusterId, GroupId, SiteId } from '../../../domain/ids.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
+import { awaitWindow } from '../../cluster/failback-window.ts';
+import { targetAfterNodeLoss } from '../../cluster/failover-policy.ts';
+import { changeOwner } from '../../cluster/group.ts';
+import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { isLost } from '../../hardware/sites.ts';
+import type { ReadWorld, Rule } from '../../kernel/context.ts';
+import { pending } from '../../kernel/queue.ts';
+import { copyOf } from '../replication/copy.ts';
+import { followReplication } from '../replication/follow.ts';
+import { replicationOf } from '../../hardware/array-pair.ts';
+import { makeWritable } from '../replication/take-over.ts';
+import { isAtRest, whyUnusable } from './checks.ts';
+import { TAKES_OVER } from './due.ts';
+import { copySiteOf, groupsOn, rulesIn } from './scope.ts';
+
+/** An estimate. */
+const SWITCH_MS = 30 * SECOND;
+
+/** Whether an array of a lost site has a synchronous copy where the cluster runs. After a forced start, an administrator decides. */
+const isCandidate = (world: ReadWorld, id: ClusterId, source: ArrayId): boolean => {
+  const { os, component, forced } = world.clusters[id];
+  const { site, replication } = world.arrays[source];
+  return (
+    can(os, 'siteAwareness') &&
+    component !== forced &&
+    isLost(world, site) &&
+    replication?.kind === 'synchronous' &&
+    !replication.suspended &&
+    rulesIn(world, id, copySiteOf(world, source)) &&
+    isAtRest(world) === null
+  );
+};
+
+const isInSync = (world: ReadWorld, source: ArrayId): boolean =>
+  whyUnusable(world, source) === null && copyOf(world, source).workLostMs === 0;
+
+const arraysOf = (world: ReadWorld, group: GroupId): Set<ArrayId> =>
+  new Set(lunsOfGroup(world, group).map((lun) => world.luns[lun].array));
+
+/** Rule: no node can take a group. That may be because its disks are in a site that is lost. */
+const awaitCopies: Rule = (ctx, { group }) => {
+  const { world } = ctx;
+  if (world.groups[group!]?.stranded !== true) return;
+  const { cluster } = world.groups[group!];
+  for (const array of arraysOf(world, group!)) {
+    if (!isCandidate(world, cluster, array)) continue;
+    if (pending(world.queue).some(({ rule, ids }) => rule === TAKES_OVER && ids.array === array)) continue;
+    // Only a switch that will happen names its site, which is how the diagnosis knows of it.
+    const site: SiteId | undefined = isInSync(world, array) ? copySiteOf(world, array) : undefined;
+    ctx.after(SWITCH_MS, TAKES_OVER, { cluster, array, ...(site && { site }) }, { class: 8 });
+  }
+};
+
+/** Rule: the copies become the source, unless they lack writes, or the site has returned meanwhile. */
+const takesOver: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const [cluster, source] = [ids.cluster!, ids.array!];
+  if (!isCandidate(world, cluster, source)) return;
+  const about = { cluster, site: copySiteOf(world, source), array: replicationOf(world, source).to };
+  if (!isInSync(world, source)) return void ctx.tell('siteCopyStale', about);
+  const groups = groupsOn(world, [source]);
+  const { told } = makeWritable(ctx, source, ctx.tell('siteTakesOver', about));
+  followReplication(ctx, told);
+  for (const id of groups) {
+    const to = world.groups[id].stranded ? targetAfterNodeLoss(ctx, id) : null;
+    if (to === null) awaitWindow(ctx, world.groups[id], told);
+    else {
+      ctx.edit('groups', id).stranded = false;
+      changeOwner(ctx, id, to, 'placement', told);
+    }
+  }
+};
+
+export const automaticRules: Record<string, Rule> = {
+  'sites.awaitCopies': awaitCopies,
+  [TAKES_OVER]: takesOver,
+};

@@ -1,0 +1,64 @@
+/** Why a virtual machine stays down in a datacenter with sites: its disks are where no node of the running cluster is. */
+import type { Blocker } from '../../../domain/diagnosis.ts';
+import type { GroupId, LunId, SiteId } from '../../../domain/ids.ts';
+import { livingMembers } from '../../cluster/component.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { isLost, sitesReach } from '../../hardware/sites.ts';
+import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { takingOver } from './due.ts';
+
+/** The site with a copy of a LUN that can be made writable. */
+const copySite = (world: ReadWorld, id: LunId): SiteId | null => {
+  const { replication } = world.arrays[world.luns[id].array];
+  if (!replication || replication.suspended || replication.backlog.resyncMB > 0) return null;
+  const { site } = world.arrays[replication.to];
+  return replication.skipped.includes(id) || isLost(world, site) ? null : site;
+};
+
+/** For a group that no node can take, in a cluster that runs. Returns null if the sites are not the reason. */
+export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null => {
+  const luns = lunsOfGroup(world, group);
+  const sites = luns.flatMap((lun) => world.arrays[world.luns[lun].array].site ?? []);
+  if (sites.length === 0) return null;
+  const { nodes, component } = world.clusters[world.groups[group].cluster];
+  const siteOf = (node: string) => world.hosts[world.nodes[node].host].site;
+  const [site] = sites;
+  if (sites.some((other) => other !== site) || nodes.every((node) => siteOf(node) !== site))
+    return { kind: 'site', site, why: 'noNode', copyIn: null };
+  const members = livingMembers(world, component!);
+  if (members.some((node) => sitesReach(world, siteOf(node), site))) return null;
+  const [copy, ...others] = luns.map((lun) => copySite(world, lun));
+  const copyIn = others.every((other) => other === copy) ? copy : null;
+  if (copyIn !== null && isLost(world, site) && luns.every((lun) => takingOver(world, world.luns[lun].array)))
+    return { kind: 'siteFailover', site, to: copyIn };
+  return { kind: 'site', site, why: isLost(world, site) ? 'lost' : 'cutOff', copyIn };
+};
+
+type Machine = ReadWorld['vms'][string];
+
+/** A failover of its site is going to start it. */
+export const failoverBlocker = (world: ReadWorld, { group, resource }: Machine): Blocker | null => {
+  if (group === null) return null;
+  for (const { id: site, failover } of allOf(world.sites)) {
+    if (failover === null || failover.endedAt !== null) continue;
+    const isAwaited =
+      failover.forced &&
+      failover.workLostMs === null &&
+      world.resources[resource!].wanted &&
+      lunsOfGroup(world, group).every(
+        (lun) => world.arrays[world.luns[lun].array].site === site && copySite(world, lun) === failover.to,
+      );
+    if (isAwaited || failover.held.includes(resource!))
+      return { kind: 'siteFailover', site, to: failover.to };
+  }
+  return null;
+};
+
+/** It has been down ever since a failover found no node for it. */
+export const isLeftOff = (world: ReadWorld, { id, outage }: Machine): boolean =>
+  outage !== null &&
+  allOf(world.sites).some(
+    ({ failover }) =>
+      failover?.leftOff.includes(id) === true && outage.from <= (failover.endedAt ?? world.now),
+  );

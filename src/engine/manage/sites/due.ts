@@ -1,0 +1,18 @@
+/** What the rest of the engine knows of an automatic site failover, whose rules are loaded later (R-1330). */
+import type { ArrayId, SiteId } from '../../../domain/ids.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { pending } from '../../kernel/queue.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import { can } from '../../../domain/versions.ts';
+
+export const TAKES_OVER = 'sites.takesOver';
+
+const when = ({ sites, clusters }: World): boolean =>
+  allOf(sites).some(({ down }) => down) && allOf(clusters).some(({ os }) => can(os, 'siteAwareness'));
+
+export const awaitsCopies = { rule: 'sites.awaitCopies', class: 8, when } as const;
+
+/** Returns the site whose copies of an array the cluster is about to make writable. */
+export const takingOver = (world: ReadWorld, array: ArrayId): SiteId | null =>
+  pending(world.queue).find(({ rule, ids }) => rule === TAKES_OVER && ids.array === array)?.ids.site ?? null;

@@ -1,0 +1,70 @@
+/** A failover keeps its groups offline until their turn comes, and gives them back to the cluster if it is given up. */
+import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import type { SiteFailover } from '../../../domain/sites/failover.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { firstFit, isEligible, nodeList } from '../../cluster/failover-policy.ts';
+import { beginOffline, beginOnline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
+import { isActiveNode, placedIn, vmsOf } from '../../cluster/resource.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { isSettled } from '../../checks/cluster-checks.ts';
+
+/** An administrator could give the group an order now. */
+export const isFree = (world: ReadWorld, id: GroupId): boolean =>
+  world.clusters[world.groups[id].cluster].component !== null &&
+  !isFrozen(world, id) &&
+  isSettled(world, id) === null &&
+  isActiveNode(world, world.groups[id].owner) &&
+  world.nodes[world.groups[id].owner].hungUntil === null;
+
+const isOffline = (world: ReadWorld, id: GroupId): boolean =>
+  placedIn(world, world.groups[id]).every(({ state }) => state === 'Offline');
+
+/** The hold is no change of the configuration, so a node with an older cluster database cannot undo it. */
+const want = (ctx: Ctx, resources: readonly ResourceId[], wanted: boolean): void => {
+  for (const resource of resources) ctx.edit('resources', resource).wanted = wanted;
+};
+
+/** Takes a group one step toward Offline, and returns whether it is there. */
+export const hold = (ctx: Ctx, failover: SiteFailover, id: GroupId, cause: CauseId): boolean => {
+  const { world } = ctx;
+  if (!isFree(world, id)) return false;
+  const wanted = placedIn(world, world.groups[id]).filter((resource) => resource.wanted);
+  const stopped = wanted.map((resource) => resource.id);
+  if (!failover.waiting.includes(id)) failover.waiting.push(id);
+  for (const { id: resource, type, vm } of wanted) {
+    if (!failover.held.includes(resource)) failover.held.push(resource);
+    if (type === 'Virtual Machine' && !failover.vms.includes(vm!)) failover.vms.push(vm!);
+  }
+  want(ctx, stopped, false);
+  if (isOffline(world, id)) return vmsOf(world, id).every((vm) => !isActive(world.vms[vm].phase));
+  beginOffline(ctx, id, null, 'admin', cause);
+  Object.assign(ctx.edit('groups', id), {
+    tried: [],
+    work: { kind: 'goingOffline', to: null, reason: 'admin', stopped },
+  });
+  return false;
+};
+
+/** Ends the hold on a group. Its resources come online again on `to`, or else wherever the cluster can put them. */
+export const letGo = (
+  ctx: Ctx,
+  failover: SiteFailover,
+  id: GroupId,
+  to: NodeId | null,
+  cause: CauseId,
+): void => {
+  const { world } = ctx;
+  const own = failover.held.filter((resource) => world.groups[id].resources.includes(resource));
+  failover.waiting = failover.waiting.filter((other) => other !== id);
+  failover.held = failover.held.filter((resource) => !own.includes(resource));
+  want(ctx, own, true);
+  if (!isFree(world, id)) return;
+  const owner = world.groups[id].owner!;
+  const node = to ?? (isEligible(world, id, owner) ? owner : firstFit(world, id, nodeList(world, id)));
+  if (node === owner) {
+    if (own.length > 0) beginOnline(ctx, id, 'admin', cause);
+    else ctx.edit('groups', id).stranded = false;
+  } else if (!isOffline(world, id)) beginOffline(ctx, id, node, node === null ? 'return' : 'move', cause);
+  else if (node === null) strand(ctx, id, 'placement', cause);
+  else changeOwner(ctx, id, node, 'placement', cause);
+};

@@ -1,0 +1,44 @@
+/** What a failover from one site to another concerns. */
+import type { ArrayId, ClusterId, GroupId, LunId, NodeId, SiteId } from '../../../domain/ids.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { replicatedLuns, replicationOf, sourcesIn } from '../../hardware/array-pair.ts';
+import { lunsOfGroup } from '../../cluster/site-storage.ts';
+
+export const copySiteOf = (world: ReadWorld, source: ArrayId): SiteId =>
+  world.arrays[replicationOf(world, source).to].site!;
+
+/** The arrays of a site that are replicated to `to`, or without it to any site. */
+export const sourcesOf = (world: ReadWorld, site: SiteId, to: SiteId | null): ArrayId[] =>
+  sourcesIn(world).filter(
+    (id) => world.arrays[id].site === site && (to === null || copySiteOf(world, id) === to),
+  );
+
+export const lunsOf = (world: ReadWorld, sources: readonly ArrayId[]): LunId[] =>
+  sources.flatMap((source) => replicatedLuns(world, source));
+
+/** The groups of virtual machines and shared volumes that have a LUN on these arrays. */
+export const groupsOn = (world: ReadWorld, sources: readonly ArrayId[]): GroupId[] => {
+  const luns = new Set(lunsOf(world, sources));
+  return Object.values(world.groups).flatMap(({ id, kind }) =>
+    (kind === 'vm' || kind === 'csv') && lunsOfGroup(world, id).some((lun) => luns.has(lun)) ? [id] : [],
+  );
+};
+
+export const clustersOf = (world: ReadWorld, groups: readonly GroupId[]): ClusterId[] => [
+  ...new Set(groups.map((id) => world.groups[id].cluster)),
+];
+
+export const nodesIn = (world: ReadWorld, cluster: ClusterId, site: SiteId): NodeId[] =>
+  world.clusters[cluster].nodes.filter((node) => world.hosts[world.nodes[node].host].site === site);
+
+/** Whether the cluster service of a node in this site acts for a membership, with or without a majority. */
+export const runsIn = (world: ReadWorld, cluster: ClusterId, site: SiteId): boolean =>
+  nodesIn(world, cluster, site).some((node) => isActiveNode(world, node));
+
+/** Whether this site is part of the membership that owns the groups. */
+export const rulesIn = (world: ReadWorld, cluster: ClusterId, site: SiteId): boolean =>
+  nodesIn(world, cluster, site).some((node) => {
+    const { phase } = world.nodes[node];
+    return phase.kind === 'active' && phase.component === world.clusters[cluster].component;
+  });

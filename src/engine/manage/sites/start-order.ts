@@ -1,0 +1,68 @@
+/** The order in which a site starts what it has taken over, and where. What does not fit stays off (R-1147). */
+import type { AppKey } from '../../../domain/guests.ts';
+import type { CauseId, GroupId, NodeId, VmId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import { TIERS, type SiteFailover, type Tier } from '../../../domain/sites/failover.ts';
+import { firstFit, isEligible } from '../../cluster/failover-policy.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
+import { obstacleOn } from '../../checks/obstacles.ts';
+import { isController } from '../../hardware/directory.ts';
+import { freeMemoryMB } from '../../hyperv/memory.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { letGo } from './hold.ts';
+
+const TIER_OF: Partial<Record<AppKey, Tier>> = {
+  dns: 'directory',
+  'sql-server': 'databases',
+  exchange: 'mail',
+  'file-server': 'mail',
+  'web-static': 'web',
+  'web-aspnet': 'web',
+  proxy: 'web',
+};
+
+/** A group starts with the first of its virtual machines. */
+export const tierOf = (world: ReadWorld, id: GroupId): Tier => {
+  const tiers = vmsOf(world, id).map((vm) =>
+    isController(world, vm) ? 'directory' : (TIER_OF[world.vms[vm].app] ?? 'applications'),
+  );
+  return TIERS.find((tier) => tiers.includes(tier)) ?? 'volumes';
+};
+
+const needMB = (world: ReadWorld, vms: readonly VmId[]): number =>
+  vms.reduce((sum, vm) => sum + vmMemoryMB(keptMB(world.vms[vm])), 0);
+
+/** Starts these groups at once, the largest first, each on the node with the most memory left. */
+export const startTogether = (
+  ctx: Ctx,
+  failover: SiteFailover,
+  groups: readonly GroupId[],
+  cause: CauseId,
+): void => {
+  const { world } = ctx;
+  const promised = new Map<NodeId, number>();
+  const roomOn = (node: NodeId) =>
+    freeMemoryMB(ctx, world.nodes[node].host, HOST_RESERVE_MB) - (promised.get(node) ?? 0);
+  const toStart = (id: GroupId) =>
+    vmsOf(world, id).filter((vm) => failover.held.includes(world.vms[vm].resource!));
+  for (const id of groups.toSorted((a, b) => needMB(world, toStart(b)) - needMB(world, toStart(a)))) {
+    const vms = toStart(id);
+    const need = needMB(world, vms);
+    const able = world.clusters[world.groups[id].cluster].nodes
+      .filter((node) => isEligible(world, id, node) && isActiveNode(world, node) && roomOn(node) >= need)
+      .filter((node) => vms.every((vm) => obstacleOn(world, world.vms[vm], world.nodes[node].host) === null));
+    const to = firstFit(
+      world,
+      id,
+      able.toSorted((a, b) => roomOn(b) - roomOn(a)),
+    );
+    if (to !== null) promised.set(to, (promised.get(to) ?? 0) + need);
+    else
+      for (const vm of vms) {
+        failover.leftOff.push(vm);
+        failover.held = failover.held.filter((resource) => resource !== world.vms[vm].resource);
+        ctx.tell('vmLeftOff', { vm, site: failover.to }, { cause });
+      }
+    letGo(ctx, failover, id, to, cause);
+  }
+};

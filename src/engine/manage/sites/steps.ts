@@ -1,0 +1,188 @@
+/** The steps of a site failover (R-1145 to R-1148). Each is looked at again and again, since anything may fail meanwhile. */
+import type { CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import type { FailoverStep, SiteFailover, Tier } from '../../../domain/sites/failover.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { isActive } from '../../../domain/vm-status.ts';
+import { awaitWindow } from '../../cluster/failback-window.ts';
+import { forceStart } from '../../cluster/force.ts';
+import { vmsOf } from '../../cluster/resource.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { checkForce } from '../clusters/quorum.ts';
+import { copyOf } from '../replication/copy.ts';
+import { followReplication, update } from '../replication/follow.ts';
+import { replicationOf } from '../../hardware/array-pair.ts';
+import { makeWritable, sendNow } from '../replication/take-over.ts';
+import { CACHED_NAME_MS, misaddressedIn, readdress } from './addresses.ts';
+import { canRunIn, localMachineOn, whyNotPlanned, whyUnusable } from './checks.ts';
+import { hold, isFree } from './hold.ts';
+import { isLost, sitesReach } from '../../hardware/sites.ts';
+import { clustersOf, groupsOn, nodesIn, rulesIn, runsIn } from './scope.ts';
+import { startTogether, tierOf } from './start-order.ts';
+
+/** Presenting the copies to the other hosts is work by hand on the array. An estimate. */
+const WRITABLE_MS = 5 * MINUTE;
+/** A step that waits for the cluster or for guests gives up after this long. */
+const PATIENCE_MS = 15 * MINUTE;
+
+/** `waitedMs`: how long the step has been running. */
+export type Run = { ctx: Ctx; site: SiteId; failover: SiteFailover; waitedMs: SimMs; cause: CauseId };
+
+/** The step is done, with this event; or it is looked at again after `waitMs`; or the failover stops. */
+export type Progress = { done: CauseId } | { waitMs: SimMs } | { failure: string };
+
+const SOON = { waitMs: SECOND };
+
+const patiently = (waitedMs: SimMs, failure: string): Progress =>
+  waitedMs < PATIENCE_MS ? SOON : { failure };
+
+const clustersIn = ({ ctx: { world }, failover }: Run) => clustersOf(world, groupsOn(world, failover.arrays));
+
+/** Forces quorum on the node with the newest cluster database, unless the cluster runs in the target site. */
+const force = ({ ctx, failover: { to }, waitedMs, cause }: Run, cluster: ClusterId): Progress => {
+  const { world } = ctx;
+  const refusal = canRunIn(world, cluster, to);
+  if (refusal) return { failure: refusalText(refusal).reason.replace(/^No/, 'no').slice(0, -1) };
+  const node = nodesIn(world, cluster, to)
+    .toSorted((a, b) => world.nodes[b].dbEpoch - world.nodes[a].dbEpoch)
+    .find((id) => checkForce(world, world.nodes[id].host) === null);
+  if (node !== undefined) forceStart(ctx, node, cause);
+  return patiently(waitedMs, `${world.clusters[cluster].name} did not start in ${world.sites[to].name}`);
+};
+
+const quorum = (run: Run): Progress => {
+  const cluster = clustersIn(run).find((id) => !runsIn(run.ctx.world, id, run.failover.to));
+  return cluster === undefined ? { done: run.cause } : force(run, cluster);
+};
+
+const plannedFailure = ({ ctx: { world }, site, failover }: Run): Progress | null => {
+  const way = { site, to: failover.to, arrays: failover.arrays };
+  const vm = localMachineOn(world, way);
+  const failure = whyNotPlanned(world, way) ?? (vm && `${vm} is running and is not highly available`);
+  return failure === null ? null : { failure };
+};
+
+/** Shared volumes go offline after the virtual machines on them. Returns null once all groups are offline. */
+const holdAll = ({ ctx, failover, waitedMs, cause }: Run): Progress | null => {
+  const groups = groupsOn(ctx.world, failover.arrays);
+  const allRest = (kind: string) =>
+    groups
+      .filter((id) => ctx.world.groups[id].kind === kind)
+      .map((id) => hold(ctx, failover, id, cause))
+      .every(Boolean);
+  return allRest('vm') && allRest('csv') ? null : patiently(waitedMs, 'not all virtual machines stopped');
+};
+
+const stop = (run: Run): Progress => plannedFailure(run) ?? holdAll(run) ?? { done: run.cause };
+
+/** Returns null once the copies have every write. */
+const awaitCopies = ({ ctx, failover }: Run): Progress | null => {
+  for (const source of failover.arrays) sendNow(ctx, source);
+  const leftMs = Math.max(...failover.arrays.map((source) => copyOf(ctx.world, source).drainMs ?? 0));
+  return leftMs === 0 ? null : { waitMs: Math.min(Math.max(leftMs, SECOND), 5 * MINUTE) };
+};
+
+/** A virtual machine that was started meanwhile would write for ever, so it is stopped again. */
+const drain = (run: Run): Progress => {
+  const { world } = run.ctx;
+  const vms = groupsOn(world, run.failover.arrays).flatMap((id) => vmsOf(world, id));
+  const isWriting = vms.some((vm) => isActive(world.vms[vm].phase));
+  return plannedFailure(run) ?? (isWriting ? holdAll(run) : null) ?? awaitCopies(run) ?? { done: run.cause };
+};
+
+/** What a forced failover still has to wait for, or stop for, when the copies are about to become writable. */
+const forcedObstacle = (run: Run): Progress | null => {
+  const { ctx, site, failover } = run;
+  const { world } = ctx;
+  const { name } = world.sites[site];
+  const running = quorum(run);
+  if (!('done' in running)) return running;
+  const isBack = failover.waiting.length === 0 && plannedFailure(run) === null;
+  if (isBack) return { failure: `${name} is back, and needs no forced failover` };
+  const other = clustersIn(run).find((id) => !rulesIn(world, id, failover.to));
+  if (other === undefined) return null;
+  if (!rulesIn(world, other, site) || sitesReach(world, site, failover.to))
+    return patiently(run.waitedMs, `${world.clusters[other].name} has quorum in another site`);
+  failover.isUnannounced = true;
+  failover.vms = groupsOn(world, failover.arrays).flatMap((id) => vmsOf(world, id));
+  return { failure: `${name} is only cut off, and still has quorum` };
+};
+
+const writable = (run: Run): Progress => {
+  const { ctx, site, failover, waitedMs } = run;
+  const { world } = ctx;
+  if (waitedMs < WRITABLE_MS) {
+    // The nodes of the target site may not have lost quorum yet when the job began.
+    const running = failover.forced ? quorum(run) : SOON;
+    return 'failure' in running ? running : { waitMs: Math.min(10 * SECOND, WRITABLE_MS - waitedMs) };
+  }
+  const failure = failover.arrays.map((source) => whyUnusable(world, source)).find(Boolean);
+  if (failure) return { failure };
+  const obstacle = failover.forced
+    ? (forcedObstacle(run) ?? holdAll(run))
+    : (plannedFailure(run) ?? holdAll(run) ?? awaitCopies(run));
+  if (obstacle) return obstacle;
+  failover.isUnannounced = !sitesReach(world, site, failover.to);
+  let { cause } = run;
+  for (const source of failover.arrays) {
+    const target = replicationOf(world, source).to;
+    const { workLostMs, told } = makeWritable(ctx, source, run.cause);
+    failover.workLostMs = Math.max(workLostMs, failover.workLostMs ?? 0);
+    // Both sides are equal, so there is nothing to resynchronize.
+    if (!failover.forced) update(ctx, target, { suspended: false });
+    cause = told;
+  }
+  followReplication(ctx, cause);
+  // Other nodes are eligible now, and some of them may be preferred owners.
+  for (const id of failover.waiting) awaitWindow(ctx, world.groups[id], cause);
+  return { done: cause };
+};
+
+/** Whether a virtual machine that was started has got as far as it will. */
+const hasArrived = (world: ReadWorld, { phase, group }: ReadWorld['vms'][string]): boolean =>
+  phase.kind === 'running'
+    ? phase.guest.kind !== 'booting' && phase.guest.kind !== 'applicationStarting'
+    : group === null || isFree(world, group);
+
+const start =
+  (tier: Tier) =>
+  (run: Run): Progress => {
+    const { ctx, failover, waitedMs, cause } = run;
+    const { world } = ctx;
+    if (isLost(world, failover.to)) return { failure: `${world.sites[failover.to].name} was lost` };
+    const groups = failover.waiting.filter((id) => tierOf(world, id) === tier);
+    if (groups.length > 0) {
+      if (!groups.every((id) => isFree(world, id) && rulesIn(world, world.groups[id].cluster, failover.to)))
+        return patiently(waitedMs, `the cluster is not running in ${world.sites[failover.to].name}`);
+      startTogether(ctx, failover, groups, cause);
+      return SOON;
+    }
+    const isUp =
+      tier === 'volumes'
+        ? Object.values(world.groups).every((it) => it.kind !== 'csv' || it.work.kind === 'none')
+        : failover.vms
+            .map((id) => world.vms[id])
+            .every((vm) => vm.group === null || tierOf(world, vm.group) !== tier || hasArrived(world, vm));
+    return isUp || waitedMs >= PATIENCE_MS ? { done: cause } : SOON;
+  };
+
+const addresses = ({ ctx, failover: { to }, waitedMs, cause }: Run): Progress => {
+  if (misaddressedIn(ctx.world, to).length === 0) return { done: cause };
+  return waitedMs < CACHED_NAME_MS
+    ? { waitMs: CACHED_NAME_MS - waitedMs }
+    : { done: readdress(ctx, to, cause) };
+};
+
+export const STEPS: Record<FailoverStep, { name: string; look: (run: Run) => Progress }> = {
+  quorum: { name: 'Check quorum in the target site, and force it if needed', look: quorum },
+  stop: { name: 'Take the virtual machines offline', look: stop },
+  drain: { name: 'Wait until the copies have every write', look: drain },
+  writable: { name: 'Make the copies writable', look: writable },
+  volumes: { name: 'Bring shared volumes online', look: start('volumes') },
+  directory: { name: 'Start domain controllers', look: start('directory') },
+  databases: { name: 'Start database servers', look: start('databases') },
+  mail: { name: 'Start mail and file servers', look: start('mail') },
+  applications: { name: 'Start application servers', look: start('applications') },
+  web: { name: 'Start web servers', look: start('web') },
+  addresses: { name: 'Update addresses and DNS, and wait for cached names to expire', look: addresses },
+};

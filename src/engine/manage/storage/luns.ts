@@ -1,0 +1,154 @@
+/** The actions that create, extend, present and delete a LUN (R-640 to R-644). All of them take effect at once. */
+import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import type { CauseId, JobId, LunId } from '../../../domain/ids.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import type { Presentation } from '../../../protocol/storage-commands.ts';
+import {
+  ownerName,
+  ownerOfLun,
+  presentLun as present,
+  unpresentLun,
+  type LunOwner,
+} from '../../cluster/presentation.ts';
+import { diskOf } from '../../cluster/resource.ts';
+import { addLun } from '../../hardware/new-lun.ts';
+import { settleGrowth } from '../../hyperv/disk-growth.ts';
+import { removeLun } from '../../hyperv/removal.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { completeStep } from '../../vmm/job.ts';
+import {
+  arrayHasRoom,
+  arrayResponds,
+  checkNewLun,
+  checkOwner,
+  isLunSize,
+  knownLun,
+  mayLeave,
+  planLun,
+  dependentOfLun,
+} from '../../checks/lun-checks.ts';
+import { accept, firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { startVolumeMaintenance, stopVolumeMaintenance } from './volume-maintenance.ts';
+import { checkPath, freeLetter } from '../../checks/volume-paths.ts';
+
+const ownerIn = ({ cluster, host, kind }: Presentation): LunOwner | null => {
+  if (cluster !== null) return { cluster, kind };
+  return host === null ? null : { host };
+};
+
+const isClear = ({ cluster, host, kind }: Presentation): Check => {
+  if (cluster !== null) return host === null ? null : refuse('two-owners', 'host', {});
+  return kind === 'plain' ? null : refuse('volume-needs-cluster', 'kind', {});
+};
+
+const completed = (ctx: Ctx, job: JobId, cause: CauseId) => {
+  completeStep(ctx, job, cause);
+  return { ok: true as const, value: { job } };
+};
+
+const createLun: CommandRule<'createLun'> = (ctx, args) => {
+  const to = ownerIn(args);
+  const usual = planLun(ctx.world, args.sizeMB, to);
+  const plan = { ...usual, name: args.name ?? usual.name, array: args.array ?? usual.array };
+  const refusal = isClear(args) ?? checkNewLun(ctx.world, plan, to) ?? checkPath(ctx.world, args, to);
+  if (refusal) return refusal;
+  const { cause, job } = accept(ctx, 'createLun', { subject: plan.name });
+  const lun = addLun(ctx, plan, cause);
+  ctx.edit('jobs', job).lun = lun;
+  if (args.driveLetter) ctx.edit('luns', lun).letter = freeLetter(ctx.world, to!);
+  // In the group of its root disk, an empty LUN would only be one more thing that can fail. It joins with its first files.
+  if (args.mountedUnder) ctx.edit('luns', lun).mountedUnder = args.mountedUnder;
+  else if (to !== null) present(ctx, lun, to, cause);
+  return completed(ctx, job, cause);
+};
+
+const checkExtension = (world: ReadWorld, id: LunId, sizeMB: number): Check => {
+  const unknown = knownLun(world, id);
+  if (unknown) return unknown;
+  const { name: lun, array, passThrough, sizeMB: before } = world.luns[id];
+  return firstOf(
+    () => (passThrough ? refuse('lun-has-no-files', 'lun', { lun }) : null),
+    () => isLunSize(sizeMB),
+    () => (sizeMB > before ? null : refuse('lun-not-larger', 'sizeMB', { lun, sizeMB: before })),
+    () => arrayResponds(world, array, 'lun'),
+    () => arrayHasRoom(world, array, sizeMB - before),
+  );
+};
+
+const extendLun: CommandRule<'extendLun'> = (ctx, { lun, sizeMB }) => {
+  const refusal = checkExtension(ctx.world, lun, sizeMB);
+  if (refusal) return refusal as Reply<'extendLun'>;
+  const { cause, job } = accept(ctx, 'extendLun', { lun });
+  // Disks stopped growing where the LUN was full, so what they wrote is counted against the old size.
+  settleGrowth(ctx, lun);
+  const data = { before: ctx.world.luns[lun].sizeMB, megabytes: sizeMB };
+  ctx.edit('luns', lun).sizeMB = sizeMB;
+  const told = ctx.tell('lunExtended', { lun }, { data, cause });
+  ctx.after(0, 'hyperv.watchSpace', { lun }, { class: 7, cause: told });
+  ctx.ask('filesFollow', { lun }, told);
+  return completed(ctx, job, told);
+};
+
+/** A fault on a LUN or its disk resource would have to follow it to its next owner, so it is healed first. */
+const isFreeToGo = (world: ReadWorld, id: LunId): Check => {
+  const { name: lun, maintenance } = world.luns[id];
+  const user = dependentOfLun(world, id);
+  if (user !== null) return refuse('lun-not-empty', 'lun', { lun, user });
+  if (maintenance !== null) return refuse('volume-in-maintenance', 'lun', { lun });
+  const disk = diskOf(world, id);
+  const active = allOf(world.faults).find(({ fault }) =>
+    Object.values<unknown>(fault).some((it) => it === id || (disk !== null && it === disk)),
+  );
+  if (active) return refuse('lun-has-fault', 'lun', { lun, fault: FAULT_CATALOGUE[active.fault.kind].label });
+  return mayLeave(world, id);
+};
+
+const isAnotherOwner = (world: ReadWorld, id: LunId, { cluster, host, kind }: Presentation): Check => {
+  const owner = ownerOfLun(world, id);
+  const now = { cluster: null, host: null, kind: 'plain', ...owner };
+  if (now.cluster !== cluster || now.host !== host || now.kind !== kind) return null;
+  const to = owner === null ? 'no host' : ownerName(world, owner);
+  return refuse('already-presented', host === null ? 'cluster' : 'host', { lun: world.luns[id].name, to });
+};
+
+const presentLun: CommandRule<'presentLun'> = (ctx, args) => {
+  const { world } = ctx;
+  const { lun } = args;
+  const to = ownerIn(args);
+  const refusal = firstOf(
+    () => knownLun(world, lun),
+    () => isClear(args),
+    () => isFreeToGo(world, lun),
+    () => isAnotherOwner(world, lun, args),
+    () => arrayResponds(world, world.luns[lun].array, 'lun'),
+    () => to && checkOwner(world, to, world.luns[lun]),
+  );
+  if (refusal) return refusal;
+  const subject = `${world.luns[lun].name} to ${to === null ? 'no host' : ownerName(world, to)}`;
+  const { cause, job } = accept(ctx, 'presentLun', { lun }, subject);
+  ctx.edit('luns', lun).mountedUnder = null;
+  if (to === null) unpresentLun(ctx, lun, cause);
+  else present(ctx, lun, to, cause);
+  return completed(ctx, job, cause);
+};
+
+const deleteLun: CommandRule<'deleteLun'> = (ctx, { lun }) => {
+  const { world } = ctx;
+  const refusal =
+    knownLun(world, lun) ?? isFreeToGo(world, lun) ?? arrayResponds(world, world.luns[lun].array, 'lun');
+  if (refusal) return refusal;
+  const { cause, job } = accept(ctx, 'deleteLun', { lun });
+  unpresentLun(ctx, lun, cause);
+  removeLun(ctx, lun, cause);
+  return completed(ctx, job, cause);
+};
+
+export const lunRules = {
+  createLun,
+  extendLun,
+  presentLun,
+  deleteLun,
+  startVolumeMaintenance,
+  stopVolumeMaintenance,
+};

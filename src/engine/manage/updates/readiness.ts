@@ -1,0 +1,74 @@
+/** Whether a cluster can do without a node (R-383). */
+import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
+import { survivesMore } from '../../../domain/quorum.ts';
+import { hasAssignedVote, isDynamic } from '../../../domain/votes.ts';
+import { livingMembers, shownState } from '../../cluster/component.ts';
+import { votesOf } from '../../cluster/quorum.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import { witnessVotes } from '../../cluster/witness.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+/** `why` is a clause, and `cause` the event behind it where a record has that. */
+export type Obstacle = { why: string; cause?: CauseId };
+
+export const hostsOf = (world: ReadWorld, cluster: ClusterId): HostId[] =>
+  world.clusters[cluster].nodes.map((node) => world.nodes[node].host);
+
+/** Why a host does not run; null while it does. */
+export const whyNotOn = (world: ReadWorld, id: HostId): Obstacle | null => {
+  const { name, power, node } = world.hosts[id];
+  if (power.kind === 'on') return null;
+  if (power.kind === 'off') return { why: `${name} is off`, cause: power.because };
+  const { phase } = world.nodes[node!];
+  const why = `${name} is ${power.after === 'stopError' ? 'restarting after a stop error' : 'starting'}`;
+  return { why, ...(phase.kind === 'stopped' && { cause: phase.because }) };
+};
+
+/** Why a node is not a working member that nobody else is taking out; being paused is no reason. */
+export const whyNotWorking = (world: ReadWorld, id: HostId): Obstacle | null => {
+  const { name, node, goingDown, maintenance, evacuation } = world.hosts[id];
+  const { phase, hungUntil, leaving } = world.nodes[node!];
+  const because = (why: string): Obstacle => ({ why: `${name} ${why}` });
+  const off = whyNotOn(world, id);
+  if (off !== null) return off;
+  if (goingDown !== null) return because('is shutting down');
+  if (phase.kind === 'stopped') return { ...because('has no running cluster service'), cause: phase.because };
+  if (hungUntil !== null) return because('has a cluster service that is not responding');
+  if (leaving !== null) return because('is stopping its cluster service');
+  if (!isActiveNode(world, node) || !['Up', 'Paused'].includes(shownState(world, node!)))
+    return because('is not a member of the cluster');
+  if (maintenance !== null) return because('is in maintenance mode');
+  return evacuation === null ? null : because('is being evacuated');
+};
+
+export const isPaused = (world: ReadWorld, host: HostId): boolean =>
+  world.nodes[world.hosts[host].node!].paused;
+
+const whyNotUp = (world: ReadWorld, id: HostId): Obstacle | null => {
+  const { name } = world.hosts[id];
+  const paused = { why: `${name} is paused` };
+  return whyNotWorking(world, id) ?? (isPaused(world, id) ? paused : null);
+};
+
+const whyNoSpareVote = (world: ReadWorld, id: ClusterId): Obstacle | null => {
+  const cluster = world.clusters[id];
+  const { component, quorumModel } = cluster;
+  const members = livingMembers(world, component!);
+  // A node that is restarted passes its vote on (R-1323).
+  if (isDynamic(cluster) && members.filter((node) => hasAssignedVote(cluster, node)).length > 1) return null;
+  const count = votesOf(world, id, members, witnessVotes(world, id));
+  if (survivesMore(quorumModel, count, members.length) > 0) return null;
+  return {
+    why: `the cluster has ${count.votes} of ${count.total} votes and would stop without one of its nodes`,
+  };
+};
+
+/** Why no node may be out now. `out` is the node whose turn it is: it may be paused. */
+export const whyNotWhole = (world: ReadWorld, id: ClusterId, out: HostId | null = null): Obstacle | null => {
+  const givenUp = world.clusters[id].updateRun?.cau?.failed ?? [];
+  for (const host of hostsOf(world, id).filter((one) => !givenUp.includes(one))) {
+    const obstacle = (host === out ? whyNotWorking : whyNotUp)(world, host);
+    if (obstacle !== null) return obstacle;
+  }
+  return whyNoSpareVote(world, id);
+};

@@ -1,0 +1,157 @@
+/** The course of a rolling update: turns, stages, the steps of its job, and its ends (R-381, R-384, R-385). */
+import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import type { NodeUpdate, UpdateRun, UpdateStage } from '../../../domain/updates.ts';
+import { pauseNode, resumeNode } from '../../cluster/pause.ts';
+import { heal } from '../../faults/orders.ts';
+import type { Ctx, DeepReadonly, ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { drainVm, endDrain, movableOn } from '../roles/drain.ts';
+import { completeStep, endJob } from '../../vmm/job.ts';
+import { firstToStay } from './moves.ts';
+import { hostsOf, isPaused, whyNotWhole, whyNotWorking } from './readiness.ts';
+
+export type Run = DeepReadonly<UpdateRun>;
+
+/** A run as its rules pass it around. `run` is the record of the cluster, to be changed through `edit`. */
+export type Updating = { ctx: Ctx; cluster: ClusterId; run: Run };
+
+export const edit = ({ ctx, cluster }: Updating): UpdateRun => ctx.edit('clusters', cluster).updateRun!;
+
+export const turnOf = ({ nodes, turn }: Run): NodeUpdate => nodes[turn];
+
+/** A canceled job may have been forgotten before its node is back. */
+export const isCanceled = ({ ctx, run }: Updating): boolean => ctx.world.jobs[run.job]?.state !== 'running';
+
+export const enter = (it: Updating, stage: UpdateStage): void => {
+  Object.assign(edit(it), { stage, since: it.ctx.world.now });
+};
+
+export const endStep = (it: Updating, cause: CauseId = it.run.because): void => {
+  if (!isCanceled(it)) completeStep(it.ctx, it.run.job, cause);
+};
+
+type Planned = Pick<Run, 'afterward' | 'nodes' | 'cau'>;
+
+const returnsAny = ({ afterward, nodes, cau }: Planned): boolean =>
+  !cau && afterward !== 'stay' && nodes.some(({ restarts }) => restarts);
+
+export const stepsOf = (world: ReadWorld, run: Planned): string[] => [
+  'Approve the updates in WSUS',
+  ...run.nodes.flatMap(({ host, restarts }) => {
+    const { name } = world.hosts[host];
+    const install = `Install updates on ${name}`;
+    return restarts
+      ? [
+          `Pause and ${run.cau ? 'drain' : 'empty'} ${name}`,
+          install,
+          `Restart ${name}`,
+          `Check and resume ${name}`,
+        ]
+      : install;
+  }),
+  'Check that all nodes have the same updates',
+  ...(returnsAny(run) ? ['Move virtual machines back'] : []),
+];
+
+/**
+ * Where the virtual machines of a node should go: to the node that was updated last, which is empty and will not restart
+ * again. Those of the first node go to the last one, so only they move twice.
+ */
+export const preferredTargets = (all: readonly HostId[], { nodes, turn }: Pick<Run, 'nodes' | 'turn'>) => {
+  const waiting = nodes.slice(turn).map(({ host }) => host);
+  const done = nodes.slice(0, turn).map(({ host }) => host);
+  const spared = all.filter((host) => !waiting.includes(host) && !done.includes(host));
+  return [...done.toReversed(), ...spared, ...waiting.slice(1).toReversed()];
+};
+
+export const beginInstalling = (it: Updating): void => {
+  const { host, count } = turnOf(it.run);
+  it.ctx.tell('updatesInstalling', { host }, { data: { count }, cause: it.run.because });
+  enter(it, 'installing');
+};
+
+export const isNodeOf = ({ ctx, cluster }: Updating, host: HostId): boolean =>
+  ctx.world.hosts[host]?.cluster === cluster;
+
+export const EVICTED = { why: 'one of its nodes was evicted' };
+
+/** A node is paused only if the cluster can spare it and all its virtual machines have a place. */
+export const beginTurn = (it: Updating): void => {
+  const { ctx, cluster, run } = it;
+  const { host, restarts } = turnOf(run);
+  if (!isNodeOf(it, host)) return stop(it, EVICTED, false);
+  const obstacle =
+    whyNotWhole(ctx.world, cluster) ??
+    (restarts && !run.cau
+      ? firstToStay(ctx.world, host, preferredTargets(hostsOf(ctx.world, cluster), run))
+      : null);
+  if (obstacle !== null) return stop(it, obstacle, false);
+  if (!restarts) return beginInstalling(it);
+  pauseNode(ctx, ctx.world.hosts[host].node!, run.because);
+  enter(it, 'emptying');
+  if (!run.cau) return;
+  Object.assign(edit(it).cau!, { retries: 0, isRetried: false });
+  for (const vm of movableOn(ctx.world, host)) drainVm(ctx, vm, run.job, run.because);
+};
+
+export const endRun = ({ ctx, cluster }: Updating): void => {
+  ctx.edit('clusters', cluster).updateRun = null;
+};
+
+export const endTurn = (it: Updating): void => {
+  endStep(it);
+  nextTurn(it);
+};
+
+export const nextTurn = (it: Updating): void => {
+  const { ctx, cluster, run } = it;
+  if (isCanceled(it)) return endRun(it);
+  if (run.turn + 1 < run.nodes.length) {
+    edit(it).turn += 1;
+    return beginTurn(it);
+  }
+  const failed = (run.cau?.failed ?? []).flatMap((host) => ctx.world.hosts[host]?.name ?? []);
+  if (failed.length > 0) return stop(it, { why: `${listed(failed)} could not be updated` }, false);
+  for (const { id, fault } of allOf(ctx.world.faults))
+    if (fault.kind === 'patchDrift' && run.ahead.includes(fault.host)) heal(ctx, id);
+  endStep(it, ctx.tell('clusterUpdated', { cluster }, { cause: run.because }));
+  if (returnsAny(run)) enter(it, 'returning');
+  else endRun(it);
+};
+
+/** Resumes the node whose turn it is, if it works. One that does not stays paused, so that it gets nothing unchecked. */
+export const release = (it: Updating, cause: CauseId): void => {
+  const { ctx, run } = it;
+  const { host, restarts } = turnOf(run);
+  const isReleased = run.stage === 'returning' || run.stage === 'failingBack';
+  if (!restarts || isReleased || !isNodeOf(it, host) || !isPaused(ctx.world, host)) return;
+  if (whyNotWorking(ctx.world, host) !== null) return void ctx.tell('nodeLeftPaused', { host }, { cause });
+  resumeNode(ctx, ctx.world.hosts[host].node!, cause);
+  endDrain(ctx, host, run.afterward !== 'stay' && !isCanceled(it), cause);
+};
+
+/** Ends the run before its time. `holdsNode`: false between two turns. */
+export const stop = (
+  it: Updating,
+  { why, cause }: { why: string; cause?: CauseId },
+  holdsNode = true,
+): void => {
+  const { ctx, cluster, run } = it;
+  const told = ctx.tell('updateStopped', { cluster }, { data: { reason: why }, cause: cause ?? run.because });
+  if (holdsNode) release(it, told);
+  if (!isCanceled(it)) endJob(ctx, ctx.edit('jobs', run.job), 'failed', told);
+  endRun(it);
+};
+
+/** The job has been canceled. A move in progress ends by itself, and an installation is undone; a restart is seen through. */
+export const cancelUpdate = (ctx: Ctx, cluster: ClusterId, cause: CauseId): void => {
+  const it = { ctx, cluster, run: ctx.world.clusters[cluster].updateRun! };
+  const { stage } = it.run;
+  if (stage === 'restarting' || stage === 'joining' || stage === 'checking') {
+    ctx.tell('updateFinishesRestart', { host: turnOf(it.run).host }, { cause });
+    return;
+  }
+  release(it, cause);
+  endRun(it);
+};

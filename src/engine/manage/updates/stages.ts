@@ -1,0 +1,277 @@
+/**
+ * What a rolling update does in each stage. The manager checks the cluster every few seconds, as a script would, instead of
+ * listening to events: any fault is then met by the same checks, and a datacenter without an update pays nothing.
+ */
+import type { ClusterId, HostId, JobId, VmId } from '../../../domain/ids.ts';
+import { MINUTE, SECOND } from '../../../domain/units.ts';
+import type { UpdateStage } from '../../../domain/updates.ts';
+import { isActive, vmHost } from '../../../domain/vm-status.ts';
+import { powerUp } from '../../hyperv/boot.ts';
+import { beginShutdown } from '../../hyperv/host-shutdown.ts';
+import { startShutdown } from '../../hyperv/power.ts';
+import { canWork } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { awaitReturn, isDraining, isFailingBack, isOverdue } from './cluster-aware.ts';
+import {
+  beginUpdateMove,
+  cannotMove,
+  controllerHindrance,
+  isController,
+  isOnItsWay,
+  leaversOf,
+  meetsRival,
+  targetAt,
+  targetOf,
+} from './moves.ts';
+import { hostsOf, isPaused, whyNotOn, whyNotWhole, whyNotWorking, type Obstacle } from './readiness.ts';
+import {
+  beginInstalling,
+  edit,
+  endRun,
+  endStep,
+  endTurn,
+  enter,
+  EVICTED,
+  isNodeOf,
+  preferredTargets,
+  release,
+  stop,
+  turnOf,
+  type Run,
+  type Updating,
+} from './run.ts';
+
+// All of these durations are our own estimates.
+const CHECK_EVERY_MS = 5 * SECOND;
+const PATIENCE_MS = 15 * MINUTE;
+const READ_LOG_MS = MINUTE;
+const installMs = (count: number): number => (count === 0 ? 0 : (5 + 2 * count) * MINUTE);
+
+const elapsed = ({ ctx, run }: Updating): number => ctx.world.now - run.since;
+
+const waitOrStop = (it: Updating, why: string): void => {
+  if (elapsed(it) >= PATIENCE_MS) stop(it, { why });
+};
+
+const move = (it: Updating, vm: VmId, to: HostId): void => {
+  const { ctx } = it;
+  const from = ctx.world.vms[vm].lastHost;
+  if (!beginUpdateMove(ctx, { vm, to }, it.run))
+    return waitOrStop(it, `${ctx.world.vms[vm].name} cannot move`);
+  const run = edit(it);
+  run.moving = { vm, from };
+  run.since = ctx.world.now;
+  if (!run.homes.some((home) => home.vm === vm)) run.homes.push({ vm, host: from });
+};
+
+/** True when no move is in progress any more, and the last one ended well. */
+const hasArrived = (it: Updating): boolean => {
+  const { world } = it.ctx;
+  if (it.run.moving === null) return true;
+  const { vm, from } = it.run.moving;
+  if (Object.hasOwn(world.vms, vm)) {
+    const { name, phase, migration, lastFact } = world.vms[vm];
+    if (isOnItsWay(world, vm)) {
+      if (migration === null && elapsed(it) >= PATIENCE_MS)
+        stop(it, { why: `${name} did not start after its move`, cause: lastFact });
+      return false;
+    }
+    if (vmHost(phase) === from) {
+      stop(it, { why: `the move of ${name} failed` });
+      return false;
+    }
+  }
+  Object.assign(edit(it), { moving: null, since: world.now });
+  return true;
+};
+
+/** Whether a group is on its way to or from the node, or a live migration to it has begun. */
+const isInTransit = (world: ReadWorld, id: HostId): boolean => {
+  const { node, cluster, shells } = world.hosts[id];
+  const groups = world.clusters[cluster!].groups.map((group) => world.groups[group]);
+  return shells.length > 0 || groups.some(({ owner, work }) => owner === node && work.kind !== 'none');
+};
+
+const empty = (it: Updating): void => {
+  if (!hasArrived(it)) return;
+  if (it.run.cau && isDraining(it)) return enter(it, 'emptying');
+  const { world } = it.ctx;
+  const { host } = turnOf(it.run);
+  const vm = leaversOf(world, host).at(0);
+  if (vm === undefined) {
+    if (isInTransit(world, host)) return waitOrStop(it, `${world.hosts[host].name} did not become empty`);
+    endStep(it);
+    return beginInstalling(it);
+  }
+  const target = targetOf(world, vm, preferredTargets(hostsOf(world, it.cluster), it.run));
+  if ('to' in target) return move(it, vm, target.to);
+  const why = cannotMove(world, vm, target);
+  return target.passes ? waitOrStop(it, why) : stop(it, { why });
+};
+
+const noteInstalled = ({ ctx, run }: Updating): void => {
+  const { host } = turnOf(run);
+  ctx.edit('hosts', host).updateLevel = run.level;
+  ctx.tell('updatesInstalled', { host }, { cause: run.because });
+};
+
+const restart = (it: Updating): void => {
+  const { ctx, run } = it;
+  const { host } = turnOf(run);
+  const { vms, name } = ctx.world.hosts[host];
+  if (leaversOf(ctx.world, host).length > 0) return stop(it, { why: `${name} is no longer empty` });
+  const hindrance = controllerHindrance(ctx.world, vms);
+  if (hindrance !== null) return hindrance.passes ? waitOrStop(it, hindrance.why) : stop(it, hindrance);
+  endStep(it);
+  edit(it).stopped = vms.filter((vm) => ctx.world.vms[vm].phase.kind !== 'stopping');
+  for (const vm of run.stopped) if (isController(ctx.world, vm)) startShutdown(ctx, vm, run.because);
+  beginShutdown(ctx, host, true, run.because);
+  enter(it, 'restarting');
+  if (run.cau) Object.assign(edit(it).cau!, { since: ctx.world.now, isRetried: false });
+};
+
+const install = (it: Updating): void => {
+  const { count, restarts } = turnOf(it.run);
+  if (elapsed(it) < installMs(count)) return;
+  if (restarts) return restart(it);
+  noteInstalled(it);
+  endTurn(it);
+};
+
+/** Cluster-Aware Updating does not give up at once. */
+const restartFails = (it: Updating, obstacle: Obstacle): void =>
+  it.run.cau ? enter(it, 'retrying') : stop(it, obstacle);
+
+/** Before the node joins, because one of them may be the domain controller that it needs. */
+const startStopped = (it: Updating): void => {
+  const { ctx, run } = it;
+  const { host } = turnOf(run);
+  for (const vm of run.stopped) {
+    const machine = ctx.world.vms[vm] ?? null;
+    if (machine?.group === null && machine.lastHost === host && canWork(ctx.world, vm, host))
+      powerUp(ctx, vm, host, run.because);
+  }
+  edit(it).stopped = [];
+};
+
+const retryRestart = (it: Updating): void => {
+  const { power, goingDown } = it.ctx.world.hosts[turnOf(it.run).host];
+  if (power.kind === 'on' && goingDown === null && it.run.stopped.length > 0) startStopped(it);
+  awaitReturn(it);
+};
+
+/** The updates count once the host has booted after a clean shutdown; Windows undoes them otherwise. */
+const awaitBoot = (it: Updating): void => {
+  const { ctx, run } = it;
+  const { host } = turnOf(run);
+  const { power, timer, name } = ctx.world.hosts[host];
+  if (power.kind === 'off' ? timer === null : power.kind === 'booting' && power.after !== 'shutdown')
+    return restartFails(it, { ...whyNotOn(ctx.world, host), why: `the restart of ${name} failed` });
+  if (power.kind !== 'on' || power.since <= run.since) return;
+  noteInstalled(it);
+  startStopped(it);
+  enter(it, 'joining');
+};
+
+const awaitJoin = (it: Updating): void => {
+  const { world } = it.ctx;
+  const { host } = turnOf(it.run);
+  const off = whyNotOn(world, host);
+  if (off !== null) return restartFails(it, off);
+  if (whyNotWorking(world, host) !== null)
+    return waitOrStop(it, `${world.hosts[host].name} did not rejoin the cluster after its restart`);
+  endStep(it);
+  enter(it, 'checking');
+};
+
+/** A cluster that has lost another node meanwhile gets this one back at once. */
+const check = (it: Updating): void => {
+  const { world } = it.ctx;
+  const { host } = turnOf(it.run);
+  const obstacle = whyNotWorking(world, host);
+  if (obstacle !== null) return stop(it, obstacle);
+  if (elapsed(it) < READ_LOG_MS && whyNotWhole(world, it.cluster, host) === null) return;
+  release(it, it.run.because);
+  if (it.run.cau && isFailingBack(it)) enter(it, 'failingBack');
+  else endTurn(it);
+};
+
+const failBack = (it: Updating): void => {
+  if (!isFailingBack(it)) endTurn(it);
+};
+
+const inTime =
+  (goOn: (it: Updating) => void) =>
+  (it: Updating): void => {
+    if (it.run.cau && isOverdue(it)) enter(it, 'retrying');
+    else goOn(it);
+  };
+
+/** The virtual machines that should move back, and still run on another node of the cluster. */
+const awayFromHome = (it: Updating): Run['homes'] => {
+  const { vms } = it.ctx.world;
+  const { homes, afterward, nodes } = it.run;
+  const last = nodes.findLast(({ restarts }) => restarts)!.host;
+  return homes.filter(({ vm, host }) => {
+    if ((afterward === 'spread' && host !== last) || !Object.hasOwn(vms, vm)) return false;
+    const { group, phase, lastHost } = vms[vm];
+    return (
+      group !== null && isActive(phase) && lastHost !== host && isNodeOf(it, lastHost) && isNodeOf(it, host)
+    );
+  });
+};
+
+/** One that cannot go back stays where it is; the nodes have their updates all the same. */
+const moveBack = (it: Updating): void => {
+  if (!hasArrived(it)) return;
+  const { ctx } = it;
+  const away = awayFromHome(it).map(({ vm, host }) => ({ vm, target: targetAt(ctx.world, vm, host) }));
+  const ready = away.flatMap(({ vm, target }) => ('to' in target ? { vm, to: target.to } : []));
+  const next = ready.find(({ vm, to }) => !meetsRival(ctx.world, vm, to)) ?? ready.at(0);
+  if (next !== undefined) return move(it, next.vm, next.to);
+  const held = away.flatMap(({ vm, target }) => ('why' in target ? { vm, ...target } : []));
+  if (held.some(({ passes }) => passes) && elapsed(it) < PATIENCE_MS) return;
+  for (const { vm, why } of held)
+    ctx.tell('vmStaysOnHost', { vm, host: ctx.world.vms[vm].lastHost }, { data: { reason: why } });
+  endStep(it);
+  endRun(it);
+};
+
+/** A paused node takes over nothing, so the job gives its node back as soon as the cluster loses another one. */
+const whileWhole =
+  (goOn: (it: Updating) => void) =>
+  (it: Updating): void => {
+    const { world } = it.ctx;
+    const { host, restarts } = turnOf(it.run);
+    const holdsNode = restarts && it.run.stage !== 'returning';
+    const obstacle = whyNotWhole(world, it.cluster, holdsNode ? host : null);
+    if (obstacle !== null) return stop(it, obstacle);
+    if (holdsNode && !isPaused(world, host))
+      return stop(it, { why: `${world.hosts[host].name} was resumed` });
+    goOn(it);
+  };
+
+const STAGES: Record<UpdateStage, (it: Updating) => void> = {
+  emptying: whileWhole(empty),
+  installing: whileWhole(install),
+  restarting: inTime(awaitBoot),
+  joining: inTime(awaitJoin),
+  retrying: retryRestart,
+  checking: check,
+  failingBack: failBack,
+  returning: whileWhole(moveBack),
+};
+
+export const checkLater = (ctx: Ctx, cluster: ClusterId, job: JobId, cause = ctx.cause): void =>
+  ctx.after(CHECK_EVERY_MS, 'vmm.updateGoesOn', { cluster, job }, { class: 8, cause });
+
+/** Rule: the manager checks how far the update of a cluster is. */
+export const updateGoesOn: Rule = (ctx, ids) => {
+  const cluster = ids.cluster!;
+  const run = ctx.world.clusters[cluster].updateRun;
+  if (run === null || run.job !== ids.job) return;
+  const it = { ctx, cluster, run };
+  if (run.stage === 'returning' || isNodeOf(it, turnOf(run).host)) STAGES[run.stage](it);
+  else stop(it, EVICTED);
+  if (ctx.world.clusters[cluster].updateRun !== null) checkLater(ctx, cluster, run.job);
+};

@@ -1,0 +1,92 @@
+import type { ServerRole } from '../../../domain/records/hardware.ts';
+import { answers, isController, needsDirectory } from '../../hardware/directory.ts';
+import { supportedApplications } from './esx.ts';
+import {
+  certifiedServers,
+  edition,
+  guestPorts,
+  latestUpdates,
+  nodeCount,
+  roomForLoss,
+  sameProcessors,
+  separatePorts,
+  serverCore,
+  virtualNetworks,
+} from './host-practices.ts';
+import { clustersOfGuests } from './guest-clusters.ts';
+import { integrationComponents, vmsOf } from './machines.ts';
+import { quorum } from './quorum.ts';
+import { names, seen, verb, warning, type Look, type Looks, type Site } from './site.ts';
+import { clusterStorage, driveLetters, fileSharing, fixedDisks, ownLuns } from './storage-practices.ts';
+
+/** The servers with this role, if all of them are virtual machines of the cluster; otherwise none. */
+const allInside = (site: Site, role: ServerRole) => {
+  const servers = Object.values(site.world.servers).filter(({ roles }) => roles.includes(role));
+  const clustered = new Set(vmsOf(site).map(({ id }) => id));
+  return servers.length > 0 && servers.every(({ vm }) => vm !== null && clustered.has(vm)) ? servers : [];
+};
+
+const directoryOutside: Look = (site) => {
+  const { world, cluster } = site;
+  const inside = (['directory', 'dns'] as const).flatMap((role) => {
+    const servers = allInside(site, role);
+    return servers.length === 0 || (role === 'directory' && !needsDirectory(world, cluster.id))
+      ? []
+      : warning(
+          servers,
+          role === 'directory'
+            ? `Every domain controller (${names(servers)}) runs on ${cluster.name}. After a complete power failure, no node can start its cluster service without a domain controller, so the domain controllers cannot start either.`
+            : `Every DNS server (${names(servers)}) runs on ${cluster.name}. If the cluster goes down, names can no longer be resolved.`,
+          `Keep a ${role === 'directory' ? 'domain controller' : 'DNS server'} on a separate computer, or in a virtual machine outside of the cluster that starts with its host.`,
+        );
+  });
+  const saved = vmsOf(site).filter((vm) => isController(world, vm.id) && vm.offlineAction === 'save');
+  const clustered = new Set(vmsOf(site).map(({ id }) => id));
+  const outside = Object.values(world.servers).filter(({ vm }) => vm === null || !clustered.has(vm));
+  return seen(`Domain controllers and DNS servers outside of this cluster: ${names(outside)}.`, [
+    ...(answers(world, 'dns')
+      ? []
+      : [
+          warning(
+            [cluster],
+            `No DNS server responds. The name of ${cluster.name} cannot be registered, and clients cannot find the cluster.`,
+            'Start a DNS server, or the DNS Server service on it.',
+          ),
+        ]),
+    ...inside,
+    ...(saved.length > 0
+      ? [
+          warning(
+            saved,
+            `${names(saved)} ${verb(saved, 'is a domain controller', 'are domain controllers')}, but the offline action is Save.`,
+            'Set the offline action to Shut down. A domain controller must never be restored to an earlier state.',
+          ),
+        ]
+      : []),
+  ]);
+};
+
+export const bestPractices: Looks<'Best practices'> = {
+  'Number of nodes': nodeCount,
+  'Edition of Windows Server': edition,
+  'Certified servers': certifiedServers,
+  'Latest updates': latestUpdates,
+  'Management by one console': ({ cluster }) =>
+    seen(`This console manages ${cluster.name} and all of its virtual machines.`),
+  'Storage made for clusters': clusterStorage,
+  'Quorum configuration': quorum,
+  'Server Core': serverCore,
+  'A LUN for each virtual machine': ownLuns,
+  'Drive letters and mount points': driveLetters,
+  'Fixed virtual hard disks': fixedDisks,
+  'Ports for virtual machines': guestPorts,
+  'Separate ports': separatePorts,
+  'Room for the loss of a node': roomForLoss,
+  'Same processors': sameProcessors,
+  'Directory and DNS outside of the cluster': directoryOutside,
+  'Clusters of virtual machines': clustersOfGuests,
+  'Virtual networks on all nodes': virtualNetworks,
+  'File and printer sharing': fileSharing,
+  'Support of applications': supportedApplications,
+  'Integration components': integrationComponents,
+};

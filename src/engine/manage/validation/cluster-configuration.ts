@@ -1,0 +1,104 @@
+/** The category Cluster Configuration, which R2 added for existing clusters. */
+import type { NetworkRole, VolumeAccess } from '../../../domain/records/hardware.ts';
+import { quorum } from './quorum.ts';
+import { failed, names, seen, verb, warning, type Host, type Looks, type Site } from './site.ts';
+
+const ROLES: Record<NetworkRole, string> = {
+  0: 'not used by the cluster',
+  1: 'cluster communication only',
+  3: 'cluster communication and clients',
+};
+
+const groupsOf = ({ world, cluster }: Site, ...kinds: Site['world']['groups'][string]['kind'][]) =>
+  cluster.groups.map((id) => world.groups[id]).filter(({ kind }) => kinds.includes(kind));
+
+const resourcesOf = ({ world, cluster }: Site) =>
+  cluster.groups.flatMap((group) => world.groups[group].resources.map((id) => world.resources[id]));
+
+const ownerOf = ({ world }: Site, { owner }: Site['world']['groups'][string]): string =>
+  owner === null ? 'has no owner' : `is on ${world.nodes[owner].name}`;
+
+const resourceStatus = (site: Site) => {
+  const resources = resourcesOf(site);
+  const of = (state: string) => resources.filter((resource) => resource.state === state);
+  const [broken, offline] = [of('Failed'), of('Offline')];
+  return seen('Every resource is Online or changing state.', [
+    ...(broken.length > 0
+      ? [
+          failed(
+            broken,
+            `${names(broken)} ${verb(broken, 'has', 'have')} failed.`,
+            `Find the cause under Events and correct it, then bring the ${verb(broken, 'resource', 'resources')} online.`,
+          ),
+        ]
+      : []),
+    ...(offline.length > 0
+      ? [
+          warning(
+            offline,
+            `${names(offline)} ${verb(offline, 'is', 'are')} Offline.`,
+            `Bring ${verb(offline, 'it', 'them')} online, unless you took ${verb(offline, 'it', 'them')} offline on purpose.`,
+          ),
+        ]
+      : []),
+  ]);
+};
+
+const reaching = (hosts: readonly Host[], lun: string, how: VolumeAccess['how']): string => {
+  if (how === 'waiting') return `I/O from ${names(hosts)} to ${lun} is paused.`;
+  if (how === 'lost') return `${names(hosts)} ${verb(hosts, 'has', 'have')} lost access to ${lun}.`;
+  return `${names(hosts)} ${verb(hosts, 'has', 'have')} no direct path to ${lun}: I/O is redirected over the network through another node.`;
+};
+
+const volumes = ({ world, cluster }: Site) => {
+  const shared = cluster.volumes.map((id) => world.luns[id]);
+  const findings = shared.flatMap((lun) => {
+    const indirect = lun.access.filter(({ how }) => how !== 'direct');
+    return [...Map.groupBy(indirect, ({ how }) => how)].map(([how, some]) => {
+      const hosts = some.map(({ host }) => world.hosts[host]);
+      return warning(
+        [...hosts, lun],
+        reaching(hosts, lun.name, how),
+        `Check the storage paths of ${names(hosts)}, and make sure that the LUN is presented to ${verb(hosts, 'this node', 'these nodes')}.`,
+      );
+    });
+  });
+  return seen(
+    shared.length === 0
+      ? 'The cluster has no shared volumes.'
+      : 'All nodes have direct access to all shared volumes.',
+    findings,
+  );
+};
+
+export const clusterConfiguration: Looks<'Cluster Configuration'> = {
+  'List Cluster Core Groups': (site) =>
+    seen(
+      `${groupsOf(site, 'core', 'storage')
+        .map((group) => `${group.name} ${ownerOf(site, group)}`)
+        .join(', ')}.`,
+    ),
+  'List Cluster Network Information': ({ world, cluster }) =>
+    seen(
+      cluster.networks.length === 0
+        ? 'The datacenter file does not define any networks.'
+        : `${cluster.networks.map((id) => `${world.networks[id].name}: ${ROLES[world.networks[id].role]}`).join('; ')}.`,
+    ),
+  'List Cluster Resources': (site) => {
+    const states = Map.groupBy(resourcesOf(site), ({ state }) => state);
+    return seen(`${[...states].map(([state, some]) => `${some.length} ${state}`).join(', ')}.`);
+  },
+  'List Cluster Volumes': (site) => {
+    const groups = groupsOf(site, 'csv');
+    return seen(
+      groups.length === 0
+        ? 'The cluster has no Cluster Shared Volumes.'
+        : `${groups.map((group) => `${group.name} ${ownerOf(site, group)}`).join(', ')}.`,
+    );
+  },
+  'List Clustered Services and Applications': (site) =>
+    seen(`Services and applications with virtual machines: ${groupsOf(site, 'vm').length}.`),
+  'Validate Quorum Configuration': quorum,
+  'Validate Resource Status': resourceStatus,
+  'Validate Volume Consistency': volumes,
+};

@@ -1,0 +1,30 @@
+/** The validation test for the support of applications (BP-22). An ESX host has no report of its own, so every report has them all. */
+import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
+import { isCoveredByPolicy, isValidated } from '../../../domain/vmware/support.ts';
+import { vmsOf } from './machines.ts';
+import { names, seen, verb, warning, type Look } from './site.ts';
+
+export const supportedApplications: Look = (site) => {
+  const { world } = site;
+  const onEsx = Object.values(world.vms).filter(({ esx }) => esx !== null);
+  const esxHosts = Object.values(world.hosts).filter(({ esx }) => esx !== null);
+  const findings = [...Map.groupBy(esxHosts, ({ esx }) => esx!.version)]
+    .filter(([version]) => !isValidated(version))
+    .map(([version, hosts]) => {
+      const vms = onEsx.filter((vm) => isCoveredByPolicy(vm) && hosts.some(({ id }) => id === vm.lastHost));
+      const which =
+        vms.length === 0
+          ? 'its server applications there'
+          : `the ${verb(vms, 'application', 'applications')} in ${names(vms)}`;
+      return warning(
+        [...hosts, ...vms],
+        `${names(hosts)} ${verb(hosts, 'runs', 'run')} ${ESX_NAMES[version]}, which is not validated by SVVP. For ${which}, Microsoft may ask you to reproduce a problem on physical hardware first.`,
+        'Update to ESX 3.5 Update 2, move the virtual machines to a host that has it, or convert them to Hyper-V.',
+      );
+    });
+  const others = [...vmsOf(site), ...onEsx].filter(({ app }) => app === 'line-of-business');
+  const where =
+    esxHosts.length === 0 ? 'on Hyper-V' : 'on Hyper-V and on ESX 3.5 Update 2, which is validated by SVVP';
+  const ask = others.length === 0 ? '' : ` For ${names(others)}, ask the vendor of the application.`;
+  return seen(`Microsoft supports its server applications ${where}.${ask}`, findings);
+};

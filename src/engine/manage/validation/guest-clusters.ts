@@ -1,0 +1,29 @@
+import { supportNotes } from '../../../domain/guest-support.ts';
+import { vmsOf } from './machines.ts';
+import { seen, warning, type Look } from './site.ts';
+
+/** Checks guest clusters that have a node on this cluster or on one of its hosts. */
+export const clustersOfGuests: Look = (site) => {
+  const { world } = site;
+  const here = new Set([...vmsOf(site).map(({ id }) => id), ...site.hosts.flatMap(({ vms }) => vms)]);
+  const clusters = Object.values(world.guestClusters).filter(({ members }) =>
+    members.some(({ vm }) => here.has(vm)),
+  );
+  if (clusters.length === 0) return seen('No virtual machine of this cluster is a node of a guest cluster.');
+  const tables = {
+    vm: (id: keyof typeof world.vms) => world.vms[id],
+    group: (id: keyof typeof world.groups) => world.groups[id],
+  };
+  return seen(
+    'All guest clusters are in a supported configuration, and their nodes are kept on different hosts.',
+    clusters.flatMap((cluster) =>
+      supportNotes(cluster, tables).map(({ text, next }) =>
+        warning(
+          cluster.members.map(({ vm }) => world.vms[vm]),
+          `${cluster.name}: ${text}`,
+          next,
+        ),
+      ),
+    ),
+  );
+};

@@ -1,0 +1,226 @@
+/** Best practices for nodes: number, edition, logo, updates, memory, processors and ports. */
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { canCluster } from '../../../domain/limits.ts';
+import { counted, listed } from '../../../domain/listed.ts';
+import { grouped } from '../../../domain/ranges.ts';
+import { reserveOf } from '../../../domain/reserve.ts';
+import { portGbits } from '../../load/capacity.ts';
+import { can, VERSIONS } from '../../../domain/versions.ts';
+import { neededBy, offeredIn } from '../updates/wsus.ts';
+import { wired } from './network.ts';
+import { clusterLoad } from './load.ts';
+import { vmsOf } from './machines.ts';
+import { failed, names, note, notApplicable, seen, verb, warning, type Host, type Look } from './site.ts';
+
+export const nodeCount: Look = (site) => {
+  const { cluster } = site;
+  const { name, nodes, os } = cluster;
+  const most = VERSIONS[os].clusterVms ?? Infinity;
+  const running = vmsOf(site).filter(({ phase }) => phase.kind === 'running').length;
+  return seen(`${name} has ${counted(nodes.length, 'node')}.`, [
+    ...(nodes.length < 2
+      ? [failed([cluster], `${name} has only one node, so nothing can fail over.`, 'Add a second node.')]
+      : []),
+    ...(running > most
+      ? [
+          warning(
+            [cluster],
+            `${name} runs ${grouped(running)} virtual machines, but Microsoft supports at most ${grouped(most)} in a cluster of ${OS_NAMES[os]}.`,
+            'Move some virtual machines to another cluster.',
+          ),
+        ]
+      : []),
+  ]);
+};
+
+export const edition: Look = ({ cluster, hosts }) => {
+  const small = hosts.filter((host) => !canCluster(host.edition, cluster.os));
+  return seen(
+    can(cluster.os, 'equalEditions')
+      ? `Every edition of ${OS_NAMES[cluster.os]} for Hyper-V hosts includes failover clustering.`
+      : 'All nodes run the Enterprise or Datacenter edition.',
+    small.length === 0
+      ? []
+      : [
+          failed(
+            small,
+            `${names(small)} ${verb(small, 'runs', 'run')} the Standard edition of ${OS_NAMES[cluster.os]}, which does not include failover clustering.`,
+            'Install the Enterprise or Datacenter edition.',
+          ),
+        ],
+  );
+};
+
+export const certifiedServers: Look = ({ cluster, hosts }) => {
+  const without = hosts.filter(({ logo }) => !logo);
+  return seen(
+    'All nodes have the “Designed for Windows” logo.',
+    without.length === 0
+      ? []
+      : [
+          warning(
+            without,
+            `${names(without)} ${verb(without, 'does', 'do')} not have the “Designed for Windows” logo, so Microsoft does not support ${cluster.name}, even if all other tests pass.`,
+            `Add certified servers to the cluster, then evict ${names(without)}.`,
+          ),
+        ],
+  );
+};
+
+/** Only a note: WSUS has something new on every patch day. */
+export const latestUpdates: Look = ({ world, hosts }) => {
+  const { updates } = offeredIn(world);
+  const behind = hosts.filter((host) => neededBy(host, updates).length > 0);
+  return seen(
+    'All nodes have all updates that WSUS offers.',
+    behind.length === 0
+      ? []
+      : [
+          note(
+            behind,
+            `WSUS offers updates that ${names(behind)} ${verb(behind, 'does', 'do')} not have.`,
+            'Update the cluster, one node at a time.',
+          ),
+        ],
+  );
+};
+
+/** Of the guests, only those with Windows Server 2008 count: others have no Server Core installation. */
+export const serverCore: Look = (site) => {
+  const full = site.hosts.filter(({ install }) => install === 'Full');
+  const guests = vmsOf(site).filter(({ guest }) => guest === 'windows-2008-full');
+  return seen('Server Core is used wherever possible.', [
+    ...(full.length > 0
+      ? [
+          note(
+            full,
+            `${names(full)} ${verb(full, 'is a full installation', 'are full installations')}.`,
+            'Choose Server Core the next time you install a node.',
+          ),
+        ]
+      : []),
+    ...(guests.length > 0
+      ? [
+          note(
+            guests,
+            `${names(guests)} ${verb(guests, 'runs a full installation', 'run full installations')} of Windows Server 2008.`,
+            'Use Server Core if the application supports it.',
+          ),
+        ]
+      : []),
+  ]);
+};
+
+const VMS_PER_PORT = 4;
+
+export const guestPorts = wired(({ world, hosts }) => {
+  const short = hosts.flatMap((host) => {
+    const speeds = host.nics
+      .filter(({ purpose }) => purpose === 'guest')
+      .map((port) => portGbits(world, port));
+    const ports = speeds.length;
+    const needed = Math.ceil(host.vms.length / VMS_PER_PORT / Math.max(1, ...speeds));
+    return ports < needed ? [{ host, ports, needed }] : [];
+  });
+  return seen(
+    'Every node has at least 1 Gbit/s of dedicated ports for every four virtual machines.',
+    short.map(({ host, ports, needed }) =>
+      warning(
+        [host],
+        `${host.name} runs ${counted(host.vms.length, 'virtual machine')}, but has ${ports === 0 ? 'no dedicated port' : `only ${counted(ports, 'dedicated port')}`} for virtual machines.`,
+        `Provide ${counted(needed, 'dedicated port')} for virtual machines on ${host.name}, or move some virtual machines to other nodes.`,
+      ),
+    ),
+  );
+});
+
+const PURPOSES = { parent: 'management', heartbeat: 'heartbeats', storage: 'iSCSI' } as const;
+
+const sharedUses = (host: Host): string[] =>
+  (['parent', 'heartbeat', 'storage'] as const)
+    .filter((purpose) => purpose !== 'storage' || host.fabric.startsWith('iscsi'))
+    .filter((purpose) => !host.nics.some((nic) => nic.purpose === purpose))
+    .map((purpose) => PURPOSES[purpose]);
+
+export const separatePorts = wired(({ hosts }) => {
+  const short = Map.groupBy(hosts, (host) => listed(sharedUses(host)));
+  return seen(
+    'Management, heartbeats and iSCSI storage each have their own port.',
+    [...short].flatMap(([uses, some]) =>
+      uses === ''
+        ? []
+        : warning(
+            some,
+            `${names(some)} ${verb(some, 'has', 'have')} no dedicated port for ${uses}.`,
+            `Add a port on a separate network for ${uses}.`,
+          ),
+    ),
+  );
+});
+
+export const roomForLoss: Look = ({ world, cluster }) => {
+  const load = clusterLoad(world, cluster.id);
+  const up = load.nodes.map(({ host }) => world.hosts[host]);
+  if (up.length === 0) return notApplicable('No node is Up.');
+  const next = 'Add memory or a node, or assign less memory to virtual machines.';
+  if (up.length === 1)
+    return seen('', [
+      warning(
+        up,
+        `${names(up)} is the only node that is Up, so nothing can fail over.`,
+        'Start another node.',
+      ),
+    ]);
+  const { breaks } = reserveOf(load, 1);
+  if (breaks === null)
+    return seen(
+      'If any one node fails, the others have enough memory for all highly available virtual machines.',
+    );
+  const about = up.filter(({ name }) => breaks.nodes.includes(name));
+  return seen('', [
+    warning(
+      about.length > 0 ? about : [cluster],
+      about.length > 0
+        ? `If ${names(about)} ${verb(about, 'is', 'are')} lost, the other nodes do not have enough memory for ${listed(breaks.vms)}.`
+        : `There is not enough memory for ${listed(breaks.vms)}, even with all current nodes.`,
+      next,
+    ),
+  ]);
+};
+
+export const sameProcessors: Look = ({ hosts }) => {
+  const kinds = Map.groupBy(
+    hosts,
+    ({ cpu, cpuLacks }) =>
+      `${cpu.vendor} ${cpu.family}${cpuLacks ? ' without a feature that the other nodes have' : ''}`,
+  );
+  const who = [...kinds].map(([kind, some]) => `${names(some)} ${verb(some, 'has', 'have')} ${kind}`);
+  return seen(
+    `All nodes have ${[...kinds.keys()][0]}.`,
+    kinds.size === 1
+      ? []
+      : [
+          warning(
+            hosts,
+            `The nodes have different processors: ${who.join('; ')}.`,
+            'Use the same processor model in all nodes. Until then, a virtual machine may have to restart after a quick migration. In R2, processor compatibility mode avoids this between processors of the same vendor.',
+          ),
+        ],
+  );
+};
+
+export const virtualNetworks: Look = ({ hosts }) => {
+  const without = hosts.filter(({ guestNetwork }) => !guestNetwork);
+  return seen(
+    'All nodes have the same virtual networks.',
+    without.length === 0
+      ? []
+      : [
+          failed(
+            without,
+            `${names(without)} ${verb(without, 'does', 'do')} not have the virtual network that virtual machines use. Virtual machines can run there, but cannot be reached.`,
+            `Create a virtual network with the same name on ${names(without)}.`,
+          ),
+        ],
+  );
+};

@@ -1,0 +1,44 @@
+/** The category Inventory: lists that never fail, but show where nodes differ. */
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { FABRIC_NAMES } from '../../../domain/fabric-names.ts';
+import { pathsOf } from '../../../domain/fabrics.ts';
+import { counted } from '../../../domain/listed.ts';
+import { otherOs } from '../../cluster/start-failure.ts';
+import { names, seen, type Host, type Look, type Looks, type Site } from './site.ts';
+
+/** Makes a test that returns one value if all nodes have the same, or else the value of each node. */
+export const listOf =
+  (what: (host: Host, site: Site) => string): Look =>
+  (site) => {
+    const same = [...Map.groupBy(site.hosts, (host) => what(host, site))];
+    if (same.length === 1) return seen(`All nodes: ${same[0][0]}.`);
+    return seen(`The nodes differ. ${same.map(([value, hosts]) => `${names(hosts)}: ${value}.`).join(' ')}`);
+  };
+
+const osOf = (host: Host, { world, cluster }: Site): string =>
+  host.otherOs ? otherOs(world, cluster.id) : OS_NAMES[cluster.os];
+
+export const inventory: Looks<'Inventory'> = {
+  'List Host Bus Adapters': listOf((host) => {
+    const { up, of } = pathsOf(host);
+    return `${FABRIC_NAMES[host.fabric]}, ${counted(of, 'path')}${up < of ? `, ${up} working` : ''}`;
+  }),
+  'List Memory Information': listOf(({ ramMB }) =>
+    ramMB % 1_024 === 0 ? `${ramMB / 1_024} GB` : `${ramMB} MB`,
+  ),
+  'List Operating System Information': listOf(
+    (host, site) =>
+      `${osOf(host, site)} ${host.edition}, ${host.install === 'Core' ? 'Server Core' : 'full'} installation`,
+  ),
+  'List Software Updates': listOf(({ otherUpdates, processorUpdate, updateLevel }) =>
+    [
+      otherUpdates ? 'updates that are missing on other nodes' : 'standard updates',
+      ...(updateLevel > 0 ? [`${counted(updateLevel, 'update')} from WSUS`] : []),
+      ...(processorUpdate ? ['the update for six-core processors'] : []),
+    ].join(', '),
+  ),
+  'List System Information': listOf(
+    ({ model, cpu, logicalCpus }) =>
+      `${model}, ${cpu.vendor} ${cpu.family}, ${logicalCpus} logical processors`,
+  ),
+};

@@ -1,0 +1,245 @@
+/** The category Network: adapters, addresses and communication between the nodes. */
+import { addressObstacle } from '../../cluster/address.ts';
+import { addressWorks, seenByWindows } from '../../../domain/adapters.ts';
+import { isUnwired, networkBetween } from '../../cluster/routes.ts';
+import { carries, guestSubnetsOn, hasLink, isPlugged } from '../../hardware/network.ts';
+import { haveCommonSubnet } from '../../checks/live-checks.ts';
+import { listOf } from './inventory.ts';
+import {
+  bundled,
+  failed,
+  names,
+  notApplicable,
+  pairsOf,
+  seen,
+  verb,
+  warning,
+  type Host,
+  type Look,
+  type Looks,
+  type Site,
+} from './site.ts';
+
+type Network = Site['world']['networks'][string];
+
+/** Leaves out hosts for which the datacenter file defines no network adapters. */
+export const wired =
+  (look: Look): Look =>
+  (site) => {
+    const hosts = site.hosts.filter(({ id }) => !isUnwired(site.world, id));
+    return hosts.length === 0
+      ? notApplicable('The datacenter file does not define network adapters for these nodes.')
+      : look({ ...site, hosts });
+  };
+
+/** Networks on which the hosts have IP addresses. Ports for virtual machines have none. */
+const networksOf = ({ world, hosts }: Site): Network[] =>
+  Object.values(world.networks).filter(
+    ({ id, purpose }) => purpose !== 'guest' && hosts.some((host) => isPlugged(world, host.id, id)),
+  );
+const ofCluster = (site: Site): Network[] => networksOf(site).filter(({ role }) => role !== 0);
+
+const ipConfiguration: Look = (site) => {
+  const { world, cluster, hosts } = site;
+  const taken = cluster.nodes.some(
+    (node) => addressObstacle(world, cluster.id, node)?.fact === 'addressTaken',
+  );
+  const alone = hosts.filter(
+    ({ nics }) => nics.filter(({ network, purpose }) => network !== null && purpose !== 'guest').length === 1,
+  );
+  const doubled = ofCluster(site).flatMap((network) => {
+    const twice = hosts.filter(({ id }) => {
+      const ports = seenByWindows(world.hosts[id].nics).filter((nic) => nic.network === network.id);
+      const subnets = ports.map(({ subnet }) => subnet ?? network.subnet);
+      return new Set(subnets).size < subnets.length;
+    });
+    return twice.length === 0
+      ? []
+      : warning(
+          [...twice, network],
+          `${names(twice)} ${verb(twice, 'has', 'have')} more than one adapter on the same subnet of ${network.name}. The cluster uses only one of them.`,
+          'Team the adapters, or move one of them to another subnet.',
+        );
+  });
+  return seen('All IP addresses are unique, and each node has several adapters on different subnets.', [
+    ...(taken
+      ? [
+          failed(
+            [cluster],
+            `Another computer uses the IP address of ${cluster.name}.`,
+            'Change the IP address of that computer, then bring the Cluster Group online.',
+          ),
+        ]
+      : []),
+    ...(alone.length > 0
+      ? [
+          warning(
+            alone,
+            `${names(alone)} ${verb(alone, 'has', 'have')} only one network adapter, which is a single point of failure.`,
+            'Add an adapter on a second network that the cluster can use.',
+          ),
+        ]
+      : []),
+    ...doubled,
+  ]);
+};
+
+const clusterNetworks: Look = (site) => {
+  const { world, hosts } = site;
+  const findings = ofCluster(site).flatMap((network) => {
+    const without = hosts.filter(({ id }) => !isPlugged(world, id, network.id));
+    return [
+      ...(without.length > 0
+        ? [
+            warning(
+              [...without, network],
+              `${names(without)} ${verb(without, 'has', 'have')} no adapter on ${network.name}, which the cluster uses.`,
+              `Connect ${names(without)} to ${network.name}, or do not allow the cluster to use this network.`,
+            ),
+          ]
+        : []),
+      ...(network.purpose === 'storage'
+        ? [
+            warning(
+              [network],
+              `The cluster uses ${network.name}, which is a storage network. Storage traffic can delay heartbeats.`,
+              'Do not allow the cluster to use this network.',
+            ),
+          ]
+        : []),
+    ];
+  });
+  return seen(
+    'Each node is connected to every network that the cluster uses, and storage traffic has separate networks.',
+    findings,
+  );
+};
+
+const linksOn = ({ world, hosts }: Site, network: Network) => {
+  const plugged = hosts.filter(({ id }) => isPlugged(world, id, network.id));
+  const linked = plugged.filter(({ id }) => hasLink(world, id, network.id));
+  const dead = plugged.filter((host) => !linked.includes(host));
+  if (dead.length === 0) return [];
+  return [
+    linked.length === 0
+      ? failed([network], `No node has a link to ${network.name}.`, 'Check the switch of this network.')
+      : failed(
+          [...dead, network],
+          `${names(dead)} ${verb(dead, 'has', 'have')} no link to ${network.name}.`,
+          'Check the adapter, its cable and its switch port.',
+        ),
+  ];
+};
+
+/** Finds nodes that cannot communicate although their links are up. Networks with the same problem share a finding. */
+const silent = ({ world, hosts }: Site, networks: readonly Network[]) => {
+  const found = networks.flatMap((network) => {
+    const linked = pairsOf(hosts.filter(({ id }) => hasLink(world, id, network.id)));
+    const pairs = linked.filter(([a, b]) => !carries(world, a.id, b.id, network.id));
+    return bundled(pairs).map(({ one, others }) => ({
+      network,
+      about: one === null ? others : [one, ...others],
+      text:
+        one === null
+          ? `${names(others)} cannot reach each other`
+          : `${one.name} cannot reach ${names(others)}`,
+    }));
+  });
+  return [...Map.groupBy(found, ({ text }) => text)].map(([text, on]) =>
+    failed(
+      [...on[0].about, ...on.map(({ network }) => network)],
+      `${text} on ${names(on.map(({ network }) => network))}, although the links are up.`,
+      'Check the switches, trunks, VLANs and firewalls between these nodes.',
+    ),
+  );
+};
+
+const lossOn = ({ hosts }: Site, network: Network) =>
+  hosts.flatMap((host) =>
+    host.jitters
+      .filter((jitter) => jitter.network === network.id)
+      .map(({ percent }) =>
+        warning(
+          [host, network],
+          `${host.name} loses ${percent} % of its packets on ${network.name}.`,
+          'Check the adapter, its driver and its cable.',
+        ),
+      ),
+  );
+
+/** Finds nodes that can communicate over only one network. */
+const singlePaths = (site: Site) => {
+  const networks = ofCluster(site);
+  const over = new Map<Network, [Host, Host][]>();
+  for (const [a, b] of pairsOf(site.hosts)) {
+    const ways = networks.filter(({ id }) => carries(site.world, a.id, b.id, id));
+    if (ways.length === 1) over.set(ways[0], [...(over.get(ways[0]) ?? []), [a, b]]);
+  }
+  return [...over].flatMap(([network, pairs]) =>
+    bundled(pairs).map(({ one, others }) =>
+      warning(
+        [...(one === null ? [] : [one]), ...others, network],
+        `${one === null ? `${names(others)} can reach each other` : `${one.name} can reach ${names(others)}`} only over ${network.name}, which is a single point of failure.`,
+        'Add a second cluster network between these nodes.',
+      ),
+    ),
+  );
+};
+
+const communication: Look = (site) => {
+  if (site.hosts.length < 2)
+    return notApplicable('Only one node is on, so there is no communication to test.');
+  const networks = networksOf(site);
+  return seen(
+    'All nodes can reach each other on every network, and any two nodes share more than one cluster network.',
+    [
+      ...networks.flatMap((network) => linksOn(site, network)),
+      ...silent(site, networks),
+      ...networks.flatMap((network) => lossOn(site, network)),
+      ...singlePaths(site),
+    ],
+  );
+};
+
+/** Nodes on which the addresses of the guests of another node would not work (R-107). */
+const guestsApart = (world: Site['world'], hosts: readonly Host[]) => {
+  const offered = hosts.map((host) => guestSubnetsOn(world, host));
+  const used = new Set(offered.flatMap((all) => all.slice(0, 1)));
+  return [...used].flatMap((subnet) => {
+    const without = hosts.filter((_, i) => !addressWorks(subnet, offered[i]));
+    return without.length === 0
+      ? []
+      : [
+          warning(
+            without,
+            `${names(without)} ${verb(without, 'has', 'have')} no network for virtual machines on ${subnet}. Guests with an address in this subnet cannot be reached there.`,
+            'Stretch one subnet for virtual machines over both sites.',
+          ),
+        ];
+  });
+};
+
+/** Uses the same function as live migration. Nodes that cannot reach each other at all are left to another test. */
+const subnets: Look = ({ world, hosts }) => {
+  const apart = pairsOf(hosts).filter(
+    ([a, b]) => networkBetween(world, a.id, b.id) !== undefined && !haveCommonSubnet(world, a.id, b.id),
+  );
+  return seen('Any two nodes share a subnet.', [
+    ...bundled(apart).map(({ one, others }) =>
+      warning(
+        [...(one === null ? [] : [one]), ...others],
+        `${one === null ? `${names(others)} do not share a subnet` : `${one.name} does not share a subnet with ${names(others)}`}, so live migration between them is not possible.`,
+        'Extend one subnet to both sites, or use quick migration and change the IP addresses of the virtual machines.',
+      ),
+    ),
+    ...guestsApart(world, hosts),
+  ]);
+};
+
+export const network: Looks<'Network'> = {
+  'List Network Binding Order': wired(listOf(({ nics }) => nics.map(({ name }) => name).join(', '))),
+  'Validate Cluster Network Configuration': wired(clusterNetworks),
+  'Validate IP Configuration': wired(ipConfiguration),
+  'Validate Multiple Subnet Properties': wired(subnets),
+  'Validate Network Communication': wired(communication),
+};

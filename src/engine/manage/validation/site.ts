@@ -1,0 +1,86 @@
+/** The input and output of a validation test. */
+import type { AnyId, ClusterId } from '../../../domain/ids.ts';
+import { listed } from '../../../domain/listed.ts';
+import type { LookedAt, ValidationCategory, ValidationFinding } from '../../../domain/validation.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+
+export type Host = ReadWorld['hosts'][string];
+type Cluster = ReadWorld['clusters'][string];
+
+export type Site = {
+  world: ReadWorld;
+  cluster: Cluster;
+  /** The nodes that are on, by number. Tests cannot reach the others. */
+  hosts: readonly Host[];
+  /** The cluster exists only for these tests, which tell whether it can be created. */
+  isDraft?: true;
+};
+
+/** `says` is the message of a test without findings or, if `applies` is false, the reason why it could not run. */
+export type Seen = { says: string; findings: ValidationFinding[]; applies: boolean };
+export type Look = (site: Site) => Seen;
+/** One function for each test of a category that the simulation can run. If one is missing, this does not compile. */
+export type Looks<C extends ValidationCategory> = Record<LookedAt<C>, Look>;
+
+export const siteOf = (world: ReadWorld, id: ClusterId): Site => {
+  const cluster = world.clusters[id];
+  const hosts = cluster.nodes.map((node) => world.hosts[world.nodes[node].host]);
+  return { world, cluster, hosts: hosts.filter(({ power }) => power.kind === 'on') };
+};
+
+export const seen = (says: string, findings: ValidationFinding[] = []): Seen => ({
+  says,
+  findings,
+  applies: true,
+});
+export const notApplicable = (says: string): Seen => ({ says, findings: [], applies: false });
+
+type Named = { readonly id: AnyId; readonly name: string };
+/** Enough names to find the problem; a sentence with hundreds of them would be unreadable. */
+const MOST_NAMED = 16;
+export const names = (things: readonly { readonly name: string }[]): string =>
+  listed(
+    things.map(({ name }) => name),
+    MOST_NAMED,
+  );
+
+const found =
+  (level: ValidationFinding['level']) =>
+  (about: readonly Named[], text: string, next: string): ValidationFinding => ({
+    level,
+    text,
+    next,
+    about: about.map(({ id }) => id),
+  });
+export const failed = found('Failed');
+export const warning = found('Warning');
+export const note = found('Note');
+
+/** `NODE1 is`, `NODE1 and NODE2 are`. */
+export const verb = (things: readonly unknown[], one: string, several: string): string =>
+  things.length === 1 ? one : several;
+
+type Pair = readonly [Host, Host];
+/** Pairs between one host and several others or, if `one` is null, between all hosts of a set. */
+type Bundle = { one: Host | null; others: Host[] };
+
+/** Groups pairs of nodes, so that they can be described in as few sentences as possible. */
+export const bundled = (pairs: readonly Pair[]): Bundle[] => {
+  const all = [...new Set(pairs.flat())];
+  if (all.length > 2 && pairs.length === (all.length * (all.length - 1)) / 2)
+    return [{ one: null, others: all }];
+  const bundles: Bundle[] = [];
+  let left = [...pairs];
+  while (left.length > 0) {
+    const count = (host: Host) => left.filter((pair) => pair.includes(host)).length;
+    const one = all.reduce((a, b) => (count(b) > count(a) ? b : a));
+    const of = left.filter((pair) => pair.includes(one));
+    left = left.filter((pair) => !pair.includes(one));
+    bundles.push({ one, others: of.map(([a, b]) => (a === one ? b : a)) });
+  }
+  return bundles;
+};
+
+/** Every pair of hosts, once. */
+export const pairsOf = (hosts: readonly Host[]): Pair[] =>
+  hosts.flatMap((a, i) => hosts.slice(i + 1).map((b): Pair => [a, b]));

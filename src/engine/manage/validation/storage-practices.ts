@@ -1,0 +1,137 @@
+/** Best practices for disks and the virtual machines on them. */
+import { MOST_LETTERS } from '../../../domain/drive-letters.ts';
+import type { DiskType } from '../../../domain/virtual-disks.ts';
+import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
+import { chainOf } from '../../hardware/lun-access.ts';
+import { clustered, type Disk } from './disks.ts';
+import { vmsOf } from './machines.ts';
+import { failed, names, seen, verb, warning, type Look, type Site } from './site.ts';
+import { refusing } from './storage.ts';
+
+/** Covers disks in use, too: whether persistent reservations work depends on the array alone. */
+export const clusterStorage: Look = (site) =>
+  seen(
+    'Every array that contains cluster disks supports persistent reservations.',
+    refusing(site, clustered(site)).map(([array, disks]) =>
+      failed(
+        [array],
+        `${array.name} does not support persistent reservations, so no other node can take over ${names(disks)}.`,
+        'Ask the storage vendor for firmware that supports Windows Server failover clusters.',
+      ),
+    ),
+  );
+
+export const ownLuns: Look = (site) => {
+  const shared = clustered(site).filter(({ kind, vms }) => kind === 'plain' && vms.length > 1);
+  return seen(
+    'Every virtual machine has its own LUN or is on a shared volume.',
+    shared.map((lun) => {
+      const on = lun.vms.map((id) => site.world.vms[id]);
+      return warning(
+        [lun, ...on],
+        `${names(on)} are on ${lun.name}, so they move and fail over together, and each is unavailable until all of them have moved.`,
+        'Give each virtual machine its own LUN, or use a shared volume.',
+      );
+    }),
+  );
+};
+
+/** Disks with a drive letter. A letter must be free on every node, so local disks of a single node count, too. */
+const lettered = (site: Site): Disk[] => {
+  const nodes = new Set(site.cluster.nodes.map((node) => site.world.nodes[node].host));
+  return Object.values(site.world.luns).filter(
+    ({ letter, cluster, reservedBy, witness }) =>
+      letter !== null &&
+      !witness &&
+      (cluster === site.cluster.id || (cluster === null && reservedBy !== null && nodes.has(reservedBy))),
+  );
+};
+
+const sharedRoots = (site: Site) => {
+  const rootOf = (lun: Disk['id']) => chainOf(site.world, lun).at(-1)!;
+  const mounted = vmsOf(site).filter(({ luns }) => luns.some((lun) => rootOf(lun) !== lun));
+  const roots = new Set(mounted.flatMap(({ luns }) => luns.filter((lun) => rootOf(lun) !== lun).map(rootOf)));
+  // The root may hold the files of a virtual machine itself.
+  const uses = vmsOf(site).flatMap((vm) => [...new Set(vm.luns.map(rootOf))].map((root) => ({ root, vm })));
+  return [
+    ...Map.groupBy(
+      uses.filter(({ root }) => roots.has(root)),
+      ({ root }) => root,
+    ),
+  ]
+    .map(([root, some]) => [root, some.map(({ vm }) => vm)] as const)
+    .filter(([, vms]) => vms.length > 1)
+    .map(([root, vms]) =>
+      warning(
+        [site.world.luns[root], ...vms],
+        `The disks of ${names(vms)} are ${vms.some(({ luns }) => luns.includes(root)) ? 'on, or mounted in folders of,' : 'mounted in folders of'} ${site.world.luns[root].name}, so these virtual machines move and fail over together.`,
+        'Give each virtual machine its own root disk, or use GUID paths instead of mount points.',
+      ),
+    );
+};
+
+export const driveLetters: Look = (site) => {
+  const used = lettered(site);
+  const twice = [...Map.groupBy(used, ({ letter }) => letter)].filter(([, disks]) => disks.length > 1);
+  return seen(`${used.length} of ${MOST_LETTERS} drive letters are in use.`, [
+    ...(used.length > MOST_LETTERS
+      ? [
+          failed(
+            [site.cluster],
+            `${used.length} disks have a drive letter, but only ${MOST_LETTERS} letters are available besides that of the witness disk.`,
+            'Use mount points or GUID paths for some of the disks.',
+          ),
+        ]
+      : []),
+    ...twice.map(([letter, disks]) =>
+      failed(
+        disks,
+        `${names(disks)} have the same drive letter, ${letter}. A drive letter must be unique on every node.`,
+        'Give each of these disks its own drive letter.',
+      ),
+    ),
+    ...sharedRoots(site),
+  ]);
+};
+
+export const fixedDisks: Look = (site) => {
+  const vms = vmsOf(site);
+  const having = (type: DiskType) => vms.filter(({ disks }) => disks.some((disk) => disk.type === type));
+  const [dynamic, differencing] = [having('dynamic'), having('differencing')];
+  return seen('All virtual hard disks have a fixed size.', [
+    ...(differencing.length > 0
+      ? [
+          failed(
+            differencing,
+            `${names(differencing)} ${verb(differencing, 'has', 'have')} differencing disks, which are slow and are lost if their parent disk is lost.`,
+            `Convert these disks to fixed disks before you use the virtual ${verb(differencing, 'machine', 'machines')} in production.`,
+          ),
+        ]
+      : []),
+    ...(dynamic.length > 0
+      ? [
+          warning(
+            dynamic,
+            `${names(dynamic)} ${verb(dynamic, 'has', 'have')} dynamically expanding disks, which can fill their LUN as they grow.`,
+            `Convert these disks to fixed disks while the virtual ${verb(dynamic, 'machine is', 'machines are')} off.`,
+          ),
+        ]
+      : []),
+  ]);
+};
+
+export const fileSharing: Look = ({ world, cluster }) => {
+  const without = networksWithoutSharing(world)
+    .map((id) => world.networks[id])
+    .filter(({ id, role }) => role !== 0 && cluster.networks.includes(id));
+  return seen(
+    'File and printer sharing is on for all cluster networks.',
+    without.map((network) =>
+      warning(
+        [network],
+        `File and printer sharing is off on ${network.name}. While the cluster uses this network, only the coordinator node can use a Cluster Shared Volume.`,
+        `Turn on file and printer sharing on ${network.name}.`,
+      ),
+    ),
+  );
+};

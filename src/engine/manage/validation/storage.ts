@@ -1,0 +1,216 @@
+/** The category Storage: whether nodes can see the disks and take them over. */
+import { pathsOf } from '../../../domain/fabrics.ts';
+import { counted } from '../../../domain/listed.ts';
+import { chainOf, isStalled, reaches } from '../../hardware/lun-access.ts';
+import { canReserve } from '../../hardware/lun.ts';
+import {
+  allDisks,
+  byHosts,
+  hostsNear,
+  testableDisks,
+  NONE_TESTABLE,
+  isSeen,
+  onTestable,
+  type Disk,
+} from './disks.ts';
+import {
+  failed,
+  names,
+  notApplicable,
+  seen,
+  verb,
+  warning,
+  type Look,
+  type Looks,
+  type Site,
+} from './site.ts';
+
+const listDisks: Look = (site) => {
+  const disks = allDisks(site);
+  const unseen = byHosts(site, disks, (host, disk) => !isSeen(site, host, disk));
+  return seen(
+    disks.some((disk) => hostsNear(site, disk).length < site.hosts.length)
+      ? 'All nodes can see the disks of their own site.'
+      : `All nodes can see ${disks.length === 1 ? 'the only disk' : `all ${disks.length} disks`}.`,
+    unseen.map(({ hosts, disks: missed }) =>
+      hosts.length === hostsNear(site, missed[0]).length
+        ? failed(
+            missed,
+            `No node can see ${names(missed)}.`,
+            `Check the array, and make sure that it presents ${names(missed)} to the nodes.`,
+          )
+        : warning(
+            [...hosts, ...missed],
+            `${names(hosts)} cannot see ${names(missed)}, and so cannot take over virtual machines on ${verb(missed, 'this disk', 'these disks')}.`,
+            `Present ${names(missed)} to all nodes, and check the storage paths of ${names(hosts)}.`,
+          ),
+    ),
+  );
+};
+
+const potentialDisks: Look = (site) => {
+  const idle = testableDisks(site);
+  const used = allDisks(site).length - idle.length;
+  return seen(
+    idle.length === 0
+      ? `${NONE_TESTABLE} To test the storage, take a service offline, or present a small, unused LUN to all nodes.`
+      : `Storage tests run on ${names(idle)}, because ${verb(idle, 'it is', 'they are')} Offline or not assigned to a service.${used === 0 ? '' : ` ${counted(used, 'other disk')} ${used === 1 ? 'is' : 'are'} in use and not tested.`}`,
+  );
+};
+
+const latency = onTestable((site, disks) => {
+  const slow = byHosts(
+    site,
+    disks,
+    (host, disk) => isSeen(site, host, disk) && isStalled(site.world, host.id, disk),
+  );
+  return seen(
+    `${names(disks)}: no I/O is paused.`,
+    slow.map(({ hosts, disks: late }) =>
+      failed(
+        [...hosts, ...late],
+        `I/O from ${names(hosts)} to ${names(late)} is paused.`,
+        'Check the controllers of the array and the storage paths, then validate again.',
+      ),
+    ),
+  );
+});
+
+/** The disks that these nodes could not reserve. */
+const unreserved = (site: Site, disks: readonly Disk[]) =>
+  byHosts(site, disks, (host, disk) => !isSeen(site, host, disk) || !canReserve(site.world, disk, host.id));
+
+const arbitration = onTestable((site, disks) =>
+  seen(
+    `Each node can reserve ${names(disks)}.`,
+    unreserved(site, disks).map(({ hosts, disks: lost }) =>
+      failed(
+        [...hosts, ...lost],
+        `${names(hosts)} cannot reserve ${names(lost)}.`,
+        `Make sure that all nodes can see ${names(lost)}, and that the array supports persistent reservations.`,
+      ),
+    ),
+  ),
+);
+
+const NOT_ALONE =
+  'Not tested, because Validate Disk Arbitration failed: not every node can reserve the disks.';
+
+const manyAtOnce = (what: string) =>
+  onTestable((site, disks) => {
+    if (site.hosts.length < 2) return notApplicable('Only one node is on, and this test needs at least two.');
+    return unreserved(site, disks).length > 0 ? notApplicable(NOT_ALONE) : seen(`${names(disks)}: ${what}`);
+  });
+
+/** A disk that is mounted in a folder of another disk is available only together with that disk. */
+const failover = onTestable((site, disks) => {
+  if (unreserved(site, disks).length > 0) return notApplicable(NOT_ALONE);
+  const { world } = site;
+  const gone = byHosts(site, disks, (host, disk) =>
+    chainOf(world, disk.id).some((lun) => !reaches(world, host.id, world.luns[lun])),
+  );
+  return seen(
+    `Each node can mount the volumes on ${names(disks)}.`,
+    gone.map(({ hosts, disks: lost }) =>
+      failed(
+        [...hosts, ...lost],
+        `${names(hosts)} cannot mount the ${verb(lost, 'volume', 'volumes')} on ${names(lost)}, because the disk with the ${verb(lost, 'mount point', 'mount points')} is missing there.`,
+        `Present the disk with the ${verb(lost, 'mount point', 'mount points')} to all nodes.`,
+      ),
+    ),
+  );
+});
+
+const fileSystem = onTestable((_, disks) => {
+  const volumes = disks.filter(({ passThrough }) => !passThrough);
+  if (volumes.length === 0)
+    return notApplicable(
+      'All disks that can be tested are pass-through disks, so only guests can read their file systems.',
+    );
+  const dirty = volumes.filter(({ checkMs }) => checkMs > 0);
+  return seen(
+    `${names(volumes)}: formatted with NTFS, no errors.`,
+    dirty.map((disk) =>
+      warning(
+        [disk],
+        `${disk.name} was not dismounted cleanly. Chkdsk will run for ${Math.ceil(disk.checkMs / 1_000)} s before the disk comes online.`,
+        'Bring the disk online at a time when no service needs it.',
+      ),
+    ),
+  );
+});
+
+/** Checks only the paths of the hosts, so it can run while disks are in use. */
+const multipath: Look = ({ hosts }) => {
+  const paths = hosts.map((host) => ({ host, ...pathsOf(host) }));
+  const several = paths.filter(({ of }) => of > 1);
+  if (several.length === 0)
+    return notApplicable(
+      'Each node has only one path to its disks, so MPIO is not in use. A single broken cable can disconnect all disks of a node.',
+    );
+  const single = paths.filter(({ of }) => of === 1).map(({ host }) => host);
+  const lost = several.filter(({ up, of }) => up < of);
+  const policies = new Set(several.map(({ host }) => host.mpio));
+  return seen('All nodes use the same MPIO policy, and all of their paths work.', [
+    ...lost.map(({ host, up, of }) =>
+      warning(
+        [host],
+        up === 0
+          ? `${host.name} has no working storage path.`
+          : `Only ${up} of the ${of} storage paths of ${host.name} ${up === 1 ? 'works' : 'work'}.`,
+        'Check the port, its cable and its switch.',
+      ),
+    ),
+    ...(single.length > 0
+      ? [
+          warning(
+            single,
+            `${names(single)} ${verb(single, 'has', 'have')} only one storage path. The other nodes have more.`,
+            `Add a second storage path to ${names(single)}.`,
+          ),
+        ]
+      : []),
+    ...(policies.size > 1
+      ? [
+          warning(
+            several.map(({ host }) => host),
+            'The nodes use different MPIO policies.',
+            'Choose the same policy for all nodes, as recommended by the storage vendor.',
+          ),
+        ]
+      : []),
+  ]);
+};
+
+export const refusing = ({ world }: Site, disks: readonly Disk[]) =>
+  [...Map.groupBy(disks, ({ array }) => world.arrays[array])].filter(
+    ([array]) => !array.persistentReservations,
+  );
+
+const reservations = onTestable((site, disks) =>
+  seen(
+    `${names(disks)}: the array supports persistent reservations.`,
+    refusing(site, disks).map(([array, refused]) =>
+      failed(
+        [array, ...refused],
+        `${array.name} does not support SCSI-3 persistent reservations, so a cluster cannot use ${names(refused)}.`,
+        'Ask the storage vendor for firmware that supports Windows Server failover clusters.',
+      ),
+    ),
+  ),
+);
+
+export const storage: Looks<'Storage'> = {
+  'List All Disks': listDisks,
+  'List Potential Cluster Disks': potentialDisks,
+  'Validate Disk Access Latency': latency,
+  'Validate Disk Arbitration': arbitration,
+  'Validate Disk Failover': failover,
+  'Validate File System': fileSystem,
+  'Validate Microsoft MPIO-Based Disks': multipath,
+  'Validate Multiple Arbitration': manyAtOnce(
+    'when all nodes arbitrate at the same time, exactly one of them wins.',
+  ),
+  'Validate SCSI-3 Persistent Reservation': reservations,
+  'Validate Simultaneous Failover': manyAtOnce('a node can take over all tested disks at the same time.'),
+};

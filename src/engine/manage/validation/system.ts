@@ -1,0 +1,132 @@
+/** The category System Configuration: whether nodes match each other and run the services that a cluster needs. */
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { nameObstacle } from '../../cluster/address.ts';
+import { otherOs } from '../../cluster/start-failure.ts';
+import { failed, names, seen, verb, warning, type Host, type Look, type Looks, type Site } from './site.ts';
+
+const directory: Look = ({ world, cluster, isDraft }) => {
+  const obstacle = nameObstacle(world, cluster.id);
+  if (obstacle === null)
+    return seen(
+      `A domain controller responds, and all nodes${isDraft ? '' : ' and the cluster'} have a computer object.`,
+    );
+  return seen('', [
+    obstacle.fact === 'nameWithoutObject'
+      ? failed(
+          [cluster],
+          `The computer object of ${cluster.name} was deleted from Active Directory. The cluster name will fail the next time it comes online.`,
+          'Restore the computer object in Active Directory.',
+        )
+      : failed(
+          [cluster],
+          'No writable domain controller responds. A node that starts its cluster service now cannot join the cluster.',
+          'Start a domain controller, or Active Directory Domain Services on it.',
+        ),
+  ]);
+};
+
+const versions: Look = ({ world, cluster, hosts }) => {
+  const others = hosts.filter((host) => host.otherOs);
+  return seen(
+    `All nodes run ${OS_NAMES[cluster.os]}.`,
+    others.length === 0
+      ? []
+      : [
+          failed(
+            others,
+            `${names(others)} ${verb(others, 'runs', 'run')} ${otherOs(world, cluster.id)} and cannot join the cluster, because the other nodes run ${OS_NAMES[cluster.os]}.`,
+            `Install ${OS_NAMES[cluster.os]} on ${names(others)}.`,
+          ),
+        ],
+  );
+};
+
+/** The reason why a node cannot take over virtual machines, or null. */
+const missing = ({ world }: Site, host: Host): string | null => {
+  const { phase, hungUntil } = world.nodes[host.node!];
+  if (phase.kind === 'stopped') return 'The cluster service is not running';
+  if (hungUntil !== null) return 'The cluster service is not responding';
+  return host.vmms === 'stopped' ? 'The Virtual Machine Management service is not running' : null;
+};
+
+const services: Look = (site) => {
+  const { world, cluster, hosts } = site;
+  const off = cluster.nodes
+    .map((node) => world.hosts[world.nodes[node].host])
+    .filter((host) => !hosts.includes(host));
+  const without = Map.groupBy(hosts, (host) => missing(site, host));
+  const running = site.isDraft
+    ? 'The Virtual Machine Management service is'
+    : 'The cluster service and the Virtual Machine Management service are';
+  return seen(`${running} running on all nodes.`, [
+    ...[...without].flatMap(([what, some]) =>
+      what === null
+        ? []
+        : failed(
+            some,
+            `${what} on ${names(some)}.`,
+            'Start the service. If it is not responding, restart it.',
+          ),
+    ),
+    ...(off.length > 0
+      ? [
+          warning(
+            off,
+            `${names(off)} ${verb(off, 'is', 'are')} turned off and could not be tested.`,
+            `Start ${names(off)}, then validate again.`,
+          ),
+        ]
+      : []),
+  ]);
+};
+
+/** Nodes that are updated one at a time differ until the last one has its updates. */
+const updates: Look = ({ hosts }) => {
+  const newer = hosts.filter(({ otherUpdates }) => otherUpdates);
+  const processor = hosts.filter(({ processorUpdate }) => processorUpdate);
+  const highest = Math.max(...hosts.map(({ updateLevel }) => updateLevel));
+  const ahead = hosts.filter(({ updateLevel }) => updateLevel === highest);
+  const differ = (some: readonly Host[], what: string) =>
+    some.length === 0 || some.length === hosts.length
+      ? []
+      : [
+          warning(
+            some,
+            `${names(some)} ${verb(some, 'has', 'have')} ${what} that the other nodes do not have.`,
+            'Install the same updates on all nodes, one node at a time.',
+          ),
+        ];
+  return seen('All nodes have the same updates.', [
+    ...differ(newer, 'updates'),
+    ...differ(ahead, 'updates from WSUS'),
+    ...differ(processor, 'an update for six-core processors'),
+  ]);
+};
+
+const installation: Look = ({ hosts }) => {
+  const core = hosts.filter(({ install }) => install === 'Core');
+  const full = hosts.filter(({ install }) => install === 'Full');
+  return seen(
+    `All nodes are ${core.length > 0 ? 'Server Core' : 'full'} installations.`,
+    core.length === 0 || full.length === 0
+      ? []
+      : [
+          failed(
+            hosts,
+            `${names(core)} ${verb(core, 'is a Server Core installation', 'are Server Core installations')}, but ${names(full)} ${verb(full, 'is a full installation', 'are full installations')}.`,
+            'Use the same installation option on all nodes, preferably Server Core.',
+          ),
+        ],
+  );
+};
+
+export const system: Looks<'System Configuration'> = {
+  'Validate Active Directory Configuration': directory,
+  'Validate Operating System Installation Option': installation,
+  'Validate Operating System Versions': versions,
+  'Validate Required Services': services,
+  // Hyper-V requires x64, so this test can never find another architecture.
+  'Validate Same Processor Architecture': ({ hosts }) =>
+    seen(`${names(hosts)}: x64, which Hyper-V requires.`),
+  'Validate Software Update Levels': updates,
+};

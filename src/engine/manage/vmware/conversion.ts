@@ -1,0 +1,53 @@
+/** Convert to Hyper-V: a move with the files over the network, of a virtual machine that is off. */
+import type { HostId } from '../../../domain/ids.ts';
+import type { MoveChoice } from '../../../domain/vm-move.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { beginMove } from '../moving/order.ts';
+import { checkMove, checkNames, planMove } from '../moving/plan.ts';
+import { accept, refuse, type CommandRule } from '../../checks/order.ts';
+import { ratings } from '../placement/ratings.ts';
+import { isOfEsx } from './vmotion-checks.ts';
+
+type Conversion = Omit<Args<'convertVm'>, 'start'>;
+
+const choiceOn = ({ vm, lun }: Conversion, to: HostId | null): MoveChoice => ({
+  vm,
+  to,
+  lun,
+  transfer: 'network',
+  newLunMB: null,
+});
+
+/** Looking for a LUN takes long among thousands, and hosts without space have the worst ratings anyway. */
+const MOST_TRIED = 16;
+
+/** The best rated Hyper-V host that can take it. If none can, the best rated one, whose refusal then says why. */
+const bestTarget = (world: ReadWorld, asked: Conversion): HostId | null => {
+  const { ramMB, vcpus, diskMB } = world.vms[asked.vm];
+  const hosts = ratings(world, { planned: { ramMB, vcpus, diskMB, highlyAvailable: true } })
+    .items.flatMap(({ host }) => (world.hosts[host].esx === null ? [host] : []))
+    .slice(0, MOST_TRIED);
+  const fits = (to: HostId) =>
+    checkMove(world, choiceOn(asked, to), planMove(world, choiceOn(asked, to))) === null;
+  return hosts.find(fits) ?? hosts.at(0) ?? null;
+};
+
+export const convertVm: CommandRule<'convertVm'> = (ctx, { start, forecast = null, ...asked }) => {
+  const { world } = ctx;
+  const unusable = checkNames(world, choiceOn(asked, asked.to)) ?? isOfEsx(world.vms[asked.vm], 'vm');
+  if (unusable) return unusable;
+  const { id, name } = world.vms[asked.vm];
+  const to = asked.to ?? bestTarget(world, asked);
+  if (to === null) return refuse('no-hyper-v-target', 'to', { vm: name, why: 'all hosts run VMware ESX' });
+  const plan = planMove(world, choiceOn(asked, to));
+  const refusal = checkMove(world, choiceOn(asked, to), plan);
+  if (refusal) return refusal;
+  const steps = ['Copy its disks, and convert them to VHD', ...(start ? ['Start the virtual machine'] : [])];
+  const { cause, job } = accept(ctx, 'convertVm', { vm: id, target: to, steps });
+  ctx.edit('jobs', job).forecast = forecast;
+  const vm = ctx.edit('vms', id);
+  vm.esx = { ...vm.esx!, restart: null };
+  beginMove(ctx, id, plan, { job, resumes: start, cause });
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,68 @@
+/** Which ESX hosts belong together, and where a virtual machine of theirs can be started. */
+import type { HostId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB } from '../../../domain/memory.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { hasHa, inSameEsxCluster } from '../../../domain/vmware/esx.ts';
+import { accessOf, volumeObstacle } from '../../hardware/shared-volume.ts';
+import { freeMemoryMB } from '../../hyperv/memory.ts';
+import { startFailure } from '../../hyperv/start-checks.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { refuse } from '../../checks/order.ts';
+
+export type Machine = ReadWorld['vms'][string];
+export type Host = ReadWorld['hosts'][string];
+
+export const isUp = ({ power, goingDown }: Host): boolean => power.kind === 'on' && goingDown === null;
+
+/** Whether it runs, but reaches nothing on its management network. */
+export const isCutOff = (host: Host): boolean => {
+  const ports = host.nics.filter(({ purpose }) => purpose === 'parent');
+  const hasNoLink = ports.length > 0 && ports.every(({ link }) => link === 'down');
+  return isUp(host) && (hasNoLink || host.cuts.some(({ other }) => other === null));
+};
+
+/** The hosts of its VMware cluster, with itself. */
+export const peersOf = (world: ReadWorld, host: Host): Host[] =>
+  allOf(world.hosts).filter((other) => inSameEsxCluster(host, other));
+
+/** Its own host first. Only a virtual machine that VMware HA protects is started on another one. */
+export const homesOf = (world: ReadWorld, vm: Machine): Host[] => {
+  const own = world.hosts[vm.lastHost];
+  return [own, ...(hasHa(vm, own) ? peersOf(world, own).filter(({ id }) => id !== own.id) : [])];
+};
+
+/** Its own host if that can start it, or else the one with the most free memory; null: none can. */
+export const hostToStart = (world: ReadWorld, vm: Machine): HostId | null => {
+  const freeMB = ({ id }: Host) => freeMemoryMB({ world }, id, HOST_RESERVE_MB);
+  const able = homesOf(world, vm).filter(
+    (host) =>
+      isUp(host) && volumeObstacle(world, vm, host.id) === null && startFailure(world, vm, host) === null,
+  );
+  if (able[0]?.id === vm.lastHost) return vm.lastHost;
+  return able.sort((a, b) => freeMB(b) - freeMB(a)).at(0)?.id ?? null;
+};
+
+/** The datastores of a VirtualCenter server become plain, unused LUNs when its last host is removed. */
+export const releaseDatastores = (ctx: Ctx, leaving: HostId): void => {
+  const { hosts, luns } = ctx.world;
+  const server = hosts[leaving].esx?.virtualCenter;
+  if (
+    server === undefined ||
+    allOf(hosts).some(({ id, esx }) => id !== leaving && esx?.virtualCenter === server)
+  )
+    return;
+  for (const { id, virtualCenter } of allOf(luns))
+    if (virtualCenter === server) Object.assign(ctx.edit('luns', id), { kind: 'plain', virtualCenter: null });
+};
+
+/** Where Start tries it, or why that is refused. A start that fails for lack of memory is a job, as with Hyper-V. */
+export const placeToStart = (world: ReadWorld, vm: Machine): HostId | Refusal => {
+  const running = homesOf(world, vm).filter(isUp);
+  if (running.length === 0) return refuse('vm-has-no-host', 'vm', { vm: vm.name });
+  const host = hostToStart(world, vm) ?? running.find(({ id }) => volumeObstacle(world, vm, id) === null)?.id;
+  if (host !== undefined) return host;
+  const [{ id, name }] = running;
+  const lun = vm.luns.find((it) => accessOf(world.luns[it], id)?.how !== 'direct')!;
+  return refuse('files-not-reached', 'vm', { vm: vm.name, host: name, lun: world.luns[lun].name });
+};

@@ -1,0 +1,22 @@
+/** What a move with the files needs if ESX is at either end. Only a conversion to Hyper-V is possible (R-929). */
+import type { HostId } from '../../../domain/ids.ts';
+import { vmStatus } from '../../../domain/vm-status.ts';
+import { esxRefusal } from '../../../domain/vmware/limits.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { refuse, type Check } from '../../checks/order.ts';
+import type { Machine } from './hosts.ts';
+import { sameHypervisor } from './vmotion-checks.ts';
+
+export const checkEsxMove = (world: ReadWorld, machine: Machine, to: HostId): Check => {
+  const { name: vm, esx, phase, checkpoints, lastHost } = machine;
+  const target = world.hosts[to];
+  if (esx === null) return sameHypervisor(machine, target);
+  if (target.esx !== null)
+    return refuse('no-hyper-v-target', 'to', { vm, why: `${target.name} runs VMware ESX` });
+  const limited = esxRefusal('convertVm', 'vm', { kind: 'vm', name: vm, host: world.hosts[lastHost] });
+  if (limited) return limited;
+  if (phase.kind !== 'off') return refuse('convert-needs-off', 'vm', { vm, state: vmStatus(phase) });
+  return checkpoints.length === 0
+    ? null
+    : refuse('convert-has-checkpoints', 'vm', { vm, count: checkpoints.length });
+};

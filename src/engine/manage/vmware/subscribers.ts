@@ -1,0 +1,20 @@
+/** The events that ESX reacts to. A datacenter without it never hears them. */
+import type { Ids } from '../../../domain/ids.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+
+const isEsx = ({ hosts }: World, { host }: Ids): boolean => hosts[host!]!.esx !== null;
+
+/** Before its virtual machines go down, so that VMware HA knows which were running. */
+export const esxLost = { rule: 'vmware.hostLost', class: 6, when: isEsx } as const;
+
+export const esxBoots = [
+  { rule: 'cluster.volumesFollow', class: 4, when: isEsx },
+  { rule: 'vmware.hostBack', class: 8, when: isEsx },
+] as const;
+
+export const esxNetwork = {
+  rule: 'vmware.networkChanges',
+  class: 8,
+  when: ({ hosts }: World) => allOf(hosts).some(({ esx }) => esx?.ha),
+} as const;

@@ -1,0 +1,70 @@
+/** What a VMotion needs at its start, and what breaks it on the way (R-924, R-925). */
+import type { HostId, VmId } from '../../../domain/ids.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { hasSubnetOf } from '../../hardware/network.ts';
+import { volumeObstacle } from '../../hardware/shared-volume.ts';
+import { freeMemoryMB } from '../../hyperv/memory.ts';
+import { hasProcessorsFor } from '../../hyperv/processors.ts';
+import { isFull } from '../../hyperv/virtual-machine.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { copyNetwork } from '../moving/route.ts';
+import { processorsFit } from '../../checks/live-checks.ts';
+import { knownHost, refuse, type Check } from '../../checks/order.ts';
+import { isAtRest } from '../../checks/vm-at-rest.ts';
+import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
+import { isUp, type Host, type Machine } from './hosts.ts';
+
+/** No virtual machine moves between the two hypervisors. */
+export const sameHypervisor = (vm: Machine, host: Host, field = 'to'): Check =>
+  (vm.esx === null) === (host.esx === null)
+    ? null
+    : refuse(vm.esx ? 'convert-it-first' : 'convert-it-elsewhere', field, { vm: vm.name, host: host.name });
+
+/** Why the target cannot run the virtual machine now, as a clause; null if it can. */
+export const whyNotThere = (world: ReadWorld, vm: Machine, to: Host): string | null => {
+  if (!isUp(to)) return `${to.name} is ${to.power.kind === 'on' ? 'shutting down' : 'not running'}`;
+  if (volumeObstacle(world, vm, to.id) !== null) return `${to.name} cannot reach its datastore`;
+  return to.guestNetwork ? null : `its virtual network does not exist on ${to.name}`;
+};
+
+const whyUnfit = (world: ReadWorld, vm: Machine, to: Host): string | null => {
+  const from = world.hosts[vm.lastHost];
+  if (to.id === from.id) return 'it already runs there';
+  if (to.esx!.virtualCenter !== from.esx!.virtualCenter)
+    return 'another VirtualCenter server manages that host';
+  if (!hasProcessorsFor(to, vm)) return `${to.name} has too few logical processors`;
+  if (isFull(world, to)) return `${to.name} already runs its maximum number of virtual machines`;
+  if (!hasSubnetOf(world, to, vm)) return `${to.name} is not on its subnet ${vm.subnet}`;
+  const isCut = copyNetwork(world, from.id, to.id) === undefined;
+  return whyNotThere(world, vm, to) ?? (isCut ? 'the two hosts have no working network in common' : null);
+};
+
+/** What the target alone decides, for the ratings of hosts, too. */
+export const checkVmotionTarget = (world: ReadWorld, vm: Machine, to: Host): Check => {
+  const why = whyUnfit(world, vm, to);
+  return why === null ? null : refuse('no-vmotion', 'to', { vm: vm.name, host: to.name, why });
+};
+
+const hasMemory = (world: ReadWorld, vm: Machine, to: Host): Check => {
+  const needMB = vmMemoryMB(vm.ramMB);
+  const freeMB = Math.max(0, freeMemoryMB({ world }, to.id, HOST_RESERVE_MB));
+  return needMB <= freeMB
+    ? null
+    : refuse('move-lacks-memory', 'to', { vm: vm.name, host: to.name, needMB, freeMB });
+};
+
+export const isOfEsx = ({ name, esx }: Machine | Host, field: string): Check =>
+  esx === null ? refuse('not-on-esx', field, { name }) : null;
+
+export const checkVmotion = (world: ReadWorld, id: VmId, to: HostId): Check =>
+  vmChecks(
+    world,
+    id,
+    () => knownHost(world, to, 'to'),
+    () => sameHypervisor(world.vms[id], world.hosts[to]) ?? isOfEsx(world.vms[id], 'vm'),
+    () => isRunning(world, id),
+    () => isAtRest(world, id),
+    () => checkVmotionTarget(world, world.vms[id], world.hosts[to]),
+    () => processorsFit(world, id, to),
+    () => hasMemory(world, world.vms[id], world.hosts[to]),
+  );

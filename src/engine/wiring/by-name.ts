@@ -1,0 +1,104 @@
+/** Timed orders of a datacenter file, by names, as commands to the engine. */
+import { actionOf, namingFields, type ObjectKind } from '../../domain/actions.ts';
+import { faultSubject, traceTime } from '../../domain/fact-text.ts';
+import {
+  faultFields,
+  isTarget,
+  sameFault,
+  type Fault,
+  type FaultFieldName,
+  type TargetKind,
+} from '../../domain/faults.ts';
+import { refusalText, type Refusal } from '../../domain/refusals.ts';
+import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
+import type { ScenarioOrder } from '../../domain/scenario.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { Args, CommandName } from '../../protocol/commands.ts';
+import type { Engine } from './core.ts';
+import type { World } from '../kernel/world.ts';
+import { groupNamed, named, nameIn } from '../checks/names.ts';
+
+type Outcome = { ok: true } | Refusal;
+type Orderable = Pick<Engine, 'world' | 'order'>;
+
+type FaultOrder = Extract<ScenarioOrder, { do: 'injectFault' | 'healFault' }>;
+
+const TABLES = {
+  host: 'hosts',
+  hostGroup: 'hostGroups',
+  site: 'sites',
+  siteLink: 'siteLinks',
+  network: 'networks',
+  lun: 'luns',
+  array: 'arrays',
+  libraryItem: 'library',
+  vm: 'vms',
+  cluster: 'clusters',
+  server: 'servers',
+  resource: 'resources',
+  guestCluster: 'guestClusters',
+} as const;
+
+/** A file names jobs by their numbers. An unknown name becomes an id that no object has, so that the rule refuses it. */
+const idOf = (world: World, kind: ObjectKind | TargetKind, name: string): string => {
+  if (kind === 'job' || kind === 'fault') return `${kind}:${name}`;
+  return (kind === 'group' ? groupNamed(world, name) : named(world, TABLES[kind], name))?.id ?? `${kind}:0`;
+};
+
+/** Returns the id for a name, or the ids for a list of names. */
+const idsOf = (world: World, kind: ObjectKind | TargetKind, names: unknown): string | string[] =>
+  Array.isArray(names)
+    ? names.map((name) => idOf(world, kind, String(name)))
+    : idOf(world, kind, String(names));
+
+/** The fault of an order, with ids for names; what isn't named takes its usual amount. */
+const faultOf = ({ world }: Orderable, order: FaultOrder): Fault =>
+  ({
+    kind: order.fault,
+    ...Object.fromEntries(
+      faultFields(order.fault).map(([name, field]) => {
+        const value = order[name as FaultFieldName];
+        return [name, isTarget(field) ? idsOf(world, field.is, value) : (value ?? field.usual)];
+      }),
+    ),
+  }) as Fault;
+
+const healed = (engine: Orderable, order: FaultOrder): Outcome => {
+  const wanted = faultOf(engine, order);
+  const active = Object.values(engine.world.faults).find(({ fault }) => sameFault(fault, wanted));
+  return active
+    ? engine.order('healFault', { fault: active.id })
+    : {
+        ok: false,
+        because: 'unknown-fault',
+        field: 'fault',
+        facts: { id: `${order.fault} on ${faultSubject(wanted, nameIn(engine.world))}` },
+      };
+};
+
+const argsOf = (world: World, order: ScenarioOrder): Args<CommandName> => {
+  const { at: _, do: name, ...fields } = order;
+  const args: Record<string, unknown> = fields;
+  for (const field of actionOf(name).orNull ?? []) args[field] ??= null;
+  for (const [field, kind] of namingFields(name))
+    if (args[field] !== undefined && args[field] !== null) args[field] = idsOf(world, kind, args[field]);
+  return args;
+};
+
+const carryOut = (engine: Orderable, order: ScenarioOrder): Outcome => {
+  if (order.do === 'injectFault') return engine.order('injectFault', { fault: faultOf(engine, order) });
+  if (order.do === 'healFault') return healed(engine, order);
+  return engine.order(order.do, argsOf(engine.world, order));
+};
+
+/** Gives the order at the engine's present instant. An object that does not exist then is refused by its name. */
+export const giveOrder = (engine: Orderable, order: ScenarioOrder): Outcome => {
+  const outcome = carryOut(engine, order);
+  if (outcome.ok || !String(outcome.facts.id).endsWith(':0')) return outcome;
+  const name: unknown = Reflect.get(order, outcome.field.replace('fault.', ''));
+  return typeof name === 'string' ? { ...outcome, facts: { ...outcome.facts, id: name } } : outcome;
+};
+
+/** What the datacenter file ordered, and why it was refused. */
+export const refusedText = (at: SimMs, order: ScenarioOrder, refusal: Refusal): string =>
+  `At ${traceTime(at)}, the order "${order.do}" in the datacenter file was refused: ${reasonAndNext(refusalText(refusal))}`;

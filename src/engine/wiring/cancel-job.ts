@@ -1,0 +1,77 @@
+/** Canceling a job, as VMM has it: only what can stop without leaving anything half done. */
+import { jobLabel } from '../../domain/actions.ts';
+import type { JobId } from '../../domain/ids.ts';
+import type { Job } from '../../domain/records/management.ts';
+import type { Reply } from '../../protocol/commands.ts';
+import { diskNotAdded } from '../hyperv/added-disks.ts';
+import { diskWorkFails } from '../hyperv/disk-work.ts';
+import { canTurnBack, turnBack } from '../hyperv/live-migration.ts';
+import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
+import { numberOf } from '../kernel/world.ts';
+import { cancelUpdate } from '../manage/updates/run.ts';
+import { giveUpCopy, isCopy } from '../manage/provisioning/copy.ts';
+import { canCancelFailover, cancelFailover } from '../manage/sites/orders.ts';
+import { endJob } from '../vmm/job.ts';
+import { cancelVmotion } from '../manage/vmware/vmotion.ts';
+import { releaseHosts } from '../manage/clusters/create-cluster.ts';
+import { firstOf, refuse, type Check, type CommandRule } from '../checks/order.ts';
+
+/** A job that creates a virtual machine, or copies one to the library, can be undone until it ends. */
+const copies = (world: ReadWorld, vm: Job['vm']): boolean => vm !== null && isCopy(world.vms[vm].fileWork);
+
+/**
+ * A live migration until the machine pauses, and one that waits its turn. A host that is being emptied: what moves at the
+ * moment arrives, and the rest stays. A disk that is copied or expanded: it is as it was. One that is created: it is gone.
+ */
+const canStop = (world: ReadWorld, { id, kind, vm, migration }: DeepReadonly<Job>): boolean => {
+  if (copies(world, vm)) return true;
+  if (kind === 'liveMigrate' || kind === 'vmotion')
+    return migration === null || canTurnBack(world.migrations[migration]);
+  if (kind === 'updateCluster') return true;
+  if (kind === 'failOverSite') return canCancelFailover(world, id);
+  if (kind === 'backUpVm' || kind === 'restoreVm') return world.vms[vm!].backupWork!.stage !== 'starting';
+  if (kind === 'moveVm' || kind === 'convertVm') return world.vms[vm!].move!.stage !== 'restoring';
+  if (kind === 'convertDisk' || kind === 'expandDisk' || kind === 'addDisk')
+    return world.vms[vm!].fileWork !== null;
+  // A cluster does not exist before the end of its job.
+  if (kind === 'createCluster') return true;
+  return kind === 'evacuateNode' || kind === 'startMaintenanceMode';
+};
+
+const goesOn = (world: ReadWorld, id: JobId): Check => {
+  const { state } = world.jobs[id];
+  return state === 'running' ? null : refuse('job-has-ended', 'job', { job: numberOf(id), state });
+};
+
+const isStoppable = (world: ReadWorld, id: JobId): Check => {
+  const job = world.jobs[id];
+  if (canStop(world, job)) return null;
+  return refuse('job-not-stoppable', 'job', { job: numberOf(id), what: jobLabel(job.kind) });
+};
+
+export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => (Object.hasOwn(world.jobs, id) ? null : refuse('unknown-job', 'job', { job: numberOf(id) })),
+    () => goesOn(world, id),
+    () => isStoppable(world, id),
+  );
+  if (refusal) return refusal as Reply<'cancelJob'>;
+  const { vm, host, kind } = world.jobs[id];
+  const data = { command: 'Cancel job', subject: `${numberOf(id)} (${jobLabel(kind)})` };
+  const cause = ctx.tell('ordered', { job: id, vm: vm ?? undefined, host: host ?? undefined }, { data });
+  endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
+  if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);
+  if (kind === 'vmotion') cancelVmotion(ctx, vm!, cause);
+  if (kind === 'updateCluster') cancelUpdate(ctx, world.jobs[id].cluster!, cause);
+  if (kind === 'backUpVm' || kind === 'restoreVm')
+    ctx.after(0, 'backup.goesOn', { vm: vm! }, { class: 8, cause });
+  if (kind === 'moveVm' || kind === 'convertVm')
+    ctx.after(0, 'vmm.moveGoesOn', { vm: vm! }, { class: 8, cause });
+  if (kind === 'failOverSite') cancelFailover(ctx, id, cause);
+  if (kind === 'createCluster') releaseHosts(ctx, id);
+  if (kind === 'convertDisk' || kind === 'expandDisk') diskWorkFails(ctx, vm!, cause);
+  if (kind === 'addDisk') diskNotAdded(ctx, vm!, 'the job was canceled', cause);
+  if (copies(world, vm)) giveUpCopy(ctx, vm!, { why: 'the job was canceled', because: cause });
+  return { ok: true, value: { at: world.now } };
+};

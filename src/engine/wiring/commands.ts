@@ -1,0 +1,121 @@
+/** What can be asked: every order is checked against the rules and accepted or refused at once (rule R-05). */
+import type { FaultId } from '../../domain/ids.ts';
+import type { Reply } from '../../protocol/commands.ts';
+import { checkFault, happen, heal } from '../faults/orders.ts';
+import { configureGroup, configureResource } from '../manage/clusters/configure.ts';
+import { addNode } from '../manage/clusters/add-node.ts';
+import { cancelJob } from './cancel-job.ts';
+import { rebalanceLuns } from '../manage/storage/arrays.ts';
+import { lunRules } from '../manage/storage/luns.ts';
+import { backupOrders } from '../manage/backup/rules.ts';
+import { replicationOrders } from '../manage/replication/orders.ts';
+import { moveVm } from '../manage/moving/order.ts';
+import { addDisk, removeDisk } from '../manage/machines/added-disks.ts';
+import { convertDisk, expandDisk } from '../manage/machines/disks.ts';
+import { configureMemory } from '../manage/machines/memory.ts';
+import { lifecycleRules } from '../manage/machines/lifecycle.ts';
+import { evictNode } from '../manage/clusters/evict.ts';
+import { moveGroup, offlineGroup, onlineGroup } from '../manage/clusters/groups.ts';
+import { failOverApplication } from '../manage/clusters/guest-clusters.ts';
+import { infrastructureOrders } from './infrastructure.ts';
+import { siteOrders } from '../manage/sites/orders.ts';
+import { evacuateNode, startMaintenanceMode, stopMaintenanceMode } from '../manage/hosts/maintenance.ts';
+import {
+  nodeOrder,
+  restartHost,
+  shutDownHost,
+  startClusterService,
+  startHost,
+  stopClusterService,
+} from '../manage/hosts/nodes.ts';
+import { refuse, type CommandRule, type CommandRules } from '../checks/order.ts';
+import { changePowerPlan } from '../manage/hosts/power-plan.ts';
+import { bringWitnessOnline, changeQuorum, forceQuorum } from '../manage/clusters/quorum.ts';
+import { updateCluster } from '../manage/updates/update-cluster.ts';
+import { proOrders } from '../manage/pro/orders.ts';
+import { serviceOrders } from '../business/services/orders.ts';
+import { changeCustomers } from '../business/customers/change.ts';
+import { configureMoney } from '../business/money/figures.ts';
+import { changeDriveLetter } from '../manage/storage/volumes.ts';
+import { vmOrders } from '../manage/machines/virtual-machines.ts';
+import { provisioningOrders } from '../manage/provisioning/orders.ts';
+import { placementOrders } from '../manage/placement/settings.ts';
+import { configureRoles } from '../manage/roles/settings.ts';
+import { withEsxGate } from '../manage/vmware/gate.ts';
+import { orVmotion, vmwareOrders } from '../manage/vmware/orders.ts';
+
+const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
+  const refusal = checkFault(ctx.world, fault);
+  if (refusal) return refusal as Reply<'injectFault'>;
+  return { ok: true, value: { fault: happen(ctx, fault), at: ctx.world.now } };
+};
+
+const healFault: CommandRule<'healFault'> = (ctx, { fault: id }) => {
+  if (!Object.hasOwn(ctx.world.faults, id))
+    return refuse('unknown-fault', 'fault', { id }) as Reply<'healFault'>;
+  heal(ctx, id);
+  return { ok: true, value: { at: ctx.world.now } };
+};
+
+const healEverything: CommandRule<'healEverything'> = (ctx) => {
+  const faults = Object.keys(ctx.world.faults) as FaultId[];
+  if (faults.length === 0) return refuse('nothing-to-heal', 'fault', {}) as Reply<'healEverything'>;
+  // The cure of one may have ended another.
+  for (const id of faults) if (Object.hasOwn(ctx.world.faults, id)) heal(ctx, id);
+  return { ok: true, value: { at: ctx.world.now, healed: faults.length } };
+};
+
+/** One rule per command of the protocol; leave one out and it does not compile. */
+export const commandRules: CommandRules = withEsxGate({
+  ...vmOrders,
+  liveMigrate: orVmotion(vmOrders.liveMigrate),
+  ...vmwareOrders,
+  ...lifecycleRules,
+  addDisk,
+  removeDisk,
+  convertDisk,
+  expandDisk,
+  ...provisioningOrders,
+  configureMemory,
+  pauseNode: (ctx, { host }) => nodeOrder(ctx, 'pauseNode', host),
+  resumeNode: (ctx, { host, failback }) => nodeOrder(ctx, 'resumeNode', host, failback),
+  stopClusterService,
+  startClusterService,
+  startMaintenanceMode,
+  stopMaintenanceMode,
+  updateCluster,
+  ...proOrders,
+  evacuateNode,
+  addNode,
+  evictNode,
+  restartHost,
+  shutDownHost,
+  startHost,
+  changePowerPlan,
+  ...placementOrders,
+  configureRoles,
+  moveGroup,
+  offlineGroup,
+  onlineGroup,
+  changeQuorum,
+  bringWitnessOnline,
+  configureGroup,
+  configureResource,
+  forceQuorum,
+  ...infrastructureOrders,
+  ...siteOrders,
+  failOverApplication,
+  ...serviceOrders,
+  configureMoney,
+  changeCustomers,
+  changeDriveLetter,
+  rebalanceLuns,
+  ...lunRules,
+  moveVm,
+  ...replicationOrders,
+  ...backupOrders,
+  injectFault,
+  healFault,
+  healEverything,
+  cancelJob,
+});

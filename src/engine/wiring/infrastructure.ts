@@ -1,0 +1,34 @@
+/** The rules and queries of the actions that set up hosts, host groups and clusters. */
+import { clusterResiliency } from '../../domain/resiliency.ts';
+import { can } from '../../domain/versions.ts';
+import { heartbeatSettingsOf } from '../../domain/cluster-networks.ts';
+import type { Answer, QueryArgs } from '../../protocol/queries.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { changeNetworkRole, configureHeartbeat } from '../manage/clusters/cluster-networks.ts';
+import { proposeCluster } from '../manage/clusters/cluster-plan.ts';
+import { createCluster } from '../manage/clusters/create-cluster.ts';
+import { hostGroupOrders } from '../manage/hosts/host-groups.ts';
+import { addHost } from '../manage/hosts/add-host.ts';
+import { removeHost } from '../manage/hosts/remove-host.ts';
+
+export const infrastructureOrders = {
+  configureHeartbeat,
+  changeNetworkRole,
+  createCluster,
+  addHost,
+  removeHost,
+  ...hostGroupOrders,
+};
+
+export const infrastructureQueries = {
+  clusterProposal: proposeCluster,
+  heartbeat: (world: ReadWorld, { cluster }: QueryArgs<'heartbeat'>): Answer<'heartbeat'> =>
+    Object.hasOwn(world.clusters, cluster)
+      ? {
+          ...heartbeatSettingsOf(world.clusters[cluster]),
+          ...(can(world.clusters[cluster].os, 'isolation') && clusterResiliency(world.clusters[cluster])),
+        }
+      : null,
+  networkRole: (world: ReadWorld, { network }: QueryArgs<'networkRole'>): Answer<'networkRole'> =>
+    Object.hasOwn(world.networks, network) ? { role: world.networks[network].role } : null,
+};

@@ -1,0 +1,22 @@
+/** The rules by which a cluster of 2012 R2 or later rides out a fault. Only a fault or an action sets them off. */
+import { balanceSoon, balanceVolumes, coordinatorLook } from '../cluster/coordinators.ts';
+import { nodeWasLost, quarantineEnds } from '../cluster/flapping.ts';
+import { isolatedReturns, isolationEnds } from '../cluster/isolation-end.ts';
+import { storageTimesOut } from '../hyperv/inside.ts';
+import { saveFails, storageReturns } from '../hyperv/storage-return.ts';
+import { quarantinedJoins, quarantineDrains } from '../manage/hosts/quarantine-drain.ts';
+
+export const resiliencyRules = {
+  'cluster.isolationEnds': isolationEnds,
+  'cluster.isolatedReturns': isolatedReturns,
+  'cluster.nodeWasLost': nodeWasLost,
+  'cluster.quarantineEnds': quarantineEnds,
+  'cluster.coordinatorLook': coordinatorLook,
+  'cluster.balanceSoon': balanceSoon,
+  'cluster.balanceVolumes': balanceVolumes,
+  'hyperv.saveFails': saveFails,
+  'hyperv.storageReturns': storageReturns,
+  'hyperv.storageTimesOut': storageTimesOut,
+  'vmm.quarantinedJoins': quarantinedJoins,
+  'vmm.quarantineDrains': quarantineDrains,
+};

@@ -1,0 +1,27 @@
+/** When the rules of `resiliency-rules.ts` hear that the members of a cluster have changed. */
+import type { Ids } from '../../domain/ids.ts';
+import { can } from '../../domain/versions.ts';
+import type { World } from '../kernel/world.ts';
+
+export const balances = {
+  rule: 'cluster.balanceSoon',
+  class: 8,
+  when: ({ clusters, nodes }: World, { cluster, node }: Ids) => {
+    const { os, volumes } = clusters[cluster ?? nodes[node!]!.cluster]!;
+    return volumes.length > 1 && can(os, 'balancedVolumes');
+  },
+} as const;
+
+export const comesBack = [
+  {
+    rule: 'cluster.isolatedReturns',
+    class: 1,
+    when: ({ nodes }: World, { node }: Ids) => Boolean(nodes[node!]!.isolation),
+  },
+  {
+    rule: 'vmm.quarantinedJoins',
+    class: 8,
+    when: ({ nodes }: World, { node }: Ids) => Boolean(nodes[node!]!.quarantine),
+  },
+  balances,
+] as const;

@@ -8,7 +8,7 @@ import { parseSync, Visitor } from 'vite';
 
 type Layer = { folders: readonly string[]; packages: readonly string[] };
 
-const components = ['react', 'react-dom', '@base-ui/react', '@tanstack/react-table', 'recharts'];
+const components = ['react', 'react-dom', '@base-ui/react', 'recharts'];
 const views = [...components, '@tanstack/react-query', 'zustand', 'wouter', 'zod'];
 
 /** What a folder may import besides itself and `format`. */
@@ -140,8 +140,27 @@ const layers: Record<string, Layer> = {
   },
 };
 
-/** The engine's floors, lowest first; faults stand on all of them, and the files beside the folders on everything. */
-const floors = ['kernel', 'records', 'hardware', 'cluster', 'hyperv', 'guests', 'vmm', 'faults'];
+/** The levels of the engine, lowest first. Each may import only from those before it. */
+const floors = [
+  'kernel',
+  'records',
+  'hardware',
+  'cluster',
+  'hyperv',
+  'guests',
+  'vmm',
+  'build',
+  'faults',
+  'load',
+  'checks',
+  'manage',
+  'business',
+  'wiring',
+  'answers',
+];
+
+/** These folders share the highest level with the files directly in `src/engine`. */
+const topFolders = ['invariants', 'stored'];
 
 /** Functions whose last bit may differ between browsers, and one whose every bit does. */
 const inexact = /^(random|exp|expm1|log|log1p|log2|log10|pow|a?(sin|cos|tan)h?|atan2|hypot|cbrt)$/;
@@ -188,6 +207,7 @@ function readFile(file: string, code: string): Violation[] {
     report(start, named ? refuse(file, named[2]) : 'imports something that only running it will tell');
   }
   if (layerOf(file) === 'engine') {
+    if (floorOf(file) === -1) report(0, `stands in engine/${partOf(file)}/, which has no floor`);
     new Visitor({
       BinaryExpression: (node) =>
         report(node.start, node.operator === '**' ? 'uses ** (inexact)' : undefined),
@@ -231,12 +251,18 @@ function refuse(file: string, wanted: string): string | undefined {
   return undefined;
 }
 
+/** Returns -1 for a file in a folder that no list names. */
+function floorOf(file: string): number {
+  const part = partOf(file);
+  const isOnTop = file === `src/engine/${part}` || topFolders.includes(part);
+  return isOnTop ? floors.length : floors.indexOf(part);
+}
+
 function refuseFloor(file: string, target: string): string | undefined {
-  const own = floors.indexOf(partOf(file));
-  const other = floors.indexOf(partOf(target));
-  if (own === -1) return undefined;
-  if (other === -1) return `a floor may not import ${target}, which stands above all floors`;
-  return other > own ? `${floors[own]} may not import ${floors[other]}, a floor above it` : undefined;
+  const own = floorOf(file);
+  return own !== -1 && floorOf(target) > own
+    ? `${partOf(file)} may not import ${partOf(target)}, a floor above it`
+    : undefined;
 }
 
 function refuseFeature(file: string, target: string): string | undefined {

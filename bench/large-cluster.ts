@@ -1,6 +1,6 @@
 /** The largest cluster of Windows Server 2025: 64 nodes and 8,000 virtual machines, opened and losing a node. */
 import { MINUTE } from '../src/domain/units.ts';
-import { isServing } from '../src/domain/vm-status.ts';
+import { isServing } from '../src/domain/machines/vm-status.ts';
 import { createEngine } from '../src/engine/engine.ts';
 import { parseScenario } from '../src/scenario/parse.ts';
 import { msOf, told, type Row } from './row.ts';

@@ -1,5 +1,5 @@
 /** Hosts, virtual machines and clusters of the yardstick: mutable objects, as one writes them. */
-import { GUESTS } from '../src/domain/guests.ts';
+import { GUESTS } from '../src/domain/machines/guests.ts';
 import type { Scenario, ScenarioVm } from '../src/domain/scenario.ts';
 import type { SimMs } from '../src/domain/units.ts';
 import { timingOf } from '../src/engine/kernel/timing.ts';

@@ -3,7 +3,7 @@
  * every heartbeat between two nodes and for every sample of utilisation. The same churn takes the same time in it. It
  * knows no causes, jobs, refusals in words, snapshots or restarts, and keeps a plain log: it does less than the engine.
  */
-import { APPS, GUESTS } from '../src/domain/guests.ts';
+import { APPS, GUESTS } from '../src/domain/machines/guests.ts';
 import type { Scenario } from '../src/domain/scenario.ts';
 import type { SimMs } from '../src/domain/units.ts';
 import { keyed, ownerJitter, transferJitter } from '../src/engine/kernel/random.ts';

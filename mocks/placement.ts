@@ -1,6 +1,6 @@
 /** Handles the queries of placement. */
 import type { ClusterId, VmId } from '../src/domain/ids.ts';
-import type { RatingRequest } from '../src/domain/placement.ts';
+import type { RatingRequest } from '../src/domain/load/placement.ts';
 import type { Answer, Call, Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
 

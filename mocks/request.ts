@@ -4,7 +4,7 @@ import { OPERATIONS, type OperationName } from '../src/api/contract/operations.t
 import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../src/api/contract/query.ts';
 import { isNestedDeeper } from '../src/domain/json/depth.ts';
 import { jsonMistake } from '../src/domain/json/mistake.ts';
-import { shortened, shown } from '../src/domain/shown.ts';
+import { shortened, shown } from '../src/domain/text/shown.ts';
 import { isTagList } from './etag.ts';
 import { problem, type Problem } from './problem.ts';
 import { faultOf, readPart, sentence, type Fault } from './validation.ts';

@@ -6,7 +6,7 @@ import { FAULT_CATALOGUE, type Fault } from '../../src/domain/faults.ts';
 import type { Group } from '../../src/domain/records/groups.ts';
 import type { Job } from '../../src/domain/records/management.ts';
 import type { Vm } from '../../src/domain/records/virtual-machines.ts';
-import { vmStatus } from '../../src/domain/vm-status.ts';
+import { vmStatus } from '../../src/domain/machines/vm-status.ts';
 import { fromJson, type Released } from '../../src/worker/testing/stored-database.ts';
 import { Lab } from '../console.ts';
 import { restoreStored } from '../stored.ts';

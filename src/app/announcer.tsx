@@ -1,6 +1,6 @@
 /** Announces important events to users of screen readers: failures, quorum decisions and recoveries. */
 import { FACTS, type Fact, type FactName } from '../domain/facts.ts';
-import { factSentence } from '../domain/fact-text.ts';
+import { factSentence } from '../domain/outages/fact-text.ts';
 import { useDatacenter, useNameOf } from '../store/hooks.tsx';
 
 const SAID: ReadonlySet<FactName> = new Set([

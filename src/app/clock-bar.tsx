@@ -1,5 +1,5 @@
 /** The simulated clock and how fast it goes. */
-import { timeText } from '../domain/clock-text.ts';
+import { timeText } from '../domain/text/clock-text.ts';
 import { dateText } from '../store/clock.ts';
 import { useDatacenter, useNow } from '../store/hooks.tsx';
 import { formatDuration } from '../format/format.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { OpenOther } from '../client/opening.ts';
-import type { CompareRequest } from '../domain/comparison.ts';
+import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
 import type { Action } from '../ui/action.ts';
 import type { ViewProps } from '../ui/view-props.ts';

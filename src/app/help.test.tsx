@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { EVENT_MEANINGS } from '../domain/event-meanings.ts';
+import { EVENT_MEANINGS } from '../domain/outages/event-meanings.ts';
 import { FACTS } from '../domain/facts.ts';
 import { kill } from '../engine/testing/run.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';

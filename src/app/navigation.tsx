@@ -1,7 +1,7 @@
 /** The tree of what there is, and the bar of views below it. */
 import { useMemo } from 'react';
 import { useOrder } from '../client/order.tsx';
-import { ROOT_GROUP } from '../domain/host-groups.ts';
+import { ROOT_GROUP } from '../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../domain/ids.ts';
 import { arrayHealth } from '../store/array-health.ts';
 import { useAll, useKept, useStore } from '../store/hooks.tsx';

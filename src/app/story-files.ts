@@ -1,5 +1,5 @@
 /** Loads and plays the two files of a story. Errors have a message for the presenter. */
-import type { PlayedStory, StoryAmounts } from '../domain/story.ts';
+import type { PlayedStory, StoryAmounts } from '../domain/runs/story.ts';
 import type { OpenedStory } from '../features/stage/use-story.ts';
 import { isStory, openStory } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';

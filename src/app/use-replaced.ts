@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
 import { isOwnRun } from '../client/commands.ts';
-import type { NameOf } from '../domain/fact-text.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { AnyId } from '../domain/ids.ts';
 import { namesOf, useNameOf, useStore } from '../store/hooks.tsx';
 import { isDialogOpen } from '../ui/is-dialog-open.ts';

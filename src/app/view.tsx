@@ -1,6 +1,6 @@
 /** One view at a time. Each is a chunk of its own, so that a visit waits only for the view that it opens. */
 import type { CommandName } from '../api/contract/commands.ts';
-import type { CompareRequest } from '../domain/comparison.ts';
+import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { ArrayId, HostId, VmId } from '../domain/ids.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import type { ViewName, ViewProps } from '../ui/view-props.ts';

@@ -2,7 +2,7 @@
 import { useMemo, useState, type FocusEvent } from 'react';
 import { takesPower } from '../domain/faults/power.ts';
 import type { CommandName } from '../api/contract/commands.ts';
-import type { CompareRequest } from '../domain/comparison.ts';
+import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { HostId } from '../domain/ids.ts';
 import { useOrder } from '../client/order.tsx';
 import { useDrawer } from '../store/drawer.ts';

@@ -1,6 +1,6 @@
 /** Loads all events, outages and actions through the API. */
 import type { AnswerOf } from '../api/contract/operations.ts';
-import type { SavedHistory } from '../domain/comparison.ts';
+import type { SavedHistory } from '../domain/runs/comparison.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { VmId } from '../domain/ids.ts';
 import type { ListedOutage } from '../domain/records/outages.ts';

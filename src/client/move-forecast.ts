@@ -1,5 +1,5 @@
 /** Loads what the move of a virtual machine with its files would do, and keeps it up to date. */
-import type { MoveChoice } from '../domain/vm-move.ts';
+import type { MoveChoice } from '../domain/machines/vm-move.ts';
 import { call } from './call.ts';
 import { useClient } from './client.tsx';
 import { usePacedForecast } from './paced-forecast.ts';

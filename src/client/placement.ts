@@ -2,8 +2,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ClusterId } from '../domain/ids.ts';
-import type { Slots } from '../domain/slots.ts';
-import type { Goal, RatingRequest, Ratings } from '../domain/placement.ts';
+import type { Slots } from '../domain/clusters/slots.ts';
+import type { Goal, RatingRequest, Ratings } from '../domain/load/placement.ts';
 import { call } from './call.ts';
 import { useClient, type Client } from './client.tsx';
 import type { ApiProblem } from './problem.ts';

@@ -9,7 +9,7 @@ import type { MigrationForecast } from '../api/contract/forecast.ts';
 import type { AnswerOf, OperationName } from '../api/contract/operations.ts';
 import { moveText, type Move } from '../domain/forecast.ts';
 import type { ClusterId, HostId, VmId } from '../domain/ids.ts';
-import type { DepartureChoice } from '../domain/maintenance.ts';
+import type { DepartureChoice } from '../domain/hosts/maintenance.ts';
 import { call, type CallOptions } from './call.ts';
 import { useClient } from './client.tsx';
 import type { ApiProblem } from './problem.ts';

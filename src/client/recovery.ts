@@ -1,6 +1,6 @@
 /** Requests for the recovery plan. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ToldPlan } from '../domain/recovery-plan.ts';
+import type { ToldPlan } from '../domain/outages/recovery-plan.ts';
 import { call, type CallOptions } from './call.ts';
 import { useClient } from './client.tsx';
 import { newKey } from './commands.ts';

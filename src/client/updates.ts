@@ -1,6 +1,6 @@
 /** What WSUS offers a cluster, and the forecast of a rolling update. */
 import type { ClusterId } from '../domain/ids.ts';
-import type { UpdateForecast, UpdateSettings } from '../domain/updates.ts';
+import type { UpdateForecast, UpdateSettings } from '../domain/hosts/updates.ts';
 import { call } from './call.ts';
 import { useClient } from './client.tsx';
 import { usePacedForecast } from './paced-forecast.ts';

@@ -4,7 +4,7 @@
  */
 import { createContext, useContext, type ReactNode } from 'react';
 import type { CommandArgs, CommandName } from '../api/contract/commands.ts';
-import type { ResourcePolicies } from '../domain/policies.ts';
+import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 
 /** Arguments as in requests, where the policies are beside the other fields. */
 type Flat = Omit<CommandArgs, 'configureResource'> & {

@@ -3,15 +3,15 @@
  * jobs and the timed actions of datacenter files follow from it. The types `ScenarioOrder`, `JobKind` and `Commands` stay
  * written out, because the stored shape is read from their source text; the compiler checks the catalogue against them.
  */
-import { INFRASTRUCTURE_ACTIONS } from './infrastructure.ts';
-import { LIFECYCLE_ACTIONS } from './lifecycle.ts';
-import { PROVISIONING_ACTIONS } from './provisioning.ts';
+import { INFRASTRUCTURE_ACTIONS } from './hosts/infrastructure.ts';
+import { LIFECYCLE_ACTIONS } from './machines/lifecycle.ts';
+import { PROVISIONING_ACTIONS } from './machines/provisioning.ts';
 import type { JobKind } from './records/management.ts';
 import type { ScenarioOrder } from './scenario.ts';
 import { BACKUP_ACTIONS } from './backup/actions.ts';
 import { REPLICATION_ACTIONS } from './replication/actions.ts';
 import { SITE_ACTIONS } from './sites/actions.ts';
-import { STORAGE_ACTIONS } from './storage-actions.ts';
+import { STORAGE_ACTIONS } from './storage/storage-actions.ts';
 import { VMWARE_ACTIONS } from './vmware/actions.ts';
 
 export type ActionName = ScenarioOrder['do'];

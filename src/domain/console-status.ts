@@ -1,14 +1,14 @@
 /** The Status columns of Virtual Machine Manager, for its lists and for its cmdlets. */
-import type { MemoryState } from './dynamic-memory.ts';
+import type { MemoryState } from './machines/dynamic-memory.ts';
 import type { HostId, VmId } from './ids.ts';
-import type { HostReserves } from './placement.ts';
+import type { HostReserves } from './load/placement.ts';
 import type { Cluster, Node, NodeState } from './records/failover-cluster.ts';
 import type { Group } from './records/groups.ts';
 import type { Host } from './records/hardware.ts';
 import type { ActiveFault } from './records/management.ts';
 import type { Vm, VmPhase } from './records/virtual-machines.ts';
-import type { UpdateStage } from './updates.ts';
-import { statusOfVm, type VmStatus } from './vm-status.ts';
+import type { UpdateStage } from './hosts/updates.ts';
+import { statusOfVm, type VmStatus } from './machines/vm-status.ts';
 
 /** The console's words for how a host answers its management server. */
 export type HostStatus =

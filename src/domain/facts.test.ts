@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { factSentence, factText, type NameOf } from './fact-text.ts';
+import { factSentence, factText, type NameOf } from './outages/fact-text.ts';
 import { eventsOf, FACTS, type Fact, type FactName, type Level, type WindowsEvent } from './facts.ts';
 
 const KINDS = Object.keys(FACTS) as FactName[];

@@ -1,6 +1,6 @@
 /** How long something takes, as it is foretold before an action is started. */
 import type { HostId, VmId } from './ids.ts';
-import type { OutagePhase } from './outage-steps.ts';
+import type { OutagePhase } from './outages/outage-steps.ts';
 import type { SimMs } from './units.ts';
 
 /**

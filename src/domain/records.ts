@@ -2,7 +2,7 @@
  * Every kind of thing in the datacenter, as the engine holds it and as frames carry it. Plain data: it can be
  * posted, stored, hashed and compared. A phase carries only what is true in it.
  */
-import type { GuestCluster } from './guest-clusters.ts';
+import type { GuestCluster } from './clusters/guest-clusters.ts';
 import type { Cluster, Component, Node } from './records/failover-cluster.ts';
 import type { Group, Resource } from './records/groups.ts';
 import type { Host, HostGroup, Lun, Network, Server, StorageArray } from './records/hardware.ts';

@@ -2,31 +2,31 @@
  * A scenario as the engine takes it: checked, times in milliseconds, references still by name. The file format, its
  * JSON Schema and the checks stand in `src/scenario`; names are unique inside their kind.
  */
-import type { ClusterResiliency, GroupResiliency, Some } from './resiliency.ts';
+import type { ClusterResiliency, GroupResiliency, Some } from './clusters/resiliency.ts';
 import type { Assumption } from './assumptions.ts';
-import type { ControllerKey } from './controllers.ts';
+import type { ControllerKey } from './storage/controllers.ts';
 import type { ClusterOs } from './cluster-os.ts';
-import type { Condition } from './condition.ts';
-import type { NamedVotes } from './votes.ts';
+import type { Condition } from './runs/condition.ts';
+import type { NamedVotes } from './clusters/votes.ts';
 import type { Customers, CustomersOrder } from './customers/customers.ts';
-import type { MemorySettings } from './memory-settings.ts';
+import type { MemorySettings } from './machines/memory-settings.ts';
 import type { FaultFieldName, FaultKind } from './faults.ts';
-import type { FailbackWindow } from './failback.ts';
-import type { GroupSettings } from './group-settings.ts';
-import type { GuestClusterKind, GuestQuorumModel } from './guest-clusters.ts';
-import type { ScenarioHostGroup } from './host-groups.ts';
-import type { InfrastructureOrder } from './infrastructure.ts';
+import type { FailbackWindow } from './clusters/failback.ts';
+import type { GroupSettings } from './clusters/group-settings.ts';
+import type { GuestClusterKind, GuestQuorumModel } from './clusters/guest-clusters.ts';
+import type { ScenarioHostGroup } from './hosts/host-groups.ts';
+import type { InfrastructureOrder } from './hosts/infrastructure.ts';
 import type { SiteOrder } from './sites/actions.ts';
-import type { GivenIntegration } from './integration.ts';
-import type { LifecycleOrder } from './lifecycle.ts';
+import type { GivenIntegration } from './machines/integration.ts';
+import type { LifecycleOrder } from './machines/lifecycle.ts';
 import type { BackupOrder } from './backup/actions.ts';
 import type { ReplicationOrder } from './replication/actions.ts';
 import type { ScenarioReplication } from './replication/replication.ts';
-import type { StorageOrder } from './storage-actions.ts';
+import type { StorageOrder } from './storage/storage-actions.ts';
 import type { Edition } from './limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
-import type { AppKey, GuestKey } from './guests.ts';
-import type { MaintenanceChoice } from './maintenance.ts';
+import type { AppKey, GuestKey } from './machines/guests.ts';
+import type { MaintenanceChoice } from './hosts/maintenance.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type {
   FabricKey,
@@ -42,18 +42,18 @@ import type { ScenarioLibraryItem } from './records/library.ts';
 import type { ScenarioSite, ScenarioSiteLink } from './records/sites.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
 import type { MoneyOrder, OwnMoney } from './money/money.ts';
-import type { MpioPolicy } from './mpio.ts';
-import type { PlacementOrder } from './placement.ts';
-import type { PowerPlan } from './power.ts';
-import type { ProOrder } from './pro.ts';
-import type { ResourcePolicies } from './policies.ts';
-import type { ProvisioningOrder } from './provisioning.ts';
+import type { MpioPolicy } from './storage/mpio.ts';
+import type { PlacementOrder } from './load/placement.ts';
+import type { PowerPlan } from './hosts/power.ts';
+import type { ProOrder } from './load/pro.ts';
+import type { ResourcePolicies } from './clusters/policies.ts';
+import type { ProvisioningOrder } from './machines/provisioning.ts';
 import type { ClusterRoles, Role } from './roles/settings.ts';
 import type { ScenarioService, ServiceOrder } from './services/settings.ts';
 import type { SimMs } from './units.ts';
-import type { AfterUpdate, UpdateChoice } from './updates.ts';
-import type { DiskPlan, OwnDiskType } from './virtual-disks.ts';
-import type { AdapterSettings, DvdSettings } from './vm-devices.ts';
+import type { AfterUpdate, UpdateChoice } from './hosts/updates.ts';
+import type { DiskPlan, OwnDiskType } from './machines/virtual-disks.ts';
+import type { AdapterSettings, DvdSettings } from './machines/vm-devices.ts';
 import type { VmwareOrder } from './vmware/actions.ts';
 import type { EsxSettings } from './vmware/esx.ts';
 

@@ -2,12 +2,12 @@
  * The names that the cmdlets of Virtual Machine Manager use, for the scripts that are shown and for the prompt that runs
  * them. VMM 2012 renamed its cmdlets, and the old names went to the Hyper-V module.
  */
-import type { IntegrationService } from './integration.ts';
-import type { Goal } from './placement.ts';
-import type { ProAutomation } from './pro.ts';
+import type { IntegrationService } from './machines/integration.ts';
+import type { Goal } from './load/placement.ts';
+import type { ProAutomation } from './load/pro.ts';
 import type { Network } from './records/hardware.ts';
 import type { LibraryKind } from './records/library.ts';
-import type { StartAction } from './vm-settings.ts';
+import type { StartAction } from './machines/vm-settings.ts';
 
 /** Cmdlets that became a parameter of another one. */
 const MERGED: Partial<Record<string, string>> = {

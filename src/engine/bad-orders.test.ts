@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { refusalText, type Refusal, type RefusalCode } from '../domain/refusals.ts';
 import type { Scenario } from '../domain/scenario.ts';
-import { LETTERS } from '../domain/drive-letters.ts';
+import { LETTERS } from '../domain/storage/drive-letters.ts';
 import type { Args, CommandName } from '../protocol/commands.ts';
 import { createEngine } from './engine.ts';
 import { stateHash } from './kernel/hash.ts';

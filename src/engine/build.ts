@@ -1,8 +1,8 @@
 /** A world from a scenario: everything at rest at t = 0, ids in the order of the file. */
 import type { NetworkId } from '../domain/ids.ts';
-import { rootOf } from '../domain/drive-letters.ts';
-import { groupLeaders } from '../domain/lun-sharing.ts';
-import { vmMemoryMB } from '../domain/memory.ts';
+import { rootOf } from '../domain/storage/drive-letters.ts';
+import { groupLeaders } from '../domain/storage/lun-sharing.ts';
+import { vmMemoryMB } from '../domain/hosts/memory.ts';
 import { KINDS } from '../domain/records.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { addCluster, pauseNodes } from './build/clusters.ts';

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { OS_KEYS, type ClusterOs } from '../domain/cluster-os.ts';
 import type { HostId } from '../domain/ids.ts';
-import { modelsOf } from '../domain/quorum.ts';
+import { modelsOf } from '../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../domain/records/failover-cluster.ts';
 import { MINUTE } from '../domain/units.ts';
-import type { NamedVotes } from '../domain/votes.ts';
+import type { NamedVotes } from '../domain/clusters/votes.ts';
 import { sampleSize } from '../testing/sample-size.ts';
 import { votesOf } from './cluster/quorum.ts';
 import { createEngine, type Engine } from './engine.ts';

@@ -1,6 +1,6 @@
 /** What is told before maintenance mode starts is what happens then. */
 import { describe, expect, it } from 'vitest';
-import type { DepartureChoice, MaintenanceChoice } from '../domain/maintenance.ts';
+import type { DepartureChoice, MaintenanceChoice } from '../domain/hosts/maintenance.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { answer } from './answers/queries.ts';
 import { datacenter, type Shape } from './testing/datacenters.ts';

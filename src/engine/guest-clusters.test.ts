@@ -1,6 +1,6 @@
 /** Clusters of guests (section 6): times of a failover, and what is switched off fails. */
 import { describe, expect, it } from 'vitest';
-import type { GuestClusterKind } from '../domain/guest-clusters.ts';
+import type { GuestClusterKind } from '../domain/clusters/guest-clusters.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import { createEngine, restoreEngine } from './engine.ts';
 import { checkInvariants } from './invariants.ts';

@@ -1,6 +1,6 @@
 /** Hosts and clusters that are set up while the datacenter runs. Their timing and refusals are in scenarios. */
 import { describe, expect, it } from 'vitest';
-import type { ClusterProposal } from '../domain/cluster-proposal.ts';
+import type { ClusterProposal } from '../domain/clusters/cluster-proposal.ts';
 import type { HostId } from '../domain/ids.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Args } from '../protocol/commands.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { usualCapacityMB } from '../domain/array-capacity.ts';
+import { usualCapacityMB } from '../domain/storage/array-capacity.ts';
 import { buildWorld } from './build.ts';
 import { unallocatedMB } from './hardware/new-lun.ts';
 import { checkNewLun, planLun } from './checks/lun-checks.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { policiesOf, policyProblems, type ResourcePolicies } from '../domain/policies.ts';
+import { policiesOf, policyProblems, type ResourcePolicies } from '../domain/clusters/policies.ts';
 import { groupState } from '../domain/records/groups.ts';
 import { createEngine, type Engine } from './engine.ts';
 import { datacenter } from './testing/datacenters.ts';

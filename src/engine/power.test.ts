@@ -1,6 +1,6 @@
 /** Power plans change what a host draws, and nothing else. */
 import { expect, it } from 'vitest';
-import type { PowerPlan } from '../domain/power.ts';
+import type { PowerPlan } from '../domain/hosts/power.ts';
 import { HOUR, MINUTE } from '../domain/units.ts';
 import { createEngine } from './engine.ts';
 import { allFacts } from './kernel/history.ts';

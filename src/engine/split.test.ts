@@ -1,6 +1,6 @@
 /** Clusters that fall apart into sets of every shape: who goes on, by the counts of 2.3. */
 import { describe, expect, it } from 'vitest';
-import { totalVotes, votesNeeded } from '../domain/quorum.ts';
+import { totalVotes, votesNeeded } from '../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../domain/records/failover-cluster.ts';
 import { createEngine } from './engine.ts';
 import { checkInvariants } from './invariants.ts';

@@ -5,7 +5,7 @@ import {
   type MachineOutlook,
   type QuorumOutlook,
 } from '../domain/action-forecast.ts';
-import type { NameOf } from '../domain/fact-text.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
 import { spanText } from '../domain/forecast.ts';
 import { formatDuration } from '../format/format.ts';
 import { countText, keepsQuorumText, losesQuorumText, lossText, machinesText } from './forecast-text.ts';

@@ -2,11 +2,11 @@
  * General advice on an outage. What it says of the past comes from events, and it recommends only what the datacenter does
  * not have by now. It is not run: see `changes-to-try.ts`.
  */
-import { availabilityChanges, wasClusteredBefore } from '../domain/availability-changes.ts';
-import { causeOf } from '../domain/causes.ts';
+import { availabilityChanges, wasClusteredBefore } from '../domain/outages/availability-changes.ts';
+import { causeOf } from '../domain/outages/causes.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Fact } from '../domain/facts.ts';
-import { faultOf, separatesNodes } from '../domain/outage-cause.ts';
+import { faultOf, separatesNodes } from '../domain/outages/outage-cause.ts';
 import type { ExplainedOutage } from '../domain/records/outages.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { can } from '../domain/versions.ts';

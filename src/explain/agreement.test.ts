@@ -1,7 +1,7 @@
 /** What the console says after several faults, repairs and actions. */
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../domain/units.ts';
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import { createEngine } from '../engine/engine.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
 import { randomHistory } from '../engine/testing/random-history.ts';

@@ -1,5 +1,5 @@
 /** The headline while something keeps virtual machines or a cluster down. */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import { isStopped } from '../domain/diagnosis.ts';
 import {
   absentText,
@@ -10,7 +10,7 @@ import {
   sentences,
   verbsFor,
 } from '../domain/diagnosis/wording.ts';
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';

@@ -1,8 +1,8 @@
 /** Several causes in one clause or sentence. */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import { capitalized, clauses } from '../domain/diagnosis/wording.ts';
-import type { NameOf } from '../domain/fact-text.ts';
-import { listed } from '../domain/listed.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
+import { listed } from '../domain/text/listed.ts';
 import { compareTexts } from '../ui/natural-order.ts';
 
 /** What a clause is about: the name in front, or else the host or virtual machine inside it. */

@@ -1,15 +1,15 @@
 /** The changes that might have prevented an outage or made it shorter. Only running them shows whether they do. */
-import { causeOf, type Cause } from '../domain/causes.ts';
-import { CHANGES, type Change, type ChangeKind } from '../domain/changes.ts';
-import type { Incident } from '../domain/comparison.ts';
+import { causeOf, type Cause } from '../domain/outages/causes.ts';
+import { CHANGES, type Change, type ChangeKind } from '../domain/runs/changes.ts';
+import type { Incident } from '../domain/runs/comparison.ts';
 import type { Blocker, ClusterDiagnosis, Obstacle } from '../domain/diagnosis.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
-import { couldRunServerCore } from '../domain/guests.ts';
+import { couldRunServerCore } from '../domain/machines/guests.ts';
 import type { ArrayId } from '../domain/ids.ts';
 import type { StorageArray } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import type { Reason } from '../domain/report.ts';
+import type { Reason } from '../domain/outages/report.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { designOf, withClusterOf, type Told } from './advice.ts';

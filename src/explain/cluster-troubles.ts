@@ -2,7 +2,7 @@
 import { isStopped } from '../domain/diagnosis.ts';
 import { explainCluster } from '../domain/diagnosis/cluster-text.ts';
 import type { AnyId, LunId } from '../domain/ids.ts';
-import { witnessName } from '../domain/quorum.ts';
+import { witnessName } from '../domain/clusters/quorum.ts';
 import { clusterDiagnosisIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';

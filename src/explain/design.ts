@@ -1,10 +1,10 @@
 /** What a datacenter already has around a virtual machine. Advice asks here before it recommends something. */
-import { LATER_FABRICS, pathsOf } from '../domain/fabrics.ts';
-import { policiesOf, type ResourcePolicies } from '../domain/policies.ts';
+import { LATER_FABRICS, pathsOf } from '../domain/storage/fabrics.ts';
+import { policiesOf, type ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
 import type { Host, Network } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { canGrow } from '../domain/virtual-disks.ts';
+import { canGrow } from '../domain/machines/virtual-disks.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 
 /** `host` is the one on which the outage began, and `cluster` that of the virtual machine or else of this host. */

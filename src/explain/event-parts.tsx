@@ -1,5 +1,5 @@
 /** The parts of an event that look the same in every list. */
-import { factSentence } from '../domain/fact-text.ts';
+import { factSentence } from '../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type Level } from '../domain/facts.ts';
 import { useNameOf, useStore } from '../store/hooks.tsx';
 import { StatusShape, type Status } from '../ui/status-badge.tsx';

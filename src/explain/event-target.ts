@@ -1,5 +1,5 @@
 /** What an event is about: the thing to go to, and whether it concerns another thing. */
-import { idsWithin, subjectOf, type Lookup } from '../domain/event-subject.ts';
+import { idsWithin, subjectOf, type Lookup } from '../domain/outages/event-subject.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { AnyId } from '../domain/ids.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';

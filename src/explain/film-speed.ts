@@ -1,5 +1,5 @@
 /** The speed at which a film would show this instant: slow while something is decided, fast while machines boot. */
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { recordsWhere } from '../store/records-where.ts';
 import { recoveryOf, type Recovery } from './recovery.ts';

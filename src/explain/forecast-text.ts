@@ -1,7 +1,7 @@
 /** The forecast of a kill as sentences, and the phrases that the forecasts of other actions share with it. */
 import type { VoteCount } from '../domain/action-forecast.ts';
 import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
-import { WITNESS_NAMES } from '../domain/quorum.ts';
+import { WITNESS_NAMES } from '../domain/clusters/quorum.ts';
 import type { KillForecast } from './kill-forecast.ts';
 
 export const machinesText = (count: number): string => formatQuantity(count, 'virtual machine');

@@ -1,5 +1,5 @@
 /** What all headlines of an outage share: their length, and the sentences about other virtual machines and nodes. */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import type { Absent } from '../domain/diagnosis.ts';
 import { explainStall } from '../domain/diagnosis/machine-text.ts';
 import {

@@ -1,7 +1,7 @@
 /** What happens now, in one sentence and a second line: an outage first, then migrations, then risks, then calm. */
 import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import { isVmotion } from '../domain/vmware/esx.ts';
 import { clusterHealthIn, type ClusterHealth } from '../store/cluster-health.ts';

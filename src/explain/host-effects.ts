@@ -3,8 +3,8 @@ import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { NetworkFaults } from '../domain/faults/network-faults.ts';
 import type { NodeFaults } from '../domain/faults/node-faults.ts';
 import type { HostId, NetworkId } from '../domain/ids.ts';
-import { listed } from '../domain/listed.ts';
-import { networkPhrase } from '../domain/network-phrase.ts';
+import { listed } from '../domain/text/listed.ts';
+import { networkPhrase } from '../domain/clusters/network-phrase.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 
 export const nodeEffects: Effects<NodeFaults> = {

@@ -2,15 +2,21 @@
  * What killing a host would do, told before the click. Counted from the mirror with the domain's own quorum arithmetic;
  * the tests kill the host in the engine and compare.
  */
-import { clusterResiliency, isolationMs } from '../domain/resiliency.ts';
+import { clusterResiliency, isolationMs } from '../domain/clusters/resiliency.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';
-import { vmMemoryMB } from '../domain/memory.ts';
-import { isLockedWitness, judge, witnessKind, type WitnessKind, type WitnessView } from '../domain/quorum.ts';
-import { countAmong, countingModel, isDynamic, votersAmong, votersOf } from '../domain/votes.ts';
+import { vmMemoryMB } from '../domain/hosts/memory.ts';
+import {
+  isLockedWitness,
+  judge,
+  witnessKind,
+  type WitnessKind,
+  type WitnessView,
+} from '../domain/clusters/quorum.ts';
+import { countAmong, countingModel, isDynamic, votersAmong, votersOf } from '../domain/clusters/votes.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { isActive } from '../domain/vm-status.ts';
+import { isActive } from '../domain/machines/vm-status.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { freeMemory } from '../store/host-memory.ts';
 import { reachesLun } from '../store/storage-paths.ts';

@@ -1,6 +1,6 @@
 /** LUNs that hosts cannot use, where something runs from them or should. */
 import type { AnyId } from '../domain/ids.ts';
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { Lun } from '../domain/records/hardware.ts';
 import { arrayFailure } from '../store/array-health.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';

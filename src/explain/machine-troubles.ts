@@ -3,7 +3,7 @@ import type { Blocked } from '../domain/diagnosis.ts';
 import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { machinesText } from '../domain/diagnosis/wording.ts';
 import type { AnyId, VmId } from '../domain/ids.ts';
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';

@@ -1,6 +1,6 @@
 /** Virtual machines that move with their files, in the headline. */
 import { leftText } from '../domain/diagnosis/wording.ts';
-import { factSentence } from '../domain/fact-text.ts';
+import { factSentence } from '../domain/outages/fact-text.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatCount } from '../format/format.ts';

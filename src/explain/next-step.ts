@@ -3,7 +3,7 @@ import type { Blocker } from '../domain/diagnosis.ts';
 import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { activityOf, activityText } from '../store/vm-activity.ts';

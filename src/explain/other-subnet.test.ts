@@ -1,7 +1,7 @@
 /** What the console says before and after a virtual machine comes to a host on another subnet. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { causeOf } from '../domain/causes.ts';
+import { causeOf } from '../domain/outages/causes.ts';
 import { MINUTE } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { nameOfIn } from '../store/name-of.ts';

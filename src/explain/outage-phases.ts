@@ -1,5 +1,5 @@
 /** Where the time of an outage goes: its steps with their lengths, as `PhaseBar` shows them. */
-import { phasesOf, stepsOf, type Step } from '../domain/outage-steps.ts';
+import { phasesOf, stepsOf, type Step } from '../domain/outages/outage-steps.ts';
 import type { Outage, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';

@@ -2,7 +2,7 @@
  * The outage that is under way, or the last one while it is news: what failed, who is affected, what happens next. It
  * spans all unplanned outages that overlap, so that there is one count for everything that is down.
  */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import { heartbeatsText } from '../domain/diagnosis/machine-text.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';

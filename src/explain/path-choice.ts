@@ -1,5 +1,5 @@
 /** The choices for the path of a new LUN, which the dialogs for LUNs and for virtual machines both offer. */
-import type { PathChoice } from '../domain/drive-letters.ts';
+import type { PathChoice } from '../domain/storage/drive-letters.ts';
 import type { LunId } from '../domain/ids.ts';
 import type { Lun } from '../domain/records/hardware.ts';
 import { useAll } from '../store/hooks.tsx';

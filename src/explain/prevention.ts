@@ -1,10 +1,10 @@
 /** General advice for each kind of fault. */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
-import { listed } from '../domain/listed.ts';
-import { faultOf } from '../domain/outage-cause.ts';
+import { listed } from '../domain/text/listed.ts';
+import { faultOf } from '../domain/outages/outage-cause.ts';
 import { can } from '../domain/versions.ts';
 import { formatCount, formatDuration } from '../format/format.ts';
 import {

@@ -1,7 +1,7 @@
 /** General advice on an outage in which the cluster stopped. It speaks of votes only if votes were the reason. */
 import type { Fact } from '../domain/facts.ts';
-import { FAULTS_OF_VOTES, faultOf, separatesNodes } from '../domain/outage-cause.ts';
-import { isDynamic } from '../domain/votes.ts';
+import { FAULTS_OF_VOTES, faultOf, separatesNodes } from '../domain/outages/outage-cause.ts';
+import { isDynamic } from '../domain/clusters/votes.ts';
 import type { Design } from './design.ts';
 
 /** Nodes that fail within this time leave the cluster in one regroup, and nobody could have acted in between. */

@@ -4,7 +4,7 @@
  */
 import type { Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
 import { formatDuration } from '../format/format.ts';
 import { transferLeftMs } from './transfer-left.ts';

@@ -1,7 +1,7 @@
 /** Clusters that are whole, but whose memory would not be enough after the loss of the nodes in reserve. */
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
-import { MOST_LOST, reserveOf } from '../domain/reserve.ts';
+import { MOST_LOST, reserveOf } from '../domain/clusters/reserve.ts';
 import { loadOf } from '../store/cluster-load.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { isNeverStarted } from '../store/never-started.ts';

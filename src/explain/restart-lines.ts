@@ -1,7 +1,7 @@
 /** The headline while every virtual machine that is down comes back by itself. */
 import { leftText, sentences, verbsFor } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { vmHost } from '../domain/vm-status.ts';
+import { vmHost } from '../domain/machines/vm-status.ts';
 import { formatCount } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { stopWarning } from './down.ts';

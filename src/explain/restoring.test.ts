@@ -1,7 +1,7 @@
 /** What the console says while a virtual machine is restored from its backup, and afterward (R-1124). */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { timeText } from '../domain/clock-text.ts';
+import { timeText } from '../domain/text/clock-text.ts';
 import { MINUTE } from '../domain/units.ts';
 import { nextStep } from './next-step.ts';
 import { openDatacenter } from './testing/datacenter.ts';

@@ -2,7 +2,7 @@
 import { leftText } from '../domain/diagnosis/wording.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { workText } from '../domain/replication/text.ts';
-import { flowDone } from '../domain/vm-status.ts';
+import { flowDone } from '../domain/machines/vm-status.ts';
 import { formatCount } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Outage } from './outage.ts';

@@ -4,7 +4,7 @@ import type { StorageFaults } from '../domain/faults/storage-faults.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
 import type { Lun } from '../domain/records/hardware.ts';
 import type { Tables } from '../store/datacenter-store.ts';
-import { witnessName } from '../domain/quorum.ts';
+import { witnessName } from '../domain/clusters/quorum.ts';
 import { storagePaths } from '../store/storage-paths.ts';
 import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';

@@ -1,11 +1,11 @@
 /** How long a virtual machine that is starting or migrating still needs, if nothing else happens. */
-import { arrayRates } from '../domain/array-rates.ts';
-import { APPS, GUESTS } from '../domain/guests.ts';
+import { arrayRates } from '../domain/storage/array-rates.ts';
+import { APPS, GUESTS } from '../domain/machines/guests.ts';
 import type { ArrayId, VmId } from '../domain/ids.ts';
 import type { Flow, Migration, Vm } from '../domain/records/virtual-machines.ts';
-import { bootIoRate, bootWork, REFERENCE_STARTUP } from '../domain/startup.ts';
+import { bootIoRate, bootWork, REFERENCE_STARTUP } from '../domain/machines/startup.ts';
 import type { SimMs } from '../domain/units.ts';
-import { flowDone, vmHost } from '../domain/vm-status.ts';
+import { flowDone, vmHost } from '../domain/machines/vm-status.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { flowIdOf } from '../store/vm-activity.ts';
 import { endsOf, type Task } from './shared-work.ts';

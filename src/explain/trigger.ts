@@ -1,10 +1,10 @@
 /** What began an outage, and when a headline may name it. What keeps it going is the diagnosis, and is told apart from this. */
-import { causeOf, chainOf, type Cause } from '../domain/causes.ts';
+import { causeOf, chainOf, type Cause } from '../domain/outages/causes.ts';
 import { isStopped, type Absent, type Blocked, type Obstacle, type Stopped } from '../domain/diagnosis.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../domain/faults.ts';
 import type { FactId } from '../domain/ids.ts';
-import { listed } from '../domain/listed.ts';
+import { listed } from '../domain/text/listed.ts';
 import type { ActiveFault } from '../domain/records/management.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';

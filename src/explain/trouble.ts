@@ -1,5 +1,5 @@
 /** What is wrong, or not as usual, at this moment. */
-import type { NameOf } from '../domain/fact-text.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { FaultKind, FaultOf } from '../domain/faults.ts';
 import type { AnyId, ClusterId, FaultId, HostId, VmId } from '../domain/ids.ts';
 import type { SimMs } from '../domain/units.ts';

@@ -1,5 +1,5 @@
 /** General advice on an outage of a virtual machine of ESX. Nothing in it speaks of quorum, nodes or the logs of Windows. */
-import type { Cause } from '../domain/causes.ts';
+import type { Cause } from '../domain/outages/causes.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import { hasHa } from '../domain/vmware/esx.ts';

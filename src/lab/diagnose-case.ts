@@ -1,5 +1,5 @@
 /** `diagnose FILE`: says what is down at the end of a run and why, and gives the recovery plan. */
-import { traceTime } from '../domain/fact-text.ts';
+import { traceTime } from '../domain/outages/fact-text.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
 import type { Line } from '../runs/conditions/run-case.ts';

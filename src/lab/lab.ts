@@ -4,7 +4,7 @@
  * the simulation was broken; 2, the input was invalid and nothing was run.
  */
 import type { Scenario } from '../domain/scenario.ts';
-import { counted } from '../domain/listed.ts';
+import { counted } from '../domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../domain/units.ts';
 import type { Saved } from '../protocol/saved.ts';
 import { parseDuration } from '../scenario/duration.ts';

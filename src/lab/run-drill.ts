@@ -1,7 +1,7 @@
 /** The command `drill`: plays the solution of a drill and doing nothing, and prints both scores. */
 import type { Verdict } from '../domain/learn/attempt.ts';
 import type { Drill } from '../domain/learn/drill.ts';
-import { counted } from '../domain/listed.ts';
+import { counted } from '../domain/text/listed.ts';
 import { formatDuration } from '../format/format.ts';
 import { prove, type Proof } from '../runs/drill/prove.ts';
 import { readDrill } from '../runs/drill/read.ts';

@@ -1,8 +1,8 @@
 /** The command `story`: plays a story and prints what the audience reads and the presenter says. */
 import { dirname, join } from 'node:path';
-import { traceTime } from '../domain/fact-text.ts';
-import { counted } from '../domain/listed.ts';
-import type { Beat, Scene } from '../domain/story.ts';
+import { traceTime } from '../domain/outages/fact-text.ts';
+import { counted } from '../domain/text/listed.ts';
+import type { Beat, Scene } from '../domain/runs/story.ts';
 import { playStory } from '../runs/story/play.ts';
 import { readStory, withDatacenter } from '../runs/story/read.ts';
 import type { RunArguments } from './arguments.ts';

@@ -1,6 +1,6 @@
 /** The command `years`: availability and cost per service over many years of ordinary failures. */
 import { availableParallelism } from 'node:os';
-import { counted } from '../domain/listed.ts';
+import { counted } from '../domain/text/listed.ts';
 import { USUAL_YEARS, type Outlook, type YearsJob } from '../domain/years/outlook.ts';
 import { failuresText, largestCauses, notesOf, SERVICE_COLUMNS } from '../domain/years/outlook-text.ts';
 import { serviceCells, summaryText } from '../domain/years/outlook-text.ts';

@@ -3,7 +3,7 @@
  * are all derived from it, so that a command that is left out anywhere does not compile.
  */
 import type { Fault } from '../domain/faults.ts';
-import type { GivenVotes } from '../domain/votes.ts';
+import type { GivenVotes } from '../domain/clusters/votes.ts';
 import type {
   ArrayId,
   ClusterId,
@@ -17,16 +17,16 @@ import type {
   VmId,
 } from '../domain/ids.ts';
 import type { Forecast } from '../domain/forecast.ts';
-import type { MemorySettings } from '../domain/memory-settings.ts';
-import type { MaintenanceChoice } from '../domain/maintenance.ts';
+import type { MemorySettings } from '../domain/machines/memory-settings.ts';
+import type { MaintenanceChoice } from '../domain/hosts/maintenance.ts';
 import type { QuorumModel } from '../domain/records/failover-cluster.ts';
-import type { GroupSettings } from '../domain/group-settings.ts';
-import type { PowerPlan } from '../domain/power.ts';
-import type { ResourcePolicies } from '../domain/policies.ts';
+import type { GroupSettings } from '../domain/clusters/group-settings.ts';
+import type { PowerPlan } from '../domain/hosts/power.ts';
+import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { UpdateArgs } from '../domain/updates.ts';
-import type { OwnDiskType } from '../domain/virtual-disks.ts';
+import type { UpdateArgs } from '../domain/hosts/updates.ts';
+import type { OwnDiskType } from '../domain/machines/virtual-disks.ts';
 import type { InfrastructureCommands } from './infrastructure.ts';
 import type { SiteCommands } from './sites.ts';
 import type { LifecycleCommands } from './lifecycle-commands.ts';

@@ -3,11 +3,11 @@ import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
-import type { PlanStep } from '../domain/recovery-plan.ts';
-import type { NodeAndHost } from '../domain/removed.ts';
+import type { PlanStep } from '../domain/outages/recovery-plan.ts';
+import type { NodeAndHost } from '../domain/outages/removed.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
-import type { BranchInfo } from '../domain/timeline.ts';
-import type { Leg } from '../domain/leg.ts';
+import type { BranchInfo } from '../domain/runs/timeline.ts';
+import type { Leg } from '../domain/runs/leg.ts';
 import type { SimMs } from '../domain/units.ts';
 
 /** What a query is about. `current` is the branch that runs, `shown` the instant that the asking window shows. */

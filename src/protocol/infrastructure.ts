@@ -1,7 +1,7 @@
 /** The commands that set up hosts, host groups and clusters, and the queries that go with them. */
-import type { ClusterProposal } from '../domain/cluster-proposal.ts';
+import type { ClusterProposal } from '../domain/clusters/cluster-proposal.ts';
 import type { ClusterId, HostId, JobId, NetworkId } from '../domain/ids.ts';
-import type { HeartbeatSettings, InfrastructureArgs } from '../domain/infrastructure.ts';
+import type { HeartbeatSettings, InfrastructureArgs } from '../domain/hosts/infrastructure.ts';
 import type { NetworkRole } from '../domain/records/hardware.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
 import type { ClusterIsDown } from './order-refusals.ts';

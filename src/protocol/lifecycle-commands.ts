@@ -1,6 +1,6 @@
 /** The commands that change or delete a virtual machine, and the queries that prepare them. */
 import type { JobId, VmId } from '../domain/ids.ts';
-import type { Deletion, VmOptions, VmProperties } from '../domain/vm-settings.ts';
+import type { Deletion, VmOptions, VmProperties } from '../domain/machines/vm-settings.ts';
 import type { CheckpointRefusal, VmRefusal } from './order-refusals.ts';
 
 type AvailabilityRefusal =

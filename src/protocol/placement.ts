@@ -7,10 +7,10 @@ import type {
   PlacementSettings,
   RatingRequest,
   Ratings,
-} from '../domain/placement.ts';
+} from '../domain/load/placement.ts';
 import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
 import type { Refusal } from '../domain/refusals.ts';
-import type { Slots } from '../domain/slots.ts';
+import type { Slots } from '../domain/clusters/slots.ts';
 
 type Unchanged = 'amount-out-of-range' | 'nothing-to-change';
 

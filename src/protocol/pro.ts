@@ -1,6 +1,6 @@
 /** The commands and queries of PRO tips. */
 import type { ClusterId, JobId } from '../domain/ids.ts';
-import type { ProArgs, ProAutomation, ProTip } from '../domain/pro.ts';
+import type { ProArgs, ProAutomation, ProTip } from '../domain/load/pro.ts';
 
 type NoTip = 'no-such-tip' | 'tip-in-progress';
 

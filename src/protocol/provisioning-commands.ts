@@ -1,6 +1,6 @@
 /** The commands that create virtual machines or change the library. */
-import type { CloneVm, CreateVm, DeployVm } from '../domain/deployment.ts';
-import type { AppKey, GuestKey } from '../domain/guests.ts';
+import type { CloneVm, CreateVm, DeployVm } from '../domain/machines/deployment.ts';
+import type { AppKey, GuestKey } from '../domain/machines/guests.ts';
 import type { JobId, LibraryItemId, VmId } from '../domain/ids.ts';
 import type { RefusalCode } from '../domain/refusals.ts';
 

@@ -1,7 +1,7 @@
 /** What the stage needs to show stories. They run on engines of their own, so the open datacenter stays as it is. */
 import type { Scenario } from '../domain/scenario.ts';
 import type { ServiceTroubles } from '../domain/services/status.ts';
-import type { StoryAmounts } from '../domain/story.ts';
+import type { StoryAmounts } from '../domain/runs/story.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
 

@@ -3,7 +3,7 @@ import type { Forecast } from '../domain/forecast.ts';
 import type { ArrayId, ClusterId, HostId, JobId, LunId, VmId } from '../domain/ids.ts';
 import type { VolumeKind } from '../domain/records/hardware.ts';
 import type { Refusal, RefusalCode } from '../domain/refusals.ts';
-import type { MoveChoice, MoveForecast, Transfer } from '../domain/vm-move.ts';
+import type { MoveChoice, MoveForecast, Transfer } from '../domain/machines/vm-move.ts';
 
 export type StorageCommands = {
   /** Without a name the next free one; without an array the best one. */

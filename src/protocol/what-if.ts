@@ -1,7 +1,14 @@
 /** What a window asks the worker that runs histories again. */
-import type { Change } from '../domain/changes.ts';
-import type { Comparison, Incident, NotApplicable, Pair, Proof, SavedHistory } from '../domain/comparison.ts';
-import type { Period, Reason, Report, TotalSaving } from '../domain/report.ts';
+import type { Change } from '../domain/runs/changes.ts';
+import type {
+  Comparison,
+  Incident,
+  NotApplicable,
+  Pair,
+  Proof,
+  SavedHistory,
+} from '../domain/runs/comparison.ts';
+import type { Period, Reason, Report, TotalSaving } from '../domain/outages/report.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Case, Cell, Trial, WeakPointsJob } from '../domain/weak-points/analysis.ts';
 import type { Frame, Transport } from './frames.ts';

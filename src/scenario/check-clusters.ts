@@ -1,5 +1,5 @@
 import { OS_NAMES } from '../domain/cluster-os.ts';
-import { MODEL_NAMES, witnessKind } from '../domain/quorum.ts';
+import { MODEL_NAMES, witnessKind } from '../domain/clusters/quorum.ts';
 import { checkHeartbeats } from './check-heartbeats.ts';
 import { known, unique } from './check-names.ts';
 import { checkStart, checkVotes } from './check-votes.ts';

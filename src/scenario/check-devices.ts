@@ -1,5 +1,5 @@
 /** Checks the MAC addresses, ISO images and start actions of virtual machines. */
-import { poolMac } from '../domain/mac-addresses.ts';
+import { poolMac } from '../domain/machines/mac-addresses.ts';
 import { known } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';

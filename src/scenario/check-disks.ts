@@ -1,8 +1,8 @@
 /** Checks the disks of a virtual machine and what each type of disk needs from its LUN. */
-import { diskName, DVD_PLACE, placeOf } from '../domain/disk-places.ts';
-import { counted } from '../domain/listed.ts';
+import { diskName, DVD_PLACE, placeOf } from '../domain/machines/disk-places.ts';
+import { counted } from '../domain/text/listed.ts';
 import { nameKey } from '../domain/names.ts';
-import { canGrow, diskLuns, layDisks } from '../domain/virtual-disks.ts';
+import { canGrow, diskLuns, layDisks } from '../domain/machines/virtual-disks.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';
 

@@ -1,5 +1,5 @@
-import { cannotCluster, GUEST_CLUSTERS, type GuestQuorumModel } from '../domain/guest-clusters.ts';
-import { countVotes, MODEL_NAMES } from '../domain/quorum.ts';
+import { cannotCluster, GUEST_CLUSTERS, type GuestQuorumModel } from '../domain/clusters/guest-clusters.ts';
+import { countVotes, MODEL_NAMES } from '../domain/clusters/quorum.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';

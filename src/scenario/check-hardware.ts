@@ -1,4 +1,4 @@
-import { allocatedMB } from '../domain/array-capacity.ts';
+import { allocatedMB } from '../domain/storage/array-capacity.ts';
 import { can } from '../domain/versions.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';

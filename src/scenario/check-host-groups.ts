@@ -1,5 +1,5 @@
 /** Checks that host groups form a tree, and that each host and cluster is in one of them at most. */
-import { ROOT_GROUP } from '../domain/host-groups.ts';
+import { ROOT_GROUP } from '../domain/hosts/host-groups.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';

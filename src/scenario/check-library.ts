@@ -1,5 +1,5 @@
-import { GUESTS } from '../domain/guests.ts';
-import { counted } from '../domain/listed.ts';
+import { GUESTS } from '../domain/machines/guests.ts';
+import { counted } from '../domain/text/listed.ts';
 import { unique } from './check-names.ts';
 import type { Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';

@@ -1,9 +1,9 @@
-import { GUESTS } from '../domain/guests.ts';
-import { counted, listed } from '../domain/listed.ts';
-import { groupLeaders, GROUP_SETTINGS } from '../domain/lun-sharing.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../domain/memory.ts';
+import { GUESTS } from '../domain/machines/guests.ts';
+import { counted, listed } from '../domain/text/listed.ts';
+import { groupLeaders, GROUP_SETTINGS } from '../domain/storage/lun-sharing.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../domain/hosts/memory.ts';
 import { can } from '../domain/versions.ts';
-import { layDisks } from '../domain/virtual-disks.ts';
+import { layDisks } from '../domain/machines/virtual-disks.ts';
 import { checkDisks } from './check-disks.ts';
 import { known, unique } from './check-names.ts';
 import type { Index, Tell } from './check.ts';

@@ -1,5 +1,5 @@
 /** Checks drive letters, which must be free on every node, and mount points, which join disks of the same group. */
-import { MOST_LETTERS } from '../domain/drive-letters.ts';
+import { MOST_LETTERS } from '../domain/storage/drive-letters.ts';
 import { known } from './check-names.ts';
 import type { Index, Tell } from './check.ts';
 import type { DatacenterFile } from './file-schema.ts';

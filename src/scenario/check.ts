@@ -1,7 +1,7 @@
 /** Checks what a schema cannot express: unique and defined names, enough capacity, and a possible initial state. */
-import { rootFinder } from '../domain/drive-letters.ts';
-import { USUAL_LIBRARY } from '../domain/library.ts';
-import { volumeName } from '../domain/lun-sharing.ts';
+import { rootFinder } from '../domain/storage/drive-letters.ts';
+import { USUAL_LIBRARY } from '../domain/machines/library.ts';
+import { volumeName } from '../domain/storage/lun-sharing.ts';
 import type { DatacenterFile } from './file-schema.ts';
 import { checkClusters } from './check-clusters.ts';
 import { checkDevices } from './check-devices.ts';

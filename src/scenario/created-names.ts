@@ -1,6 +1,6 @@
 /** Names that a file does not define, but that its actions give to the objects that they create or rename. */
 import { actionOf, type ActionName, type ObjectKind } from '../domain/actions.ts';
-import { volumeName } from '../domain/lun-sharing.ts';
+import { volumeName } from '../domain/storage/lun-sharing.ts';
 import type { NewVirtualCenter } from '../domain/vmware/actions.ts';
 import { namesInInventory } from '../domain/vmware/inventory.ts';
 import type { Index } from './check.ts';

@@ -11,8 +11,8 @@ import {
   NAME_PATTERN,
   NAME_RULE,
 } from '../domain/names.ts';
-import { grouped, rangeWords, type Range } from '../domain/ranges.ts';
-import { SHARE_PATTERN, SHARE_RULE } from '../domain/witness-share.ts';
+import { grouped, rangeWords, type Range } from '../domain/text/ranges.ts';
+import { SHARE_PATTERN, SHARE_RULE } from '../domain/clusters/witness-share.ts';
 import { DURATION_PATTERN, parseDuration } from './duration.ts';
 
 z.config({ jitless: true });

@@ -1,13 +1,13 @@
 /** Schema of datacenter files, with the default of every setting. The published JSON Schema is generated from it. */
 import { z } from 'zod';
 import { DEFAULT_OS, OS_KEYS } from '../domain/cluster-os.ts';
-import { MOST_DISKS } from '../domain/disk-places.ts';
-import { FABRIC_KEYS } from '../domain/fabric-names.ts';
-import { LARGEST_DISK_MB, USUAL_CHANGES_MB } from '../domain/virtual-disks.ts';
-import { APPS, GUESTS, type AppKey, type GuestKey } from '../domain/guests.ts';
-import { MPIO_POLICIES } from '../domain/mpio.ts';
-import { POWER_PLANS } from '../domain/power.ts';
-import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/guest-clusters.ts';
+import { MOST_DISKS } from '../domain/machines/disk-places.ts';
+import { FABRIC_KEYS } from '../domain/storage/fabric-names.ts';
+import { LARGEST_DISK_MB, USUAL_CHANGES_MB } from '../domain/machines/virtual-disks.ts';
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../domain/machines/guests.ts';
+import { MPIO_POLICIES } from '../domain/storage/mpio.ts';
+import { POWER_PLANS } from '../domain/hosts/power.ts';
+import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/clusters/guest-clusters.ts';
 import { LARGEST } from '../domain/versions.ts';
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
 import { assumptions } from './assumption-schema.ts';

@@ -14,7 +14,7 @@ import {
   ROLE_KEYS,
   type FormValues,
 } from '../domain/new-datacenter/values.ts';
-import { modelsOf } from '../domain/quorum.ts';
+import { modelsOf } from '../domain/clusters/quorum.ts';
 import { MINUTE } from '../domain/units.ts';
 import { VERSIONS } from '../domain/versions.ts';
 import { createEngine } from '../engine/engine.ts';

@@ -1,9 +1,9 @@
 /** Schema of host groups, and of the timed actions that set up hosts, host groups and clusters. */
 import { z } from 'zod';
-import { HEARTBEAT_SETTINGS } from '../domain/cluster-networks.ts';
+import { HEARTBEAT_SETTINGS } from '../domain/clusters/cluster-networks.ts';
 import { OS_KEYS } from '../domain/cluster-os.ts';
-import { FABRIC_NAMES } from '../domain/fabric-names.ts';
-import { HOST_LIMITS } from '../domain/new-host.ts';
+import { FABRIC_NAMES } from '../domain/storage/fabric-names.ts';
+import { HOST_LIMITS } from '../domain/hosts/new-host.ts';
 import type { FabricKey } from '../domain/records/hardware.ts';
 import { formatDuration } from './duration.ts';
 import { duration, list, name, oneOf, text, whole, witnessShare } from './fields.ts';

@@ -1,8 +1,8 @@
 /** Schema of the devices of a virtual machine, and of the timed actions that change or delete one. */
 import { z } from 'zod';
-import { cleanMac, MAC_PATTERN, MAC_RULE, MOST_ADAPTERS } from '../domain/mac-addresses.ts';
+import { cleanMac, MAC_PATTERN, MAC_RULE, MOST_ADAPTERS } from '../domain/machines/mac-addresses.ts';
 import { LARGEST } from '../domain/versions.ts';
-import { LONGEST_START_DELAY_SECONDS } from '../domain/vm-settings.ts';
+import { LONGEST_START_DELAY_SECONDS } from '../domain/machines/vm-settings.ts';
 import { duration, list, name, oneOf, whole } from './fields.ts';
 import { memorySettings, ramMB } from './memory.ts';
 

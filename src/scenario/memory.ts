@@ -1,5 +1,5 @@
 /** Schema of the memory settings of virtual machines, in files and in their actions. */
-import { MEMORY_LIMITS, USUAL_MEMORY } from '../domain/memory-settings.ts';
+import { MEMORY_LIMITS, USUAL_MEMORY } from '../domain/machines/memory-settings.ts';
 import { whole } from './fields.ts';
 
 export const ramMB = whole(...MEMORY_LIMITS.ramMB, 'MB');

@@ -3,7 +3,7 @@ import { groupResiliencyFields } from './resiliency-schema.ts';
 import { z } from 'zod';
 import { voteFields } from './vote-schema.ts';
 import { namesWithMoved, plainActions, type ActionName, type ObjectKind } from '../domain/actions.ts';
-import { LETTERS } from '../domain/drive-letters.ts';
+import { LETTERS } from '../domain/storage/drive-letters.ts';
 import {
   FAULT_FIELDS,
   FAULT_KINDS,
@@ -13,11 +13,11 @@ import {
   type FaultFieldName,
   type FaultKind,
 } from '../domain/faults.ts';
-import { MAINTENANCE_CHOICES } from '../domain/maintenance.ts';
-import { POWER_PLANS } from '../domain/power.ts';
-import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES, USUAL_UPDATE } from '../domain/updates.ts';
+import { MAINTENANCE_CHOICES } from '../domain/hosts/maintenance.ts';
+import { POWER_PLANS } from '../domain/hosts/power.ts';
+import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES, USUAL_UPDATE } from '../domain/hosts/updates.ts';
 import { LARGEST } from '../domain/versions.ts';
-import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../domain/virtual-disks.ts';
+import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../domain/machines/virtual-disks.ts';
 import {
   checkpointName,
   duration,

@@ -1,9 +1,9 @@
 /** Reads a datacenter file and returns a scenario that the engine can run, or the problems of the file. */
-import { USUAL_CROSS_SITE } from '../domain/cluster-networks.ts';
-import type { Condition } from '../domain/condition.ts';
+import { USUAL_CROSS_SITE } from '../domain/clusters/cluster-networks.ts';
+import type { Condition } from '../domain/runs/condition.ts';
 import { DRILL_FORMAT } from '../domain/learn/drill.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
-import { shown } from '../domain/shown.ts';
+import { shown } from '../domain/text/shown.ts';
 import { asMeant } from './as-meant.ts';
 import { withHa } from './check-esx.ts';
 import { usualModel } from './check-guest-clusters.ts';

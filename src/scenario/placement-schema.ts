@@ -6,7 +6,7 @@ import {
   RESERVE_AMOUNTS,
   WEIGHT_AMOUNTS,
   type Amounts,
-} from '../domain/placement.ts';
+} from '../domain/load/placement.ts';
 import { duration, name, oneOf, whole } from './fields.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });

@@ -1,6 +1,6 @@
 /** Schema of the policies of groups and resources. A file needs only those that differ from the defaults of 2008. */
 import { z } from 'zod';
-import { policyProblems, type ResourcePolicies } from '../domain/policies.ts';
+import { policyProblems, type ResourcePolicies } from '../domain/clusters/policies.ts';
 import { formatDuration } from './duration.ts';
 import { duration, whole } from './fields.ts';
 import type { Path } from './problems.ts';

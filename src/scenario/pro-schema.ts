@@ -1,6 +1,6 @@
 /** The actions on PRO tips in a datacenter file. */
 import { z } from 'zod';
-import { AUTOMATIONS, TIP_KINDS } from '../domain/pro.ts';
+import { AUTOMATIONS, TIP_KINDS } from '../domain/load/pro.ts';
 import { duration, name, oneOf } from './fields.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });

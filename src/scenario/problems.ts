@@ -1,6 +1,6 @@
 /** The problems of a datacenter file: the field, the reason and the next step. */
 import type { z } from 'zod';
-import { shortened, shown } from '../domain/shown.ts';
+import { shortened, shown } from '../domain/text/shown.ts';
 import { MOST_PROBLEMS } from './limits.ts';
 
 export type ScenarioProblem = {

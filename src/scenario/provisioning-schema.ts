@@ -1,8 +1,8 @@
 /** Schema of the timed actions that create virtual machines or change the library. */
 import { z } from 'zod';
-import { VOLUME_KINDS } from '../domain/storage-actions.ts';
+import { VOLUME_KINDS } from '../domain/storage/storage-actions.ts';
 import { LARGEST } from '../domain/versions.ts';
-import { OWN_DISK_TYPES } from '../domain/virtual-disks.ts';
+import { OWN_DISK_TYPES } from '../domain/machines/virtual-disks.ts';
 import { duration, name, oneOf, whole } from './fields.ts';
 import { app, diskSize, guest, hardware, system } from './library-schema.ts';
 import { ramMB } from './memory.ts';

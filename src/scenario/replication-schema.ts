@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { INTERVAL_MINUTES, REPLICATION_KINDS } from '../domain/replication/replication.ts';
 import { LINK_MBITS } from '../domain/replication/actions.ts';
-import { LUN_SIZES } from '../domain/storage-actions.ts';
+import { LUN_SIZES } from '../domain/storage/storage-actions.ts';
 import { duration, list, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from './limits.ts';
 

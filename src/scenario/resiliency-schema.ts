@@ -6,8 +6,8 @@ import {
   described,
   MACHINE_SETTINGS,
   RESILIENCY_RANGES as RANGES,
-} from '../domain/resiliency-settings.ts';
-import { CLUSTER_RESILIENCY, GROUP_RESILIENCY } from '../domain/resiliency.ts';
+} from '../domain/clusters/resiliency-settings.ts';
+import { CLUSTER_RESILIENCY, GROUP_RESILIENCY } from '../domain/clusters/resiliency.ts';
 import { versionWith } from '../domain/versions.ts';
 import { oneOf, whole } from './fields.ts';
 

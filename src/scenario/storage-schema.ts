@@ -1,7 +1,7 @@
 /** Schema of the timed actions on LUNs, and of the move of a virtual machine with its files. */
 import { z } from 'zod';
-import { LUN_SIZES, VOLUME_KINDS } from '../domain/storage-actions.ts';
-import { TRANSFERS } from '../domain/vm-move.ts';
+import { LUN_SIZES, VOLUME_KINDS } from '../domain/storage/storage-actions.ts';
+import { TRANSFERS } from '../domain/machines/vm-move.ts';
 import { duration, name, oneOf, whole } from './fields.ts';
 
 const at = duration.meta({ description: 'Simulated time since the start' });

@@ -1,5 +1,5 @@
 /** Turns a scenario back into a datacenter file, for Save and for the form that changes a datacenter. */
-import type { ResourcePolicies } from '../domain/policies.ts';
+import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import { formatDuration } from './duration.ts';

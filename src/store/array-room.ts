@@ -1,4 +1,4 @@
-import { allocatedMB } from '../domain/array-capacity.ts';
+import { allocatedMB } from '../domain/storage/array-capacity.ts';
 import type { ArrayId } from '../domain/ids.ts';
 import type { Tables } from './datacenter-store.ts';
 

@@ -1,6 +1,6 @@
 /** Instants in the datacenter's own clock. */
-import { timeText } from '../domain/clock-text.ts';
-import { timeOfDay } from '../domain/failback.ts';
+import { timeText } from '../domain/text/clock-text.ts';
+import { timeOfDay } from '../domain/clusters/failback.ts';
 import { DAY, type SimMs } from '../domain/units.ts';
 import { useDatacenter } from './hooks.tsx';
 

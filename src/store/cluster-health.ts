@@ -2,8 +2,8 @@
 import { isStopped, stopLabel, type ClusterDiagnosis } from '../domain/diagnosis.ts';
 import type { ClusterId } from '../domain/ids.ts';
 import type { Cluster, QuorumModel } from '../domain/records/failover-cluster.ts';
-import { survivesMore, witnessName } from '../domain/quorum.ts';
-import { countAmong, isDynamic } from '../domain/votes.ts';
+import { survivesMore, witnessName } from '../domain/clusters/quorum.ts';
+import { countAmong, isDynamic } from '../domain/clusters/votes.ts';
 import { clusterDiagnosisIn } from './blocked.ts';
 import type { DatacenterState, DatacenterStore } from './datacenter-store.ts';
 import { followedRows } from './followed.ts';

@@ -1,9 +1,9 @@
-/** The members of a cluster as `domain/reserve.ts` asks for them. */
+/** The members of a cluster as `domain/clusters/reserve.ts` asks for them. */
 import type { ClusterId, VmId } from '../domain/ids.ts';
-import { vmMemoryMB } from '../domain/memory.ts';
-import type { ClusterLoad, LoadNode, LoadVm } from '../domain/reserve.ts';
+import { vmMemoryMB } from '../domain/hosts/memory.ts';
+import type { ClusterLoad, LoadNode, LoadVm } from '../domain/clusters/reserve.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
-import { isActive } from '../domain/vm-status.ts';
+import { isActive } from '../domain/machines/vm-status.ts';
 import type { Tables } from './datacenter-store.ts';
 import { freeMemory } from './host-memory.ts';
 

@@ -1,6 +1,6 @@
 /** The clock of a comparison, and a read model for each of its sides. Both always show the same instant. */
 import { createStore } from 'zustand/vanilla';
-import { SIDES } from '../domain/comparison.ts';
+import { SIDES } from '../domain/runs/comparison.ts';
 import { KINDS, type Kind } from '../domain/records.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Speed, Transport } from '../protocol/frames.ts';

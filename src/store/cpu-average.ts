@@ -2,7 +2,7 @@
 import { growthOf } from '../domain/customers/customers.ts';
 import type { HostId, VmId } from '../domain/ids.ts';
 import { MINUTE } from '../domain/units.ts';
-import { hostLoad, momentsOf, vmLoad, type Moment } from '../domain/utilisation.ts';
+import { hostLoad, momentsOf, vmLoad, type Moment } from '../domain/load/utilisation.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 
 const moments = new WeakMap<object, { minute: number; moment: Moment }>();

@@ -1,5 +1,5 @@
 /** Instants with their date, for lists that go back for months. */
-import { timeText } from '../domain/clock-text.ts';
+import { timeText } from '../domain/text/clock-text.ts';
 import { dateText, type ClockText } from './clock.ts';
 import { useDatacenter } from './hooks.tsx';
 

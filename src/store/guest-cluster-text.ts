@@ -1,8 +1,8 @@
 /** Texts about guest clusters, for the details of their nodes and for the grid. */
-import type { NameOf } from '../domain/fact-text.ts';
-import type { ApplicationPhase, GuestCluster, GuestMember } from '../domain/guest-clusters.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
+import type { ApplicationPhase, GuestCluster, GuestMember } from '../domain/clusters/guest-clusters.ts';
 import type { VmId } from '../domain/ids.ts';
-import { countVotes } from '../domain/quorum.ts';
+import { countVotes } from '../domain/clusters/quorum.ts';
 import type { ClockText } from './clock.ts';
 
 const isSilent = ({ members }: GuestCluster, vm: VmId): boolean =>

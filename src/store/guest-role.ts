@@ -1,5 +1,5 @@
 /** Apart from the other words about clusters of guests: the first grid waits for it. */
-import type { GuestCluster } from '../domain/guest-clusters.ts';
+import type { GuestCluster } from '../domain/clusters/guest-clusters.ts';
 import type { VmId } from '../domain/ids.ts';
 
 /** "active" or "passive", as far as it has a part in it. */

@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import { growthOf } from '../domain/customers/customers.ts';
 import type { HostId } from '../domain/ids.ts';
-import { hostDraw, type HostDraw } from '../domain/power.ts';
-import { hostLoad, momentsOf } from '../domain/utilisation.ts';
+import { hostDraw, type HostDraw } from '../domain/hosts/power.ts';
+import { hostLoad, momentsOf } from '../domain/load/utilisation.ts';
 import { useDerived } from './rows.ts';
 import { stableRows } from './stable-rows.ts';
 

@@ -1,7 +1,7 @@
 /** Memory of hosts, and what machines with Dynamic Memory have of it at the instant that is shown. */
-import { balanceMemory, type MemoryState } from '../domain/dynamic-memory.ts';
+import { balanceMemory, type MemoryState } from '../domain/machines/dynamic-memory.ts';
 import type { VmId } from '../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../domain/hosts/memory.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';

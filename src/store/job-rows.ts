@@ -8,7 +8,7 @@ import type { DatacenterState } from './datacenter-store.ts';
 import { nameOfIn } from './name-of.ts';
 import { useDerived } from './rows.ts';
 import { stableRows } from './stable-rows.ts';
-import { flowFraction } from '../domain/vm-status.ts';
+import { flowFraction } from '../domain/machines/vm-status.ts';
 import { activityOf, type Activity } from './vm-activity.ts';
 
 export type JobRow = {

@@ -1,6 +1,6 @@
 import type { HostId } from '../domain/ids.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
-import { vmHost } from '../domain/vm-status.ts';
+import { vmHost } from '../domain/machines/vm-status.ts';
 import type { Tables } from './datacenter-store.ts';
 
 /** The host that has the files of a virtual machine in its hands, whether it runs or not. */

@@ -1,5 +1,5 @@
 /** The rows of the Storage grid, one for each LUN. */
-import { volumePath } from '../domain/drive-letters.ts';
+import { volumePath } from '../domain/storage/drive-letters.ts';
 import type { ArrayId, ClusterId, HostId, LunId, ResourceId, VmId } from '../domain/ids.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import type { ResourceState } from '../domain/records/groups.ts';

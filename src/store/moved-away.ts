@@ -3,7 +3,7 @@ import type { FactId, HostId, VmId } from '../domain/ids.ts';
 import type { JobKind } from '../domain/records/management.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { isActive } from '../domain/vm-status.ts';
+import { isActive } from '../domain/machines/vm-status.ts';
 import type { DatacenterState, Tables } from './datacenter-store.ts';
 
 /** What takes a host out of use, and what ends that. */

@@ -1,7 +1,7 @@
-import type { NameOf } from '../domain/fact-text.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { HostId } from '../domain/ids.ts';
 import type { Kind } from '../domain/records.ts';
-import { evictionOf, removedName } from '../domain/removed.ts';
+import { evictionOf, removedName } from '../domain/outages/removed.ts';
 import type { Frame } from '../protocol/frames.ts';
 import type { Tables } from './datacenter-store.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultId } from '../domain/ids.ts';
 import { KINDS } from '../domain/records.ts';
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { createEngine } from '../engine/engine.ts';
 import { datacenter, type Shape } from '../engine/testing/datacenters.ts';

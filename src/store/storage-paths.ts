@@ -1,4 +1,4 @@
-import { pathsOf } from '../domain/fabrics.ts';
+import { pathsOf } from '../domain/storage/fabrics.ts';
 import type { Host, Lun } from '../domain/records/hardware.ts';
 import { arrayFailure } from './array-health.ts';
 import { isApart } from '../domain/sites/reach.ts';

@@ -1,7 +1,7 @@
 /** What a rolling update is doing with a host, for all places that must tell planned work from a failure. */
 import { updateStageOn } from '../domain/console-status.ts';
 import type { Host } from '../domain/records/hardware.ts';
-import type { UpdateStage } from '../domain/updates.ts';
+import type { UpdateStage } from '../domain/hosts/updates.ts';
 import type { Tables } from './datacenter-store.ts';
 
 /** `word` is a status; `text` follows the name of the host. */

@@ -4,7 +4,7 @@ import type { Tables } from './datacenter-store.ts';
 import { useDatacenter, useEntity, useNameOf } from './hooks.tsx';
 import { useDerived, vmRowsWhere } from './rows.ts';
 import { vmRows, type VmRow } from './vm-rows.ts';
-import { withSubgroups } from '../domain/host-groups.ts';
+import { withSubgroups } from '../domain/hosts/host-groups.ts';
 import type { AnyId, ArrayId, LunId } from '../domain/ids.ts';
 
 /** The hosts of a host group and of the groups below it, with their clusters; none for another id. */

@@ -2,8 +2,8 @@
 import type { FlowId } from '../domain/ids.ts';
 import type { Flow, GuestPhase, Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { startupFraction } from '../domain/startup.ts';
-import { flowDone, flowFraction, hasColdBootMark } from '../domain/vm-status.ts';
+import { startupFraction } from '../domain/machines/startup.ts';
+import { flowDone, flowFraction, hasColdBootMark } from '../domain/machines/vm-status.ts';
 import type { Tables } from './datacenter-store.ts';
 
 export type Activity =

@@ -2,12 +2,12 @@
  * Why an order would be refused, from the mirror and by the rules that the datacenter itself applies: so that an entry
  * can say it before anybody tries. The API stays the judge.
  */
-import { plugObstacle } from '../domain/disk-places.ts';
+import { plugObstacle } from '../domain/machines/disk-places.ts';
 import { groupState, unsettledAs, type Group } from '../domain/records/groups.ts';
 import { type Vm } from '../domain/records/virtual-machines.ts';
 import { refusalText, type Refusal } from '../domain/refusals.ts';
 import { reasonAndNext } from '../domain/refusals/refusal-info.ts';
-import { FILE_WORK, isBlocked, vmHost, vmStatus } from '../domain/vm-status.ts';
+import { FILE_WORK, isBlocked, vmHost, vmStatus } from '../domain/machines/vm-status.ts';
 import { hasHa, inSameEsxCluster } from '../domain/vmware/esx.ts';
 import type { Tables } from './datacenter-store.ts';
 import type { VmOrder } from './vm-orders.ts';

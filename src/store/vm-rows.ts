@@ -1,14 +1,14 @@
 /** The Virtual Machines grid's rows. */
 import { isLeftBehind, shownVmStatus, type ShownVmStatus } from '../domain/console-status.ts';
-import { appLabel, GUESTS } from '../domain/guests.ts';
+import { appLabel, GUESTS } from '../domain/machines/guests.ts';
 import type { ClusterId, HostId, JobId, LunId, VmId } from '../domain/ids.ts';
-import type { NameOf } from '../domain/fact-text.ts';
-import type { GuestCluster } from '../domain/guest-clusters.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
+import type { GuestCluster } from '../domain/clusters/guest-clusters.ts';
 import type { Group } from '../domain/records/groups.ts';
 import type { Job } from '../domain/records/management.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
-import { isServing, vmHost } from '../domain/vm-status.ts';
+import { isServing, vmHost } from '../domain/machines/vm-status.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from './datacenter-store.ts';
 import { followed, numberOf } from './followed.ts';
 import { activityOf, activityProgress, activityText, coldBootText } from './vm-activity.ts';

@@ -1,9 +1,9 @@
 /** Every configured node of a cluster and its witness, and whether each one votes now. */
 import type { ClusterId } from '../domain/ids.ts';
-import { witnessName } from '../domain/quorum.ts';
+import { witnessName } from '../domain/clusters/quorum.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
 import type { ResourceState } from '../domain/records/groups.ts';
-import { countingModel, hasAssignedVote, votersAmong } from '../domain/votes.ts';
+import { countingModel, hasAssignedVote, votersAmong } from '../domain/clusters/votes.ts';
 import { clusterDiagnosisIn } from './blocked.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 import { shownState } from './node-state.ts';

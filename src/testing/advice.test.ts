@@ -1,9 +1,9 @@
 /** The advice of Why? fits the design of the datacenter and the history of the outage. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { ChangeKind } from '../domain/changes.ts';
+import type { ChangeKind } from '../domain/runs/changes.ts';
 import type { Fact } from '../domain/facts.ts';
-import { phasesOf, stepsOf } from '../domain/outage-steps.ts';
+import { phasesOf, stepsOf } from '../domain/outages/outage-steps.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { incidentsOf } from '../domain/incidents.ts';
+import { incidentsOf } from '../domain/outages/incidents.ts';
 import { amountText } from '../domain/money/amount-text.ts';
-import type { Period } from '../domain/report.ts';
+import type { Period } from '../domain/outages/report.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';

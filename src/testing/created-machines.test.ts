@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ScenarioOrder } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';
-import { statusOfVm } from '../domain/vm-status.ts';
+import { statusOfVm } from '../domain/machines/vm-status.ts';
 import { createEngine, reopenEngine } from '../engine/engine.ts';
 import { checkInvariants } from '../engine/invariants.ts';
 import { stateHash } from '../engine/kernel/hash.ts';

@@ -1,7 +1,7 @@
 /** A drill is fair only if the console shows something that tells its causes apart. */
 import { describe, expect, it } from 'vitest';
 import { MINUTE } from '../domain/units.ts';
-import { isServing, statusOfVm } from '../domain/vm-status.ts';
+import { isServing, statusOfVm } from '../domain/machines/vm-status.ts';
 import { createEngine, fork } from '../engine/engine.ts';
 import { allFacts } from '../engine/kernel/history.ts';
 import type { World } from '../engine/kernel/world.ts';

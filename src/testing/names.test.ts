@@ -1,6 +1,6 @@
 /** Events outlive what they are about. Their sentences must still name it, in the engine and in every window. */
 import { describe, expect, it } from 'vitest';
-import { factSentence, type NameOf } from '../domain/fact-text.ts';
+import { factSentence, type NameOf } from '../domain/outages/fact-text.ts';
 import type { Fact } from '../domain/facts.ts';
 import { MINUTE } from '../domain/units.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';

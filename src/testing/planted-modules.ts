@@ -1,5 +1,5 @@
 /** Functions of the engine broken on purpose, each by a small slip that somebody could make. */
-import type * as quorumDomain from '../domain/quorum.ts';
+import type * as quorumDomain from '../domain/clusters/quorum.ts';
 import type * as policy from '../engine/cluster/failover-policy.ts';
 import type * as budget from '../engine/cluster/failover-budget.ts';
 import type * as group from '../engine/cluster/group.ts';
@@ -116,7 +116,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'half of the votes is enough',
-    'domain/quorum.ts',
+    'domain/clusters/quorum.ts',
     slip<typeof quorumDomain>(({ judge, countVotes }) => ({
       judge: (model, configured, members, seen) =>
         2 * members >= countVotes(model, configured, members, false).total

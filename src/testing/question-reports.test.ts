@@ -1,7 +1,7 @@
 /** The report on each question gives the reason of its answer, and recommends the change that Try offers. */
 import { describe, expect, it } from 'vitest';
-import { changePhrase } from '../domain/changes.ts';
-import type { Period } from '../domain/report.ts';
+import { changePhrase } from '../domain/runs/changes.ts';
+import type { Period } from '../domain/outages/report.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { buildWorld } from '../engine/build.ts';
 import { changesAgainst } from '../explain/changes-to-try.ts';

@@ -3,7 +3,7 @@
  * and leave sets and rules, and votes pass from node to node.
  */
 import { expect, it } from 'vitest';
-import type { GroupSettings } from '../domain/group-settings.ts';
+import type { GroupSettings } from '../domain/clusters/group-settings.ts';
 import { AFFINITIES, PRIORITIES, READY_WHEN } from '../domain/roles/settings.ts';
 import { createEngine, fork, type Engine } from '../engine/engine.ts';
 import { datacenter } from '../engine/testing/datacenters.ts';

@@ -1,6 +1,6 @@
 /** What the console says of the wait for an isolated node or for storage: forecast, outage bar, and advice. */
 import { expect, it } from 'vitest';
-import { stepsOf } from '../domain/outage-steps.ts';
+import { stepsOf } from '../domain/outages/outage-steps.ts';
 import { createEngine } from '../engine/engine.ts';
 import { allFacts } from '../engine/kernel/history.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';

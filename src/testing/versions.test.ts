@@ -5,7 +5,7 @@ import type { NodeId } from '../domain/ids.ts';
 import { fileOf } from '../domain/new-datacenter/file.ts';
 import { changed, FIRST_VALUES } from '../domain/new-datacenter/values.ts';
 import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
-import { isServing } from '../domain/vm-status.ts';
+import { isServing } from '../domain/machines/vm-status.ts';
 import { fullyConnected } from '../engine/cluster/routes.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { accepted, factsOf, firstAt, inject, kill } from '../engine/testing/run.ts';

@@ -1,6 +1,6 @@
 import { HEALTHY } from '../domain/diagnosis.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
-import type { PlanStep } from '../domain/recovery-plan.ts';
+import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';

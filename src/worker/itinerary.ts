@@ -1,5 +1,5 @@
 /** The legs that the clock still has to play. It is in the worker, because a page sees time only in frames, and late. */
-import type { Leg } from '../domain/leg.ts';
+import type { Leg } from '../domain/runs/leg.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Speed } from '../protocol/frames.ts';
 

@@ -1,5 +1,5 @@
 /** The steps of a recovery plan that is being carried out. Each is started at its time, and recorded like any other action. */
-import type { PlanStep } from '../domain/recovery-plan.ts';
+import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/wiring/core.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timeText } from '../domain/clock-text.ts';
+import { timeText } from '../domain/text/clock-text.ts';
 import { settled } from './testing/hand-clock.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
 import type { Journal } from './journal.ts';

@@ -2,7 +2,7 @@
  * Stores the datacenter while it runs. If storing fails, the simulation continues, the user is told to which time a
  * reload would return, and the recorder keeps trying, because a full disk or a lost database can recover.
  */
-import { timeText } from '../domain/clock-text.ts';
+import { timeText } from '../domain/text/clock-text.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { Tree } from '../runs/timeline/tree.ts';

@@ -1,6 +1,6 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
 import type { Exercise, ShownExercise } from '../domain/learn/exercise.ts';
-import type { PlanStep } from '../domain/recovery-plan.ts';
+import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';

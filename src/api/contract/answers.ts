@@ -1,5 +1,5 @@
 /** Answers that are computed on request: causes, charts, migration targets, validation, the reproduction. */
-import type { MemoryState } from '../../domain/dynamic-memory.ts';
+import type { MemoryState } from '../../domain/machines/dynamic-memory.ts';
 import type { Downtime } from '../../domain/records/outages.ts';
 import { REFUSALS } from '../../domain/refusals.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';

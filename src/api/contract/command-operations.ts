@@ -1,9 +1,9 @@
 /** One operation for each command. Path, parameters and answer follow from the catalogue of actions. */
 import { actionOf, hasJob, type ObjectKind, type ObjectOf } from '../../domain/actions.ts';
-import { MAINTENANCE_CHOICES } from '../../domain/maintenance.ts';
+import { MAINTENANCE_CHOICES } from '../../domain/hosts/maintenance.ts';
 import { isWhole } from '../../domain/names.ts';
 import type { JobKind } from '../../domain/records/management.ts';
-import { LARGEST_DISK_MB } from '../../domain/virtual-disks.ts';
+import { LARGEST_DISK_MB } from '../../domain/machines/virtual-disks.ts';
 import type { CommandName } from './commands.ts';
 import { acceptedSchema, allHealedSchema, healedSchema, injectedSchema } from './commands.ts';
 import { shownForecast } from './forecast.ts';

@@ -8,9 +8,9 @@ import {
 } from '../../domain/actions.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { Forecast } from '../../domain/forecast.ts';
-import type { GivenVotes } from '../../domain/votes.ts';
+import type { GivenVotes } from '../../domain/clusters/votes.ts';
 import { voteSettings } from './vote-settings.ts';
-import type { MemorySettings } from '../../domain/memory-settings.ts';
+import type { MemorySettings } from '../../domain/machines/memory-settings.ts';
 import type {
   ClusterId,
   GroupId,
@@ -21,8 +21,8 @@ import type {
   LunId,
   VmId,
 } from '../../domain/ids.ts';
-import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
-import { MAINTENANCE_CHOICES, type MaintenanceChoice } from '../../domain/maintenance.ts';
+import type { InfrastructureArgs } from '../../domain/hosts/infrastructure.ts';
+import { MAINTENANCE_CHOICES, type MaintenanceChoice } from '../../domain/hosts/maintenance.ts';
 import type { MoneyChange } from '../../domain/money/money.ts';
 import type { ServiceArgs } from '../../domain/services/settings.ts';
 import { serviceArgs } from './services.ts';
@@ -31,19 +31,19 @@ import { customerArgs } from './customers.ts';
 import { moneyArgs } from './money.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { quorumModel } from './failover-cluster.ts';
-import type { OwnDiskType } from '../../domain/virtual-disks.ts';
-import type { GroupSettings } from '../../domain/group-settings.ts';
-import { POWER_PLANS, type PowerPlan } from '../../domain/power.ts';
-import type { PlacementArgs } from '../../domain/placement.ts';
+import type { OwnDiskType } from '../../domain/machines/virtual-disks.ts';
+import type { GroupSettings } from '../../domain/clusters/group-settings.ts';
+import { POWER_PLANS, type PowerPlan } from '../../domain/hosts/power.ts';
+import type { PlacementArgs } from '../../domain/load/placement.ts';
 import type { ClusterRoles, Some } from '../../domain/roles/settings.ts';
 import { placementArgs } from './placement.ts';
 import { configureRolesArgs, failback } from './roles.ts';
-import type { ProArgs } from '../../domain/pro.ts';
+import type { ProArgs } from '../../domain/load/pro.ts';
 import { proArgs } from './pro.ts';
-import type { ResourcePolicies } from '../../domain/policies.ts';
+import type { ResourcePolicies } from '../../domain/clusters/policies.ts';
 import { faultSchema } from './management.ts';
 import { lifecycleArgs, type LifecycleArgs } from './lifecycle.ts';
-import type { UpdateArgs } from '../../domain/updates.ts';
+import type { UpdateArgs } from '../../domain/hosts/updates.ts';
 import { updateSettings } from './updates.ts';
 import { shownForecast } from './forecast.ts';
 import { infrastructureArgs } from './infrastructure.ts';

@@ -8,7 +8,7 @@ import {
   type ReplicationReport,
 } from '../../domain/replication/replication.ts';
 import { KIND_LABELS } from '../../domain/replication/text.ts';
-import { LUN_SIZES } from '../../domain/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { whole, z } from './schema.ts';

@@ -1,5 +1,5 @@
 /** The forecast of an action that creates a virtual machine: the action as query parameters, and the answer. */
-import type { DeploymentForecast, PlannedDeployment } from '../../domain/deployment.ts';
+import type { DeploymentForecast, PlannedDeployment } from '../../domain/machines/deployment.ts';
 import { refusalSchema } from './answers.ts';
 import { arrayId, hostId, libraryItemId, lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';

@@ -2,8 +2,8 @@
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import type { Cluster, Node, NodePhase } from '../../domain/records/failover-cluster.ts';
 import type { Group, GroupWork, Resource } from '../../domain/records/groups.ts';
-import type { ResourcePolicies } from '../../domain/policies.ts';
-import { MODEL_NAMES, QUORUM_MODELS } from '../../domain/quorum.ts';
+import type { ResourcePolicies } from '../../domain/clusters/policies.ts';
+import { MODEL_NAMES, QUORUM_MODELS } from '../../domain/clusters/quorum.ts';
 import {
   clusterId,
   componentId,

@@ -6,7 +6,7 @@ import {
   type GuestClusterKind,
   type GuestDiskTrouble,
   type GuestMember,
-} from '../../domain/guest-clusters.ts';
+} from '../../domain/clusters/guest-clusters.ts';
 import { factId, guestClusterId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { shows, z } from './schema.ts';
 import { outageSchema } from './virtual-machine.ts';

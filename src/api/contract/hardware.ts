@@ -1,9 +1,9 @@
 /** Hosts, networks and storage in answers of the API. */
 import { OS_KEYS } from '../../domain/cluster-os.ts';
-import { MPIO_POLICIES } from '../../domain/mpio.ts';
-import { POWER_PLANS } from '../../domain/power.ts';
-import { CONTROLLERS } from '../../domain/controllers.ts';
-import { FABRIC_KEYS } from '../../domain/fabric-names.ts';
+import { MPIO_POLICIES } from '../../domain/storage/mpio.ts';
+import { POWER_PLANS } from '../../domain/hosts/power.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
+import { FABRIC_KEYS } from '../../domain/storage/fabric-names.ts';
 import type { Host, HostGroup, Lun, Network, Server, StorageArray } from '../../domain/records/hardware.ts';
 import { esxHost } from './esx.ts';
 import {

@@ -1,12 +1,12 @@
 /** The operations that set up hosts, host groups and clusters. */
 import { clusterResiliencyShape } from './resiliency.ts';
-import { HEARTBEAT_SETTINGS, NETWORK_ROLES } from '../../domain/cluster-networks.ts';
+import { HEARTBEAT_SETTINGS, NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
-import { FABRIC_NAMES } from '../../domain/fabric-names.ts';
-import type { HeartbeatSettings } from '../../domain/infrastructure.ts';
+import { FABRIC_NAMES } from '../../domain/storage/fabric-names.ts';
+import type { HeartbeatSettings } from '../../domain/hosts/infrastructure.ts';
 import { NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
-import { MODEL_NAMES } from '../../domain/quorum.ts';
-import { HOST_LIMITS } from '../../domain/new-host.ts';
+import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
+import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { hostSchema } from './hardware.ts';

@@ -1,6 +1,6 @@
 /** Library items, as the API shows them. */
-import { APPS, GUESTS } from '../../domain/guests.ts';
-import { LIBRARY_KINDS } from '../../domain/library.ts';
+import { APPS, GUESTS } from '../../domain/machines/guests.ts';
+import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
 import type { LibraryItem, LibraryKind } from '../../domain/records/library.ts';
 import { libraryItemId } from './ids.ts';
 import { shows, z } from './schema.ts';

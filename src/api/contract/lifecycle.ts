@@ -1,7 +1,7 @@
 /** The requests that change or delete a virtual machine. */
-import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';
+import { OFFLINE_ACTIONS } from '../../domain/clusters/group-settings.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { cleanMac, MAC_PATTERN, MAC_RULE, MOST_ADAPTERS } from '../../domain/mac-addresses.ts';
+import { cleanMac, MAC_PATTERN, MAC_RULE, MOST_ADAPTERS } from '../../domain/machines/mac-addresses.ts';
 import { cleanName, isVisible, NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import {
@@ -13,7 +13,7 @@ import {
   type Deletion,
   type VmOptions,
   type VmProperties,
-} from '../../domain/vm-settings.ts';
+} from '../../domain/machines/vm-settings.ts';
 import { lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { whole, z } from './schema.ts';

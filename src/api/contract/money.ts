@@ -11,7 +11,7 @@ import {
 import type { FigureName } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
-import { rangeWords } from '../../domain/ranges.ts';
+import { rangeWords } from '../../domain/text/ranges.ts';
 import { DAY } from '../../domain/units.ts';
 import { vmId } from './ids.ts';
 import { operation } from './operation.ts';

@@ -9,7 +9,7 @@ import {
   LINE_RULE,
   READABLE_RULE,
 } from '../../domain/names.ts';
-import { SHARE_PATTERN, SHARE_RULE } from '../../domain/witness-share.ts';
+import { SHARE_PATTERN, SHARE_RULE } from '../../domain/clusters/witness-share.ts';
 import { z } from './schema.ts';
 
 const VISIBLE_WORDS = 'a name without invisible characters';

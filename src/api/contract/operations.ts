@@ -17,7 +17,7 @@ import {
   whySchema,
 } from './answers.ts';
 import { commandOperations } from './command-operations.ts';
-import { DEPARTURE_CHOICES } from '../../domain/maintenance.ts';
+import { DEPARTURE_CHOICES } from '../../domain/hosts/maintenance.ts';
 import type { CollectionKind } from './collections.ts';
 import { COLLECTIONS, pageOf } from './collections.ts';
 import { migrationForecastQuery, migrationForecastSchema, restartSchema } from './forecast.ts';

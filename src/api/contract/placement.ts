@@ -8,8 +8,8 @@ import {
   ZERO_STAR_KINDS,
   type Amounts,
   type Ratings,
-} from '../../domain/placement.ts';
-import type { Slots } from '../../domain/slots.ts';
+} from '../../domain/load/placement.ts';
+import type { Slots } from '../../domain/clusters/slots.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { operation } from './operation.ts';

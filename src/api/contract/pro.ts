@@ -6,7 +6,7 @@ import {
   TIP_NAMES,
   TIP_STATES,
   type ProTip,
-} from '../../domain/pro.ts';
+} from '../../domain/load/pro.ts';
 import { arrayId, clusterId, hostId, jobId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

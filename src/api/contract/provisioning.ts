@@ -1,11 +1,11 @@
 /** The requests that create virtual machines or change the library. */
-import type { CloneVm, CreateVm, DeployVm } from '../../domain/deployment.ts';
-import { MEMORY_LIMITS } from '../../domain/memory-settings.ts';
+import type { CloneVm, CreateVm, DeployVm } from '../../domain/machines/deployment.ts';
+import { MEMORY_LIMITS } from '../../domain/machines/memory-settings.ts';
 import { NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
-import type { DeployJob } from '../../domain/provisioning.ts';
-import { VOLUME_KINDS } from '../../domain/storage-actions.ts';
+import type { DeployJob } from '../../domain/machines/provisioning.ts';
+import { VOLUME_KINDS } from '../../domain/storage/storage-actions.ts';
 import { LARGEST } from '../../domain/versions.ts';
-import { LARGEST_DISK_MB } from '../../domain/virtual-disks.ts';
+import { LARGEST_DISK_MB } from '../../domain/machines/virtual-disks.ts';
 import { hostId, libraryItemId, lunId, vmId } from './ids.ts';
 import { appKey, guestKey } from './library.ts';
 import { newName } from './names.ts';

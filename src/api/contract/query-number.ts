@@ -1,4 +1,4 @@
-import { rangeWords } from '../../domain/ranges.ts';
+import { rangeWords } from '../../domain/text/ranges.ts';
 import { z } from './schema.ts';
 
 /** A whole number written with digits only: `1e3`, `0x10` and empty text are refused. */

@@ -1,6 +1,6 @@
 /** The diagnosis, and the recovery plan. Carrying out a plan starts ordinary actions, each at its time. */
 import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
-import type { PlanStep, ToldPlan } from '../../domain/recovery-plan.ts';
+import type { PlanStep, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { clusterId, hostId, nodeId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

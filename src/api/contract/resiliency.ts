@@ -6,7 +6,7 @@ import {
   MACHINE_SETTINGS,
   RESILIENCY_LEVELS,
   RESILIENCY_RANGES as RANGES,
-} from '../../domain/resiliency-settings.ts';
+} from '../../domain/clusters/resiliency-settings.ts';
 import { factId, nodeId, simMs } from './ids.ts';
 import { whole, z } from './schema.ts';
 

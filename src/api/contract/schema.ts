@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rangeWords } from '../../domain/ranges.ts';
+import { rangeWords } from '../../domain/text/ranges.ts';
 
 // The content security policy of the app forbids code from strings, so zod must not generate any. It reads this setting
 // when a schema is created, so every file of the contract imports `z` from here.

@@ -3,11 +3,11 @@
  * choice, and `x-when` the choices in another field that a field depends on: the forms and the API document use both.
  */
 import { groupResiliencyShape } from './resiliency.ts';
-import { LETTERS } from '../../domain/drive-letters.ts';
-import { MEMORY_LIMITS, USUAL_MEMORY } from '../../domain/memory-settings.ts';
-import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';
-import { POLICY_LIMITS } from '../../domain/policies.ts';
-import { POWER_PLANS, POWER_PLAN_NAMES } from '../../domain/power.ts';
+import { LETTERS } from '../../domain/storage/drive-letters.ts';
+import { MEMORY_LIMITS, USUAL_MEMORY } from '../../domain/machines/memory-settings.ts';
+import { OFFLINE_ACTIONS } from '../../domain/clusters/group-settings.ts';
+import { POLICY_LIMITS } from '../../domain/clusters/policies.ts';
+import { POWER_PLANS, POWER_PLAN_NAMES } from '../../domain/hosts/power.ts';
 import { DAY, SECOND } from '../../domain/units.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import { quorumModel } from './failover-cluster.ts';

@@ -1,8 +1,8 @@
 /** The requests on LUNs, the move of a virtual machine with its files, and the forecast of that move. */
 import type { Forecast } from '../../domain/forecast.ts';
 import { NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
-import { LUN_SIZES, VOLUME_KINDS } from '../../domain/storage-actions.ts';
-import { TRANSFERS } from '../../domain/vm-move.ts';
+import { LUN_SIZES, VOLUME_KINDS } from '../../domain/storage/storage-actions.ts';
+import { TRANSFERS } from '../../domain/machines/vm-move.ts';
 import { shownForecast } from './forecast.ts';
 import { arrayId, clusterId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { newName } from './names.ts';

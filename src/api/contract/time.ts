@@ -1,5 +1,5 @@
 /** The clock of the simulation. It belongs to the lab, not to the datacenter, and is not part of its history. */
-import { rangeWords } from '../../domain/ranges.ts';
+import { rangeWords } from '../../domain/text/ranges.ts';
 import { DAY } from '../../domain/units.ts';
 import { z } from './schema.ts';
 

@@ -1,5 +1,5 @@
 /** What WSUS offers a cluster, and the forecast of a rolling update. */
-import type { ClusterUpdates, UpdateForecast } from '../../domain/updates.ts';
+import type { ClusterUpdates, UpdateForecast } from '../../domain/hosts/updates.ts';
 import { refusalSchema } from './answers.ts';
 import { clusterId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';

@@ -5,7 +5,7 @@ import {
   UPDATE_CHOICES,
   UPDATE_WORDS,
   USUAL_UPDATE,
-} from '../../domain/updates.ts';
+} from '../../domain/hosts/updates.ts';
 import { z } from './schema.ts';
 
 export const updateSettings = {

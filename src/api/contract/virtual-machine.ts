@@ -1,7 +1,7 @@
 /** Virtual machines and migrations in answers of the API. */
-import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../domain/virtual-disks.ts';
-import type { AppKey, GuestKey } from '../../domain/guests.ts';
-import { APPS, GUESTS } from '../../domain/guests.ts';
+import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../domain/machines/virtual-disks.ts';
+import type { AppKey, GuestKey } from '../../domain/machines/guests.ts';
+import { APPS, GUESTS } from '../../domain/machines/guests.ts';
 import { CURVE_KEYS } from '../../domain/load/curves.ts';
 import type {
   FileWork,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { runCase } from '../../runs/conditions/run-case.ts';

@@ -1,5 +1,5 @@
 /** Plays an incident in real time while the cluster decides, and then faster while guests boot. */
-import type { Period } from '../../domain/report.ts';
+import type { Period } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Speed } from '../../protocol/frames.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';

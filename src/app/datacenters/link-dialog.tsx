@@ -1,6 +1,6 @@
 /** Shows a link that opens this datacenter in another browser, or the reason why there is none. */
 import { use, useEffect, useState } from 'react';
-import type { NoLink } from '../../domain/report.ts';
+import type { NoLink } from '../../domain/outages/report.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';

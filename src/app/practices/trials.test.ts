@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Comparison } from '../../domain/comparison.ts';
+import type { Comparison } from '../../domain/runs/comparison.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { BEST_PRACTICES, showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
 import { createEngine } from '../../engine/engine.ts';

@@ -1,5 +1,5 @@
 /** The failure that each best practice guards against. A test proves that breaking the practice makes each one worse. */
-import type { Trial } from '../../domain/comparison.ts';
+import type { Trial } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { ShownPractice } from '../../domain/validation/best-practices.ts';
 import { HOST_TRIALS } from './host-trials.ts';

@@ -1,6 +1,6 @@
 /** The assessment of physical servers: the candidates, the hosts that they need, and utilization before and after. */
-import { PARENT_LOAD } from '../utilisation.ts';
-import { HOST_RESERVE_MB } from '../memory.ts';
+import { PARENT_LOAD } from '../load/utilisation.ts';
+import { HOST_RESERVE_MB } from '../hosts/memory.ts';
 import { verdictOn, type Machine, type Verdict } from './candidates.ts';
 import { clustersFor, hostsBy, takenMB, usableMB, type Cluster, type HostChoice } from './clusters.ts';
 import { arrayFor } from './datacenter-file.ts';

@@ -1,9 +1,9 @@
 /** Whether a physical server can become a virtual machine, why, and how large that machine is. */
 import { formatCount, formatMB } from '../../format/format.ts';
-import { GUESTS, type GuestKey } from '../guests.ts';
+import { GUESTS, type GuestKey } from '../machines/guests.ts';
 import { PORT_PAYLOAD_MBPS } from '../load/contention.ts';
-import { vmMemoryMB } from '../memory.ts';
-import { LARGEST_DISK_MB } from '../virtual-disks.ts';
+import { vmMemoryMB } from '../hosts/memory.ts';
+import { LARGEST_DISK_MB } from '../machines/virtual-disks.ts';
 import { capacityOf, systemOf, type Server } from './server.ts';
 
 export type Machine = { server: Server; guest: GuestKey; vcpus: number; ramMB: number; diskMB: number };

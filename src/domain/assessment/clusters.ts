@@ -1,6 +1,6 @@
 /** How many hosts the candidates need, in how many clusters, and on which host each of them starts. */
 import { mostRunning, VCPUS_PER_CPU } from '../limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import { FIRST_VALUES, type Processors } from '../new-datacenter/values.ts';
 import { VERSIONS } from '../versions.ts';
 import type { Machine } from './candidates.ts';

@@ -1,5 +1,5 @@
 /** The datacenter file that an assessment proposes. Hosts and networks are those of the form for a new datacenter. */
-import { CORE_GROUP_NAMES, FreeNames } from '../free-names.ts';
+import { CORE_GROUP_NAMES, FreeNames } from '../text/free-names.ts';
 import { CURVES } from '../load/curves.ts';
 import { hostsOf, lunMB, networksOf } from '../new-datacenter/file.ts';
 import { twoDigits } from '../new-datacenter/machines.ts';

@@ -1,5 +1,5 @@
 /** A physical server as a baseline measured it, and what follows from its words. All factors are our own model. */
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type { CurveKey } from '../load/curves.ts';
 
 export type Server = {

@@ -8,9 +8,9 @@ import {
   type WitnessObstacle,
 } from '../diagnosis.ts';
 import type { Fault } from '../faults.ts';
-import { listed } from '../listed.ts';
-import { networkPhrase, networksPhrase } from '../network-phrase.ts';
-import { witnessName } from '../quorum.ts';
+import { listed } from '../text/listed.ts';
+import { networkPhrase, networksPhrase } from '../clusters/network-phrase.ts';
+import { witnessName } from '../clusters/quorum.ts';
 import { explainArray } from './obstacle-text.ts';
 import {
   aboutText,

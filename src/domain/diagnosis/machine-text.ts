@@ -2,8 +2,8 @@
 import { formatMB } from '../../format/format.ts';
 import { isStopped, type Blocked, type Blocker, type Diagnosis, type Stalled } from '../diagnosis.ts';
 import type { HostId } from '../ids.ts';
-import { networkPhrase } from '../network-phrase.ts';
-import { witnessName } from '../quorum.ts';
+import { networkPhrase } from '../clusters/network-phrase.ts';
+import { witnessName } from '../clusters/quorum.ts';
 import { backupNext } from './backup-text.ts';
 import { explainRole } from '../roles/diagnosis-text.ts';
 import { explainEsx } from '../vmware/diagnosis-text.ts';

@@ -2,7 +2,7 @@
 import { formatCount, formatMB } from '../../format/format.ts';
 import type { Obstacle, Obstructed, StorageObstacle } from '../diagnosis.ts';
 import type { VmId } from '../ids.ts';
-import { networkPhrase, networksPhrase } from '../network-phrase.ts';
+import { networkPhrase, networksPhrase } from '../clusters/network-phrase.ts';
 import {
   capitalized,
   machinesText,

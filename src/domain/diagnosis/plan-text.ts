@@ -3,9 +3,9 @@ import { formatMB } from '../../format/format.ts';
 import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
-import { volumeName } from '../lun-sharing.ts';
-import { networkPhrase } from '../network-phrase.ts';
-import type { PlanStep, RecoveryPlan, Stage } from '../recovery-plan.ts';
+import { volumeName } from '../storage/lun-sharing.ts';
+import { networkPhrase } from '../clusters/network-phrase.ts';
+import type { PlanStep, RecoveryPlan, Stage } from '../outages/recovery-plan.ts';
 import { explainMachines } from './machine-text.ts';
 import { aboutText, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 

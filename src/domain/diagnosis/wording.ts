@@ -1,9 +1,9 @@
 /** What the texts of a diagnosis are made of: names, times, and verbs in the right tense and number. */
 import { formatCount, formatDuration } from '../../format/format.ts';
 import type { Absent } from '../diagnosis.ts';
-import type { NameOf } from '../fact-text.ts';
+import type { NameOf } from '../outages/fact-text.ts';
 import type { AnyId, VmId } from '../ids.ts';
-import { listed } from '../listed.ts';
+import { listed } from '../text/listed.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
 
 /** `isPast`: for a report, which tells what was in the way. It gives no next steps and no predictions. */

@@ -1,7 +1,7 @@
 /** What the catalogue holds for each fault: its texts, and the fields that name what it affects. */
-import type { ControllerKey } from '../controllers.ts';
-import type { PathRole } from '../mpio.ts';
-import type { AdapterKey } from '../adapters.ts';
+import type { ControllerKey } from '../storage/controllers.ts';
+import type { PathRole } from '../storage/mpio.ts';
+import type { AdapterKey } from '../hosts/adapters.ts';
 import type {
   ArrayId,
   ClusterId,

@@ -1,5 +1,5 @@
 /** Faults of links, networks and the heartbeats between nodes. */
-import { ADAPTERS, type AdapterKey } from '../adapters.ts';
+import { ADAPTERS, type AdapterKey } from '../hosts/adapters.ts';
 import type { HostId, NetworkId } from '../ids.ts';
 import type { CatalogueOf } from './fault-info.ts';
 

@@ -1,7 +1,7 @@
 /** Faults of storage paths, LUNs, arrays and the witness. */
-import { CONTROLLERS, type ControllerKey } from '../controllers.ts';
+import { CONTROLLERS, type ControllerKey } from '../storage/controllers.ts';
 import type { ArrayId, ClusterId, HostId, LunId } from '../ids.ts';
-import { PATH_ROLES, type PathRole } from '../mpio.ts';
+import { PATH_ROLES, type PathRole } from '../storage/mpio.ts';
 import { END_ALONE } from './end-alone.ts';
 import type { CatalogueOf } from './fault-info.ts';
 

@@ -2,7 +2,7 @@
  * Finds the first mistake in a text that is not valid JSON, and how to correct it. The error messages of browsers differ,
  * are written for programmers, and do not always include the position.
  */
-import { placeIn } from '../text-place.ts';
+import { placeIn } from '../text/text-place.ts';
 import { after, tokenAt, type Token, type Wanted } from './tokens.ts';
 
 /** The position, the reason and the next step. */

@@ -2,9 +2,9 @@
  * A lesson: a question to think about, steps in the console, an explanation and a check. Its datacenter is the file
  * `public/lessons/ID.json`. Texts have the form of those of a drill.
  */
-import type { Condition } from '../condition.ts';
+import type { Condition } from '../runs/condition.ts';
 import type { FactName } from '../facts.ts';
-import type { OutagePhase } from '../outage-steps.ts';
+import type { OutagePhase } from '../outages/outage-steps.ts';
 import type { ScenarioOrder } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
 

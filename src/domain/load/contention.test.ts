@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AppKey } from '../guests.ts';
+import type { AppKey } from '../machines/guests.ts';
 import { AT_REST, bottleneckText, PORT_PAYLOAD_MBPS, processorFactor, queueFactor } from './contention.ts';
 import { serviceSlowdown, slowdownOf, type Bottleneck } from './contention.ts';
 

@@ -3,7 +3,7 @@
  * are queueing formulas, and the weights are our own model: little happens below 70 %, and a lot above 95 %.
  */
 import { formatPercent } from '../../format/format.ts';
-import type { AppKey } from '../guests.ts';
+import type { AppKey } from '../machines/guests.ts';
 import type { ArrayId, HostId } from '../ids.ts';
 
 /** A service that responds more than this many times slower than at rest is Degraded. */

@@ -1,5 +1,5 @@
 /** How the work of users rises and falls over a day, a week and a month. All figures are our own model. */
-import { timeOfDay } from '../failback.ts';
+import { timeOfDay } from '../clusters/failback.ts';
 import { DAY, HOUR, type SimMs } from '../units.ts';
 
 export const CURVE_KEYS = ['flat', 'office', 'shop', 'web', 'road', 'batch', 'post'] as const;

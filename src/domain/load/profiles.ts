@@ -2,7 +2,7 @@
  * What each application uses. All figures are our own model, around the 20 % of its processors that VMM 2008 expects of a
  * virtual machine about which it knows nothing.
  */
-import type { AppKey } from '../guests.ts';
+import type { AppKey } from '../machines/guests.ts';
 import type { CurveKey } from './curves.ts';
 
 /** Where a datacenter file sets the load of a virtual machine; what is left out follows from its application. */

@@ -7,7 +7,7 @@ import {
   type Platform,
   type RateName,
   type Rates,
-} from '../rates.ts';
+} from './rates.ts';
 import { HOUR, MINUTE, SECOND } from '../units.ts';
 import { sumOf, type Design, type Workload } from './designs.ts';
 import { ratesOf } from './figures.ts';

@@ -1,5 +1,5 @@
 /** What a design costs to buy, set up and run. */
-import { hostDraw } from '../power.ts';
+import { hostDraw } from '../hosts/power.ts';
 import { INCLUDED_GB, isLarge, sumOf, type Design, type HostSize, type Pool } from './designs.ts';
 import type { Money } from './money.ts';
 

@@ -1,5 +1,5 @@
 /** Each figure with its default, in US dollars of 2008, and where the default comes from. */
-import { MOST_RATE, RATE_NAMES, RATES, type RateName, type Rates } from '../rates.ts';
+import { MOST_RATE, RATE_NAMES, RATES, type RateName, type Rates } from './rates.ts';
 import { MINUTE } from '../units.ts';
 import type { FigureName, Figures, Money, OwnFigures } from './money.ts';
 

@@ -1,6 +1,6 @@
 /** Reads numbers as people type them: "1,200.50", "1.200,50", "1 200", "$48k". */
 import { formatCount } from '../../format/format.ts';
-import { shown } from '../shown.ts';
+import { shown } from '../text/shown.ts';
 import type { Figure } from './figures.ts';
 
 export type Typed = { value: number } | { problem: string };

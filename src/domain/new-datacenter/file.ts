@@ -1,5 +1,5 @@
 /** The datacenter file of a form. What it leaves out is as the format has it. */
-import { witnessKind } from '../quorum.ts';
+import { witnessKind } from '../clusters/quorum.ts';
 import { can, VERSIONS } from '../versions.ts';
 import { machinesOf, twoDigits, type Machine } from './machines.ts';
 import { pathsOf } from './mount-points.ts';

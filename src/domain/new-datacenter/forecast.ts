@@ -1,9 +1,9 @@
 /** What a datacenter of the form would survive, by the same arithmetic as the console's, and what speaks against it. */
 import type { ClusterOs } from '../cluster-os.ts';
-import { listed } from '../listed.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../memory.ts';
-import { countVotes, MODEL_NAMES, survivesMore, type QuorumCount } from '../quorum.ts';
-import { reserveOf, type ClusterLoad, type LoadVm, type Reserve } from '../reserve.ts';
+import { listed } from '../text/listed.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
+import { countVotes, MODEL_NAMES, survivesMore, type QuorumCount } from '../clusters/quorum.ts';
+import { reserveOf, type ClusterLoad, type LoadVm, type Reserve } from '../clusters/reserve.ts';
 import { can } from '../versions.ts';
 import { hostName } from './file.ts';
 import { machinesOf, type Machine } from './machines.ts';

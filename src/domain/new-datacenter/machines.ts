@@ -1,6 +1,6 @@
 /** The virtual machines of a form, each on the host where it starts. */
 import { mostHostVcpus, mostRunning } from '../limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import { ROLE_KEYS, roleIn, ROLES, type FormValues, type Role, type RoleKey } from './values.ts';
 
 export type Machine = Role & {

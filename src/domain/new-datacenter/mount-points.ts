@@ -1,5 +1,5 @@
 /** Drive letters for the LUNs of a new datacenter, and mount points for those beyond the 21 letters. */
-import { LETTERS } from '../drive-letters.ts';
+import { LETTERS } from '../storage/drive-letters.ts';
 import type { Machine } from './machines.ts';
 
 type Path = { letter?: string; mountedUnder?: string };

@@ -1,6 +1,6 @@
 /** What the form offers for each version: the hardware and the guests of its time. */
 import type { ClusterOs } from '../cluster-os.ts';
-import type { GuestKey } from '../guests.ts';
+import type { GuestKey } from '../machines/guests.ts';
 import { can } from '../versions.ts';
 
 const OFFERS = {

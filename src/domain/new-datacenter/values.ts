@@ -1,6 +1,6 @@
 /** Answers that the form for a new datacenter offers. The hardware is that of the datacenters that come with the app. */
 import type { ClusterOs } from '../cluster-os.ts';
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type { QuorumModel } from '../records/failover-cluster.ts';
 import type { FabricKey, Install } from '../records/hardware.ts';
 import { can, VERSIONS } from '../versions.ts';

@@ -13,13 +13,13 @@ import type {
   NodeId,
   ResourceId,
 } from '../ids.ts';
-import type { ClusterResiliency, Quarantine } from '../resiliency.ts';
+import type { ClusterResiliency, Quarantine } from '../clusters/resiliency.ts';
 import type { SimMs } from '../units.ts';
-import type { ProAutomation } from '../pro.ts';
+import type { ProAutomation } from '../load/pro.ts';
 import type { RoleChecks } from '../roles/records.ts';
 import type { ClusterRoles } from '../roles/settings.ts';
-import type { UpdateRun } from '../updates.ts';
-import type { ClusterVotes } from '../votes.ts';
+import type { UpdateRun } from '../hosts/updates.ts';
+import type { ClusterVotes } from '../clusters/votes.ts';
 import type { Timer } from './timer.ts';
 
 /** NM Node Majority, NDM Node and Disk Majority, NFSM Node and File Share Majority, DO No Majority: Disk Only, NCM with a cloud witness. */

@@ -1,8 +1,8 @@
 /** Groups and their resources: what a cluster keeps Online, and where. */
-import type { FailbackWindow } from '../failback.ts';
+import type { FailbackWindow } from '../clusters/failback.ts';
 import type { ClusterId, FactId, GroupId, HostId, JobId, LunId, NodeId, ResourceId, VmId } from '../ids.ts';
-import type { ResourcePolicies } from '../policies.ts';
-import type { GroupResiliency, Unmonitored } from '../resiliency.ts';
+import type { ResourcePolicies } from '../clusters/policies.ts';
+import type { GroupResiliency, Unmonitored } from '../clusters/resiliency.ts';
 import type { Parked } from '../roles/records.ts';
 import type { Role } from '../roles/settings.ts';
 import type { SimMs } from '../units.ts';

@@ -1,6 +1,6 @@
 /** Hosts, networks, arrays, LUNs, and the servers that clusters depend on. */
 import type { ClusterOs } from '../cluster-os.ts';
-import type { ControllerKey } from '../controllers.ts';
+import type { ControllerKey } from '../storage/controllers.ts';
 import type {
   ArrayId,
   ClusterId,
@@ -16,9 +16,9 @@ import type {
   VmId,
 } from '../ids.ts';
 import type { Edition } from '../limits.ts';
-import type { MpioPolicy } from '../mpio.ts';
-import type { HostReserves } from '../placement.ts';
-import type { PowerPlan } from '../power.ts';
+import type { MpioPolicy } from '../storage/mpio.ts';
+import type { HostReserves } from '../load/placement.ts';
+import type { PowerPlan } from '../hosts/power.ts';
 import type { Replication } from '../replication/replication.ts';
 import type { SimMs } from '../units.ts';
 import type { EsxHost } from '../vmware/esx.ts';

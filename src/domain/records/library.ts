@@ -1,12 +1,12 @@
 /** The library: what virtual machines are made from, on a server outside the clusters. */
-import type { PathChoice } from '../drive-letters.ts';
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { PathChoice } from '../storage/drive-letters.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type { LibraryItemId, VmId } from '../ids.ts';
-import type { GivenIntegration } from '../integration.ts';
+import type { GivenIntegration } from '../machines/integration.ts';
 import type { LoadSettings } from '../load/profiles.ts';
-import type { MemorySettings } from '../memory-settings.ts';
+import type { MemorySettings } from '../machines/memory-settings.ts';
 import type { SimMs } from '../units.ts';
-import type { OwnDiskType } from '../virtual-disks.ts';
+import type { OwnDiskType } from '../machines/virtual-disks.ts';
 import type { OfflineAction } from './virtual-machines.ts';
 
 export type LibraryKind = 'template' | 'hardwareProfile' | 'guestProfile' | 'disk' | 'iso' | 'storedVm';

@@ -14,13 +14,13 @@ import type {
   MigrationId,
   VmId,
 } from '../ids.ts';
-import type { InfrastructureJob } from '../infrastructure.ts';
+import type { InfrastructureJob } from '../hosts/infrastructure.ts';
 import type { SiteJob } from '../sites/actions.ts';
-import type { LifecycleJob } from '../lifecycle.ts';
-import type { StorageJob } from '../storage-actions.ts';
-import type { ProvisioningJob } from '../provisioning.ts';
+import type { LifecycleJob } from '../machines/lifecycle.ts';
+import type { StorageJob } from '../storage/storage-actions.ts';
+import type { ProvisioningJob } from '../machines/provisioning.ts';
 import type { SimMs } from '../units.ts';
-import type { TipWork } from '../pro.ts';
+import type { TipWork } from '../load/pro.ts';
 import type { VmwareJob } from '../vmware/actions.ts';
 
 export type JobKind =

@@ -1,8 +1,8 @@
 /** Virtual machines, what is written and read for them, and their migrations. */
 import type { Backup, BackupWork, Restore } from '../backup/backup.ts';
-import type { DynamicMemory } from '../memory-settings.ts';
+import type { DynamicMemory } from '../machines/memory-settings.ts';
 import type { MigrationParts } from '../forecast.ts';
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type {
   CauseId,
   FactId,
@@ -17,13 +17,13 @@ import type {
   ResourceId,
   VmId,
 } from '../ids.ts';
-import type { IntegrationServices } from '../integration.ts';
+import type { IntegrationServices } from '../machines/integration.ts';
 import type { LoadSettings, Surge } from '../load/profiles.ts';
 import type { QueuedMove } from '../roles/records.ts';
 import type { SimMs } from '../units.ts';
-import type { DiskType, OwnDiskType } from '../virtual-disks.ts';
-import type { VmMove } from '../vm-move.ts';
-import type { Dvd, VmAdapter } from '../vm-devices.ts';
+import type { DiskType, OwnDiskType } from '../machines/virtual-disks.ts';
+import type { VmMove } from '../machines/vm-move.ts';
+import type { Dvd, VmAdapter } from '../machines/vm-devices.ts';
 import type { EsxVm } from '../vmware/esx.ts';
 import type { Host } from './hardware.ts';
 import type { DeploymentFields, StoringFields } from './library.ts';

@@ -1,6 +1,6 @@
 /** How clusters of 2012 R2 and later move and start their roles. A setting that is left out has the default of the version. */
 import type { ClusterOs } from '../cluster-os.ts';
-import type { Some } from '../resiliency.ts';
+import type { Some } from '../clusters/resiliency.ts';
 import { VERSIONS, type Capability } from '../versions.ts';
 
 export const TRANSPORTS = ['tcp', 'compression', 'smb'] as const;

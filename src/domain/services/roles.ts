@@ -2,7 +2,7 @@
  * The services of a datacenter that names none, from the applications of its machines. Users and shares are our own model of
  * a company with 200 employees and a web shop; docs/services.md has the sources of the times.
  */
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type { CurveKey } from '../load/curves.ts';
 import type { ServerRole } from '../records/hardware.ts';
 import { HOUR, MINUTE } from '../units.ts';

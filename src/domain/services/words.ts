@@ -1,6 +1,6 @@
 /** Why a service is not Available, and what its users notice, in words. */
 import { formatCount, formatDuration } from '../../format/format.ts';
-import type { NameOf } from '../fact-text.ts';
+import type { NameOf } from '../outages/fact-text.ts';
 import type { SimMs } from '../units.ts';
 import type { ClientKind, MemberDown, Service, Stretch } from './service.ts';
 import { brokenShare, NAME_WAITS_MS, newConnection } from './sessions.ts';

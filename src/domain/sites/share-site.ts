@@ -1,5 +1,5 @@
 import { nameKey } from '../names.ts';
-import { serverOf } from '../witness-share.ts';
+import { serverOf } from '../clusters/witness-share.ts';
 
 /** The site of a file share witness: the one that lists its server. null: somewhere that no loss of a site affects. */
 export const siteOfShare = <S extends { readonly fileServers: readonly string[] }>(

@@ -1,5 +1,5 @@
 /** What a VirtualCenter server brings along when it is added. Its names follow from its own, so a file can use them. */
-import type { AppKey } from '../guests.ts';
+import type { AppKey } from '../machines/guests.ts';
 import type { NewVirtualCenter } from './actions.ts';
 
 export const USUAL_VIRTUAL_CENTER: NewVirtualCenter = { name: 'VC01', version: '3.5U2', hosts: 2, vms: 4 };

@@ -2,7 +2,7 @@
  * Whether an application is supported where it runs (BP-22). Since August 2008, Microsoft supports its server applications on
  * Hyper-V, and on other hypervisors that passed its Server Virtualization Validation Program (SVVP).
  */
-import type { AppKey, GuestKey } from '../guests.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
 import { ESX_NAMES, type EsxVersion } from './esx.ts';
 
 /** The first to pass, in September 2008, and the only one of these. */

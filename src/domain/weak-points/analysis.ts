@@ -1,7 +1,7 @@
 /** Which failures a datacenter survives, and what would remove those that it does not. See docs/weak-points.md. */
 import type { AssumptionTopic } from '../assumptions.ts';
-import type { Change } from '../changes.ts';
-import type { SavedHistory } from '../comparison.ts';
+import type { Change } from '../runs/changes.ts';
+import type { SavedHistory } from '../runs/comparison.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { HostId } from '../ids.ts';
 import type { NamedFaultFields, ScenarioOrder } from '../scenario.ts';

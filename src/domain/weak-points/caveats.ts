@@ -1,7 +1,7 @@
 /** Which verdicts rest on which assumptions of an import, and how to say so. */
 import type { Assumption, AssumptionTopic } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { listed } from '../listed.ts';
+import { listed } from '../text/listed.ts';
 import { staysDown, type Case, type CaseKind, type Cell } from './analysis.ts';
 
 type Outcome = Pick<Cell, 'machines' | 'reasons'>;

@@ -1,7 +1,7 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { listed } from '../listed.ts';
+import { listed } from '../text/listed.ts';
 import { SECOND } from '../units.ts';
 import { longestMs, staysDown, type Analysis, type Case, type CaseKind } from './analysis.ts';
 import type { Cell, Downed, Reason, Verdict } from './analysis.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Change } from '../changes.ts';
+import type { Change } from '../runs/changes.ts';
 import { adviceFor } from './advice.ts';
 import type { Case } from './analysis.ts';
 import { remedyText } from './weak-point-text.ts';

@@ -1,8 +1,8 @@
 /** Weak points and their remedies in words. */
 import { formatCount } from '../../format/format.ts';
-import { changePhrase, CHANGES, type Change, type ChangeKind } from '../changes.ts';
+import { changePhrase, CHANGES, type Change, type ChangeKind } from '../runs/changes.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { listed } from '../listed.ts';
+import { listed } from '../text/listed.ts';
 import type { Case, CaseKind, Remedy, Trial, WeakPoint } from './analysis.ts';
 import { anyOf, applicationText, caseTitle, machinesCount, stayDownText } from './text.ts';
 

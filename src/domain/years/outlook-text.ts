@@ -1,8 +1,8 @@
 /** An outlook in words, for the page and the command line. */
 import { formatCount, formatPercent, formatQuantity } from '../../format/format.ts';
-import { listed } from '../listed.ts';
+import { listed } from '../text/listed.ts';
 import { roughText } from '../money/amount-text.ts';
-import { RATES } from '../rates.ts';
+import { RATES } from '../money/rates.ts';
 import { MINUTE } from '../units.ts';
 import { YEAR_MS, type CauseName, type Estimate, type Outlook } from './outlook.ts';
 

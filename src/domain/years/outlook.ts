@@ -1,5 +1,5 @@
 /** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
-import { RATE_NAMES } from '../rates.ts';
+import { RATE_NAMES } from '../money/rates.ts';
 import type { Signal } from '../signal.ts';
 import { DAY } from '../units.ts';
 

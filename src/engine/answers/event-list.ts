@@ -1,6 +1,6 @@
 /** The list of events: what is remembered of the history, filtered, one page at a time. */
-import { idsWithin, subjectOf, type Lookup } from '../../domain/event-subject.ts';
-import { factSentence } from '../../domain/fact-text.ts';
+import { idsWithin, subjectOf, type Lookup } from '../../domain/outages/event-subject.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, eventsOf, FACTS, type Fact, type Level } from '../../domain/facts.ts';
 import type { Answer, QueryArgs } from '../../protocol/queries.ts';
 import { factsSince } from '../kernel/history.ts';

@@ -1,7 +1,7 @@
 /** What an outage needed besides its chain of causes. The chain leads to one fault, but it often takes two. */
-import { availabilityChanges, wasClusteredBefore } from '../../domain/availability-changes.ts';
+import { availabilityChanges, wasClusteredBefore } from '../../domain/outages/availability-changes.ts';
 import type { Fact } from '../../domain/facts.ts';
-import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../../domain/outage-cause.ts';
+import { DECISION_MS, FAULTS_OF_VOTES, faultOf } from '../../domain/outages/outage-cause.ts';
 import type { ClusterId, FactId, HostId, VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { allFacts, factOf, factsSince } from '../kernel/history.ts';

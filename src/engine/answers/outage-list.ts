@@ -1,7 +1,7 @@
 /** The list of outages, and why there was one. */
 import { FACTS } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { outageCause } from '../../domain/outage-cause.ts';
+import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';

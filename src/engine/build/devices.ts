@@ -1,7 +1,7 @@
 /** The adapters and the DVD drive of a virtual machine whose file names them. */
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
-import { adapterObstacle } from '../../domain/vm-devices.ts';
+import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { adaptersFrom, nextDynamicMac } from '../hyperv/adapters.ts';
 import type { World } from '../kernel/world.ts';
 import { newNumber } from './names.ts';

@@ -1,5 +1,5 @@
 /** Groups that are not on their best preferred owner at the start wait for their window. */
-import { timeOfDay, untilNextOpening } from '../../domain/failback.ts';
+import { timeOfDay, untilNextOpening } from '../../domain/clusters/failback.ts';
 import { betterOwners } from '../cluster/failback-window.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { push } from '../kernel/queue.ts';

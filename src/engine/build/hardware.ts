@@ -1,9 +1,9 @@
 /** Hosts, arrays and their LUNs. */
-import { allocatedMB, usualCapacityMB } from '../../domain/array-capacity.ts';
-import { CONTROLLERS } from '../../domain/controllers.ts';
+import { allocatedMB, usualCapacityMB } from '../../domain/storage/array-capacity.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import type { HostId, LunId, NetworkId, SiteId } from '../../domain/ids.ts';
 import type { Scenario, ScenarioHost, ScenarioNic } from '../../domain/scenario.ts';
-import { defaultShutdownMs } from '../../domain/shutdown-timeout.ts';
+import { defaultShutdownMs } from '../../domain/hosts/shutdown-timeout.ts';
 import { addArrayLinks, addHostLinks } from '../hardware/links.ts';
 import { timingOf } from '../kernel/timing.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,5 +1,5 @@
 /** The host groups of a file, and their hosts and clusters. */
-import type { ScenarioHostGroup } from '../../domain/host-groups.ts';
+import type { ScenarioHostGroup } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../domain/ids.ts';
 import type { World } from '../kernel/world.ts';
 import { newHostGroup } from '../records/hardware.ts';

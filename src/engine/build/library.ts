@@ -1,6 +1,6 @@
 /** The library at the start: the usual items, then those of the file. */
-import { GUESTS, type GuestKey } from '../../domain/guests.ts';
-import { USUAL_DISK_MB, USUAL_LIBRARY } from '../../domain/library.ts';
+import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
+import { USUAL_DISK_MB, USUAL_LIBRARY } from '../../domain/machines/library.ts';
 import { nameKey } from '../../domain/names.ts';
 import type { LibraryDisk, LibraryItem, ScenarioLibraryItem } from '../../domain/records/library.ts';
 import type { World } from '../kernel/world.ts';

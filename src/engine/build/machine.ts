@@ -1,12 +1,12 @@
 /** The record of a virtual machine, whether a datacenter file describes it or an action creates it. */
-import { GUESTS } from '../../domain/guests.ts';
+import { GUESTS } from '../../domain/machines/guests.ts';
 import type { HostId, LunId, VmId } from '../../domain/ids.ts';
-import { integrationOf } from '../../domain/integration.ts';
-import type { DynamicMemory } from '../../domain/memory-settings.ts';
+import { integrationOf } from '../../domain/machines/integration.ts';
+import type { DynamicMemory } from '../../domain/machines/memory-settings.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
-import { diskLuns, layDisks } from '../../domain/virtual-disks.ts';
+import { diskLuns, layDisks } from '../../domain/machines/virtual-disks.ts';
 import { guestSubnetsOn } from '../hardware/network.ts';
 import { withDemand } from '../hyperv/memory.ts';
 import type { World } from '../kernel/world.ts';

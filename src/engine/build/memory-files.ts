@@ -1,5 +1,5 @@
 /** Memory files of virtual machines that use Dynamic Memory from the start. */
-import { isAdjusting } from '../../domain/dynamic-memory.ts';
+import { isAdjusting } from '../../domain/machines/dynamic-memory.ts';
 import type { Ids, LunId } from '../../domain/ids.ts';
 import { extensionMB, outgrownAt, outgrowsFile } from '../hyperv/memory-file.ts';
 import { stateFileMB } from '../hyperv/memory.ts';

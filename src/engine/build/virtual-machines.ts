@@ -1,11 +1,11 @@
 /** Virtual machines, and their groups where they are highly available. */
-import { givenOf, GROUP_RESILIENCY } from '../../domain/resiliency.ts';
+import { givenOf, GROUP_RESILIENCY } from '../../domain/clusters/resiliency.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import { can } from '../../domain/versions.ts';
 import { needsMemoryFile, stateFileMB } from '../hyperv/memory.ts';
-import { volumeName } from '../../domain/lun-sharing.ts';
+import { volumeName } from '../../domain/storage/lun-sharing.ts';
 import type { ClusterId, HostId, LunId, NodeId, ResourceId, VmId } from '../../domain/ids.ts';
-import { policiesSet } from '../../domain/policies.ts';
+import { policiesSet } from '../../domain/clusters/policies.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { GuestPhase, VmPhase } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';

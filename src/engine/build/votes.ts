@@ -1,7 +1,7 @@
 /** The votes with which a cluster of Windows Server 2012 R2 or later begins. */
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
-import type { NamedVotes } from '../../domain/votes.ts';
+import type { NamedVotes } from '../../domain/clusters/votes.ts';
 import { dueWeights } from '../cluster/weights.ts';
 import type { World } from '../kernel/world.ts';
 import { newCluster } from '../records/clusters.ts';

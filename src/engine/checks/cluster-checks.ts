@@ -2,7 +2,7 @@
 import { refusalOfStopped } from '../../domain/diagnosis/refusal.ts';
 import type { ClusterId, GroupId, HostId, JobId } from '../../domain/ids.ts';
 import { unsettledAs } from '../../domain/records/groups.ts';
-import { FILE_WORK, isActive, vmStatus } from '../../domain/vm-status.ts';
+import { FILE_WORK, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
 import { hardConflict } from '../cluster/affinity.ts';
 import { shownState } from '../cluster/component.ts';
 import { isPossibleOwner } from '../cluster/failover-policy.ts';

@@ -1,5 +1,5 @@
 /** Apart from `names.ts`, whose catalogue of faults the worker does not need for its first frame. */
-import { hostsOfNodes, type NodeAndHost } from '../../domain/removed.ts';
+import { hostsOfNodes, type NodeAndHost } from '../../domain/outages/removed.ts';
 import { allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 

@@ -1,6 +1,6 @@
 /** What the live migrations in progress take from the nodes of a cluster that runs several at once. */
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { vmMemoryMB } from '../../domain/memory.ts';
+import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { clusterRolesOf } from '../../domain/roles/settings.ts';
 import { assignedMB } from '../hyperv/memory.ts';
 import type { ReadWorld } from '../kernel/context.ts';

@@ -1,8 +1,8 @@
 /** What has to hold before a LUN is created or presented. */
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
-import { pathsOf } from '../../domain/fabrics.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 import { nameKey } from '../../domain/names.ts';
-import { LUN_SIZES } from '../../domain/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { can } from '../../domain/versions.ts';
 import { keeperOf } from '../cluster/group.ts';
 import { lunsOfOwner, type LunOwner } from '../cluster/presentation.ts';

@@ -1,10 +1,10 @@
 /** Names to ids and back, in a world. */
-import type { NameOf } from '../../domain/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
 import { type Group } from '../../domain/records/groups.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { removedName } from '../../domain/removed.ts';
+import { removedName } from '../../domain/outages/removed.ts';
 import { evictedIn } from './evicted.ts';
 import type { World } from '../kernel/world.ts';
 

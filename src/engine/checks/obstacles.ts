@@ -6,11 +6,11 @@ import {
   type Obstructed,
   type StorageObstacle,
 } from '../../domain/diagnosis.ts';
-import { pathsOf } from '../../domain/fabrics.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 import type { HostId, LunId, NetworkId } from '../../domain/ids.ts';
-import { keptMB } from '../../domain/memory.ts';
+import { keptMB } from '../../domain/hosts/memory.ts';
 import { isApart } from '../../domain/sites/reach.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import { unsharedNetwork } from '../cluster/file-sharing.ts';
 import { chainOf, hasPathTo } from '../hardware/lun-access.ts';

@@ -2,7 +2,7 @@
 import type { Absent, Side, SilentController, Stop, Stopped } from '../../domain/diagnosis.ts';
 import type { ClusterId, HostId, NodeId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { countingModel, votersAmong, votersOf } from '../../domain/votes.ts';
+import { countingModel, votersAmong, votersOf } from '../../domain/clusters/votes.ts';
 import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
 import { isUnfit } from '../cluster/start-failure.ts';

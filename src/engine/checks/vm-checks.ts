@@ -3,7 +3,7 @@ import { busyWithBackup } from '../../domain/backup/backup.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { groupState, unsettledAs } from '../../domain/records/groups.ts';
 import { type GuestPhase } from '../../domain/records/virtual-machines.ts';
-import { FILE_WORK, isBlocked, vmHost, vmStatus, waitsForStorage } from '../../domain/vm-status.ts';
+import { FILE_WORK, isBlocked, vmHost, vmStatus, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { isPossibleOwner } from '../cluster/failover-policy.ts';
 import { resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';

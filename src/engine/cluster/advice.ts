@@ -1,8 +1,8 @@
 /** What the console says to whoever has just changed the nodes of a cluster, or named one; nothing is changed by itself. */
 import type { CauseId, ClusterId, GroupId, HostId, NodeId } from '../../domain/ids.ts';
-import { MODEL_NAMES, suits } from '../../domain/quorum.ts';
-import { isDynamic } from '../../domain/votes.ts';
-import { serverOf } from '../../domain/witness-share.ts';
+import { MODEL_NAMES, suits } from '../../domain/clusters/quorum.ts';
+import { isDynamic } from '../../domain/clusters/votes.ts';
+import { serverOf } from '../../domain/clusters/witness-share.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { rivals } from './failover-policy.ts';

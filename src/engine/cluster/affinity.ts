@@ -2,7 +2,7 @@
 import type { GroupId, NodeId } from '../../domain/ids.ts';
 import type { Parked } from '../../domain/roles/records.ts';
 import type { AffinityRule } from '../../domain/roles/settings.ts';
-import { isActive } from '../../domain/vm-status.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { isActiveNode, vmsOf } from './resource.ts';
 

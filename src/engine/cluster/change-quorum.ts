@@ -1,9 +1,9 @@
 /** Another quorum configuration while the cluster runs: votes count by it at once (rule R-203). */
 import type { CauseId, ClusterId, LunId, ResourceId } from '../../domain/ids.ts';
-import { CLOUD_ACCOUNT, MODEL_NAMES, witnessKind } from '../../domain/quorum.ts';
+import { CLOUD_ACCOUNT, MODEL_NAMES, witnessKind } from '../../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
-import { countAmong, type ClusterVotes } from '../../domain/votes.ts';
-import { sharePath } from '../../domain/witness-share.ts';
+import { countAmong, type ClusterVotes } from '../../domain/clusters/votes.ts';
+import { sharePath } from '../../domain/clusters/witness-share.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { newResource } from '../records/groups.ts';

@@ -3,7 +3,7 @@
  * whether a group is to be Online. Who owns a group now is not kept in it.
  */
 import type { CauseId, ClusterId, ComponentId, NodeId } from '../../domain/ids.ts';
-import { isLockedWitness, witnessKind } from '../../domain/quorum.ts';
+import { isLockedWitness, witnessKind } from '../../domain/clusters/quorum.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { Change } from '../kernel/world.ts';
 import { livingMembers } from './component.ts';

@@ -1,6 +1,6 @@
 /** A resource whose health check does not come back: its monitor is ended after the deadlock timeout, with all in it (F-30). */
 import type { CauseId, GroupId, Ids, NodeId, ResourceId, VmId } from '../../domain/ids.ts';
-import { policiesOf, policiesSet } from '../../domain/policies.ts';
+import { policiesOf, policiesSet } from '../../domain/clusters/policies.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { endFaults } from '../hardware/ended-faults.ts';

@@ -1,7 +1,7 @@
 /** Quorum after a regroup: count, defend or challenge the witness, then carry on or stop. */
 import type { CauseId, ClusterId, ComponentId, NodeId } from '../../domain/ids.ts';
-import { isLockedWitness, judge, witnessKind, type WitnessView } from '../../domain/quorum.ts';
-import { countingModel, votersAmong, votersOf } from '../../domain/votes.ts';
+import { isLockedWitness, judge, witnessKind, type WitnessView } from '../../domain/clusters/quorum.ts';
+import { countingModel, votersAmong, votersOf } from '../../domain/clusters/votes.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { componentsOf, isOf, livingMembers } from './component.ts';
 import { resumeHeld } from './failure.ts';

@@ -1,7 +1,7 @@
 /** The recalculation of votes after a loss, a join, a clean stop or a change of the witness (R-1321, R-1322). */
 import type { CauseId, ClusterId, ComponentId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
-import { hasAssignedVote, type Weights } from '../../domain/votes.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { hasAssignedVote, type Weights } from '../../domain/clusters/votes.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { componentsOf } from './component.ts';

@@ -1,5 +1,5 @@
 /** When a group may go back to a preferred owner: at once, or in the hours of its window. */
-import { isOpen, timeOfDay, untilNextOpening } from '../../domain/failback.ts';
+import { isOpen, timeOfDay, untilNextOpening } from '../../domain/clusters/failback.ts';
 import type { CauseId, GroupId, NodeId } from '../../domain/ids.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { isEligible } from './failover-policy.ts';

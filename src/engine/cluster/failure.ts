@@ -1,6 +1,6 @@
 /** What the cluster does when a resource fails: restart in place, then fail the group over, then wait an hour. */
 import type { CauseId, GroupId, ResourceId } from '../../domain/ids.ts';
-import { policiesOf } from '../../domain/policies.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { budgetIsSpent, failOverTo, nextTry, tellGivenUp } from './failover-budget.ts';

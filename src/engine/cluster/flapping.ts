@@ -1,6 +1,6 @@
 /** A node that is lost again and again is kept out of its cluster for a while (R-1356, R-1358). */
-import { timeText } from '../../domain/clock-text.ts';
-import { clusterResiliency } from '../../domain/resiliency.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { clusterResiliency } from '../../domain/clusters/resiliency.ts';
 import { HOUR, SECOND } from '../../domain/units.ts';
 import type { ReadWorld, Rule } from '../kernel/context.ts';
 import { endQuarantine, turnAway } from './quarantine.ts';

@@ -1,6 +1,6 @@
 /** When the cluster looks at a resource. Nothing is looked at for nothing: the tick is computed when something is wrong. */
 import type { ResourceId } from '../../domain/ids.ts';
-import { policiesOf } from '../../domain/policies.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';

@@ -3,9 +3,9 @@
  * their owner and their states, and nothing is done with them. `isolation-end.ts` has the two ways out.
  */
 import type { CauseId, ClusterId, GroupId, NodeId } from '../../domain/ids.ts';
-import { clusterResiliency, isolationMs } from '../../domain/resiliency.ts';
+import { clusterResiliency, isolationMs } from '../../domain/clusters/resiliency.ts';
 import { SECOND } from '../../domain/units.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { resourcesOf, vmsOf } from './resource.ts';
 

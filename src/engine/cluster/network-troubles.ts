@@ -1,5 +1,5 @@
 /** Interfaces and networks that are not well. Nothing moves because of them: they are found, logged and shown. */
-import { crossSiteOf } from '../../domain/cluster-networks.ts';
+import { crossSiteOf } from '../../domain/clusters/cluster-networks.ts';
 import type { CauseId, ClusterId, NetworkId, NodeId } from '../../domain/ids.ts';
 import type { NetworkTrouble } from '../../domain/records/failover-cluster.ts';
 import type { SimMs } from '../../domain/units.ts';

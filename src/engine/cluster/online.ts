@@ -1,5 +1,5 @@
 /** Bringing single resources online: disks reserve, wait and mount; configurations register; names and addresses appear. */
-import { holdMs } from '../../domain/fabrics.ts';
+import { holdMs } from '../../domain/storage/fabrics.ts';
 import type { CauseId, GroupId, HostId, Ids, LunId, ResourceId } from '../../domain/ids.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';

@@ -1,5 +1,5 @@
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
-import { hasAssignedVote, isDynamic } from '../../domain/votes.ts';
+import { hasAssignedVote, isDynamic } from '../../domain/clusters/votes.ts';
 import type { Ctx } from '../kernel/context.ts';
 
 /** Event 5398, once in an instant: nodes that cannot form the cluster because others hold its votes (R-1326). */

@@ -3,7 +3,7 @@
  * next on the hosts: rescan, format, and add the disk to the cluster. All of it takes no simulated time.
  */
 import type { CauseId, ClusterId, GroupId, HostId, LunId, NodeId, ResourceId } from '../../domain/ids.ts';
-import { volumeName } from '../../domain/lun-sharing.ts';
+import { volumeName } from '../../domain/storage/lun-sharing.ts';
 import type { VolumeKind } from '../../domain/records/hardware.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import { letGoOf, mount, mountOwn, reserve } from '../hardware/lun.ts';

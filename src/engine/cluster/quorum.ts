@@ -1,5 +1,5 @@
-import type { QuorumCount } from '../../domain/quorum.ts';
-import { countAmong } from '../../domain/votes.ts';
+import type { QuorumCount } from '../../domain/clusters/quorum.ts';
+import { countAmong } from '../../domain/clusters/votes.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 

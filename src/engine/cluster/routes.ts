@@ -1,5 +1,5 @@
 /** Who can send heartbeats to whom. A route is two nodes and a network; one is enough for a pair. */
-import { crossSiteOf } from '../../domain/cluster-networks.ts';
+import { crossSiteOf } from '../../domain/clusters/cluster-networks.ts';
 import type { HostId, NetworkId, NodeId } from '../../domain/ids.ts';
 import { carries, cutSince, isCutBetween } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';

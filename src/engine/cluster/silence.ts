@@ -1,6 +1,6 @@
 /** Heartbeats that stay away. Healthy ones are never events: when the last route of a pair is lost, what is missed is computed. */
 import type { CauseId, ComponentId, HostId, NodeId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Silence } from '../../domain/records/failover-cluster.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';

@@ -3,7 +3,7 @@
  * the group comes home to where it never stopped (rule R-35: each set of nodes has its own view).
  */
 import type { CauseId, GroupId, NodeId, VmId } from '../../domain/ids.ts';
-import { isActive, vmHost } from '../../domain/vm-status.ts';
+import { isActive, vmHost } from '../../domain/machines/vm-status.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { beginOnline, settleGroup } from './group.ts';
 import { unmount } from '../hardware/lun.ts';

@@ -3,7 +3,7 @@
  * that one says, and the rest is lost (R-206, R-208). Which nodes the cluster has, and how their votes count, is not undone.
  */
 import type { CauseId, ClusterId, NodeId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Entities } from '../../domain/records.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { Before, Change, World } from '../kernel/world.ts';

@@ -1,7 +1,7 @@
 /** Which nodes have a vote now, and whether the witness has one (R-1320 to R-1325). */
 import type { CauseId, ClusterId, NodeId } from '../../domain/ids.ts';
-import type { WitnessView } from '../../domain/quorum.ts';
-import { hasAssignedVote, type Weights } from '../../domain/votes.ts';
+import type { WitnessView } from '../../domain/clusters/quorum.ts';
+import { hasAssignedVote, type Weights } from '../../domain/clusters/votes.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 
 type Cluster = ReadWorld['clusters'][string];

@@ -1,5 +1,5 @@
 /** Losing the witness alone (F-14): it is restarted, tried on the other nodes, and then at long intervals. */
-import { witnessKind } from '../../domain/quorum.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { CauseId, ClusterId, NodeId } from '../../domain/ids.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { VERSIONS } from '../../domain/versions.ts';

@@ -1,5 +1,5 @@
 /** Who gets at the witness. */
-import { witnessKind } from '../../domain/quorum.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { ClusterId, HostId, NodeId } from '../../domain/ids.ts';
 import { answers } from '../hardware/directory.ts';
 import { canReserve } from '../hardware/lun.ts';

@@ -4,8 +4,8 @@ import {
   witnessKind,
   witnessName as nameOfWitness,
   type WitnessView,
-} from '../../domain/quorum.ts';
-import { isDynamic } from '../../domain/votes.ts';
+} from '../../domain/clusters/quorum.ts';
+import { isDynamic } from '../../domain/clusters/votes.ts';
 import type { CauseId, ClusterId, HostId, NodeId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { VERSIONS } from '../../domain/versions.ts';

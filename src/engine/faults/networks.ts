@@ -1,5 +1,5 @@
 /** R-12, F-09, F-12, R-31: links, switches, and what is swallowed between hosts whose links stay up. */
-import type { AdapterKey } from '../../domain/adapters.ts';
+import type { AdapterKey } from '../../domain/hosts/adapters.ts';
 import type { FaultOf } from '../../domain/faults.ts';
 import type { CauseId, HostId } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';

@@ -11,7 +11,7 @@ import {
   type FaultOf,
   type TargetKind,
 } from '../../domain/faults.ts';
-import { faultSubject } from '../../domain/fact-text.ts';
+import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { FactId, FaultId, Ids } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

@@ -1,6 +1,6 @@
 /** F-16, F-17: between one host and shared storage. */
-import { activePaths, pathsOf } from '../../domain/fabrics.ts';
-import { MPIO_NAMES } from '../../domain/mpio.ts';
+import { activePaths, pathsOf } from '../../domain/storage/fabrics.ts';
+import { MPIO_NAMES } from '../../domain/storage/mpio.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { pathBack, pathLost, lunChanged } from '../hardware/storage-changes.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

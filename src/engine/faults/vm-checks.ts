@@ -1,7 +1,7 @@
 /** What must be there for a fault of a virtual machine to happen to it. */
 import type { VmId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
-import { isActive, vmStatus } from '../../domain/vm-status.ts';
+import { isActive, vmStatus } from '../../domain/machines/vm-status.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 
 const notUp = (world: ReadWorld, id: VmId): Refusal => {

@@ -1,4 +1,4 @@
-import { MODEL_NAMES } from '../../domain/quorum.ts';
+import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { ClusterId, LunId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

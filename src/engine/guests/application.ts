@@ -1,6 +1,10 @@
 /** The application of a guest cluster: on one of its nodes, on its way to another, or nowhere. */
-import { GUEST_CLUSTERS, type ApplicationPhase, type GuestCluster } from '../../domain/guest-clusters.ts';
-import { APPS } from '../../domain/guests.ts';
+import {
+  GUEST_CLUSTERS,
+  type ApplicationPhase,
+  type GuestCluster,
+} from '../../domain/clusters/guest-clusters.ts';
+import { APPS } from '../../domain/machines/guests.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
 import { OUTAGES_KEPT } from '../../domain/records/virtual-machines.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';

@@ -1,5 +1,5 @@
 /** The disk that guests share: they reach it over iSCSI by themselves, so what they lose of it is their own affair. */
-import { GUEST_CLUSTERS, type GuestCluster } from '../../domain/guest-clusters.ts';
+import { GUEST_CLUSTERS, type GuestCluster } from '../../domain/clusters/guest-clusters.ts';
 import type { GuestClusterId } from '../../domain/ids.ts';
 import { HOUR, SECOND } from '../../domain/units.ts';
 import type { Ctx } from '../kernel/context.ts';

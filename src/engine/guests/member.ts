@@ -1,7 +1,7 @@
 /** What the nodes of a guest cluster can know of each other, from what their virtual machines do. */
-import type { GuestCluster, GuestMember } from '../../domain/guest-clusters.ts';
+import type { GuestCluster, GuestMember } from '../../domain/clusters/guest-clusters.ts';
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
-import { countVotes, type QuorumCount } from '../../domain/quorum.ts';
+import { countVotes, type QuorumCount } from '../../domain/clusters/quorum.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { silenceFrom } from '../cluster/silence.ts';

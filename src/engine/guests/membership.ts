@@ -2,7 +2,7 @@
  * The nodes of a guest cluster: who is missed, who counts votes, who comes back. It follows what is told of their
  * virtual machines; only instants at which somebody is missed, joins, or an application has started are pending.
  */
-import type { GuestCluster, GuestMember } from '../../domain/guest-clusters.ts';
+import type { GuestCluster, GuestMember } from '../../domain/clusters/guest-clusters.ts';
 import type { CauseId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { answers } from '../hardware/directory.ts';

@@ -1,5 +1,5 @@
 /** F-20: the controllers of an array own its LUNs; what one owned when it failed, the other one serves 30 s later. */
-import { otherController, type ControllerKey } from '../../domain/controllers.ts';
+import { otherController, type ControllerKey } from '../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../domain/ids.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';

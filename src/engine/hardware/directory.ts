@@ -2,7 +2,7 @@
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { Server, ServerRole } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { sitesReach } from './sites.ts';

@@ -1,6 +1,6 @@
-import { arrayRates } from '../../domain/array-rates.ts';
+import { arrayRates } from '../../domain/storage/array-rates.ts';
 import type { ArrayId, HostId, NetworkId } from '../../domain/ids.ts';
-import { carried, LATER_FABRICS } from '../../domain/fabrics.ts';
+import { carried, LATER_FABRICS } from '../../domain/storage/fabrics.ts';
 import { SECOND } from '../../domain/units.ts';
 import { noteCapacity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

@@ -2,7 +2,7 @@
  * Who reaches a LUN, and what happens to its I/O when the host that has it mounted no longer does (F-17): it stands
  * still; with a path back in time it goes on, otherwise the host gives the LUN up.
  */
-import { holdMs, pathsOf } from '../../domain/fabrics.ts';
+import { holdMs, pathsOf } from '../../domain/storage/fabrics.ts';
 import type { CauseId, HostId, LunId } from '../../domain/ids.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

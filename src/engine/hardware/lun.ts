@@ -1,6 +1,6 @@
 import type { CauseId, HostId, LunId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
-import { hasFileWork } from '../../domain/vm-status.ts';
+import { hasFileWork } from '../../domain/machines/vm-status.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { takeOut } from '../kernel/list.ts';
 import { reaches, watchAccess } from './lun-access.ts';

@@ -1,10 +1,10 @@
 /** Adapters, switches and what lies between hosts. Facts tell the floors above that something can be reached or not. */
-import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
+import { addressWorks, guestSubnets } from '../../domain/hosts/adapters.ts';
 import type { CauseId, HostId, NetworkId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Cut } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { adapterObstacle } from '../../domain/vm-devices.ts';
+import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { noteCapacity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';

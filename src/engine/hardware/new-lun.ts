@@ -1,6 +1,6 @@
 /** LUNs that are created while the datacenter runs, and the room that an array has for them. */
-import { allocatedMB } from '../../domain/array-capacity.ts';
-import { CONTROLLERS, otherController } from '../../domain/controllers.ts';
+import { allocatedMB } from '../../domain/storage/array-capacity.ts';
+import { CONTROLLERS, otherController } from '../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../domain/ids.ts';
 import { nameKey } from '../../domain/names.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';

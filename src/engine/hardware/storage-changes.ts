@@ -1,5 +1,5 @@
 /** What breaks and comes back between hosts and LUNs: paths, presentation, whole arrays. */
-import { pathsOf, stoodBy, switchMs } from '../../domain/fabrics.ts';
+import { pathsOf, stoodBy, switchMs } from '../../domain/storage/fabrics.ts';
 import type { ArrayId, CauseId, HostId, LunId, NetworkId } from '../../domain/ids.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';

@@ -1,14 +1,14 @@
 /** The MAC addresses of a virtual machine: where they come from, and what its guest makes of a new one. */
 import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
-import { dynamicMac, hostPrefix, MOST_ADAPTERS, poolMac } from '../../domain/mac-addresses.ts';
-import { meantBy } from '../../domain/meant-adapters.ts';
+import { dynamicMac, hostPrefix, MOST_ADAPTERS, poolMac } from '../../domain/machines/mac-addresses.ts';
+import { meantBy } from '../../domain/machines/meant-adapters.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import {
   adapterObstacle,
   isBoundToMac,
   type AdapterSettings,
   type VmAdapter,
-} from '../../domain/vm-devices.ts';
+} from '../../domain/machines/vm-devices.ts';
 import type { Ctx } from '../kernel/context.ts';
 
 type Counter = Pick<Ctx, 'newNumber'>;

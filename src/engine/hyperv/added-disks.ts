@@ -1,9 +1,9 @@
 /** A new disk: a host writes its file, whatever the machine does meanwhile, and attaches it when it is whole. */
 import { DEFAULT_OS } from '../../domain/cluster-os.ts';
-import { diskName, placeOf, plugObstacle } from '../../domain/disk-places.ts';
+import { diskName, placeOf, plugObstacle } from '../../domain/machines/disk-places.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { growthMBh } from '../../domain/virtual-disks.ts';
-import { vmStatus } from '../../domain/vm-status.ts';
+import { growthMBh } from '../../domain/machines/virtual-disks.ts';
+import { vmStatus } from '../../domain/machines/vm-status.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { changeFiles, dropWork } from './vm-files.ts';
 

@@ -4,7 +4,7 @@ import type { FileWork } from '../../domain/records/virtual-machines.ts';
 import { resourceHasFailed } from '../cluster/failure.ts';
 import { resourceIsOnline } from '../cluster/online.ts';
 import { setState } from '../cluster/resource.ts';
-import { isBlocked } from '../../domain/vm-status.ts';
+import { isBlocked } from '../../domain/machines/vm-status.ts';
 import { SECOND } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';

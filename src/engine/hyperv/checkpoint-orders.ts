@@ -2,7 +2,7 @@
  * Checkpoints by order (R-622): from the instant at which one is taken the guest writes to a new .avhd on each disk, and what
  * was written before lies still. Memory of a machine that is not off is written beside it, while it goes on.
  */
-import { GUEST_CLUSTERS } from '../../domain/guest-clusters.ts';
+import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
 import type { Checkpoint, GuestPhase } from '../../domain/records/virtual-machines.ts';
 import { copy } from '../kernel/copy.ts';

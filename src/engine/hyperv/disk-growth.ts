@@ -4,7 +4,7 @@
  */
 import type { LunId, VmId } from '../../domain/ids.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
-import { growthMBh } from '../../domain/virtual-disks.ts';
+import { growthMBh } from '../../domain/machines/virtual-disks.ts';
 import { freeSpaceMB, grownMB, levelOf, PAUSE_BELOW_MB, WARN_BELOW_MB } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { spaceChanged } from './disk-space.ts';

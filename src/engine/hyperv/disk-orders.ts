@@ -2,10 +2,10 @@
  * What is ordered of virtual hard disks begins here: to add, convert or expand one, which takes its time, and to remove
  * one. How it ends stands in `disk-work.ts` and `added-disks.ts`, which are there before anybody can order anything.
  */
-import { diskNamed } from '../../domain/disk-places.ts';
+import { diskNamed } from '../../domain/machines/disk-places.ts';
 import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { VmDisk } from '../../domain/records/virtual-machines.ts';
-import { canGrow, convertedMB, expansionMB, type OwnDiskType } from '../../domain/virtual-disks.ts';
+import { canGrow, convertedMB, expansionMB, type OwnDiskType } from '../../domain/machines/virtual-disks.ts';
 import { diskOf } from '../cluster/resource.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';

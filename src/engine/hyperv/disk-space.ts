@@ -5,7 +5,7 @@
 import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';
-import { canGrow, growthMBh } from '../../domain/virtual-disks.ts';
+import { canGrow, growthMBh } from '../../domain/machines/virtual-disks.ts';
 import { freeSpaceMB, levelOf, pollSpace } from '../hardware/lun-space.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { pauseCritical } from './power.ts';

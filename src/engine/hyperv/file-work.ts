@@ -1,6 +1,6 @@
 /** What is done with the files of a virtual machine ends when the machine, its disks or its host don't allow it. */
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { hasFileWork } from '../../domain/vm-status.ts';
+import { hasFileWork } from '../../domain/machines/vm-status.ts';
 import { followMoves } from '../hardware/moves.ts';
 import type { ReadWorld, Rule } from '../kernel/context.ts';
 import { diskNotAdded } from './added-disks.ts';

@@ -1,10 +1,10 @@
 /** Inside the VM: booting over shared processors and disks, the application's start, and freezing all that. */
-import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/guests.ts';
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/machines/guests.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
-import { bootIoRate, bootWork } from '../../domain/startup.ts';
+import { bootIoRate, bootWork } from '../../domain/machines/startup.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
-import { flowDone } from '../../domain/vm-status.ts';
+import { flowDone } from '../../domain/machines/vm-status.ts';
 import { endFlow, startFlow } from '../kernel/flows.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';

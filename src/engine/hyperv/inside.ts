@@ -1,6 +1,6 @@
 /** What goes wrong in a virtual machine itself: its process, and its guest. The cluster of 2008 looks at the first only (F-27). */
 import type { CauseId, VmId } from '../../domain/ids.ts';
-import { waitsForStorage } from '../../domain/vm-status.ts';
+import { waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { resourceHasFailed } from '../cluster/failure.ts';
 import { resourceIsOffline } from '../cluster/group.ts';
 import { isActiveNode } from '../cluster/resource.ts';

@@ -4,7 +4,7 @@
  * what the guest asks for until the next full hour, whether or not its host has that much, and shrinks only when the virtual
  * machine stops. A guest whose demand varies therefore costs a few entries on its first day, and none afterward.
  */
-import { isAdjusting, requestedMB } from '../../domain/dynamic-memory.ts';
+import { isAdjusting, requestedMB } from '../../domain/machines/dynamic-memory.ts';
 import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';

@@ -1,19 +1,19 @@
 /**
  * What a host has for its machines, and what each of them has of it. Of one with Dynamic Memory only what the host keeps
- * for it is counted; the rest is shared out by `domain/dynamic-memory.ts` whenever somebody needs to know.
+ * for it is counted; the rest is shared out by `domain/machines/dynamic-memory.ts` whenever somebody needs to know.
  */
-import { balanceMemory, type MemoryState } from '../../domain/dynamic-memory.ts';
+import { balanceMemory, type MemoryState } from '../../domain/machines/dynamic-memory.ts';
 import {
   DEMAND_BY_APP,
   memorySettingsOf,
   type DynamicMemory,
   type MemorySettings,
-} from '../../domain/memory-settings.ts';
+} from '../../domain/machines/memory-settings.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { SeriesKey } from '../../protocol/queries.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import { versionOn } from '../hardware/version.ts';

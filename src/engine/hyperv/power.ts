@@ -2,7 +2,7 @@
 import type { CauseId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
 import { SECOND } from '../../domain/units.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import { resourceIsOffline } from '../cluster/group.ts';
 import { setState } from '../cluster/resource.ts';
 import { endFlow } from '../kernel/flows.ts';

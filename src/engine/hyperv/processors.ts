@@ -1,5 +1,5 @@
 /** Which hosts can continue a virtual machine from its memory, saved or copied: one rule for both. */
-import { offersAllOf } from '../../domain/processors.ts';
+import { offersAllOf } from '../../domain/hosts/processors.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 
 type Machine = ReadWorld['vms'][string];

@@ -1,5 +1,5 @@
 /** Saving memory to the LUN and restoring it: fixed parts around a transfer that shares links with others. */
-import { waitsForStorage } from '../../domain/vm-status.ts';
+import { waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import type { CauseId, HostId, VmId } from '../../domain/ids.ts';
 import type { GuestPhase, Migration, VmPhase } from '../../domain/records/virtual-machines.ts';

@@ -1,6 +1,6 @@
 /** What a host needs in order to start or restore a virtual machine whose files it can open. */
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
-import { lacksIso } from '../../domain/vm-devices.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { lacksIso } from '../../domain/machines/vm-devices.ts';
 import { isCorrupt } from '../cluster/configuration.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import type { ReadWorld } from '../kernel/context.ts';

@@ -1,7 +1,7 @@
 /** From 2016, a virtual machine whose shared volume is gone stands still, and goes on when it is back (R-1360). */
 import type { CauseId, LunId, VmId } from '../../domain/ids.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
-import { groupResiliency } from '../../domain/resiliency.ts';
+import { groupResiliency } from '../../domain/clusters/resiliency.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import { accessOf, isShared } from '../hardware/shared-volume.ts';

@@ -1,6 +1,6 @@
 /** What becomes of a virtual machine that was without its storage (R-1360, R-1365). */
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
-import { waitsForStorage } from '../../domain/vm-status.ts';
+import { waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { volumeObstacle } from '../hardware/shared-volume.ts';
 import type { Rule } from '../kernel/context.ts';
 import { forceOff, resume } from './power.ts';

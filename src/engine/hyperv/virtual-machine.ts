@@ -1,6 +1,6 @@
 /** A VM's phase: every change goes through here, so that memory, counts and outages follow from it in one place. */
 import { mostRunning } from '../../domain/limits.ts';
-import { keptMB, vmMemoryMB } from '../../domain/memory.ts';
+import { keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { FactId, HostId, VmId } from '../../domain/ids.ts';
 import {
   OUTAGES_KEPT,
@@ -8,9 +8,9 @@ import {
   type Vm,
   type VmPhase,
 } from '../../domain/records/virtual-machines.ts';
-import { POLICIES_2008, policiesOf } from '../../domain/policies.ts';
+import { POLICIES_2008, policiesOf } from '../../domain/clusters/policies.ts';
 import { can } from '../../domain/versions.ts';
-import { isActive, isServing, vmHost } from '../../domain/vm-status.ts';
+import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { SeriesKey, VmStateClass } from '../../protocol/queries.ts';
 import { cpuActivityOf } from '../../domain/load/activity.ts';

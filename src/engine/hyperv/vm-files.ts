@@ -1,7 +1,7 @@
 /** The files of a virtual machine that lie still for its checkpoints, and who can work on them. */
 import type { CauseId, FlowId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Checkpoint, Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { Ctx, DeepReadonly, ReadWorld } from '../kernel/context.ts';
 import { endFlow, startFlow, type FlowStart } from '../kernel/flows.ts';
 import { streamRate, transferPath } from '../hardware/links.ts';

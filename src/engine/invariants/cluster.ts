@@ -2,8 +2,8 @@
 import type { NodeId } from '../../domain/ids.ts';
 import { type Component } from '../../domain/records/failover-cluster.ts';
 import { groupState } from '../../domain/records/groups.ts';
-import { policiesOf } from '../../domain/policies.ts';
-import { isActive } from '../../domain/vm-status.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import { betterOwners } from '../cluster/failback-window.ts';
 import { livingMembers } from '../cluster/component.ts';
 import { isActiveNode, isPending, isStray, isWitness, placedIn } from '../cluster/resource.ts';

@@ -1,5 +1,5 @@
 /** I-39: ESX and Hyper-V stay apart, and VMware HA forgets no restart. */
-import { isActive } from '../../domain/vm-status.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import { hasHa } from '../../domain/vmware/esx.ts';
 import type { Check } from './check.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,5 +1,5 @@
 /** Of clusters of guests (section 6): who is a member, who has the application, and what is to come. */
-import { GUEST_CLUSTERS } from '../../domain/guest-clusters.ts';
+import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import { conditionOf, guestVotes, isHeard, memberOf, membersIn, missedAt } from '../guests/member.ts';
 import { isAnswering } from '../guests/application.ts';
 import type { World } from '../kernel/world.ts';

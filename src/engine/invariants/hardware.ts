@@ -1,9 +1,9 @@
 /** Of time, shared links, and storage. */
 import type { Check } from './check.ts';
-import { vmHost, waitsForStorage } from '../../domain/vm-status.ts';
+import { vmHost, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { reaches } from '../hardware/lun-access.ts';
 import { stateFileMB } from '../hyperv/memory.ts';
-import { policiesOf } from '../../domain/policies.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { pending } from '../kernel/queue.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,9 +1,9 @@
 /** Of virtual machines, and of what is kept about them. */
-import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/memory.ts';
-import { placeOf } from '../../domain/disk-places.ts';
-import { adapterObstacle } from '../../domain/vm-devices.ts';
-import { FILE_WORK, isServing, vmHost, waitsForStorage } from '../../domain/vm-status.ts';
+import { addressWorks, guestSubnets } from '../../domain/hosts/adapters.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { placeOf } from '../../domain/machines/disk-places.ts';
+import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
+import { FILE_WORK, isServing, vmHost, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { VM_STATE_CLASSES } from '../../protocol/queries.ts';
 import { outgrowsFile, roomForMemoryMB } from '../hyperv/memory-file.ts';
 import { assignedMB, balloonedMB, stateFileMB } from '../hyperv/memory.ts';

@@ -1,7 +1,7 @@
 import type { CauseId, FlowId } from '../../domain/ids.ts';
 import type { Given } from '../../domain/records/given.ts';
 import type { Flow } from '../../domain/records/virtual-machines.ts';
-import { flowDone } from '../../domain/vm-status.ts';
+import { flowDone } from '../../domain/machines/vm-status.ts';
 import type { Ctx } from './context.ts';
 import { listOf, takeOut } from './list.ts';
 import { noteStep } from './series.ts';

@@ -1,4 +1,4 @@
-import { FNV_START, fold, mix } from '../../domain/text-hash.ts';
+import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { LOGNORMAL_10, LOGNORMAL_12, quantile } from './quantiles.ts';
 
 /** What a draw is for, always of one kind of entity. A new concern changes no draw of the others. */

@@ -1,5 +1,5 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { vmHost, vmStatus } from '../../domain/vm-status.ts';
+import { vmHost, vmStatus } from '../../domain/machines/vm-status.ts';
 import { digest } from './hash.ts';
 import type { World } from './world.ts';
 

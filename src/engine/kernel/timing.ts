@@ -1,7 +1,7 @@
-import type { GuestClusterKind } from '../../domain/guest-clusters.ts';
+import type { GuestClusterKind } from '../../domain/clusters/guest-clusters.ts';
 import type { FabricKey, Install } from '../../domain/records/hardware.ts';
 import type { TimingProfileName } from '../../domain/scenario.ts';
-import { REFERENCE_STARTUP } from '../../domain/startup.ts';
+import { REFERENCE_STARTUP } from '../../domain/machines/startup.ts';
 
 /** MB/s (10^6 bytes), one way, of one host's path to shared storage. */
 type LinkRates = Record<FabricKey, { write: number; read: number }>;

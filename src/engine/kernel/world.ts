@@ -1,10 +1,10 @@
 import type { CauseId, ClusterId, FactId, Ids } from '../../domain/ids.ts';
 import type { Customers } from '../../domain/customers/customers.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
-import type { PlacementSettings } from '../../domain/placement.ts';
+import type { PlacementSettings } from '../../domain/load/placement.ts';
 import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';
-import type { RemovedObject } from '../../domain/removed.ts';
+import type { RemovedObject } from '../../domain/outages/removed.ts';
 import type { TimingProfileName } from '../../domain/scenario.ts';
 import type { Service } from '../../domain/services/service.ts';
 import type { SimMs } from '../../domain/units.ts';

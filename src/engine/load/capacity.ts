@@ -1,5 +1,5 @@
 /** What arrays and the guest ports of hosts could carry at an instant, read from the logs of their changes. */
-import { arrayRates } from '../../domain/array-rates.ts';
+import { arrayRates } from '../../domain/storage/array-rates.ts';
 import type { ArrayId, HostId } from '../../domain/ids.ts';
 import { PORT_PAYLOAD_MBPS } from '../../domain/load/contention.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';

@@ -1,10 +1,10 @@
 /** How much slower each virtual machine responds, now or in the past, and why. No rule waits for it. */
 import type { ArrayId, HostId, VmId } from '../../domain/ids.ts';
-import { EMULATED_MBPS } from '../../domain/integration.ts';
+import { EMULATED_MBPS } from '../../domain/machines/integration.ts';
 import { AT_REST, processorFactor, queueFactor, slowdownOf } from '../../domain/load/contention.ts';
 import type { Slowdown, Wait } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { PARENT_LOAD } from '../../domain/utilisation.ts';
+import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { mirrorOf, type Mirror } from './mirror-latency.ts';
 import { capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';

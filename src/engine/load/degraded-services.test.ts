@@ -1,7 +1,7 @@
 /** Each kind of contention degrades a service, although all of its virtual machines are available. */
 import { describe, expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { referenceAt } from '../../testing/reference.ts';
 import { createEngine, type Engine } from '../engine.ts';
 import { troubledNow } from '../business/services/states.ts';

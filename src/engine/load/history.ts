@@ -1,5 +1,5 @@
 /** The load of a virtual machine, a host or a LUN over a period. */
-import { timeOfDay } from '../../domain/failback.ts';
+import { timeOfDay } from '../../domain/clusters/failback.ts';
 import type { HostId, LunId, VmId } from '../../domain/ids.ts';
 import {
   PERIODS,
@@ -9,7 +9,7 @@ import {
   type Stay,
 } from '../../domain/load/history.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { loadDuring, NO_LOAD, PARENT_LOAD, type Load, type Moment } from '../../domain/utilisation.ts';
+import { loadDuring, NO_LOAD, PARENT_LOAD, type Load, type Moment } from '../../domain/load/utilisation.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { knownFrom, spellsOn, surgeAt, surgeChanges, type Spell } from './past.ts';
 import { momentsIn } from './present.ts';

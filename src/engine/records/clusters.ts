@@ -1,5 +1,5 @@
 /** New failover clusters, nodes and memberships. */
-import { USUAL_CROSS_SITE } from '../../domain/cluster-networks.ts';
+import { USUAL_CROSS_SITE } from '../../domain/clusters/cluster-networks.ts';
 import type { Cluster, Component, Node } from '../../domain/records/failover-cluster.ts';
 import type { Given } from '../../domain/records/given.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';

@@ -1,5 +1,5 @@
 /** New clusters of guests, and their members. */
-import type { GuestCluster, GuestMember } from '../../domain/guest-clusters.ts';
+import type { GuestCluster, GuestMember } from '../../domain/clusters/guest-clusters.ts';
 import type { Given } from '../../domain/records/given.ts';
 
 type GuestClusterFields = 'id' | 'name' | 'kind' | 'quorumModel' | 'members' | 'lun';

@@ -3,7 +3,7 @@
  * place from the start: in a large datacenter time goes into waiting for memory, and so an entity reaches over fewer of
  * its lines.
  */
-import { usualPolicy } from '../../domain/fabrics.ts';
+import { usualPolicy } from '../../domain/storage/fabrics.ts';
 import type {
   Host,
   HostGroup,

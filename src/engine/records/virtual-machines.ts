@@ -1,7 +1,7 @@
 /** New virtual machines, and what belongs to them: disks, checkpoints, outages, migrations. */
 import type { Checkpoint, Migration, Outage, Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
-import { integrationOf } from '../../domain/integration.ts';
-import { USUAL_CHANGES_MB } from '../../domain/virtual-disks.ts';
+import { integrationOf } from '../../domain/machines/integration.ts';
+import { USUAL_CHANGES_MB } from '../../domain/machines/virtual-disks.ts';
 import type { Given } from '../../domain/records/given.ts';
 
 type VmFields = 'id' | 'name' | 'guest' | 'app' | 'ramMB' | 'usedMB' | 'vcpus' | 'luns' | 'diskMB' | 'disks';

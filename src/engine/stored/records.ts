@@ -2,7 +2,7 @@
  * Stored records as today's engine has them. A field that one lacks gets the value that a new record has, and a field
  * that today's records lack is dropped. Records that lie in others are completed as well.
  */
-import type { GuestCluster } from '../../domain/guest-clusters.ts';
+import type { GuestCluster } from '../../domain/clusters/guest-clusters.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { newFlow } from '../kernel/flows.ts';

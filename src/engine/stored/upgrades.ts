@@ -2,7 +2,7 @@
  * What completing records can't do for a datacenter of an older version: fields that have another name or another meaning
  * now, and rules that pending entries call by another name. Fields that were only added need nothing here.
  */
-import { guestSubnets } from '../../domain/adapters.ts';
+import { guestSubnets } from '../../domain/hosts/adapters.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { libraryOf } from '../build/library.ts';

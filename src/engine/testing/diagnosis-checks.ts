@@ -1,7 +1,7 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';

@@ -1,9 +1,9 @@
 /** Checks a recovery plan in runs of their own, with its steps as a datacenter file has them. */
 import type { VmId } from '../../domain/ids.ts';
-import { risksData } from '../../domain/recovery-plan.ts';
+import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../engine.ts';
 import { giveOrder } from '../wiring/by-name.ts';
 import { toldDiagnosis } from '../answers/recovery/told.ts';

@@ -1,7 +1,7 @@
 /** Random actions that set up hosts, host groups and clusters. */
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import type { HostGroupId, HostId } from '../../domain/ids.ts';
-import type { InfrastructureArgs } from '../../domain/infrastructure.ts';
+import type { InfrastructureArgs } from '../../domain/hosts/infrastructure.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';

@@ -1,10 +1,10 @@
 /** Random actions that change or delete a virtual machine. */
-import type { LifecycleJob } from '../../domain/lifecycle.ts';
-import { adaptersOf } from '../../domain/mac-addresses.ts';
+import type { LifecycleJob } from '../../domain/machines/lifecycle.ts';
+import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { adapterObstacle, type AdapterSettings } from '../../domain/vm-devices.ts';
-import type { VmProperties } from '../../domain/vm-settings.ts';
-import { isActive } from '../../domain/vm-status.ts';
+import { adapterObstacle, type AdapterSettings } from '../../domain/machines/vm-devices.ts';
+import type { VmProperties } from '../../domain/machines/vm-settings.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';

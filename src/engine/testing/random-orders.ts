@@ -1,17 +1,17 @@
 /** Orders and faults that a random run gives: mostly what makes sense at the instant, now and then what does not. */
 import { FAULT_KINDS, faultFields, isAmount, isChoice, isTarget, type Fault } from '../../domain/faults.ts';
 import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
-import { diskName } from '../../domain/disk-places.ts';
-import { LETTERS } from '../../domain/drive-letters.ts';
+import { diskName } from '../../domain/machines/disk-places.ts';
+import { LETTERS } from '../../domain/storage/drive-letters.ts';
 import type { ArrayId, ClusterId, FaultId, GroupId, HostId, JobId, LunId, VmId } from '../../domain/ids.ts';
-import { witnessKind } from '../../domain/quorum.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 import { anyVotes, cloudFault } from './random-votes.ts';
-import { MAINTENANCE_CHOICES } from '../../domain/maintenance.ts';
-import { POWER_PLANS } from '../../domain/power.ts';
-import { AUTOMATIONS } from '../../domain/pro.ts';
+import { MAINTENANCE_CHOICES } from '../../domain/hosts/maintenance.ts';
+import { POWER_PLANS } from '../../domain/hosts/power.ts';
+import { AUTOMATIONS } from '../../domain/load/pro.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES } from '../../domain/updates.ts';
-import { OWN_DISK_TYPES } from '../../domain/virtual-disks.ts';
+import { AFTER_UPDATE_CHOICES, UPDATE_CHOICES } from '../../domain/hosts/updates.ts';
+import { OWN_DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';

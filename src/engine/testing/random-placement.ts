@@ -1,5 +1,5 @@
 /** Random changes of placement settings. */
-import { GOALS, type PlacementArgs } from '../../domain/placement.ts';
+import { GOALS, type PlacementArgs } from '../../domain/load/placement.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 

@@ -2,7 +2,7 @@
 import { addResiliency } from './random-resiliency.ts';
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { MPIO_POLICIES } from '../../domain/mpio.ts';
+import { MPIO_POLICIES } from '../../domain/storage/mpio.ts';
 import { datacenter, nodeName } from './datacenters.ts';
 import { addRoles } from './random-roles.ts';
 import { diceOf, type Dice } from './dice.ts';

@@ -1,8 +1,8 @@
 /** Random actions on LUNs, and random moves of virtual machines with their files. */
-import type { PathChoice } from '../../domain/drive-letters.ts';
+import type { PathChoice } from '../../domain/storage/drive-letters.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { VOLUME_KINDS, type StorageJob } from '../../domain/storage-actions.ts';
-import { TRANSFERS } from '../../domain/vm-move.ts';
+import { VOLUME_KINDS, type StorageJob } from '../../domain/storage/storage-actions.ts';
+import { TRANSFERS } from '../../domain/machines/vm-move.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
 import type { Presentation } from '../../protocol/storage-commands.ts';
 import type { Engine } from '../engine.ts';

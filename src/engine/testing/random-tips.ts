@@ -1,5 +1,5 @@
 /** Random actions on PRO tips. Tips seldom arise by chance, so a run without one provokes one instead. */
-import { isOpen } from '../../domain/pro.ts';
+import { isOpen } from '../../domain/load/pro.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import { usedMB } from '../manage/pro/remedies.ts';

@@ -2,7 +2,7 @@
 import type { ClusterId } from '../../domain/ids.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions.ts';
-import type { GivenVotes } from '../../domain/votes.ts';
+import type { GivenVotes } from '../../domain/clusters/votes.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
 

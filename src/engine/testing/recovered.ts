@@ -1,6 +1,6 @@
 /** What must be so again some time after every fault is healed (liveness). */
 import { MINUTE } from '../../domain/units.ts';
-import { policiesOf } from '../../domain/policies.ts';
+import { policiesOf } from '../../domain/clusters/policies.ts';
 import type { World } from '../kernel/world.ts';
 import { stillDown, type History } from './oracle.ts';
 import type { Watched } from './watched.ts';

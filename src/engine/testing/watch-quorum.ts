@@ -1,7 +1,7 @@
 /** Membership and votes over time: I-11, I-22, I-23, I-24, I-36. */
 import type { FactName } from '../../domain/facts.ts';
-import { votesNeeded } from '../../domain/quorum.ts';
-import { countAmong, countingModel, votersOf } from '../../domain/votes.ts';
+import { votesNeeded } from '../../domain/clusters/quorum.ts';
+import { countAmong, countingModel, votersOf } from '../../domain/clusters/votes.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watch, Watches } from './trace-watch.ts';
 import { wrongVotes } from './watch-votes.ts';

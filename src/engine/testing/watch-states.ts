@@ -3,7 +3,7 @@
  * holds for memory that is migrated live, too.
  */
 import type { VmId } from '../../domain/ids.ts';
-import { offersAllOf } from '../../domain/processors.ts';
+import { offersAllOf } from '../../domain/hosts/processors.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watch } from './trace-watch.ts';
 

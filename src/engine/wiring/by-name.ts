@@ -1,6 +1,6 @@
 /** Timed orders of a datacenter file, by names, as commands to the engine. */
 import { actionOf, namingFields, type ObjectKind } from '../../domain/actions.ts';
-import { faultSubject, traceTime } from '../../domain/fact-text.ts';
+import { faultSubject, traceTime } from '../../domain/outages/fact-text.ts';
 import {
   faultFields,
   isTarget,

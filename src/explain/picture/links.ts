@@ -1,6 +1,6 @@
 /** What is wrong with a host besides its state, above all with its connections to other nodes and to storage. */
 import type { NetworkId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { storagePaths } from '../../store/storage-paths.ts';

@@ -6,7 +6,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { FactId, GroupId, HostId, NodeId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { lookUp } from './topology.ts';
 

@@ -2,7 +2,7 @@
 import type { ClusterDiagnosis, Side } from '../../domain/diagnosis.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
-import { countingModel, votersAmong } from '../../domain/votes.ts';
+import { countingModel, votersAmong } from '../../domain/clusters/votes.ts';
 import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { isContested, isGone } from './luns.ts';

@@ -2,7 +2,7 @@
 import type { VmId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Server, ServerRole } from '../../domain/records/hardware.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { marksOn } from './marks.ts';

@@ -1,6 +1,6 @@
 /** The paths from hosts to storage, and arrays with their controllers. */
-import { CONTROLLERS } from '../../domain/controllers.ts';
-import { pathsOf } from '../../domain/fabrics.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 import type { ArrayId, HostId } from '../../domain/ids.ts';
 import type { Host, StorageArray } from '../../domain/records/hardware.ts';
 import type { Replication } from '../../domain/replication/replication.ts';

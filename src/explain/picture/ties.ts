@@ -1,5 +1,5 @@
 /** The tie between the virtual machines that form a guest cluster. */
-import type { GuestCluster } from '../../domain/guest-clusters.ts';
+import type { GuestCluster } from '../../domain/clusters/guest-clusters.ts';
 import type { GuestClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { whereIs } from './moves.ts';

@@ -2,9 +2,9 @@
 import { leftText, recoveryOf } from '../recovery.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
-import type { AppKey } from '../../domain/guests.ts';
+import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { hasColdBootMark, isActive, isServing, vmStatus } from '../../domain/vm-status.ts';
+import { hasColdBootMark, isActive, isServing, vmStatus } from '../../domain/machines/vm-status.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';

@@ -1,7 +1,7 @@
 /** The choice of a host by its stars, for every dialog that places a virtual machine. */
 import { useId, useState } from 'react';
 import type { HostId } from '../../domain/ids.ts';
-import { isBlocked, type Goal, type HostRating, type Ratings } from '../../domain/placement.ts';
+import { isBlocked, type Goal, type HostRating, type Ratings } from '../../domain/load/placement.ts';
 import { formatMB } from '../../format/format.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';

@@ -1,7 +1,7 @@
 /** Why a host has its stars, and the choice of the goal that they follow. */
-import { listed } from '../../domain/listed.ts';
-import { GOAL_NAMES, GOALS, RATED_RESOURCES } from '../../domain/placement.ts';
-import type { Goal, HostRating, PlacementSettings, RatedResource } from '../../domain/placement.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { GOAL_NAMES, GOALS, RATED_RESOURCES } from '../../domain/load/placement.ts';
+import type { Goal, HostRating, PlacementSettings, RatedResource } from '../../domain/load/placement.ts';
 import { formatPercent } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/bar.tsx';

@@ -1,6 +1,6 @@
 /** For tests: everything that the console says about a datacenter at one instant, and where that contradicts the engine. */
 import { votesIn } from '../../domain/diagnosis.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';

@@ -1,6 +1,6 @@
 /** How the table was read: its sheet, headings, decimal mark, columns and units. Each guess can be corrected. */
 import { useState } from 'react';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { Choices, Field } from '../../tables/fields.ts';
 import type { DecimalMark } from '../../tables/numbers.ts';

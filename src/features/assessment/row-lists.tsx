@@ -1,5 +1,5 @@
 /** The rows of the table that did not become servers: those with problems, and titles, notes and totals. */
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { Findings, Some } from '../../runs/assessment/question.ts';
 import type { OtherRow } from '../../tables/rows.ts';

@@ -1,7 +1,7 @@
 /** What the action of a form would take down, shown before the click. */
 import type { ActionForecast, MachineOutlook, QuorumOutlook } from '../../domain/action-forecast.ts';
 import { spanText } from '../../domain/forecast.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import {
   machineOutlookText,

@@ -1,5 +1,5 @@
 import type { OrderForm } from '../../client/order-forms.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { keyOf, type FormValues } from './start-values.ts';
 import { namesIn } from './use-options.ts';

@@ -1,7 +1,7 @@
 /** Whatever a form suggests for a field, that field accepts. */
 import { expect, it } from 'vitest';
 import { orderForms } from '../../client/order-forms.ts';
-import { HOST_LIMITS } from '../../domain/new-host.ts';
+import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
 import { gigabytesAsMB, NOT_GIGABYTES } from '../../ui/form-row.tsx';
 import { hintOf } from './hint.ts';
 import { readForm } from './read-form.ts';

@@ -1,6 +1,6 @@
 /** Warns before quorum is forced on a node whose copy of the cluster configuration is out of date: it would replace newer ones. */
 import type { HostId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 

@@ -1,7 +1,7 @@
 /** The objects that can be selected in a field, given what is selected in others: a virtual machine moves within its cluster. */
 import type { FormField } from '../../client/form-fields.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
-import { diskName, freePlaces } from '../../domain/disk-places.ts';
+import { diskName, freePlaces } from '../../domain/machines/disk-places.ts';
 import type {
   ClusterId,
   GroupId,
@@ -13,7 +13,7 @@ import type {
   VmId,
 } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
-import { canPark } from '../../domain/power.ts';
+import { canPark } from '../../domain/hosts/power.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { tableOf } from '../../store/name-of.ts';

@@ -4,7 +4,7 @@ import { useClient } from '../../client/client.tsx';
 import { usePacedForecast } from '../../client/paced-forecast.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
 import { FORECAST_ACTIONS, type ActionForecast } from '../../domain/action-forecast.ts';
-import { VOTE_SETTINGS } from '../../domain/votes.ts';
+import { VOTE_SETTINGS } from '../../domain/clusters/votes.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import type { ReadOrder } from './read-form.ts';
 

@@ -1,6 +1,6 @@
 /** The parts of every comparison: the wait for it, and then its two sides with their clock and their differences. */
 import type { ReactNode } from 'react';
-import { SIDES, type Comparison, type Pair } from '../../domain/comparison.ts';
+import { SIDES, type Comparison, type Pair } from '../../domain/runs/comparison.ts';
 import type { Player } from '../../store/comparison-player.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import type { useWhatIf } from '../../store/use-what-if.ts';

@@ -1,6 +1,6 @@
 /** What is compared with what, and until when. */
 import { useId, type ReactNode } from 'react';
-import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../domain/changes.ts';
+import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
 import { HOUR, MINUTE, type SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';

@@ -1,7 +1,7 @@
 /** Compare: two branches, or a branch with and without one change, side by side on one clock. */
 import { useState, type ReactNode } from 'react';
-import { changePhrase, CHANGES } from '../../domain/changes.ts';
-import type { CompareRequest } from '../../domain/comparison.ts';
+import { changePhrase, CHANGES } from '../../domain/runs/changes.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';

@@ -1,6 +1,6 @@
 /** The actions that a change refused, and the virtual machines whose result differs. */
 import { useState } from 'react';
-import type { Comparison, Difference, Outcome } from '../../domain/comparison.ts';
+import type { Comparison, Difference, Outcome } from '../../domain/runs/comparison.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { Button } from '../../ui/button.tsx';

@@ -2,8 +2,8 @@
 import { changesAgainst, distinct } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
-import { changePhrase, CHANGES, type Change } from '../../domain/changes.ts';
-import type { CompareRequest, Incident, Proof } from '../../domain/comparison.ts';
+import { changePhrase, CHANGES, type Change } from '../../domain/runs/changes.ts';
+import type { CompareRequest, Incident, Proof } from '../../domain/runs/comparison.ts';
 import { FACTS } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';

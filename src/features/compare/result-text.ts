@@ -1,6 +1,6 @@
 /** Comparisons and proofs in words. */
-import type { Comparison, Measured, Outcome, Pair, Saving } from '../../domain/comparison.ts';
-import { SIDES } from '../../domain/comparison.ts';
+import type { Comparison, Measured, Outcome, Pair, Saving } from '../../domain/runs/comparison.ts';
+import { SIDES } from '../../domain/runs/comparison.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';

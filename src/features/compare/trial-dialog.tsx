@@ -1,5 +1,5 @@
 /** Show me: one failure with a best practice kept and broken. It runs in the worker of Compare, beside the open datacenter. */
-import type { Comparison, SavedHistory, Trial } from '../../domain/comparison.ts';
+import type { Comparison, SavedHistory, Trial } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { openPlayer } from '../../store/comparison-player.ts';

@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
-import type { CompareRequest } from '../../domain/comparison.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import { openPlayer } from '../../store/comparison-player.ts';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
 import type { Choice } from './choices.tsx';

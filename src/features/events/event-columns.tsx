@@ -1,7 +1,7 @@
 /** The columns of every list of events. */
 import { levelOf } from '../../explain/event-parts.tsx';
 import type { Target } from '../../explain/event-target.ts';
-import { factSentence, traceTime, type NameOf } from '../../domain/fact-text.ts';
+import { factSentence, traceTime, type NameOf } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, eventsOf, type Fact } from '../../domain/facts.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { LinkButton } from '../../ui/link-button.tsx';

@@ -1,7 +1,7 @@
 import { levelOf } from '../../explain/event-parts.tsx';
 import type { Target } from '../../explain/event-target.ts';
 import { useGoToTime } from '../../client/timeline.ts';
-import { factSentence } from '../../domain/fact-text.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventsOf, type Fact } from '../../domain/facts.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { useNameOf } from '../../store/hooks.tsx';

@@ -1,5 +1,5 @@
 import { useOrder } from '../../client/order.tsx';
-import { faultSubject } from '../../domain/fact-text.ts';
+import { faultSubject } from '../../domain/outages/fact-text.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useNameOf } from '../../store/hooks.tsx';

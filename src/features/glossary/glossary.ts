@@ -1,5 +1,5 @@
 /** The entries of the glossary that fit what is typed. */
-import { EVENT_MEANINGS } from '../../domain/event-meanings.ts';
+import { EVENT_MEANINGS } from '../../domain/outages/event-meanings.ts';
 import { WORDS, type Word } from '../../domain/words.ts';
 
 const ALPHABETICAL = (Object.keys(WORDS) as Word[]).toSorted((a, b) =>

@@ -1,10 +1,10 @@
 /** Add Host: a new server that is like one of the others, unless something is changed. */
 import { useState } from 'react';
 import { OS_NAMES } from '../../domain/cluster-os.ts';
-import { FABRIC_NAMES } from '../../domain/fabric-names.ts';
-import { hostGroupPath, ROOT_GROUP } from '../../domain/host-groups.ts';
+import { FABRIC_NAMES } from '../../domain/storage/fabric-names.ts';
+import { hostGroupPath, ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId } from '../../domain/ids.ts';
-import { nameAfter, osLike } from '../../domain/new-host.ts';
+import { nameAfter, osLike } from '../../domain/hosts/new-host.ts';
 import { can } from '../../domain/versions.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useAll, useStore } from '../../store/hooks.tsx';

@@ -1,6 +1,6 @@
 /** The networks of a cluster with their roles, and its heartbeat settings. */
 import type { CommandName } from '../../client/order.tsx';
-import { NETWORK_ROLES } from '../../domain/cluster-networks.ts';
+import { NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import type { Cluster, NetworkTrouble } from '../../domain/records/failover-cluster.ts';
 import type { Host, Network } from '../../domain/records/hardware.ts';

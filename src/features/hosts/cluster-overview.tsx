@@ -1,8 +1,8 @@
-import { isolationMs } from '../../domain/resiliency.ts';
+import { isolationMs } from '../../domain/clusters/resiliency.ts';
 import type { ReactNode } from 'react';
-import { crossSiteOf } from '../../domain/cluster-networks.ts';
+import { crossSiteOf } from '../../domain/clusters/cluster-networks.ts';
 import { OS_NAMES } from '../../domain/cluster-os.ts';
-import { MODEL_NAMES } from '../../domain/quorum.ts';
+import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import { useCountedClusters } from '../../store/counted-clusters.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useSlots } from '../../client/placement.ts';
 import type { ClusterId } from '../../domain/ids.ts';
-import { reserveOf } from '../../domain/reserve.ts';
+import { reserveOf } from '../../domain/clusters/reserve.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { explained } from '../../ui/explained.tsx';

@@ -3,7 +3,7 @@ import { useOrder, type CommandName } from '../../client/order.tsx';
 import { useClusterUpdates, useUpdateForecast } from '../../client/updates.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
-import { USUAL_UPDATE, type ClusterUpdates as Offer, type UpdateRun } from '../../domain/updates.ts';
+import { USUAL_UPDATE, type ClusterUpdates as Offer, type UpdateRun } from '../../domain/hosts/updates.ts';
 import { leftText } from '../../explain/recovery.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { dateText } from '../../store/clock.ts';

@@ -1,9 +1,9 @@
 /** Create Cluster: hosts that are in no cluster, their validation, their networks and the witness. */
 import { useState } from 'react';
 import { useClusterProposal } from '../../client/cluster-proposal.ts';
-import { NETWORK_ROLES } from '../../domain/cluster-networks.ts';
+import { NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
 import type { HostId } from '../../domain/ids.ts';
-import { nameAfter } from '../../domain/new-host.ts';
+import { nameAfter } from '../../domain/hosts/new-host.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { newestOf, VERSIONS } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';

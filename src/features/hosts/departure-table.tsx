@@ -1,8 +1,8 @@
 /** What becomes of each machine of a host that is emptied: as the datacenter itself would do it. */
 import { useDepartures, type Departure } from '../../client/queries.ts';
-import type { NameOf } from '../../domain/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { spanText, type Span } from '../../domain/forecast.ts';
-import type { DepartureChoice } from '../../domain/maintenance.ts';
+import type { DepartureChoice } from '../../domain/hosts/maintenance.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { leavingFrom } from '../../store/leaving.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';

@@ -1,5 +1,5 @@
 /** The validation report in the Create Cluster dialog: its result and findings, and all tests on demand. */
-import type { ClusterProposal } from '../../domain/cluster-proposal.ts';
+import type { ClusterProposal } from '../../domain/clusters/cluster-proposal.ts';
 import { byResult, type ValidationResult, type ValidationTest } from '../../domain/validation.ts';
 import { countsText, summaryText } from '../../domain/validation/report-text.ts';
 import { StatusBadge, type Status } from '../../ui/status-badge.tsx';

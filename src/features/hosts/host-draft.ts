@@ -1,7 +1,7 @@
 /** The values in the Add Host dialog, and the action that they stand for. */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { HostId, NetworkId } from '../../domain/ids.ts';
-import type { HostOptions } from '../../domain/infrastructure.ts';
+import type { HostOptions } from '../../domain/hosts/infrastructure.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { gigabytesAsMB } from '../../ui/form-row.tsx';
 

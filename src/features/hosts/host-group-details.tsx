@@ -1,6 +1,6 @@
 /** The host group that was chosen in the tree. */
-import { hostGroupPath } from '../../domain/host-groups.ts';
-import { listed } from '../../domain/listed.ts';
+import { hostGroupPath } from '../../domain/hosts/host-groups.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { HostGroup } from '../../domain/records/hardware.ts';
 import { formatCount, formatMB } from '../../format/format.ts';
 import { useAll } from '../../store/hooks.tsx';

@@ -1,6 +1,6 @@
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
 import { editionIn } from '../../domain/limits.ts';
-import { HOST_RESERVE_MB } from '../../domain/memory.ts';
+import { HOST_RESERVE_MB } from '../../domain/hosts/memory.ts';
 import type { Host, Nic } from '../../domain/records/hardware.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 
 import type { CommandName } from '../../client/order.tsx';
-import { withSubgroups } from '../../domain/host-groups.ts';
+import { withSubgroups } from '../../domain/hosts/host-groups.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
-import type { MaintenanceChoice } from '../../domain/maintenance.ts';
+import type { MaintenanceChoice } from '../../domain/hosts/maintenance.ts';
 import { can } from '../../domain/versions.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';

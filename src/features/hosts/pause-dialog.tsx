@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { reserveOf, type ClusterLoad } from '../../domain/reserve.ts';
+import { reserveOf, type ClusterLoad } from '../../domain/clusters/reserve.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { HostRow } from '../../store/host-rows.ts';

@@ -1,7 +1,7 @@
 /** Power consumption and parked processors, of a host and of all nodes of a cluster together. */
 import type { ClusterId, HostId } from '../../domain/ids.ts';
-import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/power.ts';
-import { PARENT_LOAD } from '../../domain/utilisation.ts';
+import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/hosts/power.ts';
+import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { useDraws, type DrawRow } from '../../store/host-draw.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';

@@ -1,7 +1,7 @@
 /** Texts about the memory reserve of a cluster: how many nodes it can lose. */
-import { listed } from '../../domain/listed.ts';
-import type { ClusterLoad, Reserve } from '../../domain/reserve.ts';
-import type { Slots } from '../../domain/slots.ts';
+import { listed } from '../../domain/text/listed.ts';
+import type { ClusterLoad, Reserve } from '../../domain/clusters/reserve.ts';
+import type { Slots } from '../../domain/clusters/slots.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 
 /** The estimate never tries the loss of more than three nodes. */

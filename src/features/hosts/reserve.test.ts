@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HostId, NodeId, VmId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
-import { reserveOf, type ClusterLoad, type LoadNode, type LoadVm } from '../../domain/reserve.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { reserveOf, type ClusterLoad, type LoadNode, type LoadVm } from '../../domain/clusters/reserve.ts';
 import { withPaused } from './reserve.ts';
 import { reserveText } from './reserve-text.ts';
 

@@ -1,7 +1,7 @@
 /** The memory that a cluster has for a failover, as it is and as it would be. */
 import { useMemo } from 'react';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
-import type { ClusterLoad } from '../../domain/reserve.ts';
+import type { ClusterLoad } from '../../domain/clusters/reserve.ts';
 import { loadOf } from '../../store/cluster-load.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';

@@ -1,5 +1,5 @@
-import { FABRIC_NAMES } from '../../domain/fabric-names.ts';
-import { MPIO_NAMES } from '../../domain/mpio.ts';
+import { FABRIC_NAMES } from '../../domain/storage/fabric-names.ts';
+import { MPIO_NAMES } from '../../domain/storage/mpio.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Flow } from '../../domain/records/virtual-machines.ts';
 import { useAll } from '../../store/hooks.tsx';

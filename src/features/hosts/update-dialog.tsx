@@ -3,7 +3,7 @@ import { useOrder } from '../../client/order.tsx';
 import { useUpdateForecast } from '../../client/updates.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { ClusterId } from '../../domain/ids.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import {
@@ -12,7 +12,7 @@ import {
   UPDATE_WORDS,
   USUAL_UPDATE,
   type UpdateForecast,
-} from '../../domain/updates.ts';
+} from '../../domain/hosts/updates.ts';
 import { can } from '../../domain/versions.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';

@@ -1,6 +1,6 @@
 /** The section of a host group in the Actions pane, or of All Hosts: everything that adds something to the tree. */
 import type { CommandName } from '../../client/order.tsx';
-import { ROOT_GROUP } from '../../domain/host-groups.ts';
+import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import type { HostGroup } from '../../domain/records/hardware.ts';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';

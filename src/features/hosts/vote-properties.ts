@@ -1,8 +1,8 @@
 /** The settings of the votes of a cluster, and the votes of a node, as rows of a property list. */
-import type { NameOf } from '../../domain/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { NodeId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
-import { hasAssignedVote, isDynamic, votersAmong } from '../../domain/votes.ts';
+import { hasAssignedVote, isDynamic, votersAmong } from '../../domain/clusters/votes.ts';
 import type { Property } from '../../ui/property-list.tsx';
 
 export const clusterVoteProperties = (cluster: Cluster | undefined, nameOf: NameOf): Property[] => {

@@ -1,8 +1,8 @@
 /** The choices of a witness for a new cluster. Each stands for a quorum model. */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
-import type { ClusterProposal } from '../../domain/cluster-proposal.ts';
+import type { ClusterProposal } from '../../domain/clusters/cluster-proposal.ts';
 import type { LunId } from '../../domain/ids.ts';
-import { MODEL_NAMES, suits, totalVotes, votesNeeded } from '../../domain/quorum.ts';
+import { MODEL_NAMES, suits, totalVotes, votesNeeded } from '../../domain/clusters/quorum.ts';
 import type { ClusterPlan, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { can } from '../../domain/versions.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';

@@ -7,7 +7,7 @@ import { laterValue } from '../../ui/later.tsx';
 
 export type ErrorText = (error: JobRow['error']) => string | null;
 
-const [useFactTexts] = laterValue(() => import('../../domain/fact-text.ts'));
+const [useFactTexts] = laterValue(() => import('../../domain/outages/fact-text.ts'));
 
 export const useErrorText = (): ErrorText => {
   const texts = useFactTexts();

@@ -1,7 +1,7 @@
 /** The dialog of an action that ends with a new virtual machine. */
 import type { LibraryItemId, VmId } from '../../domain/ids.ts';
 import { cleanName } from '../../domain/names.ts';
-import type { DeployJob } from '../../domain/provisioning.ts';
+import type { DeployJob } from '../../domain/machines/provisioning.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 import { CopyDialog } from './wizard/copy-dialog.tsx';

@@ -1,6 +1,6 @@
 /** The details of a library item, and the guests that Hyper-V supports. */
-import { APPS, GUESTS, type GuestProfile } from '../../domain/guests.ts';
-import { LIBRARY_KINDS } from '../../domain/library.ts';
+import { APPS, GUESTS, type GuestProfile } from '../../domain/machines/guests.ts';
+import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
 import type { LibraryItem } from '../../domain/records/library.ts';
 import { formatMB } from '../../format/format.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';

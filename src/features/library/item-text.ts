@@ -1,7 +1,7 @@
 /** Library items in a few words. */
-import { APPS, GUESTS } from '../../domain/guests.ts';
+import { APPS, GUESTS } from '../../domain/machines/guests.ts';
 import type { Hardware, LibraryDisk, LibraryItem } from '../../domain/records/library.ts';
-import { DISK_TYPES } from '../../domain/virtual-disks.ts';
+import { DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 
 export const hardwareText = ({ ramMB, vcpus, highlyAvailable }: Hardware): string =>

@@ -1,6 +1,6 @@
 /** The columns of the Library grid. */
-import { GUESTS } from '../../domain/guests.ts';
-import { LIBRARY_KINDS } from '../../domain/library.ts';
+import { GUESTS } from '../../domain/machines/guests.ts';
+import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
 import type { LibraryItem } from '../../domain/records/library.ts';
 import { formatMB } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';

@@ -1,5 +1,5 @@
 /** What can be done with what is selected, as facts; the words and orders are made of them elsewhere. */
-import { addressWorks, guestSubnets } from '../../domain/adapters.ts';
+import { addressWorks, guestSubnets } from '../../domain/hosts/adapters.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Node, NodeState } from '../../domain/records/failover-cluster.ts';

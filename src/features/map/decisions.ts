@@ -1,7 +1,7 @@
 /** The current quorum decision of a cluster, as text. */
 import { elapsedText } from '../../explain/recovery.ts';
 import type { ClusterId } from '../../domain/ids.ts';
-import { witnessName } from '../../domain/quorum.ts';
+import { witnessName } from '../../domain/clusters/quorum.ts';
 import type { Cluster, Component, RegroupStage } from '../../domain/records/failover-cluster.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { formatDuration } from '../../format/format.ts';

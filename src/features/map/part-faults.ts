@@ -1,5 +1,5 @@
 /** The faults of the catalogue that hit a part without a view of its own, and the actions that inject and repair them. */
-import { CONTROLLERS } from '../../domain/controllers.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import { FAULT_CATALOGUE, type Fault, type FaultKind } from '../../domain/faults.ts';
 import type { FaultId } from '../../domain/ids.ts';
 import { lookUp } from '../../explain/picture/topology.ts';

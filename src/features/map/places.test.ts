@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { randomRun } from '../../engine/testing/random-run.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';

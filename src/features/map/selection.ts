@@ -1,5 +1,5 @@
 /** The heading and details for the selected object. */
-import { GUESTS } from '../../domain/guests.ts';
+import { GUESTS } from '../../domain/machines/guests.ts';
 import type { Host, Lun, StorageArray } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { arrayHealth } from '../../store/array-health.ts';

@@ -1,7 +1,7 @@
 /** Everything that is asked about a new datacenter, to be seen at once. */
 import { useId } from 'react';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
-import { appLabel } from '../../domain/guests.ts';
+import { appLabel } from '../../domain/machines/guests.ts';
 import { quorumAdvice } from '../../domain/new-datacenter/forecast.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import {
@@ -13,7 +13,7 @@ import {
   STORAGE,
   type FormValues,
 } from '../../domain/new-datacenter/values.ts';
-import { MODEL_NAMES, modelsOf } from '../../domain/quorum.ts';
+import { MODEL_NAMES, modelsOf } from '../../domain/clusters/quorum.ts';
 import { can, VERSIONS, versionWith } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import { Choice, Count, Section } from './fields.tsx';

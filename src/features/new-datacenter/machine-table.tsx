@@ -1,5 +1,5 @@
 /** The name and the size of each virtual machine of a new datacenter. */
-import { appLabel } from '../../domain/guests.ts';
+import { appLabel } from '../../domain/machines/guests.ts';
 import { planned } from '../../domain/new-datacenter/machines.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import type { PlacedProblem } from '../../domain/new-datacenter/reading.ts';

@@ -1,7 +1,7 @@
 /** A new datacenter from a few answers, or the one that is open with other answers, in place of the one that is open. */
 import { useState } from 'react';
 import { useOpening, type OpenOther } from '../../client/opening.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Tabs } from '../../ui/tabs.tsx';

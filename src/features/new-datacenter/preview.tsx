@@ -1,7 +1,7 @@
 /** What the answers make: hosts with their virtual machines, and what the datacenter survives. */
 import { useDeferredValue } from 'react';
-import { listed } from '../../domain/listed.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/memory.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-datacenter/forecast.ts';
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';

@@ -3,7 +3,7 @@ import { recoveringIn } from '../../explain/machine-troubles.ts';
 import { leftText, recoveryOf, type Recovery } from '../../explain/recovery.ts';
 import type { Trouble } from '../../explain/trouble.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 

@@ -4,7 +4,7 @@ import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
-import type { PlanStep, Stage, ToldPlan } from '../../domain/recovery-plan.ts';
+import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';

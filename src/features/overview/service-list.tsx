@@ -1,6 +1,6 @@
 /** What users notice. While every service is available, there is nothing to show. */
 import { useServiceTroubles } from '../../client/services.ts';
-import { counted, listed } from '../../domain/listed.ts';
+import { counted, listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../explain/service-state.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';

@@ -1,5 +1,5 @@
 /** The charts of load, and the texts beside them. */
-import type { NameOf } from '../../domain/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { LoadHistory, LoadSubject, Period, Stay } from '../../domain/load/history.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatQuantity } from '../../format/format.ts';

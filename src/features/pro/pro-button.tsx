@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { isOpen } from '../../domain/pro.ts';
+import { isOpen } from '../../domain/load/pro.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsColumn } from '../../ui/column.ts';

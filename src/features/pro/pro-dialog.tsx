@@ -2,7 +2,13 @@ import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { ClusterId } from '../../domain/ids.ts';
-import { AUTOMATION_WORDS, AUTOMATIONS, isOpen, type ProAutomation, type ProTip } from '../../domain/pro.ts';
+import {
+  AUTOMATION_WORDS,
+  AUTOMATIONS,
+  isOpen,
+  type ProAutomation,
+  type ProTip,
+} from '../../domain/load/pro.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';

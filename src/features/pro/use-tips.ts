@@ -1,7 +1,7 @@
 /** The PRO tips of the datacenter, kept up to date without asking for each frame. */
 import { useEffect, useState } from 'react';
 import { useAsked } from '../../client/queries.ts';
-import type { ProTip } from '../../domain/pro.ts';
+import type { ProTip } from '../../domain/load/pro.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';

@@ -1,5 +1,5 @@
 /** The cost of the period in the words of a report. */
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { SECOND } from '../../domain/units.ts';

@@ -1,6 +1,6 @@
 /** The periods that a report can cover: incidents, and any two times that the user enters. */
-import { timeText } from '../../domain/clock-text.ts';
-import type { Period } from '../../domain/report.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import type { Period } from '../../domain/outages/report.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { dateText } from '../../store/clock.ts';
 

@@ -1,7 +1,7 @@
 /** Chooses the changes that a report tests. */
 import { changesAgainst, changesToTry, distinct } from '../../explain/changes-to-try.ts';
-import { CHANGES, type Change } from '../../domain/changes.ts';
-import type { Report } from '../../domain/report.ts';
+import { CHANGES, type Change } from '../../domain/runs/changes.ts';
+import type { Report } from '../../domain/outages/report.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
 /** Each change costs a run of the whole history. */

@@ -1,5 +1,5 @@
 /** A report as Markdown and as CSV. Names come from users, and must not become markup or formulas. */
-import type { MachineDowntime, NoLink, Report } from '../../domain/report.ts';
+import type { MachineDowntime, NoLink, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import { stampOf } from './periods.ts';
 import { LINK_LABEL, NO_LINK, type ReportText, type Section, type Table } from './report-text.ts';

@@ -1,12 +1,18 @@
 /** A report in words. The page and the Markdown file show the same texts. */
 import { elapsedText } from '../../explain/recovery.ts';
-import { changePhrase, CHANGES } from '../../domain/changes.ts';
+import { changePhrase, CHANGES } from '../../domain/runs/changes.ts';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
-import type { Measured, Pair } from '../../domain/comparison.ts';
+import type { Measured, Pair } from '../../domain/runs/comparison.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { listed } from '../../domain/listed.ts';
-import { MODEL_NAMES } from '../../domain/quorum.ts';
-import type { MachineDowntime, NoLink, Report, SharedReason, TotalSaving } from '../../domain/report.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
+import type {
+  MachineDowntime,
+  NoLink,
+  Report,
+  SharedReason,
+  TotalSaving,
+} from '../../domain/outages/report.ts';
 import { momentText, type ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { COST_ASSUMED, costText } from './cost-text.ts';

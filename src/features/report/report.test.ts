@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Change } from '../../domain/changes.ts';
-import type { MachineDowntime, Report } from '../../domain/report.ts';
-import { incidentsOf } from '../../domain/incidents.ts';
+import type { Change } from '../../domain/runs/changes.ts';
+import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
+import { incidentsOf } from '../../domain/outages/incidents.ts';
 import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { NO_LINK, reportText } from './report-text.ts';

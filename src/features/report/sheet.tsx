@@ -1,6 +1,6 @@
 /** The report as a page, on the screen and on paper. */
 import { useEffect, useRef } from 'react';
-import type { NoLink } from '../../domain/report.ts';
+import type { NoLink } from '../../domain/outages/report.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { LINK_LABEL, NO_LINK, type ReportText, type Table } from './report-text.ts';
 import '../../ui/print.css';

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
-import { incidentsOf } from '../../domain/incidents.ts';
+import { incidentsOf } from '../../domain/outages/incidents.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { enteredOf, readPeriod, type Entered } from './periods.ts';

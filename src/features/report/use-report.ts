@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
-import type { NoLink, Period, Report } from '../../domain/report.ts';
+import type { NoLink, Period, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';

@@ -1,7 +1,7 @@
 /** Scripts for the settings of groups and resources. Sources: TechNet, their common properties; "Cluster resource". */
 import type { ScriptArgs } from '../../client/view-script.tsx';
 import type { HostId } from '../../domain/ids.ts';
-import { policiesOf, type ResourcePolicies } from '../../domain/policies.ts';
+import { policiesOf, type ResourcePolicies } from '../../domain/clusters/policies.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { OfflineAction } from '../../domain/records/virtual-machines.ts';
 import { HOUR } from '../../domain/units.ts';

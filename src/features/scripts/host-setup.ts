@@ -1,7 +1,7 @@
 /** Scripts that add and remove hosts and arrange them in host groups. Source: cmdlet reference of VMM. */
 import type { CommandName } from '../../client/order.tsx';
 import type { ScriptArgs } from '../../client/view-script.tsx';
-import { hostGroupPath } from '../../domain/host-groups.ts';
+import { hostGroupPath } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../domain/ids.ts';
 import { hostLine, inVmm } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';

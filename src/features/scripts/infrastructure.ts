@@ -5,9 +5,9 @@
 import { clusterResiliencyProperties } from './resiliency.ts';
 import type { CommandName } from '../../client/order.tsx';
 import type { ScriptArgs } from '../../client/view-script.tsx';
-import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../domain/cluster-networks.ts';
+import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../domain/clusters/cluster-networks.ts';
 import { DEFAULT_OS } from '../../domain/cluster-os.ts';
-import { witnessKind } from '../../domain/quorum.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { Cluster, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { can } from '../../domain/versions.ts';
 import { CREDENTIAL, groupLine, HOST_SETUP_SCRIPTS } from './host-setup.ts';

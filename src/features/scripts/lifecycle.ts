@@ -1,11 +1,11 @@
 /** Scripts of the actions that change or delete a virtual machine. Source: cmdlet reference of VMM. */
 import type { ScriptArgs } from '../../client/view-script.tsx';
 import type { VmId } from '../../domain/ids.ts';
-import type { IntegrationService } from '../../domain/integration.ts';
-import type { LifecycleJob } from '../../domain/lifecycle.ts';
-import { adaptersOf } from '../../domain/mac-addresses.ts';
-import { meantBy } from '../../domain/meant-adapters.ts';
-import type { AdapterSettings, DvdSettings, VmAdapter } from '../../domain/vm-devices.ts';
+import type { IntegrationService } from '../../domain/machines/integration.ts';
+import type { LifecycleJob } from '../../domain/machines/lifecycle.ts';
+import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
+import { meantBy } from '../../domain/machines/meant-adapters.ts';
+import type { AdapterSettings, DvdSettings, VmAdapter } from '../../domain/machines/vm-devices.ts';
 import { SERVICE_PARAMETERS, START_VALUES, STOP_VALUES, virtualNetworkName } from '../../domain/vmm-names.ts';
 import { inVmm, JOB_GROUP_LINE, memoryWords, vmLine } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';

@@ -4,11 +4,11 @@
  */
 import type { CommandName } from '../../client/order.tsx';
 import type { ScriptArgs } from '../../client/view-script.tsx';
-import { diskNamed, nextPlace, placeOf } from '../../domain/disk-places.ts';
-import { guidOf } from '../../domain/guid.ts';
+import { diskNamed, nextPlace, placeOf } from '../../domain/machines/disk-places.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
-import { DISK_TYPES } from '../../domain/virtual-disks.ts';
+import { DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { keeperIn } from '../../store/keeper.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { clusterOfHost, nameIn, type Around, type Part, type Write, type Writer } from './script.ts';

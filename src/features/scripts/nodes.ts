@@ -1,7 +1,7 @@
 /** Scripts for nodes and hosts. Sources: TechNet, "Cluster" and "Cluster node"; module FailoverClusters of 2008 R2. */
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, GroupId, HostId } from '../../domain/ids.ts';
-import type { PowerPlan } from '../../domain/power.ts';
+import type { PowerPlan } from '../../domain/hosts/power.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions.ts';
 import { inCluster, MODULE } from './in-cluster.ts';

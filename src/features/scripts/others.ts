@@ -1,6 +1,6 @@
 /** Scripts for volumes and applications in guests, and the actions that have no script. */
 import type { CommandName } from '../../client/order.tsx';
-import { volumePath } from '../../domain/drive-letters.ts';
+import { volumePath } from '../../domain/storage/drive-letters.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameIn, type Writer } from './script.ts';
 

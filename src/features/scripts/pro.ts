@@ -1,6 +1,6 @@
 /** Scripts for PRO tips, with the cmdlets of VMM 2008. */
 import type { CommandName } from '../../client/order.tsx';
-import { TIP_NAMES, type TipChoice } from '../../domain/pro.ts';
+import { TIP_NAMES, type TipChoice } from '../../domain/load/pro.ts';
 import { PRO_LEVELS } from '../../domain/vmm-names.ts';
 import { hostLine, inVmm, vmLine } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';

@@ -1,7 +1,7 @@
 /** Scripts for the quorum. Source: WMI class MSCluster_Cluster, the only way to set a quorum model by script in 2008. */
 import type { LunId, ResourceId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
-import { serverOf, sharePath } from '../../domain/witness-share.ts';
+import { serverOf, sharePath } from '../../domain/clusters/witness-share.ts';
 import { inCluster, type Lines } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameIn, type Around, type Writer } from './script.ts';

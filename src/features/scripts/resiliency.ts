@@ -1,6 +1,6 @@
 /** The properties for isolation, quarantine and lost storage. Sources: cluster and group common properties; Set-VM. */
-import { CLUSTER_SETTINGS } from '../../domain/resiliency-settings.ts';
-import type { ClusterResiliency, GroupResiliency, Some } from '../../domain/resiliency.ts';
+import { CLUSTER_SETTINGS } from '../../domain/clusters/resiliency-settings.ts';
+import type { ClusterResiliency, GroupResiliency, Some } from '../../domain/clusters/resiliency.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 
 export const clusterResiliencyProperties = (args: Some<ClusterResiliency>) =>

@@ -4,7 +4,7 @@ import { OPERATIONS, type OperationName } from '../../api/contract/operations.ts
 import type { CommandName } from '../../client/order.tsx';
 import type { ScriptOrder } from '../../client/view-script.tsx';
 import type { ClusterOs } from '../../domain/cluster-os.ts';
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { diceOf } from '../../engine/testing/dice.ts';

@@ -5,7 +5,7 @@ import { useDepartures } from '../../client/queries.ts';
 import { useUpdateForecast } from '../../client/updates.ts';
 import type { ScriptOrder, ScriptProps } from '../../client/view-script.tsx';
 import type { HostId } from '../../domain/ids.ts';
-import type { UpdateArgs } from '../../domain/updates.ts';
+import type { UpdateArgs } from '../../domain/hosts/updates.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { leavingFrom } from '../../store/leaving.ts';
 import { useDerived } from '../../store/rows.ts';

@@ -2,7 +2,7 @@
 import type { ScriptArgs } from '../../client/view-script.tsx';
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
-import type { UpdateForecast } from '../../domain/updates.ts';
+import type { UpdateForecast } from '../../domain/hosts/updates.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
 /** The shells, which differ in commands and quoting. */

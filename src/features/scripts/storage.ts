@@ -4,7 +4,7 @@
  */
 import type { CommandName } from '../../client/order.tsx';
 import type { ScriptArgs } from '../../client/view-script.tsx';
-import type { PathChoice } from '../../domain/drive-letters.ts';
+import type { PathChoice } from '../../domain/storage/drive-letters.ts';
 import { can } from '../../domain/versions.ts';
 import { MODULE } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { USUAL_UPDATE } from '../../domain/updates.ts';
+import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';

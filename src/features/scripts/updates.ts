@@ -1,7 +1,7 @@
 /** The script of a rolling update: the steps that an administrator takes by hand, as 2008 and R2 have no command for it. */
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
-import type { UpdateMove } from '../../domain/updates.ts';
+import type { UpdateMove } from '../../domain/hosts/updates.ts';
 import { can } from '../../domain/versions.ts';
 import { inCluster } from './in-cluster.ts';
 import { NODE_SCRIPTS } from './nodes.ts';

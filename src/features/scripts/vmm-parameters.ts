@@ -1,6 +1,6 @@
 /** Writes the parameters of cmdlets of VMM. */
 import type { HostId, LunId } from '../../domain/ids.ts';
-import { pathToVolume } from '../../domain/volume-paths.ts';
+import { pathToVolume } from '../../domain/storage/volume-paths.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import type { Around } from './script.ts';
 

@@ -1,7 +1,7 @@
 /** The quorum of Windows Server 2012 R2 and later. Source: Microsoft, "Configure and manage quorum" and Set-ClusterQuorum. */
 import type { ClusterId } from '../../domain/ids.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
-import type { GivenVotes } from '../../domain/votes.ts';
+import type { GivenVotes } from '../../domain/clusters/votes.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { nameIn, type Around } from './script.ts';
 

@@ -1,7 +1,7 @@
 /** The details of a service: its state in words, what it is made of, and its outages. */
 import { Fragment, type ReactNode } from 'react';
 import { useServiceOutages } from '../../client/services.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { dependenciesOf } from '../../domain/services/order.ts';
 import type { MemberId, Need } from '../../domain/services/service.ts';

@@ -2,7 +2,7 @@
 import type { ArrayId, SiteId } from '../../domain/ids.ts';
 import type { Site } from '../../domain/records/sites.ts';
 import { siteOfShare } from '../../domain/sites/share-site.ts';
-import { isActive, isServing } from '../../domain/vm-status.ts';
+import { isActive, isServing } from '../../domain/machines/vm-status.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { hostRowsIn } from '../../store/host-rows.ts';

@@ -1,5 +1,5 @@
 /** The fields of "Change the amounts": one for each virtual machine, named as on the stage. */
-import type { PlayedStory } from '../../domain/story.ts';
+import type { PlayedStory } from '../../domain/runs/story.ts';
 import { APP_WORDS } from '../../explain/picture/tile-look.ts';
 
 export type AmountGroup = { label: string; vms: string[]; perHour: number };

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { CURRENCY_PATTERN, CURRENCY_WORDS, VM_AMOUNT } from '../../domain/money/figures.ts';
 import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
-import type { PlayedStory, StoryAmounts } from '../../domain/story.ts';
+import type { PlayedStory, StoryAmounts } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { AmountField, focusProblem } from '../../explain/amount-field.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,6 +1,6 @@
 /** The figures of a scene while it plays. */
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Figure, Scene } from '../../domain/story.ts';
+import type { Figure, Scene } from '../../domain/runs/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ReelOf } from '../../store/reel-store.ts';
 

@@ -1,5 +1,5 @@
 import { amountText } from '../../domain/money/amount-text.ts';
-import type { Figure, Scene, StoryAmounts } from '../../domain/story.ts';
+import type { Figure, Scene, StoryAmounts } from '../../domain/runs/story.ts';
 import { DesignChart } from '../../explain/design-chart.tsx';
 import { Bar } from '../../ui/bar.tsx';
 import { formatDuration } from '../../format/format.ts';

@@ -1,6 +1,6 @@
 /** The amounts that a presenter entered for a story, kept in this browser under the title of the story. */
 import { CURRENCY_PATTERN, VM_AMOUNT } from '../../domain/money/figures.ts';
-import type { PlayedStory, StoryAmounts } from '../../domain/story.ts';
+import type { PlayedStory, StoryAmounts } from '../../domain/runs/story.ts';
 import { readStored, writeStored } from '../../ui/stored.ts';
 
 type Kept = { for: string; amounts: StoryAmounts };

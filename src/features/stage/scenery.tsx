@@ -1,6 +1,6 @@
 /** The middle of the stage: the datacenter, or the comparison that a story shows in its place. */
 import { currentOutage } from '../../explain/outage.ts';
-import type { Camera, StoryAmounts } from '../../domain/story.ts';
+import type { Camera, StoryAmounts } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';

@@ -1,6 +1,6 @@
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Scene } from '../../domain/story.ts';
+import type { Scene } from '../../domain/runs/story.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { played } from '../../runs/story/testing/files.ts';

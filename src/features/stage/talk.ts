@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { filmSpeed } from '../../explain/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { PlayedStory, Scene, WhatIf } from '../../domain/story.ts';
+import type { PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { withStore, type ReelOf } from '../../store/reel-store.ts';
 import { countersOf, type Counter } from './counters.ts';

@@ -3,7 +3,7 @@
  * With `&at=9000`, the beat is paused at that simulated millisecond.
  */
 import { useEffect, useEffectEvent } from 'react';
-import { shown } from '../../domain/shown.ts';
+import { shown } from '../../domain/text/shown.ts';
 import type { Show } from './use-show.ts';
 
 const partsOfAddress = () => {

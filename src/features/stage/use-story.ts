@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react';
 import { create } from 'zustand';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { PlayedStory, StoryAmounts, StoryCard } from '../../domain/story.ts';
+import type { PlayedStory, StoryAmounts, StoryCard } from '../../domain/runs/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ReelOf } from '../../store/reel-store.ts';
 import { keepAmounts, keptAmounts } from './kept-amounts.ts';

@@ -1,8 +1,8 @@
 /** The dialogs that create, extend, present and delete a LUN. */
 import { useState } from 'react';
-import type { PathChoice } from '../../domain/drive-letters.ts';
+import type { PathChoice } from '../../domain/storage/drive-letters.ts';
 import type { ArrayId } from '../../domain/ids.ts';
-import { LUN_SIZES } from '../../domain/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { pathHint, pathKey, pathOf, usePathOptions } from '../../explain/path-choice.ts';
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';

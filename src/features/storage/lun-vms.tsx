@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import { diskName } from '../../domain/disk-places.ts';
-import { allFilesMB } from '../../domain/file-sizes.ts';
+import { diskName } from '../../domain/machines/disk-places.ts';
+import { allFilesMB } from '../../domain/storage/file-sizes.ts';
 import type { LunId, VmId } from '../../domain/ids.ts';
 import { useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import type { LunRow } from '../../store/lun-rows.ts';

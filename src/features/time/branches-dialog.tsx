@@ -1,7 +1,7 @@
 /** Lists the branches, to switch between them, rename and delete them. */
 import { useId, useRef, useState } from 'react';
 import { useBranchOrder } from '../../client/timeline.ts';
-import type { BranchInfo } from '../../domain/timeline.ts';
+import type { BranchInfo } from '../../domain/runs/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

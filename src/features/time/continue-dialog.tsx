@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useTransport } from '../../client/commands.ts';
 import { useBranchOrder } from '../../client/timeline.ts';
-import { freeBranchName } from '../../domain/timeline.ts';
+import { freeBranchName } from '../../domain/runs/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow, useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -1,5 +1,5 @@
 /** The picture in the strip: a thin bar while it is closed; axis, lanes and marks while it is open. */
-import type { Mark, Stretch } from '../../domain/timeline.ts';
+import type { Mark, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { BranchLane } from './lanes.ts';

@@ -1,5 +1,5 @@
 import { elapsedText } from '../../explain/recovery.ts';
-import type { BranchInfo, Lane, Outline, Stretch } from '../../domain/timeline.ts';
+import type { BranchInfo, Lane, Outline, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';

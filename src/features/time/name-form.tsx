@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { isReadable } from '../../domain/names.ts';
-import { branchNameProblem, type BranchInfo } from '../../domain/timeline.ts';
+import { branchNameProblem, type BranchInfo } from '../../domain/runs/timeline.ts';
 import './branches.css';
 
 type NameFormProps = {

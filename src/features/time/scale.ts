@@ -1,7 +1,7 @@
 /** The period that the strip shows, and the arithmetic of places on it. */
-import { timeText } from '../../domain/clock-text.ts';
-import { timeOfDay } from '../../domain/failback.ts';
-import type { Stretch } from '../../domain/timeline.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { timeOfDay } from '../../domain/clusters/failback.ts';
+import type { Stretch } from '../../domain/runs/timeline.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { dateText, momentText } from '../../store/clock.ts';
 

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
-import type { Outline } from '../../domain/timeline.ts';
+import type { Outline } from '../../domain/runs/timeline.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import type { Zoom } from './scale.ts';

@@ -1,7 +1,7 @@
 /** What the strip shows, and the ways to move in it. */
 import { useState } from 'react';
 import { useGoToTime, type Destination } from '../../client/timeline.ts';
-import { outlineEnd } from '../../domain/timeline.ts';
+import { outlineEnd } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useLanes } from './lanes.ts';

@@ -1,7 +1,7 @@
 /** The nodes as targets of a migration of one or more machines, and which of them is best. */
 import type { GroupId, HostId, VmId } from '../../domain/ids.ts';
-import { vmMemoryMB } from '../../domain/memory.ts';
-import type { HostRating } from '../../domain/placement.ts';
+import { vmMemoryMB } from '../../domain/hosts/memory.ts';
+import type { HostRating } from '../../domain/load/placement.ts';
 import type { Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
 import { gapMs, wholeMs, type Kind } from './phases.ts';

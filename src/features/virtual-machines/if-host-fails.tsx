@@ -7,7 +7,7 @@ import { useRestarts } from '../../client/restarts.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { isActive } from '../../domain/vm-status.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import { hasHa } from '../../domain/vmware/esx.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';

@@ -1,5 +1,5 @@
 /** The migration under way, or the last one: each part with its forecast and what it took. */
-import { factSentence } from '../../domain/fact-text.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import { spanText } from '../../domain/forecast.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Migration } from '../../domain/records/virtual-machines.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { outagePhases } from '../../explain/outage-phases.ts';
 import { elapsedText } from '../../explain/recovery.ts';
-import { causeOf, chainOf } from '../../domain/causes.ts';
+import { causeOf, chainOf } from '../../domain/outages/causes.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';

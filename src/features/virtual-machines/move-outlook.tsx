@@ -1,7 +1,7 @@
 /** What a move with the files means for the users of a virtual machine, before it is started. */
 import { spanText } from '../../domain/forecast.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import type { MoveForecast } from '../../domain/vm-move.ts';
+import type { MoveForecast } from '../../domain/machines/vm-move.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useEntity, useNameOf } from '../../store/hooks.tsx';
 import { FormProblem } from '../../ui/form-row.tsx';

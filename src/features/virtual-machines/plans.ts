@@ -1,7 +1,7 @@
 /** Where the machines of a dialog go: all to one node, or each to a node of its own choice. */
 import { moveOf, moveText, type Move } from '../../domain/forecast.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import type { Ratings } from '../../domain/placement.ts';
+import type { Ratings } from '../../domain/load/placement.ts';
 import { bestOf, choicesOf, ordered, type Choice } from './choices.ts';
 import type { Kind } from './phases.ts';
 

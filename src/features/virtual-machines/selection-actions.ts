@@ -2,8 +2,8 @@
 import type { Order } from '../../client/order.tsx';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { adapterObstacle } from '../../domain/vm-devices.ts';
-import { MOST_DELETED } from '../../domain/vm-settings.ts';
+import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
+import { MOST_DELETED } from '../../domain/machines/vm-settings.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { freeMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';

@@ -1,5 +1,5 @@
 /** What explains a status that a newcomer may take for something else. */
-import type { VmStatus } from '../../domain/vm-status.ts';
+import type { VmStatus } from '../../domain/machines/vm-status.ts';
 import type { ExplainedWord } from '../../ui/explained.tsx';
 
 export const STATUS_WORDS: Partial<Record<VmStatus, ExplainedWord>> = {

@@ -3,7 +3,7 @@ import type { BackupWork, Restore } from '../../domain/backup/backup.ts';
 import { leftText } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { workText } from '../../domain/replication/text.ts';
-import { flowDone, flowFraction } from '../../domain/vm-status.ts';
+import { flowDone, flowFraction } from '../../domain/machines/vm-status.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useEntity, useNow } from '../../store/hooks.tsx';

@@ -1,4 +1,4 @@
-import { checkpointMB, fileMB } from '../../domain/file-sizes.ts';
+import { checkpointMB, fileMB } from '../../domain/storage/file-sizes.ts';
 import type { Checkpoint, Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';

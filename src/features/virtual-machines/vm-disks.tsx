@@ -1,7 +1,7 @@
-import { diskName, placeOf } from '../../domain/disk-places.ts';
-import { allFilesMB } from '../../domain/file-sizes.ts';
+import { diskName, placeOf } from '../../domain/machines/disk-places.ts';
+import { allFilesMB } from '../../domain/storage/file-sizes.ts';
 import type { Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
-import { canGrow, DISK_TYPES } from '../../domain/virtual-disks.ts';
+import { canGrow, DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { formatMB } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';

@@ -1,5 +1,5 @@
 /** What the cluster does with it when something fails: the settings of its group and of its resource. */
-import { POLICIES_2008, policiesOf } from '../../domain/policies.ts';
+import { POLICIES_2008, policiesOf } from '../../domain/clusters/policies.ts';
 import type { NodeId } from '../../domain/ids.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';

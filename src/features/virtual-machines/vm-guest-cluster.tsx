@@ -1,5 +1,5 @@
-import { GUEST_CLUSTERS } from '../../domain/guest-clusters.ts';
-import { supportNotes } from '../../domain/guest-support.ts';
+import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
+import { supportNotes } from '../../domain/clusters/guest-support.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useClockText } from '../../store/clock.ts';
 import { applicationText, memberText, votesText } from '../../store/guest-cluster-text.ts';

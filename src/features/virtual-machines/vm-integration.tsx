@@ -1,6 +1,6 @@
 /** The integration components of a guest, and what it loses without each of them. */
 import { useCommand } from '../../client/commands.ts';
-import { componentsOf, type ComponentState } from '../../domain/integration.ts';
+import { componentsOf, type ComponentState } from '../../domain/machines/integration.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';

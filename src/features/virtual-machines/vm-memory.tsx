@@ -1,10 +1,10 @@
 /** Dynamic Memory, in the words of Hyper-V Manager. */
-import type { MemoryState, MemoryStatus } from '../../domain/dynamic-memory.ts';
-import { GUESTS } from '../../domain/guests.ts';
-import { keptMB } from '../../domain/memory.ts';
+import type { MemoryState, MemoryStatus } from '../../domain/machines/dynamic-memory.ts';
+import { GUESTS } from '../../domain/machines/guests.ts';
+import { keptMB } from '../../domain/hosts/memory.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useHostMemory } from '../../store/use-memory.ts';
 import { formatMB } from '../../format/format.ts';

@@ -1,10 +1,10 @@
 import { VmStatusCell } from '../../explain/vm-status-cell.tsx';
-import { appLabel, GUESTS } from '../../domain/guests.ts';
-import { integrationText } from '../../domain/integration.ts';
-import { OFFLINE_ACTIONS } from '../../domain/group-settings.ts';
-import { adaptersOf } from '../../domain/mac-addresses.ts';
+import { appLabel, GUESTS } from '../../domain/machines/guests.ts';
+import { integrationText } from '../../domain/machines/integration.ts';
+import { OFFLINE_ACTIONS } from '../../domain/clusters/group-settings.ts';
+import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { statusOfVm, vmHost } from '../../domain/vm-status.ts';
+import { statusOfVm, vmHost } from '../../domain/machines/vm-status.ts';
 import { supportText } from '../../domain/vmware/support.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';

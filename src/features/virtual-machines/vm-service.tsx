@@ -1,5 +1,5 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useNow } from '../../store/hooks.tsx';
 import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';

@@ -1,6 +1,6 @@
 /** Every single failure: what goes down, for how long, and why it stays down. */
 import { memo, useState } from 'react';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import {
   isSingle,
   type Analysis,

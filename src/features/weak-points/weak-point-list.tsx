@@ -1,5 +1,5 @@
 /** The weak points: what stays down, why, and the smallest tested change that removes each. */
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Analysis, WeakPoint } from '../../domain/weak-points/analysis.ts';
 import { caseTitle, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
 import { remedyText, weakPointEffect, weakPointTitle } from '../../domain/weak-points/weak-point-text.ts';

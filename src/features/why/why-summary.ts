@@ -1,8 +1,8 @@
 /** An outage in one or two sentences. */
 import { elapsedText } from '../../explain/recovery.ts';
-import type { NameOf } from '../../domain/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';
-import { outageCause } from '../../domain/outage-cause.ts';
+import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { ExplainedOutage } from '../../domain/records/outages.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';

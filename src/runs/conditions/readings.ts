@@ -1,8 +1,8 @@
 /** The present value of each field that a condition can ask for. A value is calculated only if it is asked for. */
-import type { Condition } from '../../domain/condition.ts';
-import { countAmong } from '../../domain/votes.ts';
+import type { Condition } from '../../domain/runs/condition.ts';
+import { countAmong } from '../../domain/clusters/votes.ts';
 import { groupState } from '../../domain/records/groups.ts';
-import { isActive, isServing, statusOfVm, vmHost, wasColdBooted } from '../../domain/vm-status.ts';
+import { isActive, isServing, statusOfVm, vmHost, wasColdBooted } from '../../domain/machines/vm-status.ts';
 import { shownState } from '../../engine/cluster/component.ts';
 import { guestVotes } from '../../engine/guests/member.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';

@@ -2,7 +2,7 @@
 import { newTally, noteOrder, takeIn } from './tally.ts';
 import { watch } from './watch.ts';
 import type { Fact } from '../../domain/facts.ts';
-import { factText, traceLine, traceTime } from '../../domain/fact-text.ts';
+import { factText, traceLine, traceTime } from '../../domain/outages/fact-text.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../../domain/scenario.ts';

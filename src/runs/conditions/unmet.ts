@@ -1,5 +1,5 @@
 /** Compares a condition with the state of a run. */
-import type { Amount, Condition } from '../../domain/condition.ts';
+import type { Amount, Condition } from '../../domain/runs/condition.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/checks/names.ts';
 import { shareWithin } from '../../scenario/comparison.ts';

@@ -1,7 +1,7 @@
 /** Finds the mistakes of a drill file that show without playing it. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { FULL_SCORE } from '../../domain/learn/drill.ts';
-import { shown } from '../../domain/shown.ts';
+import { shown } from '../../domain/text/shown.ts';
 import { DAY } from '../../domain/units.ts';
 import { known, unique } from '../../scenario/check-names.ts';
 import { checkOrder, inTime } from '../../scenario/check-orders.ts';

@@ -1,7 +1,7 @@
 /** Finds the moment that cost most: the first cause of the downtime that the solution does not have. */
-import { causeOf } from '../../domain/causes.ts';
-import { timeText } from '../../domain/clock-text.ts';
-import { factSentence } from '../../domain/fact-text.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact } from '../../domain/facts.ts';
 import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';

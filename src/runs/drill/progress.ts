@@ -1,5 +1,5 @@
 /** The state of a check in words: during a drill, and as the reason for its points. */
-import { timeText } from '../../domain/clock-text.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
 import type { Criterion } from '../../domain/learn/drill.ts';
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 import { shareOf, type Finding } from '../conditions/unmet.ts';

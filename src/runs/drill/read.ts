@@ -1,7 +1,7 @@
 /** Reads a drill file, and returns the drill or the problems of the file. */
 import type { z } from 'zod';
 import { DRILL_FORMAT, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
-import { FNV_START, fold, mix } from '../../domain/text-hash.ts';
+import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { asMeant } from '../../scenario/as-meant.ts';
 import { kindProblem } from '../../scenario/file-kind.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';

@@ -1,5 +1,5 @@
 /** How far criteria are met while a run goes on. */
-import type { Condition } from '../../domain/condition.ts';
+import type { Condition } from '../../domain/runs/condition.ts';
 import type { Criterion } from '../../domain/learn/drill.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';

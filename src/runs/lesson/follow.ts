@@ -12,7 +12,7 @@ import type {
 } from '../../domain/learn/lesson.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { named } from '../../engine/checks/names.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';

@@ -1,8 +1,8 @@
 /** Whether the result of a step is there, and its text with the figures of the run. */
-import type { Condition } from '../../domain/condition.ts';
+import type { Condition } from '../../domain/runs/condition.ts';
 import { NEW_CLUSTER, NEW_VM, type LessonStep, type StepResult } from '../../domain/learn/lesson.ts';
-import { phasesOf, stepsOf } from '../../domain/outage-steps.ts';
-import { vmHost } from '../../domain/vm-status.ts';
+import { phasesOf, stepsOf } from '../../domain/outages/outage-steps.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named, nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';

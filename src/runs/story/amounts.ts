@@ -1,7 +1,7 @@
 /** The amounts of a story become figures of its datacenter, so that stage, console and report calculate alike. */
 import { moneyOf } from '../../domain/money/figures.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { StoryAmounts } from '../../domain/story.ts';
+import type { StoryAmounts } from '../../domain/runs/story.ts';
 import type { StoryFile } from './schema.ts';
 
 export const amountsOf = ({ money }: StoryFile, scenario: Scenario): StoryAmounts | null =>

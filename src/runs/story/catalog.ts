@@ -1,5 +1,5 @@
 /** The stories that come with the app. Each has `story.json` and `datacenter.json` in `public/stories/ID`. */
-import type { StoryCard } from '../../domain/story.ts';
+import type { StoryCard } from '../../domain/runs/story.ts';
 
 export const STORIES: readonly (StoryCard & { id: string })[] = [
   {

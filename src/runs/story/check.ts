@@ -1,5 +1,5 @@
 /** Finds the mistakes of a story that show without playing it. */
-import { shown } from '../../domain/shown.ts';
+import { shown } from '../../domain/text/shown.ts';
 import { checkCondition } from '../../scenario/check-conditions.ts';
 import { known } from '../../scenario/check-names.ts';
 import { checkOrder } from '../../scenario/check-orders.ts';

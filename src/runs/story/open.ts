@@ -1,4 +1,4 @@
-import type { StoryAmounts, PlayedStory } from '../../domain/story.ts';
+import type { StoryAmounts, PlayedStory } from '../../domain/runs/story.ts';
 import { playStory } from './play.ts';
 import { readStory, refused, withDatacenter, type Refused } from './read.ts';
 

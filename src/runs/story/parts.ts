@@ -1,6 +1,6 @@
 /** The hosts and virtual machines that a name in a story stands for. */
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Camera } from '../../domain/story.ts';
+import type { Camera } from '../../domain/runs/story.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { WrittenCamera } from './schema.ts';
 

@@ -1,7 +1,7 @@
 /** Plays a checked story on the engine, to find where each beat ends and which figures its texts have. */
 import { watch } from '../conditions/watch.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/story.ts';
+import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition } from '../../scenario/parse.ts';

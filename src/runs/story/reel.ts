@@ -1,7 +1,7 @@
 /** Turns the scenario of a played story into frames. Going back runs it again from the start, which gives the same state. */
 import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { StoryAmounts } from '../../domain/story.ts';
+import type { StoryAmounts } from '../../domain/runs/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';

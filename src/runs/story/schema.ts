@@ -1,6 +1,6 @@
 /** Schema of a story file. Actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DETAILS } from '../../domain/story.ts';
+import { DETAILS } from '../../domain/runs/story.ts';
 import { condition, expectation } from '../../scenario/condition-schema.ts';
 import { duration, list, name, oneOf, text, whole } from '../../scenario/fields.ts';
 import { STORY_FORMAT } from '../../scenario/file-kind.ts';

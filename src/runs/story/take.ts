@@ -3,7 +3,7 @@ import { newTally, noteOrder, takeIn, type Tally } from '../conditions/tally.ts'
 import { unmet } from '../conditions/unmet.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
-import type { StoryAmounts } from '../../domain/story.ts';
+import type { StoryAmounts } from '../../domain/runs/story.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';

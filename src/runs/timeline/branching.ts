@@ -1,5 +1,5 @@
 /** What becomes of the tree when the user continues from the past, switches to another branch, or undoes an action. */
-import { freeBranchName } from '../../domain/timeline.ts';
+import { freeBranchName } from '../../domain/runs/timeline.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { placeIn } from './order-key.ts';
 import { positionOf, type Cursor, type Line } from './replay.ts';

@@ -1,9 +1,9 @@
 /** The instants worth going to: faults, actions, and the turning points of an outage. */
-import { faultSubject, type NameOf } from '../../domain/fact-text.ts';
+import { faultSubject, type NameOf } from '../../domain/outages/fact-text.ts';
 import type { FactName } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { AnyId } from '../../domain/ids.ts';
-import type { Mark, Stretch } from '../../domain/timeline.ts';
+import type { Mark, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';

@@ -1,5 +1,5 @@
 /** Opens the history in a saved file or a link, and says where it does not fit together. */
-import { counted } from '../../domain/listed.ts';
+import { counted } from '../../domain/text/listed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';

@@ -1,6 +1,6 @@
 /** Opens a stored datacenter as it was left, or as close to that as the stored data allow. */
-import { timeText } from '../../domain/clock-text.ts';
-import { counted } from '../../domain/listed.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { counted } from '../../domain/text/listed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { best, fromCheckpoints, fromTheStart, type Reached } from './engine-at.ts';

@@ -1,6 +1,6 @@
 /** Converts a timeline to a saved datacenter and back. */
 import { KINDS } from '../../domain/records.ts';
-import { branchNameProblem, MOST_BRANCHES } from '../../domain/timeline.ts';
+import { branchNameProblem, MOST_BRANCHES } from '../../domain/runs/timeline.ts';
 import { DAY } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { digest } from '../../engine/kernel/hash.ts';

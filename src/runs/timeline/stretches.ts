@@ -1,5 +1,5 @@
 /** How many virtual machines were unavailable at which time. */
-import type { Lane, Stretch } from '../../domain/timeline.ts';
+import type { Lane, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';
 

@@ -3,7 +3,7 @@
  * Opening, reloading and restoring all ask for its state at a position of this history.
  */
 import type { Exercise } from '../../domain/learn/exercise.ts';
-import type { PlanStep } from '../../domain/recovery-plan.ts';
+import type { PlanStep } from '../../domain/outages/recovery-plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';

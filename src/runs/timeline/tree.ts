@@ -2,7 +2,7 @@
  * The branches of a datacenter. One is current: it runs, and its actions are in the journal. The others wait at their end.
  * Each has its whole history, so deleting one never affects another. A tree is never changed in place.
  */
-import type { BranchInfo } from '../../domain/timeline.ts';
+import type { BranchInfo } from '../../domain/runs/timeline.ts';
 import type { Position, StoredEntry } from './timeline.ts';
 
 /** A state from which the past is replayed. Branches share those from before their fork. */

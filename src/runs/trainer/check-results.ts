@@ -2,7 +2,7 @@
 import type { Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import type { Result, ResultCheck } from '../../domain/learn/result.ts';
-import { FNV_START, fold } from '../../domain/text-hash.ts';
+import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { judge } from '../drill/judge.ts';

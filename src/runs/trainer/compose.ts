@@ -1,5 +1,5 @@
 /** Writes a draft as a drill file. */
-import { timeText } from '../../domain/clock-text.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
 import { checkText } from '../../domain/learn/draft.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';

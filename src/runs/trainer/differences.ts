@@ -1,10 +1,10 @@
 /** Says in words and as conditions how one run ends differently from another. */
 import { actionOf } from '../../domain/actions.ts';
-import type { Condition } from '../../domain/condition.ts';
+import type { Condition } from '../../domain/runs/condition.ts';
 import type { Sign } from '../../domain/learn/draft.ts';
-import { counted, listed } from '../../domain/listed.ts';
+import { counted, listed } from '../../domain/text/listed.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
-import { isServing, statusOfVm, vmHost } from '../../domain/vm-status.ts';
+import { isServing, statusOfVm, vmHost } from '../../domain/machines/vm-status.ts';
 import { ofCluster, ofHost } from '../conditions/readings.ts';
 import type { Run } from '../drill/run.ts';
 import { lookAt } from '../drill/standing.ts';

@@ -1,9 +1,9 @@
 /** Finds what the console would not have allowed in an attempt, which shows that its file was edited. */
 import { ACTION_NAMES } from '../../domain/actions.ts';
-import { timeText } from '../../domain/clock-text.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { forbiddenBy, type Drill, type Fixed } from '../../domain/learn/drill.ts';
-import { shown } from '../../domain/shown.ts';
+import { shown } from '../../domain/text/shown.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Misfit } from '../timeline/misfit.ts';
 

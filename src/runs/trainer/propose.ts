@@ -1,8 +1,8 @@
 /** Proposes the checks of a drill from what its solution changes, and what tells a mistake from the solution. */
-import type { Condition } from '../../domain/condition.ts';
+import type { Condition } from '../../domain/runs/condition.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove, Sign } from '../../domain/learn/draft.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { formatDuration } from '../../format/format.ts';
 import { formatDuration as written } from '../../scenario/duration.ts';
 import { sumsOf } from '../conditions/tally.ts';

@@ -1,5 +1,5 @@
 /** Reads from the history of a datacenter what a drill hides, and what its solution is. */
-import { factSentence } from '../../domain/fact-text.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { Recording, Takeover } from '../../domain/learn/draft.ts';
 import { isForbidden } from '../../domain/learn/drill.ts';

@@ -4,7 +4,7 @@ import { FAULT_CATALOGUE, faultFields, isTarget, type Fault, type FaultKind } fr
 import type { TargetKind } from '../../domain/faults.ts';
 import type { OfferedRepair } from '../../domain/learn/draft.ts';
 import type { HealOrder, Repair } from '../../domain/learn/drill.ts';
-import { FNV_START, fold } from '../../domain/text-hash.ts';
+import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';

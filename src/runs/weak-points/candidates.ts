@@ -1,5 +1,5 @@
 /** The changes that might remove a weak point, and how large each is. Only playing them shows whether they do. */
-import { CHANGES, type Change, type ChangeKind } from '../../domain/changes.ts';
+import { CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';

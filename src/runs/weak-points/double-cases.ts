@@ -3,7 +3,7 @@ import type { Host } from '../../domain/records/hardware.ts';
 import type { Case } from '../../domain/weak-points/analysis.ts';
 import { accepts } from '../../engine/answers/diagnosis/accepts.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { formatCount } from '../../format/format.ts';
 import { clusterNameOf } from './single-cases.ts';
 

@@ -1,5 +1,5 @@
 /** Why virtual machines stay down, from the diagnosis of the engine. */
-import { timeText } from '../../domain/clock-text.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
 import type { Blocker, Diagnosis } from '../../domain/diagnosis.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';

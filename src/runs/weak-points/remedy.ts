@@ -1,7 +1,7 @@
 /** Finds the smallest change, or set of changes, that removes a weak point, by playing its cases again with each. */
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { LunId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { adviceFor } from '../../domain/weak-points/advice.ts';
 import {
   staysDown,

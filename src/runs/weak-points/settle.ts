@@ -1,7 +1,7 @@
 /** When a datacenter has come to rest: before a case, and after its failure. */
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { pending } from '../../engine/kernel/queue.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Branch, Gap } from './branch.ts';

@@ -1,7 +1,7 @@
 /** Every single failure that can happen to a datacenter as it is. */
-import { ADAPTERS } from '../../domain/adapters.ts';
-import { CONTROLLERS } from '../../domain/controllers.ts';
-import { pathsOf } from '../../domain/fabrics.ts';
+import { ADAPTERS } from '../../domain/hosts/adapters.ts';
+import { CONTROLLERS } from '../../domain/storage/controllers.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 import type { Cluster, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { CASE_KINDS, type Case, type CaseKind } from '../../domain/weak-points/analysis.ts';

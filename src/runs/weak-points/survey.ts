@@ -1,7 +1,7 @@
 /** What will be played in a datacenter, and what will not. */
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Survey } from '../../domain/weak-points/analysis.ts';
 import { unavailableIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';

@@ -2,7 +2,7 @@
 import type { Assumption } from '../../domain/assumptions.ts';
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { staysDown, type Case, type Cell, type Verdict } from '../../domain/weak-points/analysis.ts';
 import { caveatsOf } from '../../domain/weak-points/caveats.ts';
 import { engineOn } from '../../engine/wiring/core.ts';

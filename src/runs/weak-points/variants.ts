@@ -1,5 +1,5 @@
 /** The analyzed datacenter as it would be with a trial: its history is run again with the changes, as in Compare. */
-import type { NotApplicable } from '../../domain/comparison.ts';
+import type { NotApplicable } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
 import { engineOn } from '../../engine/wiring/core.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Change } from '../../domain/changes.ts';
+import type { Change } from '../../domain/runs/changes.ts';
 import { KINDS } from '../../domain/records.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import { DAY, MINUTE } from '../../domain/units.ts';

@@ -1,5 +1,5 @@
 /** Runs two histories, or one with and without a change, and finds what differs. */
-import type { Change } from '../../domain/changes.ts';
+import type { Change } from '../../domain/runs/changes.ts';
 import type {
   Comparison,
   Difference,
@@ -7,10 +7,10 @@ import type {
   Outcome,
   Pair,
   SideResult,
-} from '../../domain/comparison.ts';
+} from '../../domain/runs/comparison.ts';
 import { DEGRADED_ABOVE } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { isServing, vmHost, vmStatus } from '../../domain/vm-status.ts';
+import { isServing, vmHost, vmStatus } from '../../domain/machines/vm-status.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import { contentionIn } from '../../engine/load/contention.ts';
 import { nameIn } from '../../engine/checks/names.ts';

@@ -1,6 +1,6 @@
 /** A fixed sample of `npm run what-if`. */
 import { describe, expect, it } from 'vitest';
-import { CHANGE_KINDS } from '../../domain/changes.ts';
+import { CHANGE_KINDS } from '../../domain/runs/changes.ts';
 import { comparisonTrial, incidentTrials, type Trial } from './testing/trials.ts';
 
 const SAMPLES: Record<string, () => Trial[]> = {

@@ -1,7 +1,7 @@
 /** A history as steps that can be repeated, in its own datacenter and in a changed one. */
-import type { Change } from '../../domain/changes.ts';
-import type { NotApplicable, RefusedAction } from '../../domain/comparison.ts';
-import { factSentence } from '../../domain/fact-text.ts';
+import type { Change } from '../../domain/runs/changes.ts';
+import type { NotApplicable, RefusedAction } from '../../domain/runs/comparison.ts';
+import { factSentence } from '../../domain/outages/fact-text.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';

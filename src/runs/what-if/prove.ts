@@ -1,8 +1,8 @@
 /** Measures how much of an outage a change would have saved, by running the history with it. */
-import type { Change } from '../../domain/changes.ts';
-import type { Incident, Measured, Proof } from '../../domain/comparison.ts';
+import type { Change } from '../../domain/runs/changes.ts';
+import type { Incident, Measured, Proof } from '../../domain/runs/comparison.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { Reason } from '../../domain/report.ts';
+import type { Reason } from '../../domain/outages/report.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { World } from '../../engine/kernel/world.ts';

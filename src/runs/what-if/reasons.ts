@@ -3,7 +3,7 @@ import type { Blocked, Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import type { Words } from '../../domain/diagnosis/wording.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
-import type { Period, Reason, SharedReason } from '../../domain/report.ts';
+import type { Period, Reason, SharedReason } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';

@@ -1,5 +1,5 @@
 /** Runs a history from its start, and afterwards goes to any instant of it. */
-import type { RefusedAction } from '../../domain/comparison.ts';
+import type { RefusedAction } from '../../domain/runs/comparison.ts';
 import type { PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';

@@ -1,9 +1,9 @@
 /** Chooses the few events that tell what happened in a period. */
-import { causeOf } from '../../domain/causes.ts';
-import { factSentence, type NameOf } from '../../domain/fact-text.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { factSentence, type NameOf } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../../domain/facts.ts';
 import type { FactId } from '../../domain/ids.ts';
-import type { MachineDowntime, Moment, Report } from '../../domain/report.ts';
+import type { MachineDowntime, Moment, Report } from '../../domain/outages/report.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';

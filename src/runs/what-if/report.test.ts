@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Period } from '../../domain/report.ts';
+import type { Period } from '../../domain/outages/report.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { diceOf } from '../../engine/testing/dice.ts';

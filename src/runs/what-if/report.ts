@@ -1,8 +1,8 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
-import type { Change } from '../../domain/changes.ts';
+import type { Change } from '../../domain/runs/changes.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
-import type { MachineDowntime, Period, Report, TotalSaving } from '../../domain/report.ts';
+import type { MachineDowntime, Period, Report, TotalSaving } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { chainOf, factsSince } from '../../engine/kernel/history.ts';

@@ -1,5 +1,5 @@
 /** Answers the questions of one window, in slices of time, so that it can report progress and be stopped. */
-import type { SavedHistory } from '../../domain/comparison.ts';
+import type { SavedHistory } from '../../domain/runs/comparison.ts';
 import type { WhatIfMessage, WhatIfQuestion } from '../../protocol/what-if.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { compare } from './compare.ts';

@@ -1,7 +1,7 @@
 /** The administrator of the years: after each repair, starts the virtual machines that do not come back automatically. */
 import type { VmId } from '../../domain/ids.ts';
 import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortFor } from '../../engine/answers/recovery/moves.ts';

@@ -1,7 +1,7 @@
 /** The datacenter with which every year begins: as it is built now, with everything repaired. */
 import type { VmId } from '../../domain/ids.ts';
 import { DAY, HOUR } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { historyOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';

@@ -1,7 +1,13 @@
 /** The failures of a year, drawn from the table of rates, and the faults that stand for them in the engine. */
 import type { Fault } from '../../domain/faults.ts';
 import type { ArrayId, HostId } from '../../domain/ids.ts';
-import { OPERATOR_IN_CLUSTER, RATE_NAMES, RATES, type RateName, type Rates } from '../../domain/rates.ts';
+import {
+  OPERATOR_IN_CLUSTER,
+  RATE_NAMES,
+  RATES,
+  type RateName,
+  type Rates,
+} from '../../domain/money/rates.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
 import { teamOf } from '../../engine/hardware/network.ts';

@@ -2,7 +2,7 @@
 import type { FaultId, VmId } from '../../domain/ids.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/vm-status.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
 import { restoreEngine, type Engine } from '../../engine/engine.ts';
 import { copy } from '../../engine/kernel/copy.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OwnMoney } from '../../domain/money/money.ts';
-import { downtimeMs, RATE_NAMES, RATES, type RateName } from '../../domain/rates.ts';
+import { downtimeMs, RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import type { Outlook } from '../../domain/years/outlook.ts';

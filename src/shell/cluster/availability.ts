@@ -1,5 +1,5 @@
 /** The cmdlets that make a virtual machine highly available, and take that back. */
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { clusteredEarly } from '../connection/drafts.ts';

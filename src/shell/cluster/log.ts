@@ -1,8 +1,8 @@
 /** Get-ClusterLog. Windows writes a file for each node; this prompt has no files, so it writes the lines themselves. */
-import { factText } from '../../domain/fact-text.ts';
+import { factText } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, FACTS, type Fact } from '../../domain/facts.ts';
 import type { AnyId } from '../../domain/ids.ts';
-import { removedName } from '../../domain/removed.ts';
+import { removedName } from '../../domain/outages/removed.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';

@@ -1,7 +1,7 @@
 /** Move-ClusterVirtualMachineRole. */
 import type { HostId } from '../../domain/ids.ts';
 import { refusalText } from '../../domain/refusals.ts';
-import { isActive } from '../../domain/vm-status.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';

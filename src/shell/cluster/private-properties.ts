@@ -1,7 +1,7 @@
 /** The private properties of resources, which depend on their type. */
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { ResourceType } from '../../domain/records/groups.ts';
-import { sharePath } from '../../domain/witness-share.ts';
+import { sharePath } from '../../domain/clusters/witness-share.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { toText } from '../language/convert.ts';

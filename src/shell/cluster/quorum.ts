@@ -1,6 +1,6 @@
 /** The cmdlets for the quorum configuration. */
 import type { LunId } from '../../domain/ids.ts';
-import { witnessKind } from '../../domain/quorum.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { openShell } from '../testing/shell-lab.ts';
 import { clusterShell, twoClusters } from './testing/cluster-shell.ts';

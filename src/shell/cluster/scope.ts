@@ -2,7 +2,7 @@
  * Which cluster a command means. A real prompt runs on a node, and means the cluster of that node. This one does not, so with
  * several clusters a command has to tell: by -Cluster, a piped object, Invoke-Command, or a name that only one cluster has.
  */
-import { listed } from '../../domain/listed.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { nameKey } from '../../domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Kind, Ref, Shown } from '../connection/records.ts';

@@ -1,5 +1,5 @@
 /** Finds the nodes, groups, resources or networks that a command names or is piped. */
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { nameKey } from '../../domain/names.ts';
 import type { Connection } from '../connection/connection.ts';

@@ -1,9 +1,9 @@
 /** Follows a job to its end. */
 import { COLLECTIONS } from '../../api/contract/collections.ts';
 import { jobLabel } from '../../domain/actions.ts';
-import { factText } from '../../domain/fact-text.ts';
+import { factText } from '../../domain/outages/fact-text.ts';
 import type { AnyId, JobId } from '../../domain/ids.ts';
-import { removedName } from '../../domain/removed.ts';
+import { removedName } from '../../domain/outages/removed.ts';
 import { Interrupted, ShellError } from '../language/errors.ts';
 import type { Connection } from './connection.ts';
 import { markOf, nameOf, type Kind, type Shown } from './records.ts';

@@ -1,7 +1,7 @@
 /** The disks, network adapters and integration services of a virtual machine. */
 import type { VmReading } from '../../domain/console-status.ts';
-import type { IntegrationService } from '../../domain/integration.ts';
-import type { AdapterSettings } from '../../domain/vm-devices.ts';
+import type { IntegrationService } from '../../domain/machines/integration.ts';
+import type { AdapterSettings } from '../../domain/machines/vm-devices.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';

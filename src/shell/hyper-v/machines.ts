@@ -1,6 +1,6 @@
 /** Finds, starts, stops and removes virtual machines. */
 import type { VmReading } from '../../domain/console-status.ts';
-import { guidOf } from '../../domain/guid.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { currentGroup, type Item } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';

@@ -1,7 +1,7 @@
 /** The settings of a virtual machine: its own, and those of its processors and its memory. */
 import type { VmReading } from '../../domain/console-status.ts';
-import type { GroupSettings } from '../../domain/group-settings.ts';
-import { USUAL_MEMORY } from '../../domain/memory-settings.ts';
+import type { GroupSettings } from '../../domain/clusters/group-settings.ts';
+import { USUAL_MEMORY } from '../../domain/machines/memory-settings.ts';
 import type { Capability } from '../../domain/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';

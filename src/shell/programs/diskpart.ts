@@ -1,5 +1,5 @@
 /** diskpart, for drive letters. Presenting and extending a LUN include what it would do to the disk. */
-import { LETTERS } from '../../domain/drive-letters.ts';
+import { LETTERS } from '../../domain/storage/drive-letters.ts';
 import { invalid, notFound } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';
 import { program } from '../connection/definitions.ts';

@@ -1,7 +1,7 @@
 /** The disks of virtual machines, and the disks and volumes of hosts. */
-import { placeOf } from '../../domain/disk-places.ts';
-import type { OwnDiskType } from '../../domain/virtual-disks.ts';
-import { folderOfVolume } from '../../domain/volume-paths.ts';
+import { placeOf } from '../../domain/machines/disk-places.ts';
+import type { OwnDiskType } from '../../domain/machines/virtual-disks.ts';
+import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { Ref } from '../connection/records.ts';

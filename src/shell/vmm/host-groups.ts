@@ -1,5 +1,5 @@
 /** Host groups, and clusters as VMM sees them. */
-import { ROOT_GROUP } from '../../domain/host-groups.ts';
+import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../domain/ids.ts';
 import { PRO_LEVELS } from '../../domain/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';

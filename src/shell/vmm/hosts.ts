@@ -1,7 +1,7 @@
 /** Finds, adds, changes and removes hosts. */
 import { OS_KEYS } from '../../domain/cluster-os.ts';
-import { FABRIC_KEYS } from '../../domain/fabric-names.ts';
-import { guidOf } from '../../domain/guid.ts';
+import { FABRIC_KEYS } from '../../domain/storage/fabric-names.ts';
+import { guidOf } from '../../domain/text/guid.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';

@@ -4,7 +4,7 @@
  */
 import { hostOs, type ClusterOs } from '../../domain/cluster-os.ts';
 import type { HostReading, VmReading } from '../../domain/console-status.ts';
-import { ROOT_GROUP, hostGroupPath } from '../../domain/host-groups.ts';
+import { ROOT_GROUP, hostGroupPath } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { gone } from '../connection/errors.ts';

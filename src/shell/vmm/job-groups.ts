@@ -1,5 +1,5 @@
 /** Job groups: changes of devices that wait for the cmdlet that creates or changes their virtual machine, and share its job. */
-import type { CreateVm } from '../../domain/deployment.ts';
+import type { CreateVm } from '../../domain/machines/deployment.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { NotSimulated } from '../language/errors.ts';

@@ -1,5 +1,5 @@
 /** The library: templates, profiles, disks, ISO images and stored virtual machines. */
-import { GUESTS, type GuestKey } from '../../domain/guests.ts';
+import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
 import type { LibraryKind } from '../../domain/records/library.ts';
 import { LATER_PARAMETERS, LIBRARY_NOUNS } from '../../domain/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';

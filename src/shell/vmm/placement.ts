@@ -1,5 +1,5 @@
 /** The VMM server, its placement settings, and the ratings of hosts. */
-import type { Goal, HostRating, Ratings } from '../../domain/placement.ts';
+import type { Goal, HostRating, Ratings } from '../../domain/load/placement.ts';
 import { GOAL_VALUES } from '../../domain/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';

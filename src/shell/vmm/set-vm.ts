@@ -1,5 +1,5 @@
 /** Set-VM of VMM. */
-import type { IntegrationService } from '../../domain/integration.ts';
+import type { IntegrationService } from '../../domain/machines/integration.ts';
 import { SERVICE_PARAMETERS, START_VALUES, STOP_VALUES } from '../../domain/vmm-names.ts';
 import type { Arguments } from '../language/cmdlet.ts';
 import { change, order } from './change.ts';

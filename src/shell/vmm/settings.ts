@@ -1,9 +1,13 @@
 /** Collects changes to the settings of a virtual machine into one action, for the cmdlets of VMM and of Hyper-V. */
 import type { VmId } from '../../domain/ids.ts';
-import { adaptersOf } from '../../domain/mac-addresses.ts';
-import { memorySettingsOf, USUAL_MEMORY, type MemorySettings } from '../../domain/memory-settings.ts';
-import type { AdapterSettings } from '../../domain/vm-devices.ts';
-import type { VmProperties } from '../../domain/vm-settings.ts';
+import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
+import {
+  memorySettingsOf,
+  USUAL_MEMORY,
+  type MemorySettings,
+} from '../../domain/machines/memory-settings.ts';
+import type { AdapterSettings } from '../../domain/machines/vm-devices.ts';
+import type { VmProperties } from '../../domain/machines/vm-settings.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import { order, type Order } from './change.ts';

@@ -1,6 +1,6 @@
 /** Turns the values of parameters into those of the API. */
 import type { HostId, LunId } from '../../domain/ids.ts';
-import { volumeAt } from '../../domain/volume-paths.ts';
+import { volumeAt } from '../../domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 

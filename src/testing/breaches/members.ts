@@ -28,7 +28,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-09',
     'whoever is left goes on',
-    ['../domain/quorum.ts', 'judge'],
+    ['../domain/clusters/quorum.ts', 'judge'],
     always('kept'),
     first(lose(1, 2), aMinute),
     { quorumModel: 'NM' },
@@ -80,7 +80,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   breach(
     'I-23',
     'whoever lost a node stops',
-    ['../domain/quorum.ts', 'judge'],
+    ['../domain/clusters/quorum.ts', 'judge'],
     always('lost'),
     first(lose(1), aMinute),
     { quorumModel: 'NM' },

@@ -80,7 +80,7 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   breach(
     'I-27',
     'a place is given twice',
-    ['../domain/disk-places.ts', 'takenBy'],
+    ['../domain/machines/disk-places.ts', 'takenBy'],
     always(undefined),
     first(
       ...['Data', 'Logs'].flatMap((disk) => [
@@ -93,7 +93,7 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   breach(
     'I-28',
     'every machine has a group of its own',
-    ['../domain/lun-sharing.ts', 'groupLeaders'],
+    ['../domain/storage/lun-sharing.ts', 'groupLeaders'],
     apart,
     aMinute,
     { vm: () => ({ luns: ['LUN01'], on: 'NODE1', diskMB: 10_240 }) },
@@ -101,7 +101,7 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   breach(
     'I-29',
     'every machine has a group of its own',
-    ['../domain/lun-sharing.ts', 'groupLeaders'],
+    ['../domain/storage/lun-sharing.ts', 'groupLeaders'],
     apart,
     aMinute,
     {

@@ -1,5 +1,5 @@
 /** Refused: orders to hosts, nodes and clusters, and to their settings and disks. */
-import { LETTERS } from '../../domain/drive-letters.ts';
+import { LETTERS } from '../../domain/storage/drive-letters.ts';
 import { ALONE_IS_OFF, fault, R2, refused, type FileOrder, type RefusedOrder } from './row.ts';
 
 const evict = (host: string, at = '1m') => ({ at, do: 'evictNode', host });

@@ -1,5 +1,5 @@
 /** Refused: paths of new LUNs, pass-through disks of new virtual machines, and maintenance of shared volumes. */
-import { LETTERS } from '../../domain/drive-letters.ts';
+import { LETTERS } from '../../domain/storage/drive-letters.ts';
 import type { Change } from '../../scenario/testing/small-file.ts';
 import { R2, refused, type RefusedOrder } from './row.ts';
 

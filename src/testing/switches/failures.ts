@@ -1,6 +1,6 @@
 /** Groups that fail, that lose their node, and that wait: how often, where to, and at what cost. */
 import type { GroupId, NodeId, ResourceId } from '../../domain/ids.ts';
-import type { policiesOf } from '../../domain/policies.ts';
+import type { policiesOf } from '../../domain/clusters/policies.ts';
 import type { Ctx, ReadWorld } from '../../engine/kernel/context.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
@@ -85,7 +85,7 @@ export const FAILURE_SWITCHES: readonly SwitchedOff[] = [
     'R-75',
     'one that stays Failed takes its group along',
     'one-stays-failed-the-other-runs',
-    ['../domain/policies.ts', 'policiesOf'],
+    ['../domain/clusters/policies.ts', 'policiesOf'],
     (real) => (resource) => ({ ...(real(resource) as ReturnType<typeof policiesOf>), restartAction: 2 }),
   ),
   off(

@@ -42,7 +42,7 @@ export const GROUP_SWITCHES: readonly SwitchedOff[] = [
     'R-406',
     'every resource that fails is restarted and fails over',
     'left-failed-by-policy',
-    ['../domain/policies.ts', 'policiesOf'],
+    ['../domain/clusters/policies.ts', 'policiesOf'],
     (real) => (resource) => ({ ...(real(resource) as object), restartAction: 2 }),
   ),
   off('R-413', 'no group fails back', 'failback-at-once', ['cluster/failback.ts', 'nodeIsAvailable'], idle),

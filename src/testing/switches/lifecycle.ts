@@ -20,7 +20,7 @@ export const LIFECYCLE_SWITCHES: readonly SwitchedOff[] = [
     'R-536',
     'every adapter works',
     'a-dynamic-mac-address',
-    ['../domain/vm-devices.ts', 'adapterObstacle'],
+    ['../domain/machines/vm-devices.ts', 'adapterObstacle'],
     always(null),
   ),
   off(
@@ -34,7 +34,7 @@ export const LIFECYCLE_SWITCHES: readonly SwitchedOff[] = [
     'R-538',
     'every host opens an image',
     'a-mounted-iso',
-    ['../domain/vm-devices.ts', 'lacksIso'],
+    ['../domain/machines/vm-devices.ts', 'lacksIso'],
     always(false),
   ),
   off('R-539', 'a host forgets what was running', 'start-actions', ['hyperv/power.ts', 'noteRunning'], idle),

@@ -1,6 +1,6 @@
 /** Load and placement. */
-import { DEFAULT_PLACEMENT, type Ratings } from '../../domain/placement.ts';
-import { NO_LOAD } from '../../domain/utilisation.ts';
+import { DEFAULT_PLACEMENT, type Ratings } from '../../domain/load/placement.ts';
+import { NO_LOAD } from '../../domain/load/utilisation.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 

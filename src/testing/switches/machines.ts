@@ -23,7 +23,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-321',
     'every processor stays awake',
     'idle-processors-are-parked',
-    ['../domain/power.ts', 'canPark'],
+    ['../domain/hosts/power.ts', 'canPark'],
     always(false),
   ),
   off(
@@ -96,14 +96,14 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-513',
     'a guest without integration components is given memory',
     'dynamic-memory',
-    ['../domain/dynamic-memory.ts', 'balanceMemory'],
+    ['../domain/machines/dynamic-memory.ts', 'balanceMemory'],
     forEach((vm) => ({ ...vm, integrationServices: true })),
   ),
   off(
     'R-512',
     'all machines weigh the same',
     'dynamic-memory-is-short',
-    ['../domain/dynamic-memory.ts', 'balanceMemory'],
+    ['../domain/machines/dynamic-memory.ts', 'balanceMemory'],
     forEach((vm) => ({ ...vm, dynamicMemory: vm.dynamicMemory && { ...vm.dynamicMemory, weight: 0 } })),
   ),
   off(
@@ -146,7 +146,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-629',
     'disks are counted by their LUNs, one on each',
     'data-disks-fill-their-lun',
-    ['../domain/virtual-disks.ts', 'layDisks'],
+    ['../domain/machines/virtual-disks.ts', 'layDisks'],
     (real) =>
       (...args) =>
         (real(...args) as unknown[]).slice(0, (args[0] as { luns: unknown[] }).luns.length),
@@ -155,14 +155,14 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-630',
     'disks come and go whatever the machine does',
     'disks-are-added-while-it-runs',
-    ['../domain/disk-places.ts', 'plugObstacle'],
+    ['../domain/machines/disk-places.ts', 'plugObstacle'],
     always(null),
   ),
   off(
     'R-631',
     'a new disk is attached to whatever runs by then',
     'a-disk-that-nobody-gets',
-    ['../domain/disk-places.ts', 'plugObstacle'],
+    ['../domain/machines/disk-places.ts', 'plugObstacle'],
     always(null),
   ),
   off(
@@ -226,14 +226,14 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-302',
     'every host waits 20 minutes',
     'much-memory-more-patience',
-    ['../domain/shutdown-timeout.ts', 'defaultShutdownMs'],
+    ['../domain/hosts/shutdown-timeout.ts', 'defaultShutdownMs'],
     always(1_200_000),
   ),
   off(
     'R-515',
     'memory grows without its file',
     'a-memory-file-without-room',
-    ['../domain/dynamic-memory.ts', 'balanceMemory'],
+    ['../domain/machines/dynamic-memory.ts', 'balanceMemory'],
     forEach((vm) => ({ ...vm, memoryFileMB: Infinity })),
   ),
   off(
@@ -247,7 +247,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-107',
     'an address works on every subnet',
     'an-address-from-the-other-site',
-    ['../domain/adapters.ts', 'addressWorks'],
+    ['../domain/hosts/adapters.ts', 'addressWorks'],
     always(true),
   ),
   off(
@@ -369,7 +369,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-504',
     'every service of the integration components is on',
     'integration-services',
-    ['../domain/integration.ts', 'integrationOf'],
+    ['../domain/machines/integration.ts', 'integrationOf'],
     always({ shutdown: true, timeSync: true, dataExchange: true, heartbeat: true, backup: true }),
   ),
 

@@ -174,7 +174,7 @@ export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
     'R-201',
     'a witness counts for nothing',
     'the-share-witness-is-challenged',
-    ['../domain/quorum.ts', 'judge'],
+    ['../domain/clusters/quorum.ts', 'judge'],
     (real) =>
       (_, ...rest) =>
         real('NM', ...rest),
@@ -183,7 +183,7 @@ export const MEMBER_SWITCHES: readonly SwitchedOff[] = [
     'R-41',
     'a defence is worth nothing',
     'disk-only',
-    ['../domain/quorum.ts', 'judge'],
+    ['../domain/clusters/quorum.ts', 'judge'],
     (real) =>
       (...args) => {
         const verdict = real(...args);

@@ -125,7 +125,7 @@ export const QUORUM_SWITCHES: readonly SwitchedOff[] = [
     'R-43',
     'both halves have the votes',
     'halves-fight-for-the-witness',
-    ['../domain/quorum.ts', 'judge'],
+    ['../domain/clusters/quorum.ts', 'judge'],
     always('kept'),
   ),
   off(

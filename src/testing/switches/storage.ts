@@ -76,14 +76,14 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-602',
     'two paths carry what one does',
     'policies-of-paths',
-    ['../domain/fabrics.ts', 'carried'],
+    ['../domain/storage/fabrics.ts', 'carried'],
     () => (host, links) => (links as Record<string, object>)[(host as { fabric: string }).fabric],
   ),
   off(
     'R-603',
     'every path that is lost costs time',
     'a-path-that-stood-by',
-    ['../domain/fabrics.ts', 'stoodBy'],
+    ['../domain/storage/fabrics.ts', 'stoodBy'],
     always(false),
   ),
   off(
@@ -141,7 +141,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-701',
     'machines on one volume are one group',
     'cluster-file-system',
-    ['../domain/lun-sharing.ts', 'groupLeaders'],
+    ['../domain/storage/lun-sharing.ts', 'groupLeaders'],
     (real) => (vms) => real(vms, (lun: string) => lun),
   ),
   off(
@@ -211,7 +211,7 @@ export const STORAGE_SWITCHES: readonly SwitchedOff[] = [
     'R-615',
     '2008 R2 pauses whatever runs from a full LUN',
     'r2-pauses-only-what-grows',
-    ['../domain/virtual-disks.ts', 'canGrow'],
+    ['../domain/machines/virtual-disks.ts', 'canGrow'],
     always(true),
   ),
   off(

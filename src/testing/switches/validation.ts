@@ -1,6 +1,6 @@
 /** What a validation of a cluster looks at. */
 import type { Fault } from '../../domain/faults.ts';
-import type { ClusterLoad } from '../../domain/reserve.ts';
+import type { ClusterLoad } from '../../domain/clusters/reserve.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { ValidationReport, ValidationTestName } from '../../domain/validation.ts';
 import type { Site } from '../../engine/manage/validation/site.ts';

@@ -20,7 +20,7 @@ export const VERSION_SWITCHES: readonly SwitchedOff[] = [
     'R-1301',
     'sites do not change the heartbeat',
     'heartbeats-between-two-sites',
-    ['../domain/cluster-networks.ts', 'crossSiteOf'],
+    ['../domain/clusters/cluster-networks.ts', 'crossSiteOf'],
     always(null),
   ),
   off(

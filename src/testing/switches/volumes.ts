@@ -62,7 +62,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-634',
     'a pass-through disk is the first LUN, with the configuration',
     'booting-from-a-pass-through-disk',
-    ['../domain/virtual-disks.ts', 'layDisks'],
+    ['../domain/machines/virtual-disks.ts', 'layDisks'],
     (real) => (vm, sizeOf) => real({ ...(vm as object), luns: ['CSV1', 'CSV1'] }, sizeOf),
   ),
   off(
@@ -76,7 +76,7 @@ export const VOLUME_SWITCHES: readonly SwitchedOff[] = [
     'R-540',
     'emulated disks are as fast as synthetic ones',
     'a-guest-boots-from-emulated-devices',
-    ['../domain/startup.ts', 'bootIoRate'],
+    ['../domain/machines/startup.ts', 'bootIoRate'],
     (real) => (vm) => real({ ...(vm as object), integrationServices: true }),
   ),
   off(

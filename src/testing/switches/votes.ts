@@ -1,7 +1,7 @@
 /** Dynamic quorum, the cloud witness and site awareness. */
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
-const VOTES = '../domain/votes.ts';
+const VOTES = '../domain/clusters/votes.ts';
 const DYNAMIC = 'cluster/dynamic-quorum.ts';
 
 export const VOTE_SWITCHES: readonly SwitchedOff[] = [

@@ -1,7 +1,7 @@
 /** What the learner may know of a drill. */
 import type { Attempt, LiveScore } from '../../domain/learn/attempt.ts';
 import type { Debrief, ShownDrill, ShownRepair, Sitting } from '../../domain/learn/exercise.ts';
-import { FNV_START, fold, mix } from '../../domain/text-hash.ts';
+import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { judge } from '../../runs/drill/judge.ts';
 import type { StoredEntry } from '../../runs/timeline/timeline.ts';

@@ -1,6 +1,6 @@
 /** Carries out the requests of `protocol/timeline.ts`. */
-import type { ToldPlan } from '../../domain/recovery-plan.ts';
-import { branchNameProblem, MOST_BRANCHES } from '../../domain/timeline.ts';
+import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { branchNameProblem, MOST_BRANCHES } from '../../domain/runs/timeline.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from '../../protocol/timeline.ts';
 import { forked, lastUserAction, switched, undone, without } from '../../runs/timeline/branching.ts';

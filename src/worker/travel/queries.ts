@@ -1,5 +1,5 @@
 /** Answers queries about the past, about other branches, and about the history as a whole. */
-import { outlineEnd, type Lane, type Outline } from '../../domain/timeline.ts';
+import { outlineEnd, type Lane, type Outline } from '../../domain/runs/timeline.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { View } from '../../protocol/frames.ts';
 import type { QueryMessage } from '../../protocol/messages.ts';

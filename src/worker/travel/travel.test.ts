@@ -1,6 +1,6 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { describe, expect, it } from 'vitest';
-import type { Outline } from '../../domain/timeline.ts';
+import type { Outline } from '../../domain/runs/timeline.ts';
 import { DAY } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';

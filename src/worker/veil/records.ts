@@ -1,5 +1,5 @@
 /** The records that a learner sees. A field that Windows cannot know has the value that it has without a fault. */
-import type { GuestCluster } from '../../domain/guest-clusters.ts';
+import type { GuestCluster } from '../../domain/clusters/guest-clusters.ts';
 import type { EntityOf, Kind } from '../../domain/records.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 

@@ -1,6 +1,6 @@
 /** What the editor of a drill asks about the open datacenter, and does with it. */
 import type { Recording, Takeover } from '../../../domain/learn/draft.ts';
-import { FNV_START, fold } from '../../../domain/text-hash.ts';
+import { FNV_START, fold } from '../../../domain/text/text-hash.ts';
 import type { Workshop } from '../../../features/learn/trainer/workshop.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import type { History } from '../../../runs/trainer/record.ts';

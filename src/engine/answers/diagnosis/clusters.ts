@@ -1,8 +1,14 @@
 /** The clusters that are stopped or incomplete. */
 import type { Absent, ClusterDiagnosis } from '../../../domain/diagnosis.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
-import { countVotes } from '../../../domain/quorum.ts';
-import { countingModel, hasAssignedVote, isDynamic, votersAmong, votersOf } from '../../../domain/votes.ts';
+import { countVotes } from '../../../domain/clusters/quorum.ts';
+import {
+  countingModel,
+  hasAssignedVote,
+  isDynamic,
+  votersAmong,
+  votersOf,
+} from '../../../domain/clusters/votes.ts';
 import { votesOf } from '../../cluster/quorum.ts';
 import { hasConnectivity } from '../../cluster/routes.ts';
 import { witnessLun } from '../../cluster/witness-reach.ts';

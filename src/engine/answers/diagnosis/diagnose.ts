@@ -2,7 +2,7 @@
 import { HEALTHY, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { ClusterId, LunId, VmId } from '../../../domain/ids.ts';
 import { same } from '../../../domain/same.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';

@@ -3,7 +3,7 @@ import { busyWithBackup } from '../../../domain/backup/backup.ts';
 import type { Blocked, Blocker, Stalled } from '../../../domain/diagnosis.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import { isServing, vmHost } from '../../../domain/vm-status.ts';
+import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { withBackups } from '../../manage/backup/lost.ts';
 import { resourcesOf } from '../../cluster/resource.ts';
 import { unsharedNetwork } from '../../cluster/file-sharing.ts';

@@ -1,7 +1,7 @@
 /** Why users cannot reach a virtual machine that has a host. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import { adapterObstacle } from '../../../domain/vm-devices.ts';
+import { adapterObstacle } from '../../../domain/machines/vm-devices.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { isStalled } from '../../hardware/lun-access.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';

@@ -1,7 +1,7 @@
 /** Why a virtual machine that is off or saved does not start. */
 import type { Absent, Blocker } from '../../../domain/diagnosis.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import { isUnderCreation } from '../../../domain/vm-status.ts';
+import { isUnderCreation } from '../../../domain/machines/vm-status.ts';
 import { livingMembers } from '../../cluster/component.ts';
 import { isEligible, isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { isPending, resourcesOf } from '../../cluster/resource.ts';

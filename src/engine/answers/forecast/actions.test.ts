@@ -6,7 +6,7 @@ import {
   type PlannedAction,
 } from '../../../domain/action-forecast.ts';
 import type { ClusterId, VmId } from '../../../domain/ids.ts';
-import { isServing, vmHost } from '../../../domain/vm-status.ts';
+import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';
 import { stateHash } from '../../kernel/hash.ts';

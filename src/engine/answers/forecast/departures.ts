@@ -1,6 +1,6 @@
 /** What becomes of each virtual machine of a host that is emptied now. */
 import type { HostId, JobId } from '../../../domain/ids.ts';
-import type { DepartureChoice } from '../../../domain/maintenance.ts';
+import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Leaving } from '../../../domain/records/hardware.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import type { Departure } from '../../../protocol/queries.ts';

@@ -4,10 +4,10 @@ import type {
   DeploymentPlan,
   LunChoice,
   PlannedDeployment,
-} from '../../../domain/deployment.ts';
-import { STORAGE_FIELDS } from '../../../domain/deployment.ts';
+} from '../../../domain/machines/deployment.ts';
+import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { playUsually } from './play.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import type { World } from '../../kernel/world.ts';

@@ -4,7 +4,7 @@ import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { PastOutage } from '../../../domain/records/outages.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { isServing, vmHost } from '../../../domain/vm-status.ts';
+import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { spanOf, type Ending } from './play.ts';
 

@@ -1,10 +1,10 @@
 /** What a move would choose, and how long it would take: the move itself is played on a copy of the datacenter. */
-import { factSentence } from '../../../domain/fact-text.ts';
+import { factSentence } from '../../../domain/outages/fact-text.ts';
 import type { JobId } from '../../../domain/ids.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { HOUR } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
-import type { MoveChoice, MoveForecast } from '../../../domain/vm-move.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { MoveChoice, MoveForecast } from '../../../domain/machines/vm-move.ts';
 import { MOST_WORK, plays, spanOf } from './play.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { factOf } from '../../kernel/history.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Move, Span } from '../../../domain/forecast.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import type { DepartureChoice } from '../../../domain/maintenance.ts';
+import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';

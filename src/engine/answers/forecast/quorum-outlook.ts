@@ -2,7 +2,7 @@
 import type { QuorumOutlook, VoteCount } from '../../../domain/action-forecast.ts';
 import type { Fact } from '../../../domain/facts.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
-import { survivesMore } from '../../../domain/quorum.ts';
+import { survivesMore } from '../../../domain/clusters/quorum.ts';
 import { livingMembers } from '../../cluster/component.ts';
 import { votesOf } from '../../cluster/quorum.ts';
 import { witnessVotes } from '../../cluster/witness.ts';

@@ -2,10 +2,10 @@
 import type { Fact } from '../../../domain/facts.ts';
 import type { Restart } from '../../../domain/forecast.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { phasesOf, stepsOf } from '../../../domain/outage-steps.ts';
+import { phasesOf, stepsOf } from '../../../domain/outages/outage-steps.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { countedSpan, samples } from './samples.ts';

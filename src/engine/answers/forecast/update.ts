@@ -3,7 +3,12 @@ import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { DAY } from '../../../domain/units.ts';
-import type { ClusterUpdates, UpdateForecast, UpdateMove, UpdateSettings } from '../../../domain/updates.ts';
+import type {
+  ClusterUpdates,
+  UpdateForecast,
+  UpdateMove,
+  UpdateSettings,
+} from '../../../domain/hosts/updates.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { playUsually } from './play.ts';
 import { factsSince } from '../../kernel/history.ts';

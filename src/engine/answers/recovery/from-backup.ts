@@ -1,5 +1,5 @@
 /** The way back for virtual machines on an array that lost its data (R-1125). */
-import type { PlanAction } from '../../../domain/recovery-plan.ts';
+import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { isRestorable } from '../../manage/backup/lost.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 

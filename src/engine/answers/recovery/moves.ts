@@ -1,9 +1,9 @@
 /** What an administrator can do: repairs that may help any virtual machine, and the action that a blocker calls for. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
-import { keptMB } from '../../../domain/memory.ts';
-import type { PlanAction } from '../../../domain/recovery-plan.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { keptMB } from '../../../domain/hosts/memory.ts';
+import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { isLoss, isRestorable } from '../../manage/backup/lost.ts';
 import { resourcesOf } from '../../cluster/resource.ts';
 import { hostAbsence } from '../../checks/absence.ts';

@@ -5,9 +5,9 @@
 import { HEALTHY, isTrouble, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { risksData, type PlanStep, type RecoveryPlan } from '../../../domain/recovery-plan.ts';
+import { risksData, type PlanStep, type RecoveryPlan } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { diagnose, diagnoseAmong } from '../diagnosis/diagnose.ts';
 import { copy } from '../../kernel/copy.ts';

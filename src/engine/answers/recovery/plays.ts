@@ -1,8 +1,8 @@
 /** The two ways to play a recovery: an administrator who reacts to the diagnosis, and a list of steps with fixed times. */
 import type { VmId } from '../../../domain/ids.ts';
-import type { PlanAction, PlanStep } from '../../../domain/recovery-plan.ts';
+import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { partnersOf } from '../../cluster/affinity.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';

@@ -1,8 +1,8 @@
 /** Plays a copy of the datacenter, and notes which virtual machines are available when. */
 import type { VmId } from '../../../domain/ids.ts';
-import type { PlanAction, PlanStep } from '../../../domain/recovery-plan.ts';
+import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { later } from '../../wiring/later.ts';
 import { engineOn, type Engine } from '../../wiring/core.ts';
 import { unavailableIn } from '../diagnosis/diagnose.ts';

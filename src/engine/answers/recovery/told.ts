@@ -1,12 +1,12 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
-import { timeText } from '../../../domain/clock-text.ts';
+import { timeText } from '../../../domain/text/clock-text.ts';
 import { lostIn, outlookText, stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
 import type { Words } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
-import type { PlanStep, ToldPlan } from '../../../domain/recovery-plan.ts';
+import type { PlanStep, ToldPlan } from '../../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import type { Answer } from '../../../protocol/queries.ts';
 import { accepts } from '../diagnosis/accepts.ts';

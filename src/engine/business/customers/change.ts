@@ -1,6 +1,6 @@
 /** The action that changes the number of customers. */
 import { MOST_CUSTOMERS, usualCurves } from '../../../domain/customers/customers.ts';
-import { rangeWords } from '../../../domain/ranges.ts';
+import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
 import { formatCount } from '../../../format/format.ts';
 import type { Reply } from '../../../protocol/commands.ts';

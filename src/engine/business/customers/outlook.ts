@@ -8,7 +8,13 @@ import type { GrowthOutlook, Strain } from '../../../domain/customers/outlook.ts
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import { PORT_PAYLOAD_MBPS } from '../../../domain/load/contention.ts';
 import { HOUR } from '../../../domain/units.ts';
-import { momentsOf, PARENT_LOAD, workingLoad, type Load, type Moment } from '../../../domain/utilisation.ts';
+import {
+  momentsOf,
+  PARENT_LOAD,
+  workingLoad,
+  type Load,
+  type Moment,
+} from '../../../domain/load/utilisation.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { capacityOfArray, capacityOfPorts } from '../../load/capacity.ts';
 import { ARRAY_LIMIT, PORT_LIMITS } from '../../manage/pro/conditions.ts';

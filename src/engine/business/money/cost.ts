@@ -1,8 +1,8 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import { incidentsOf } from '../../../domain/incidents.ts';
+import { incidentsOf } from '../../../domain/outages/incidents.ts';
 import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
-import type { Period } from '../../../domain/report.ts';
+import type { Period } from '../../../domain/outages/report.ts';
 import { DAY, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { moneyIn } from './figures.ts';

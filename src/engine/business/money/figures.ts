@@ -11,7 +11,7 @@ import {
   type Figure,
 } from '../../../domain/money/figures.ts';
 import type { Money, MoneyChange, OwnMoney } from '../../../domain/money/money.ts';
-import { rangeWords } from '../../../domain/ranges.ts';
+import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

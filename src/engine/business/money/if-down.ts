@@ -2,7 +2,7 @@
 import type { VmId } from '../../../domain/ids.ts';
 import { costOf, type Stake } from '../../../domain/money/cost.ts';
 import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
-import type { Period } from '../../../domain/report.ts';
+import type { Period } from '../../../domain/outages/report.ts';
 import type { MemberId, Service, Stretch } from '../../../domain/services/service.ts';
 import { stretchesWithout } from '../../../domain/services/stretches.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';

@@ -2,7 +2,7 @@
 import type { VmId } from '../../../domain/ids.ts';
 import type { Loss, Stake } from '../../../domain/money/cost.ts';
 import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
-import type { Period } from '../../../domain/report.ts';
+import type { Period } from '../../../domain/outages/report.ts';
 import type { MemberId, Stretch } from '../../../domain/services/service.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';

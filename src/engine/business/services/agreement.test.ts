@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { same } from '../../../domain/same.ts';
 import type { Service, ServiceState, Stretch } from '../../../domain/services/service.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine } from '../../engine.ts';

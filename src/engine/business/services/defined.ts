@@ -1,10 +1,10 @@
 /** The services of a datacenter: its own, or those that follow from the roles of its machines. */
-import { GUEST_CLUSTERS } from '../../../domain/guest-clusters.ts';
+import { GUEST_CLUSTERS } from '../../../domain/clusters/guest-clusters.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { servicesByRole, type Candidate } from '../../../domain/services/roles.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import type { Span } from '../../../domain/services/stretches.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';
 

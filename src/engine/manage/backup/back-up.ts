@@ -1,7 +1,7 @@
 /** A backup from the host: a snapshot of the volumes of a virtual machine, and its copy (R-1120 to R-1122). */
 import { can } from '../../../domain/versions.ts';
 import type { BackupWork } from '../../../domain/backup/backup.ts';
-import { GUESTS, type GuestKey } from '../../../domain/guests.ts';
+import { GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
 import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { beginMove } from '../../cluster/move.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ScenarioVm } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine, reopenEngine, type Engine } from '../../engine.ts';
 import { checkInvariants } from '../../invariants.ts';

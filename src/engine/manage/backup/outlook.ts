@@ -3,7 +3,7 @@ import { formatMB } from '../../../format/format.ts';
 import type { BackupOutlook } from '../../../domain/backup/backup.ts';
 import { aboutText, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { refusalText, type Refusal } from '../../../domain/refusals.ts';
 import { workText } from '../../../domain/replication/text.ts';
 import { SECOND } from '../../../domain/units.ts';

@@ -3,7 +3,7 @@ import { formatDuration } from '../../../format/format.ts';
 import type { BackupWork, RestoreChoice } from '../../../domain/backup/backup.ts';
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
 import { workText } from '../../../domain/replication/text.ts';
-import { isActive, isServing, vmStatus } from '../../../domain/vm-status.ts';
+import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { unpresentLun } from '../../cluster/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
 import { lunsOwnedBy } from '../../hyperv/own-luns.ts';

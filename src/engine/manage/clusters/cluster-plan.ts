@@ -1,11 +1,11 @@
 /** What a new cluster needs: hosts that can be its nodes, a witness that they all reach, and their validation. */
 import { DEFAULT_OS, hostOs, OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
 import type { HostId, LunId } from '../../../domain/ids.ts';
-import { witnessKind } from '../../../domain/quorum.ts';
+import { witnessKind } from '../../../domain/clusters/quorum.ts';
 import { can as hasCapability } from '../../../domain/versions.ts';
 import type { ClusterPlan } from '../../../domain/records/failover-cluster.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
-import { sharePath } from '../../../domain/witness-share.ts';
+import { sharePath } from '../../../domain/clusters/witness-share.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import type { Answer, QueryArgs } from '../../../protocol/queries.ts';
 import { hasRoute, isUnwired } from '../../cluster/routes.ts';

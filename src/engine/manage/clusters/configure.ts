@@ -1,9 +1,9 @@
 /** Settings of groups and resources: written to the cluster's configuration at once, and heeded from then on. */
-import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/resiliency.ts';
+import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/clusters/resiliency.ts';
 import { checkGroupResiliency, setGroupResiliency } from './resiliency.ts';
-import { OFFLINE_ACTIONS, type GroupSettings } from '../../../domain/group-settings.ts';
+import { OFFLINE_ACTIONS, type GroupSettings } from '../../../domain/clusters/group-settings.ts';
 import type { CauseId, GroupId, HostId, NodeId, ResourceId } from '../../../domain/ids.ts';
-import { policiesOf, policiesSet, policyProblems } from '../../../domain/policies.ts';
+import { policiesOf, policiesSet, policyProblems } from '../../../domain/clusters/policies.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import { ROLE_FIELDS, roleIn, roleOf } from '../../../domain/roles/settings.ts';
 import { ROLE_SAYS } from '../../../domain/roles/words.ts';

@@ -1,8 +1,8 @@
 /** The job that creates a cluster. Nothing exists before its last step, so a job that fails leaves nothing behind. */
 import type { CauseId, ClusterId, JobId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
-import { MODEL_NAMES } from '../../../domain/quorum.ts';
-import { countAmong } from '../../../domain/votes.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { MODEL_NAMES } from '../../../domain/clusters/quorum.ts';
+import { countAmong } from '../../../domain/clusters/votes.ts';
 import type { ClusterCreation, ClusterPlan } from '../../../domain/records/failover-cluster.ts';
 import { refusalText, type Refusal } from '../../../domain/refusals.ts';
 import { SECOND } from '../../../domain/units.ts';

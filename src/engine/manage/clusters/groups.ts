@@ -1,7 +1,7 @@
 /** Orders to whole groups: move, offline, online. */
 import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
 import { groupState } from '../../../domain/records/groups.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { checkTarget, groupChecks } from '../../checks/cluster-checks.ts';
 import { adviseApart } from '../../cluster/advice.ts';

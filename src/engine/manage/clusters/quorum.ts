@@ -1,7 +1,7 @@
 /** Orders to a cluster as a whole: its quorum configuration and its witness. */
 import type { ClusterId, HostId, LunId, NodeId } from '../../../domain/ids.ts';
-import { MODEL_NAMES, witnessKind } from '../../../domain/quorum.ts';
-import { sharePath } from '../../../domain/witness-share.ts';
+import { MODEL_NAMES, witnessKind } from '../../../domain/clusters/quorum.ts';
+import { sharePath } from '../../../domain/clusters/witness-share.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { storageGroup } from '../../cluster/available-storage.ts';
 import { changeQuorum as change, quorumOf, type QuorumChoice } from '../../cluster/change-quorum.ts';

@@ -4,7 +4,7 @@ import {
   CLUSTER_SETTINGS,
   MACHINE_SETTINGS,
   RESILIENCY_RANGES,
-} from '../../../domain/resiliency-settings.ts';
+} from '../../../domain/clusters/resiliency-settings.ts';
 import {
   CLUSTER_RESILIENCY,
   clusterResiliency,
@@ -13,7 +13,7 @@ import {
   type ClusterResiliency,
   type GroupResiliency,
   type Some,
-} from '../../../domain/resiliency.ts';
+} from '../../../domain/clusters/resiliency.ts';
 import { writeDatabase } from '../../cluster/database.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { Before } from '../../kernel/world.ts';

@@ -1,9 +1,9 @@
 /** What is set now, in the words of the orders that change it. */
-import { groupResiliency } from '../../../domain/resiliency.ts';
+import { groupResiliency } from '../../../domain/clusters/resiliency.ts';
 import { can } from '../../../domain/versions.ts';
-import { memorySettingsOf } from '../../../domain/memory-settings.ts';
+import { memorySettingsOf } from '../../../domain/machines/memory-settings.ts';
 import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
-import { policiesOf } from '../../../domain/policies.ts';
+import { policiesOf } from '../../../domain/clusters/policies.ts';
 import type { Answer, QueryArgs } from '../../../protocol/queries.ts';
 import { quorumOf } from '../../cluster/change-quorum.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

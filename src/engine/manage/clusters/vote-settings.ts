@@ -1,8 +1,13 @@
 /** The settings of the votes, which are changed together with the quorum configuration (R-1324, R-1325). */
 import type { ClusterId, HostId, NodeId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions.ts';
-import { countAmong, VOTE_SETTING_KEYS, VOTE_SETTINGS, type GivenVotes } from '../../../domain/votes.ts';
+import {
+  countAmong,
+  VOTE_SETTING_KEYS,
+  VOTE_SETTINGS,
+  type GivenVotes,
+} from '../../../domain/clusters/votes.ts';
 import { afterChange, type QuorumChoice, type VoteChange } from '../../cluster/change-quorum.ts';
 import { livingMembers } from '../../cluster/component.ts';
 import { witnessVotes } from '../../cluster/witness.ts';

@@ -4,7 +4,7 @@ import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { NetworkId } from '../../../domain/ids.ts';
 import { editionIn } from '../../../domain/limits.ts';
 import { nameKey } from '../../../domain/names.ts';
-import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../../domain/new-host.ts';
+import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../../domain/hosts/new-host.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { Args, Reply } from '../../../protocol/commands.ts';
 import { buildHost, type HostDesign } from '../../build/hardware.ts';

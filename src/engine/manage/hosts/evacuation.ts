@@ -4,13 +4,13 @@
  * mode (VMM 2008 R2), and so a paused node is emptied as an administrator would do it by hand.
  */
 import type { CauseId, HostId, JobId, VmId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
-import type { DepartureChoice } from '../../../domain/maintenance.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Evacuation, Leaving } from '../../../domain/records/hardware.ts';
 import type { Job, JobStep } from '../../../domain/records/management.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import { beginMigration } from '../../hyperv/quick-migration.ts';

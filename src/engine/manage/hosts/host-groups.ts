@@ -1,7 +1,7 @@
 /** The actions on host groups. They change nothing but the tree, so they work whatever is down. */
-import { ROOT_GROUP } from '../../../domain/host-groups.ts';
+import { ROOT_GROUP } from '../../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, Ids } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

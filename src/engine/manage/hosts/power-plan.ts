@@ -1,7 +1,13 @@
 /** The power plan of a host, and what it draws: worked out when somebody looks (Core Parking, 2008 R2). */
 import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import { canPark, hostDraw, POWER_PLAN_NAMES, type HostDraw, type PowerPlan } from '../../../domain/power.ts';
+import {
+  canPark,
+  hostDraw,
+  POWER_PLAN_NAMES,
+  type HostDraw,
+  type PowerPlan,
+} from '../../../domain/hosts/power.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { loadOfHost, momentNow } from '../../load/present.ts';

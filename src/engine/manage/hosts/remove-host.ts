@@ -2,7 +2,7 @@
 import { jobLabel } from '../../../domain/actions.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { heal } from '../../faults/orders.ts';
 import { letGoOf } from '../../hardware/lun.ts';

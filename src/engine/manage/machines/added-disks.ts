@@ -8,9 +8,9 @@ import {
   placeOf,
   plugObstacle,
   takenBy,
-} from '../../../domain/disk-places.ts';
+} from '../../../domain/machines/disk-places.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { osOf } from '../../hyperv/added-disks.ts';
 import { addDisk as add, removeDisk as remove } from '../../hyperv/disk-orders.ts';

@@ -1,6 +1,6 @@
 /** The actions that make a virtual machine highly available, and take that back. */
 import type { VmId } from '../../../domain/ids.ts';
-import { isActive, vmStatus } from '../../../domain/vm-status.ts';
+import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { shownState } from '../../cluster/component.ts';
 import { isActiveNode } from '../../cluster/resource.ts';

@@ -1,13 +1,13 @@
 /** The actions that change the properties of a virtual machine, its DVD and its connection. */
-import { OFFLINE_ACTIONS } from '../../../domain/group-settings.ts';
+import { OFFLINE_ACTIONS } from '../../../domain/clusters/group-settings.ts';
 import type { CauseId, JobId, VmId } from '../../../domain/ids.ts';
-import { integrationOf, integrationText } from '../../../domain/integration.ts';
-import { adaptersOf } from '../../../domain/mac-addresses.ts';
+import { integrationOf, integrationText } from '../../../domain/machines/integration.ts';
+import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { adapterObstacle, type VmAdapter } from '../../../domain/vm-devices.ts';
-import { START_ACTIONS, type VmProperties } from '../../../domain/vm-settings.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+import { adapterObstacle, type VmAdapter } from '../../../domain/machines/vm-devices.ts';
+import { START_ACTIONS, type VmProperties } from '../../../domain/machines/vm-settings.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { writeDatabase } from '../../cluster/database.ts';
 import { asItIs } from '../../cluster/unheard.ts';

@@ -1,7 +1,7 @@
 /** The action that deletes a virtual machine. */
 import type { VmId } from '../../../domain/ids.ts';
 import type { ServerRole } from '../../../domain/records/hardware.ts';
-import { FILE_WORK, isActive, vmStatus } from '../../../domain/vm-status.ts';
+import { FILE_WORK, isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { lunsGoingWith, lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { removeVm } from '../../hyperv/removal.ts';

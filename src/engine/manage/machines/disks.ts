@@ -1,10 +1,10 @@
 /** "Edit disk": convert and expand virtual hard disks of machines that are off. */
-import { diskName, diskNamed } from '../../../domain/disk-places.ts';
+import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
 import type { VmDisk } from '../../../domain/records/virtual-machines.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
-import { convertedMB, DISK_TYPES, expansionMB } from '../../../domain/virtual-disks.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import { convertedMB, DISK_TYPES, expansionMB } from '../../../domain/machines/virtual-disks.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { versionOn } from '../../hardware/version.ts';

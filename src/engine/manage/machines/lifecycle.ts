@@ -1,10 +1,10 @@
 /** The actions that change or delete a virtual machine, and the queries that tell beforehand what they would do. */
-import { diskName } from '../../../domain/disk-places.ts';
+import { diskName } from '../../../domain/machines/disk-places.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { USUAL_MEMORY } from '../../../domain/memory-settings.ts';
+import { USUAL_MEMORY } from '../../../domain/machines/memory-settings.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
-import { LOCKABLE, type Deletion, type VmOptions } from '../../../domain/vm-settings.ts';
+import { LOCKABLE, type Deletion, type VmOptions } from '../../../domain/machines/vm-settings.ts';
 import { lunsGoingWith } from '../../hyperv/own-luns.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { makeHighlyAvailable, removeHighAvailability } from './availability.ts';

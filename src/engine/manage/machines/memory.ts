@@ -1,9 +1,13 @@
 /** The memory of a virtual machine: static, or Dynamic Memory of R2 with Service Pack 1. */
-import { MEMORY_LIMITS, memorySettingsOf, type MemorySettings } from '../../../domain/memory-settings.ts';
+import {
+  MEMORY_LIMITS,
+  memorySettingsOf,
+  type MemorySettings,
+} from '../../../domain/machines/memory-settings.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { mostVmMB } from '../../../domain/limits.ts';
 import { can } from '../../../domain/versions.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Args, Reply } from '../../../protocol/commands.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { extendMemoryFile } from '../../hyperv/memory-file.ts';

@@ -1,16 +1,16 @@
 /** The present properties of a virtual machine, and which of them can be changed to what. */
-import { diskName } from '../../../domain/disk-places.ts';
-import { GUESTS } from '../../../domain/guests.ts';
+import { diskName } from '../../../domain/machines/disk-places.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { adaptersOf } from '../../../domain/mac-addresses.ts';
-import { memorySettingsOf } from '../../../domain/memory-settings.ts';
+import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
+import { memorySettingsOf } from '../../../domain/machines/memory-settings.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { same } from '../../../domain/same.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { can, VERSIONS } from '../../../domain/versions.ts';
-import type { AdapterSettings, VmAdapter } from '../../../domain/vm-devices.ts';
-import type { VmProperties } from '../../../domain/vm-settings.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import type { AdapterSettings, VmAdapter } from '../../../domain/machines/vm-devices.ts';
+import type { VmProperties } from '../../../domain/machines/vm-settings.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { adaptersFrom } from '../../hyperv/adapters.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';

@@ -1,8 +1,8 @@
 /** The one instant at which a virtual machine stops being at the source of its move and is at the target. */
 import type { CauseId, ClusterId, LunId, VmId } from '../../../domain/ids.ts';
-import { integrationOf } from '../../../domain/integration.ts';
-import { listed } from '../../../domain/listed.ts';
-import type { VmMove } from '../../../domain/vm-move.ts';
+import { integrationOf } from '../../../domain/machines/integration.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import type { VmMove } from '../../../domain/machines/vm-move.ts';
 import { addDiskTo, availableStorage, presentLun } from '../../cluster/presentation.ts';
 import { joinCluster } from '../../hyperv/availability.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';

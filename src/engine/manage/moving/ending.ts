@@ -1,8 +1,8 @@
 /** How a move ends: the virtual machine runs again if it did before, at the target or else at its source. */
 import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
-import { isActive } from '../../../domain/vm-status.ts';
-import type { VmMove } from '../../../domain/vm-move.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { VmMove } from '../../../domain/machines/vm-move.ts';
 import { retryNow } from '../../cluster/failure.ts';
 import { presentLun } from '../../cluster/presentation.ts';
 import { isActiveNode } from '../../cluster/resource.ts';

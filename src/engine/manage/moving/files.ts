@@ -1,6 +1,6 @@
 /** The files of a virtual machine that moves, and the space that they take at both ends. */
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
-import { growthMBh } from '../../../domain/virtual-disks.ts';
+import { growthMBh } from '../../../domain/machines/virtual-disks.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { deleteFiles } from '../../hyperv/removal.ts';
 import type { Ctx } from '../../kernel/context.ts';

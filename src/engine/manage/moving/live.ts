@@ -2,7 +2,7 @@
 import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { can } from '../../../domain/versions.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { resourcesOf, setState } from '../../cluster/resource.ts';
 import { versionOn } from '../../hardware/version.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

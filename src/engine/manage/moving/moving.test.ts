@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario, ScenarioVm } from '../../../domain/scenario.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
-import type { MoveChoice, MoveForecast } from '../../../domain/vm-move.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { MoveChoice, MoveForecast } from '../../../domain/machines/vm-move.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { checkInvariants } from '../../invariants.ts';
 import { datacenter } from '../../testing/datacenters.ts';

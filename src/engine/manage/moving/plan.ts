@@ -1,6 +1,6 @@
 /** Completes what was asked of a move with the choices of the datacenter, and checks the result. */
 import type { HostId, LunId } from '../../../domain/ids.ts';
-import type { MoveChoice, Transfer } from '../../../domain/vm-move.ts';
+import type { MoveChoice, Transfer } from '../../../domain/machines/vm-move.ts';
 import type { NewLun } from '../../hardware/new-lun.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

@@ -2,8 +2,8 @@
 import type { CauseId, JobId, VmId } from '../../../domain/ids.ts';
 import { refusalText, type Refusal } from '../../../domain/refusals.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
-import type { VmMove } from '../../../domain/vm-move.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { VmMove } from '../../../domain/machines/vm-move.ts';
 import { addNetworkLinks } from '../../hardware/links.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { followMoves } from '../../hardware/moves.ts';

@@ -1,7 +1,7 @@
 /** The way that the storage of a virtual machine takes in a move, and what can interrupt it. */
 import type { HostId, NetworkId } from '../../../domain/ids.ts';
-import { isActive } from '../../../domain/vm-status.ts';
-import type { VmMove } from '../../../domain/vm-move.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { VmMove } from '../../../domain/machines/vm-move.ts';
 import { isUnwired } from '../../cluster/routes.ts';
 import { networkPath, transferPath } from '../../hardware/links.ts';
 import { isStalled, isSwitching, reaches } from '../../hardware/lun-access.ts';

@@ -2,9 +2,9 @@
 import { hostOs } from '../../../domain/cluster-os.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { fitsVersion } from '../../../domain/limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { can } from '../../../domain/versions.ts';
-import { lacksIso } from '../../../domain/vm-devices.ts';
+import { lacksIso } from '../../../domain/machines/vm-devices.ts';
 import { shownState } from '../../cluster/component.ts';
 import { isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { isActiveNode } from '../../cluster/resource.ts';

@@ -1,5 +1,5 @@
 import type { HostId } from '../../../domain/ids.ts';
-import { vmMemoryMB } from '../../../domain/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 

@@ -1,7 +1,7 @@
 /** Ratings and slots in the reference datacenter on a Tuesday at 10:30. The expected figures follow from. */
 import { describe, expect, it } from 'vitest';
-import { bestHost, type PlannedVm, type RatingRequest } from '../../../domain/placement.ts';
-import { reserveOf } from '../../../domain/reserve.ts';
+import { bestHost, type PlannedVm, type RatingRequest } from '../../../domain/load/placement.ts';
+import { reserveOf } from '../../../domain/clusters/reserve.ts';
 import type { ScenarioVm } from '../../../domain/scenario.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine.ts';

@@ -1,9 +1,9 @@
 /** Rates hosts for virtual machines that exist or are planned. */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { vmMemoryMB } from '../../../domain/memory.ts';
-import { isBlocked } from '../../../domain/placement.ts';
-import type { HostRating, PlannedVm, RatingRequest, Ratings } from '../../../domain/placement.ts';
-import { addLoad, NO_LOAD, type Load } from '../../../domain/utilisation.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { isBlocked } from '../../../domain/load/placement.ts';
+import type { HostRating, PlannedVm, RatingRequest, Ratings } from '../../../domain/load/placement.ts';
+import { addLoad, NO_LOAD, type Load } from '../../../domain/load/utilisation.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { stateFileMB } from '../../hyperv/memory.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';

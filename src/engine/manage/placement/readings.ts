@@ -8,15 +8,15 @@ import {
   updateStageOn,
   type VmReading,
 } from '../../../domain/console-status.ts';
-import type { MemoryState } from '../../../domain/dynamic-memory.ts';
+import type { MemoryState } from '../../../domain/machines/dynamic-memory.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB } from '../../../domain/hosts/memory.ts';
 import { nodeState, type Node } from '../../../domain/records/failover-cluster.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { roleOf } from '../../../domain/roles/settings.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { vmLoad, type Moment } from '../../../domain/utilisation.ts';
-import { vmHost, vmStatus } from '../../../domain/vm-status.ts';
+import { vmLoad, type Moment } from '../../../domain/load/utilisation.ts';
+import { vmHost, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { PlacementQueries } from '../../../protocol/placement.ts';
 import { balloonedMB, dynamicMemoryOn, freeMemoryMB } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

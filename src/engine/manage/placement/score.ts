@@ -3,7 +3,7 @@
  * virtual machines in the VMM fabric"). How they become stars was never published, and is our own model.
  */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import {
   DEFAULT_PLACEMENT,
   DEFAULT_RESERVES,
@@ -11,8 +11,8 @@ import {
   type HostRating,
   type HostReserves,
   type PlacementSettings,
-} from '../../../domain/placement.ts';
-import { addLoad, NO_LOAD, workingLoad, type Load, type Moment } from '../../../domain/utilisation.ts';
+} from '../../../domain/load/placement.ts';
+import { addLoad, NO_LOAD, workingLoad, type Load, type Moment } from '../../../domain/load/utilisation.ts';
 import { assignedMB, balloonedMB, freeMemoryMB } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { comingMB } from './coming.ts';

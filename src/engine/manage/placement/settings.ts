@@ -8,7 +8,7 @@ import {
   WEIGHT_AMOUNTS,
   type Amounts,
   type PlacementArgs,
-} from '../../../domain/placement.ts';
+} from '../../../domain/load/placement.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { PlacementQueries } from '../../../protocol/placement.ts';

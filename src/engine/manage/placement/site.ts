@@ -1,9 +1,9 @@
 /** What all ratings of one request share. Each part is calculated when it is first needed, and only once. */
-import { pathsOf } from '../../../domain/fabrics.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
-import { vmMemoryMB } from '../../../domain/memory.ts';
-import type { Goal } from '../../../domain/placement.ts';
-import { ascending, countSlots, slotSizeOf, slotsOn } from '../../../domain/slots.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import type { Goal } from '../../../domain/load/placement.ts';
+import { ascending, countSlots, slotSizeOf, slotsOn } from '../../../domain/clusters/slots.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { unallocatedMB } from '../../hardware/new-lun.ts';

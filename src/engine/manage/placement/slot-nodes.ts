@@ -1,6 +1,6 @@
-/** The nodes of a cluster as `domain/slots.ts` counts them. */
+/** The nodes of a cluster as `domain/clusters/slots.ts` counts them. */
 import type { ClusterId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import {
   ascending,
   countSlots,
@@ -8,8 +8,8 @@ import {
   slotsOn,
   type SlotNode,
   type Slots,
-} from '../../../domain/slots.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+} from '../../../domain/clusters/slots.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

@@ -1,7 +1,7 @@
 /** A node for each of several virtual machines. */
 import type { Move } from '../../../domain/forecast.ts';
 import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
-import { addLoad, NO_LOAD, type Load } from '../../../domain/utilisation.ts';
+import { addLoad, NO_LOAD, type Load } from '../../../domain/load/utilisation.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
 import { checkLive, processorsFit } from '../../checks/live-checks.ts';

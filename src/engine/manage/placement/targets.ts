@@ -1,8 +1,8 @@
 /** Where the manager sends a virtual machine that is to leave its host, as it places one by itself. */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { RefusalCode } from '../../../domain/refusals.ts';
-import { addLoad } from '../../../domain/utilisation.ts';
+import { addLoad } from '../../../domain/load/utilisation.ts';
 import { breaksRule } from '../../cluster/affinity.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { isActiveNode } from '../../cluster/resource.ts';
@@ -11,7 +11,7 @@ import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
 import { hasProcessorsFor } from '../../hyperv/processors.ts';
 import { isFull } from '../../hyperv/virtual-machine.ts';
-import { lacksIso } from '../../../domain/vm-devices.ts';
+import { lacksIso } from '../../../domain/machines/vm-devices.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { momentNow } from '../../load/present.ts';
 import { byRank, carriedBy, demandOf, placementOf, reservesOf, scoreOf, utilizationOf } from './score.ts';

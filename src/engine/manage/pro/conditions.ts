@@ -1,8 +1,8 @@
 /** The conditions that PRO watches. Only that of a host's processors is VMM's own; the others follow its form. */
-import { arrayRates } from '../../../domain/array-rates.ts';
+import { arrayRates } from '../../../domain/storage/array-rates.ts';
 import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
-import type { Finding, TipKind } from '../../../domain/pro.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import type { Finding, TipKind } from '../../../domain/load/pro.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../../format/format.ts';
 import { allOf } from '../../kernel/small-tables.ts';

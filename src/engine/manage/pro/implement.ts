@@ -3,7 +3,7 @@
  * id of the tip; so a remedy is checked and told like anything that an administrator does.
  */
 import type { CauseId, JobId } from '../../../domain/ids.ts';
-import type { Finding, TipRemedy } from '../../../domain/pro.ts';
+import type { Finding, TipRemedy } from '../../../domain/load/pro.ts';
 import { refusalText, type Refusal } from '../../../domain/refusals.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';

@@ -1,6 +1,12 @@
 /** The actions on PRO tips, and their automatic implementation. */
 import type { ClusterId } from '../../../domain/ids.ts';
-import { AUTOMATION_WORDS, isOpen, type Finding, type ProTip, type TipChoice } from '../../../domain/pro.ts';
+import {
+  AUTOMATION_WORDS,
+  isOpen,
+  type Finding,
+  type ProTip,
+  type TipChoice,
+} from '../../../domain/load/pro.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';

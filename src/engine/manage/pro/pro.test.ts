@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { answer } from '../../answers/queries.ts';
 import { datacenter, type Shape } from '../../testing/datacenters.ts';

@@ -1,8 +1,8 @@
 /** What Implement would do about a condition, or why it can do nothing. */
-import { GUESTS } from '../../../domain/guests.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
-import type { Finding } from '../../../domain/pro.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import type { Finding } from '../../../domain/load/pro.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { versionOn } from '../../hardware/version.ts';

@@ -1,6 +1,6 @@
 /** The state of each tip: it follows from its condition and from the last job that dealt with it. */
 import type { HostId } from '../../../domain/ids.ts';
-import { isOpen, type Finding, type ProTip } from '../../../domain/pro.ts';
+import { isOpen, type Finding, type ProTip } from '../../../domain/load/pro.ts';
 import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { factOf } from '../../kernel/history.ts';

@@ -1,5 +1,5 @@
 /** The actions that end with a new virtual machine on a host. */
-import type { NewLunChoice, PlannedDeployment } from '../../../domain/deployment.ts';
+import type { NewLunChoice, PlannedDeployment } from '../../../domain/machines/deployment.ts';
 import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import type { Deployment, Storing } from '../../../domain/records/library.ts';
 import { can } from '../../../domain/versions.ts';

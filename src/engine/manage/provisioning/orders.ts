@@ -1,9 +1,9 @@
 /** The actions that create virtual machines or change the library. */
 import type { VmId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
-import type { ProvisioningJob } from '../../../domain/provisioning.ts';
+import type { ProvisioningJob } from '../../../domain/machines/provisioning.ts';
 import type { LibraryItem, Storing } from '../../../domain/records/library.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';

@@ -1,5 +1,5 @@
 /** A new virtual machine that boots from a whole LUN, and has only its configuration on another one. */
-import { GUESTS } from '../../../domain/guests.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { LunId } from '../../../domain/ids.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { knownLun, userOfLun } from '../../checks/lun-checks.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CreateVm } from '../../../domain/deployment.ts';
+import type { CreateVm } from '../../../domain/machines/deployment.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { createEngine } from '../../engine.ts';
 import { datacenter } from '../../testing/datacenters.ts';

@@ -1,8 +1,8 @@
 /** Where a new virtual machine goes, or why it cannot be created. The action and its forecast share this. */
-import type { PlannedDeployment } from '../../../domain/deployment.ts';
+import type { PlannedDeployment } from '../../../domain/machines/deployment.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { fitsVersion } from '../../../domain/limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { limitedRefusal } from '../../../domain/vmware/limits.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PlannedDeployment } from '../../../domain/deployment.ts';
+import type { PlannedDeployment } from '../../../domain/machines/deployment.ts';
 import type { Scenario, ScenarioOrder } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { diagnose } from '../../answers/diagnosis/diagnose.ts';
 import { createEngine, reopenEngine, type Engine } from '../../engine.ts';

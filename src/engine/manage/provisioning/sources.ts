@@ -1,13 +1,13 @@
 /** What each action wants to create, or why its source and its settings cannot be used. */
-import type { CloneVm, CreateVm, DeployVm, PlannedDeployment } from '../../../domain/deployment.ts';
-import { GUESTS } from '../../../domain/guests.ts';
+import type { CloneVm, CreateVm, DeployVm, PlannedDeployment } from '../../../domain/machines/deployment.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { LibraryItemId, LunId, VmId } from '../../../domain/ids.ts';
-import { MEMORY_LIMITS } from '../../../domain/memory-settings.ts';
+import { MEMORY_LIMITS } from '../../../domain/machines/memory-settings.ts';
 import type { LibraryItem, LibraryKind } from '../../../domain/records/library.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
-import { FILE_WORK } from '../../../domain/vm-status.ts';
+import { FILE_WORK } from '../../../domain/machines/vm-status.ts';
 import { installedDisk } from '../../build/library.ts';
 import { newestVersion } from '../../hardware/version.ts';
 import { copy } from '../../kernel/copy.ts';

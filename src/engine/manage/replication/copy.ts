@@ -2,7 +2,7 @@
  * The backlog of a replication at any later instant (R-1102, R-1103). Its record is brought up to date before each action
  * and fault, so the link and the settings have been the same since then, and the logs of load tell who wrote when.
  */
-import { timeOfDay } from '../../../domain/failback.ts';
+import { timeOfDay } from '../../../domain/clusters/failback.ts';
 import type { ArrayId } from '../../../domain/ids.ts';
 import { advance, backlogMB, lagOf, payloadMBs, type Queue } from '../../../domain/replication/backlog.ts';
 import type { Backlog, CopyState } from '../../../domain/replication/replication.ts';

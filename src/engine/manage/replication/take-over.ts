@@ -1,5 +1,5 @@
 /** Makes the copy writable, which turns the replication around (R-1105). */
-import { CONTROLLERS, otherController } from '../../../domain/controllers.ts';
+import { CONTROLLERS, otherController } from '../../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../../domain/ids.ts';
 import { lagOf } from '../../../domain/replication/backlog.ts';
 import { workText } from '../../../domain/replication/text.ts';

@@ -2,7 +2,7 @@
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
-import type { Moment } from '../../../domain/utilisation.ts';
+import type { Moment } from '../../../domain/load/utilisation.ts';
 import { breaksRule } from '../../cluster/affinity.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { isActiveNode } from '../../cluster/resource.ts';

@@ -1,5 +1,5 @@
 /** A cluster that begins with uneven memory has its first run of load balancing ahead (R-1390). */
-import { HOST_RESERVE_MB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';

@@ -1,10 +1,10 @@
 /** Groups that were preempted, or that a hard rule keeps Offline, start as soon as a node can have them (R-1387, R-1391). */
 import type { CauseId, GroupId, NodeId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { Parked } from '../../../domain/roles/records.ts';
 import { priorityOf } from '../../../domain/roles/settings.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { hardConflict } from '../../cluster/affinity.ts';
 import { firstFit, nodeList } from '../../cluster/failover-policy.ts';
 import { retryNow } from '../../cluster/failure.ts';

@@ -1,6 +1,6 @@
 /** Preemption: if no node has the memory for a virtual machine, those of lower priority are saved (R-1387). */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { StartWait } from '../../../domain/roles/diagnosis-text.ts';
 import { priorityOf } from '../../../domain/roles/settings.ts';
 import { nodeList } from '../../cluster/failover-policy.ts';

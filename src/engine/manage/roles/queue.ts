@@ -2,7 +2,7 @@
 import type { CauseId, ClusterId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import type { QueuedMove } from '../../../domain/roles/records.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { noteLeaving } from '../../cluster/group.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';

@@ -3,7 +3,7 @@ import type { FactName } from '../../../domain/facts.ts';
 import type { Ids, NodeId } from '../../../domain/ids.ts';
 import { waitText, type StartWait } from '../../../domain/roles/diagnosis-text.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { hardConflict } from '../../cluster/affinity.ts';
 import { isEligible, isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { beginOffline, isFrozen } from '../../cluster/group.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR, MINUTE } from '../../../domain/units.ts';
-import { USUAL_UPDATE } from '../../../domain/updates.ts';
+import { USUAL_UPDATE } from '../../../domain/hosts/updates.ts';
 import type { Shape } from '../../testing/datacenters.ts';
 import { roleCluster } from '../../testing/role-clusters.ts';
 import { accepted, factsOf, kill } from '../../testing/run.ts';

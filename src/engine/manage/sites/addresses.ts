@@ -1,7 +1,7 @@
 /** Guests that start in a site with another subnet need new addresses, and their clients the new names (R-1148). */
 import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { guestSubnetsOn, hasSubnetOf } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 

@@ -1,6 +1,6 @@
 /** When a site can be failed over (R-1145, R-1146). */
 import type { ArrayId, ClusterId, SiteId } from '../../../domain/ids.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { answers, needsDirectory } from '../../hardware/directory.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

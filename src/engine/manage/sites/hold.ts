@@ -1,7 +1,7 @@
 /** A failover keeps its groups offline until their turn comes, and gives them back to the cluster if it is given up. */
 import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { firstFit, isEligible, nodeList } from '../../cluster/failover-policy.ts';
 import { beginOffline, beginOnline, changeOwner, isFrozen, strand } from '../../cluster/group.ts';
 import { isActiveNode, placedIn, vmsOf } from '../../cluster/resource.ts';

@@ -1,7 +1,7 @@
 /** The order in which a site starts what it has taken over, and where. What does not fit stays off (R-1147). */
-import type { AppKey } from '../../../domain/guests.ts';
+import type { AppKey } from '../../../domain/machines/guests.ts';
 import type { CauseId, GroupId, NodeId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { TIERS, type SiteFailover, type Tier } from '../../../domain/sites/failover.ts';
 import { firstFit, isEligible } from '../../cluster/failover-policy.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resource.ts';

@@ -3,7 +3,7 @@ import type { CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import type { FailoverStep, SiteFailover, Tier } from '../../../domain/sites/failover.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { awaitWindow } from '../../cluster/failback-window.ts';
 import { forceStart } from '../../cluster/force.ts';
 import { vmsOf } from '../../cluster/resource.ts';

@@ -1,7 +1,7 @@
 /** Maintenance mode of a Cluster Shared Volume, in which Chkdsk can have the volume to itself. */
 import type { CauseId, GroupId, JobId, LunId } from '../../../domain/ids.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { FILE_WORK, isActive } from '../../../domain/vm-status.ts';
+import { FILE_WORK, isActive } from '../../../domain/machines/vm-status.ts';
 import { diskOf } from '../../cluster/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';

@@ -1,7 +1,7 @@
 /** How a volume is reached: "Change Drive Letter" of a disk. */
-import { LETTERS, MOST_LETTERS } from '../../../domain/drive-letters.ts';
+import { LETTERS, MOST_LETTERS } from '../../../domain/storage/drive-letters.ts';
 import type { LunId } from '../../../domain/ids.ts';
-import { FILE_WORK, vmStatus } from '../../../domain/vm-status.ts';
+import { FILE_WORK, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { chainOf } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

@@ -1,7 +1,7 @@
 /** What Cluster-Aware Updating does otherwise than an administrator with a script (R-1393, R-1394). */
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { MINUTE } from '../../../domain/units.ts';
-import type { NodeUpdate } from '../../../domain/updates.ts';
+import type { NodeUpdate } from '../../../domain/hosts/updates.ts';
 import { can } from '../../../domain/versions.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { isMovingLive, liveNow } from '../../checks/in-flight.ts';

@@ -1,7 +1,7 @@
 /** Whether a cluster can do without a node. */
 import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
-import { survivesMore } from '../../../domain/quorum.ts';
-import { hasAssignedVote, isDynamic } from '../../../domain/votes.ts';
+import { survivesMore } from '../../../domain/clusters/quorum.ts';
+import { hasAssignedVote, isDynamic } from '../../../domain/clusters/votes.ts';
 import { livingMembers, shownState } from '../../cluster/component.ts';
 import { votesOf } from '../../cluster/quorum.ts';
 import { isActiveNode } from '../../cluster/resource.ts';

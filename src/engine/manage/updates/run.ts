@@ -1,7 +1,7 @@
 /** The course of a rolling update: turns, stages, the steps of its job, and its ends. */
 import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
-import type { NodeUpdate, UpdateRun, UpdateStage } from '../../../domain/updates.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import type { NodeUpdate, UpdateRun, UpdateStage } from '../../../domain/hosts/updates.ts';
 import { pauseNode, resumeNode } from '../../cluster/pause.ts';
 import { heal } from '../../faults/orders.ts';
 import type { Ctx, DeepReadonly, ReadWorld } from '../../kernel/context.ts';

@@ -4,8 +4,8 @@
  */
 import type { ClusterId, HostId, JobId, VmId } from '../../../domain/ids.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
-import type { UpdateStage } from '../../../domain/updates.ts';
-import { isActive, vmHost } from '../../../domain/vm-status.ts';
+import type { UpdateStage } from '../../../domain/hosts/updates.ts';
+import { isActive, vmHost } from '../../../domain/machines/vm-status.ts';
 import { powerUp } from '../../hyperv/boot.ts';
 import { beginShutdown } from '../../hyperv/host-shutdown.ts';
 import { startShutdown } from '../../hyperv/power.ts';

@@ -1,7 +1,7 @@
 /** The action that updates the nodes of a cluster one at a time. */
 import type { ClusterId } from '../../../domain/ids.ts';
 import { DAY } from '../../../domain/units.ts';
-import type { NodeUpdate, UpdateChoice } from '../../../domain/updates.ts';
+import type { NodeUpdate, UpdateChoice } from '../../../domain/hosts/updates.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { fewestRolesFirst, isClusterAware } from './cluster-aware.ts';

@@ -2,7 +2,7 @@
 import { localMs } from '../../../domain/load/curves.ts';
 import type { Install } from '../../../domain/records/hardware.ts';
 import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
-import type { Update } from '../../../domain/updates.ts';
+import type { Update } from '../../../domain/hosts/updates.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 
 const KINDS = {

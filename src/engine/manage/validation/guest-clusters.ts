@@ -1,4 +1,4 @@
-import { supportNotes } from '../../../domain/guest-support.ts';
+import { supportNotes } from '../../../domain/clusters/guest-support.ts';
 import { vmsOf } from './machines.ts';
 import { seen, warning, type Look } from './site.ts';
 

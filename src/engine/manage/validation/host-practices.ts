@@ -1,9 +1,9 @@
 /** Best practices for nodes: number, edition, logo, updates, memory, processors and ports. */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { canCluster } from '../../../domain/limits.ts';
-import { counted, listed } from '../../../domain/listed.ts';
-import { grouped } from '../../../domain/ranges.ts';
-import { reserveOf } from '../../../domain/reserve.ts';
+import { counted, listed } from '../../../domain/text/listed.ts';
+import { grouped } from '../../../domain/text/ranges.ts';
+import { reserveOf } from '../../../domain/clusters/reserve.ts';
 import { portGbits } from '../../load/capacity.ts';
 import { can, VERSIONS } from '../../../domain/versions.ts';
 import { neededBy, offeredIn } from '../updates/wsus.ts';

@@ -1,8 +1,8 @@
 /** The category Inventory: lists that never fail, but show where nodes differ. */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
-import { FABRIC_NAMES } from '../../../domain/fabric-names.ts';
-import { pathsOf } from '../../../domain/fabrics.ts';
-import { counted } from '../../../domain/listed.ts';
+import { FABRIC_NAMES } from '../../../domain/storage/fabric-names.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
+import { counted } from '../../../domain/text/listed.ts';
 import { otherOs } from '../../cluster/start-failure.ts';
 import { names, seen, type Host, type Look, type Looks, type Site } from './site.ts';
 

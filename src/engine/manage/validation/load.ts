@@ -1,8 +1,8 @@
-/** Collects the memory of the nodes and virtual machines of a cluster for the estimate in `domain/reserve.ts`. */
+/** Collects the memory of the nodes and virtual machines of a cluster for the estimate in `domain/clusters/reserve.ts`. */
 import type { ClusterId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
-import type { ClusterLoad, LoadVm } from '../../../domain/reserve.ts';
-import { isActive } from '../../../domain/vm-status.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import type { ClusterLoad, LoadVm } from '../../../domain/clusters/reserve.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 

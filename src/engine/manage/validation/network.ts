@@ -1,6 +1,6 @@
 /** The category Network: adapters, addresses and communication between the nodes. */
 import { addressObstacle } from '../../cluster/address.ts';
-import { addressWorks, seenByWindows } from '../../../domain/adapters.ts';
+import { addressWorks, seenByWindows } from '../../../domain/hosts/adapters.ts';
 import { isUnwired, networkBetween } from '../../cluster/routes.ts';
 import { carries, guestSubnetsOn, hasLink, isPlugged } from '../../hardware/network.ts';
 import { haveCommonSubnet } from '../../checks/live-checks.ts';

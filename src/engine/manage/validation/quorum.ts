@@ -1,7 +1,7 @@
 /** Checks the quorum configuration. In R2 this is a test of the wizard; for 2008 the report has it as a best practice. */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
-import { counted } from '../../../domain/listed.ts';
-import { MODEL_NAMES, suits } from '../../../domain/quorum.ts';
+import { counted } from '../../../domain/text/listed.ts';
+import { MODEL_NAMES, suits } from '../../../domain/clusters/quorum.ts';
 import { betterModel, nodeWithShare } from '../../cluster/advice.ts';
 import { failed, seen, warning, type Look } from './site.ts';
 

@@ -1,7 +1,7 @@
 /** The report as a whole: its categories, the disks that it may test, and that it changes nothing. */
 import { describe, expect, it } from 'vitest';
 import type { LunId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import type { QuorumModel } from '../../../domain/records/failover-cluster.ts';
 import { VALIDATION_TESTS, type ValidationTestName } from '../../../domain/validation.ts';
 import type { TestInfo } from '../../../domain/validation/test-info.ts';

@@ -1,6 +1,6 @@
 /** The input and output of a validation test. */
 import type { AnyId, ClusterId } from '../../../domain/ids.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import type { LookedAt, ValidationCategory, ValidationFinding } from '../../../domain/validation.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 

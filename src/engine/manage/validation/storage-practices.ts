@@ -1,6 +1,6 @@
 /** Best practices for disks and the virtual machines on them. */
-import { MOST_LETTERS } from '../../../domain/drive-letters.ts';
-import type { DiskType } from '../../../domain/virtual-disks.ts';
+import { MOST_LETTERS } from '../../../domain/storage/drive-letters.ts';
+import type { DiskType } from '../../../domain/machines/virtual-disks.ts';
 import { networksWithoutSharing } from '../../cluster/file-sharing.ts';
 import { chainOf } from '../../hardware/lun-access.ts';
 import { clustered, type Disk } from './disks.ts';

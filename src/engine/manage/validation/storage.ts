@@ -1,6 +1,6 @@
 /** The category Storage: whether nodes can see the disks and take them over. */
-import { pathsOf } from '../../../domain/fabrics.ts';
-import { counted } from '../../../domain/listed.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
+import { counted } from '../../../domain/text/listed.ts';
 import { chainOf, isStalled, reaches } from '../../hardware/lun-access.ts';
 import { canReserve } from '../../hardware/lun.ts';
 import {

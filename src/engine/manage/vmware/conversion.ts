@@ -1,6 +1,6 @@
 /** Convert to Hyper-V: a move with the files over the network, of a virtual machine that is off. */
 import type { HostId } from '../../../domain/ids.ts';
-import type { MoveChoice } from '../../../domain/vm-move.ts';
+import type { MoveChoice } from '../../../domain/machines/vm-move.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { beginMove } from '../moving/order.ts';

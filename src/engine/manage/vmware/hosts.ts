@@ -1,6 +1,6 @@
 /** Which ESX hosts belong together, and where a virtual machine of theirs can be started. */
 import type { HostId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { hasHa, inSameEsxCluster } from '../../../domain/vmware/esx.ts';
 import { accessOf, volumeObstacle } from '../../hardware/shared-volume.ts';

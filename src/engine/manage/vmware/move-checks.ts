@@ -1,6 +1,6 @@
 /** What a move with the files needs if ESX is at either end. Only a conversion to Hyper-V is possible. */
 import type { HostId } from '../../../domain/ids.ts';
-import { vmStatus } from '../../../domain/vm-status.ts';
+import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import { esxRefusal } from '../../../domain/vmware/limits.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { refuse, type Check } from '../../checks/order.ts';

@@ -1,8 +1,8 @@
 /** Add VMware VirtualCenter server: its hosts and virtual machines have been running all along, and now appear. */
-import { pathsOf } from '../../../domain/fabrics.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { NewVirtualCenter } from '../../../domain/vmware/actions.ts';
 import { INVENTORY_LIMITS, inventoryOf } from '../../../domain/vmware/inventory.ts';

@@ -1,6 +1,6 @@
 /** What a VMotion needs at its start, and what breaks it on the way. */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
 import { volumeObstacle } from '../../hardware/shared-volume.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';

@@ -1,7 +1,7 @@
 /** VMware beside Hyper-V in the sample datacenter. Expected figures follow from the rules, not from a run. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { factText } from '../../../domain/fact-text.ts';
+import { factText } from '../../../domain/outages/fact-text.ts';
 import { eventNumbers } from '../../../domain/facts.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { brokenShare } from '../../../domain/services/sessions.ts';

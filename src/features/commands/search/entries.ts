@@ -1,6 +1,6 @@
 /** The actions that the search offers, each with the words that find it. */
 import type { OrderForm } from '../../../client/order-forms.ts';
-import { faultSubject } from '../../../domain/fact-text.ts';
+import { faultSubject } from '../../../domain/outages/fact-text.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';

@@ -1,5 +1,5 @@
 /** What the search knows besides actions and objects: words, lessons, drills and Windows event IDs. */
-import { EVENT_MEANINGS } from '../../../domain/event-meanings.ts';
+import { EVENT_MEANINGS } from '../../../domain/outages/event-meanings.ts';
 import { eventsOf, type Fact } from '../../../domain/facts.ts';
 import { COURSE } from '../../../domain/learn/course.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';

@@ -3,7 +3,7 @@
  * index to build when the dialog opens, or to keep up to date.
  */
 import { jobLabel } from '../../../domain/actions.ts';
-import { APPS } from '../../../domain/guests.ts';
+import { APPS } from '../../../domain/machines/guests.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';

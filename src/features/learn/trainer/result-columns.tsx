@@ -1,5 +1,5 @@
 import type { ResultCheck, ResultRow } from '../../../domain/learn/result.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { SECOND } from '../../../domain/units.ts';
 import type { GridColumn } from '../../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../../ui/status-badge.tsx';

@@ -1,7 +1,7 @@
 /** The trainer's table of results. */
 import { useState } from 'react';
 import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useIsColumn } from '../../../ui/column.ts';

@@ -1,9 +1,9 @@
 /** The dialog that clones a virtual machine, or deploys one that is stored in the library. */
 import { useState } from 'react';
-import { STORAGE_FIELDS } from '../../../domain/deployment.ts';
+import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import { ViewScript } from '../../../client/view-script.tsx';
 import type { LibraryItemId, VmId } from '../../../domain/ids.ts';
-import type { PlannedVm } from '../../../domain/placement.ts';
+import type { PlannedVm } from '../../../domain/load/placement.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { useNameOf, useStore } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';

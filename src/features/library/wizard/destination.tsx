@@ -1,5 +1,5 @@
 /** The parts that the dialogs for a new virtual machine share: the host, the LUN, and the forecast. */
-import type { DeploymentPlan, LunChoice } from '../../../domain/deployment.ts';
+import type { DeploymentPlan, LunChoice } from '../../../domain/machines/deployment.ts';
 import { HostChooser } from '../../../explain/placement/host-chooser.tsx';
 import { formatDuration, formatMB } from '../../../format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';

@@ -1,12 +1,12 @@
 /** What the user has entered in the New Virtual Machine wizard, and the action that it stands for. */
-import { GUESTS, type AppKey, type GuestKey } from '../../../domain/guests.ts';
+import { GUESTS, type AppKey, type GuestKey } from '../../../domain/machines/guests.ts';
 import type { LibraryItemId } from '../../../domain/ids.ts';
-import { USUAL_DISK_MB } from '../../../domain/library.ts';
-import { MEMORY_LIMITS } from '../../../domain/memory-settings.ts';
+import { USUAL_DISK_MB } from '../../../domain/machines/library.ts';
+import { MEMORY_LIMITS } from '../../../domain/machines/memory-settings.ts';
 import { nameKey } from '../../../domain/names.ts';
-import type { PlannedVm } from '../../../domain/placement.ts';
+import type { PlannedVm } from '../../../domain/load/placement.ts';
 import type { LibraryItem } from '../../../domain/records/library.ts';
-import type { OwnDiskType } from '../../../domain/virtual-disks.ts';
+import type { OwnDiskType } from '../../../domain/machines/virtual-disks.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import type { Wanted } from './use-deployment.ts';
 

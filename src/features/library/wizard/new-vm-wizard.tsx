@@ -1,8 +1,8 @@
 /** The New Virtual Machine wizard. Every page can be reached from its list, and each begins with usable values. */
 import { useState } from 'react';
-import { STORAGE_FIELDS } from '../../../domain/deployment.ts';
+import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import { ViewScript } from '../../../client/view-script.tsx';
-import { GUESTS } from '../../../domain/guests.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { LibraryItemId } from '../../../domain/ids.ts';
 import { useEntity, useNameOf, useStore } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';

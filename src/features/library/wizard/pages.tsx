@@ -1,9 +1,9 @@
 /** The pages of the New Virtual Machine wizard on which the virtual machine is described. */
-import { APPS, GUESTS, type AppKey, type GuestKey } from '../../../domain/guests.ts';
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../../../domain/machines/guests.ts';
 import type { LibraryItemId } from '../../../domain/ids.ts';
-import { LIBRARY_KINDS } from '../../../domain/library.ts';
+import { LIBRARY_KINDS } from '../../../domain/machines/library.ts';
 import type { LibraryItem } from '../../../domain/records/library.ts';
-import { DISK_TYPES, OWN_DISK_TYPES } from '../../../domain/virtual-disks.ts';
+import { DISK_TYPES, OWN_DISK_TYPES } from '../../../domain/machines/virtual-disks.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { useAll, useStore } from '../../../store/hooks.tsx';
 import { contentText } from '../item-text.ts';

@@ -14,9 +14,9 @@ import type {
   DeployVm,
   LunChoice,
   NewLunChoice,
-} from '../../../domain/deployment.ts';
+} from '../../../domain/machines/deployment.ts';
 import type { HostId, LunId } from '../../../domain/ids.ts';
-import { bestHost, type PlannedVm } from '../../../domain/placement.ts';
+import { bestHost, type PlannedVm } from '../../../domain/load/placement.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import { useStore } from '../../../store/hooks.tsx';
 import { useReadOnly } from '../../../store/rows.ts';

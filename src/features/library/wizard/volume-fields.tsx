@@ -1,5 +1,5 @@
 /** What a new LUN becomes, and whether the virtual machine boots from a LUN of its own. */
-import type { NewLunChoice } from '../../../domain/deployment.ts';
+import type { NewLunChoice } from '../../../domain/machines/deployment.ts';
 import { pathHint, pathKey, pathOf, usePathOptions } from '../../../explain/path-choice.ts';
 import { formatMB } from '../../../format/format.ts';
 import { useAll } from '../../../store/hooks.tsx';

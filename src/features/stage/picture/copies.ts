@@ -1,6 +1,6 @@
 /** Replication: an arrow from an array to its copy, and after a failover, the work that the copy lacked. */
 import { TONES, type Part, type PartState } from '../../../explain/picture/part-state.ts';
-import { timeText } from '../../../domain/clock-text.ts';
+import { timeText } from '../../../domain/text/clock-text.ts';
 import type { Replication } from '../../../domain/replication/replication.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { formatDuration } from '../../../format/format.ts';

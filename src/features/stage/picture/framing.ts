@@ -1,7 +1,7 @@
 /** Which hosts the stage shows, in which panels. */
 import { lookUp, topologyOf, type Frame } from '../../../explain/picture/topology.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import type { Camera, Side, StoryRoom } from '../../../domain/story.ts';
+import type { Camera, Side, StoryRoom } from '../../../domain/runs/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { formatCount } from '../../../format/format.ts';
 

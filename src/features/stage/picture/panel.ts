@@ -3,7 +3,7 @@ import { moverOf, movesOf, whereIs, type Move, type Mover } from '../../../expla
 import { partsOf, type Parts } from '../../../explain/picture/parts.ts';
 
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import type { Camera } from '../../../domain/story.ts';
+import type { Camera } from '../../../domain/runs/story.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { clusterHealthIn, type ClusterHealth } from '../../../store/cluster-health.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';

@@ -3,7 +3,7 @@ import type { Parts } from '../../../explain/picture/parts.ts';
 import type { SidePart } from '../../../explain/picture/quorum-parts.ts';
 import type { Room as Site } from '../../../explain/picture/sites.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import type { StoryRoom } from '../../../domain/story.ts';
+import type { StoryRoom } from '../../../domain/runs/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 
 export type Room = {

@@ -1,5 +1,5 @@
 /** The machines in the memory of a host. Their places follow from the events, so they are the same in every window. */
-import { HOST_RESERVE_MB, keptMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, keptMB } from '../../../domain/hosts/memory.ts';
 import { memoryOn } from '../../../store/host-memory.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Cell } from './floor-plan.ts';

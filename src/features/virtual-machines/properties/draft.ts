@@ -2,7 +2,7 @@
 import type { ApiProblem } from '../../../client/problem.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { same } from '../../../domain/same.ts';
-import type { VmOptions, VmProperties } from '../../../domain/vm-settings.ts';
+import type { VmOptions, VmProperties } from '../../../domain/machines/vm-settings.ts';
 
 /** A number that is being typed may not be one yet; it is NaN then. */
 export type Draft = Partial<VmProperties>;

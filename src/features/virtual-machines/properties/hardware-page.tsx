@@ -1,6 +1,6 @@
 /** Processors and memory. */
-import { GUESTS } from '../../../domain/guests.ts';
-import { USUAL_MEMORY, type MemorySettings } from '../../../domain/memory-settings.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
+import { USUAL_MEMORY, type MemorySettings } from '../../../domain/machines/memory-settings.ts';
 import type { Page } from './draft.ts';
 import { ChoiceRow, FlagRow, NumberRow } from './rows.tsx';
 

@@ -1,6 +1,6 @@
 /** Network adapters and their MAC addresses. */
-import { MOST_ADAPTERS } from '../../../domain/mac-addresses.ts';
-import type { AdapterSettings, MacType } from '../../../domain/vm-devices.ts';
+import { MOST_ADAPTERS } from '../../../domain/machines/mac-addresses.ts';
+import type { AdapterSettings, MacType } from '../../../domain/machines/vm-devices.ts';
 import { Button } from '../../../ui/button.tsx';
 import { FormRow } from '../../../ui/form-row.tsx';
 import type { Page } from './draft.ts';

@@ -1,8 +1,8 @@
 /** The short pages of the Properties dialog. */
 import type { ReactNode } from 'react';
-import { OFFLINE_ACTIONS } from '../../../domain/group-settings.ts';
-import { INTEGRATION_SERVICES, integrationOf, SERVICE_LOSSES } from '../../../domain/integration.ts';
-import { DVD_SOURCES, START_ACTIONS } from '../../../domain/vm-settings.ts';
+import { OFFLINE_ACTIONS } from '../../../domain/clusters/group-settings.ts';
+import { INTEGRATION_SERVICES, integrationOf, SERVICE_LOSSES } from '../../../domain/machines/integration.ts';
+import { DVD_SOURCES, START_ACTIONS } from '../../../domain/machines/vm-settings.ts';
 import { useAll } from '../../../store/hooks.tsx';
 import { FormRow } from '../../../ui/form-row.tsx';
 import { PropertyColumns } from '../../../ui/property-list.tsx';

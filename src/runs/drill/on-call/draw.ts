@@ -1,7 +1,7 @@
 /** Draws the faults of a night, and the repairs that are on offer. */
 import { sameFault } from '../../../domain/faults.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { accepts } from '../../../engine/answers/diagnosis/accepts.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { faultsAround, type NightFault } from './troubles.ts';

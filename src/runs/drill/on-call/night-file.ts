@@ -1,10 +1,10 @@
 /** Writes a night on call as a drill file. */
-import type { Cause } from '../../../domain/causes.ts';
-import { timeText } from '../../../domain/clock-text.ts';
+import type { Cause } from '../../../domain/outages/causes.ts';
+import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
 import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
-import { listed } from '../../../domain/listed.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';

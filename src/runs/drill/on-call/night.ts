@@ -1,9 +1,9 @@
 /** On call: a datacenter and a number give a drill with one to three hidden faults. The same two give the same drill. */
-import { causeOf, type Cause } from '../../../domain/causes.ts';
+import { causeOf, type Cause } from '../../../domain/outages/causes.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
 import { factOf } from '../../../engine/kernel/history.ts';
 import { keyed } from '../../../engine/kernel/random.ts';

@@ -1,6 +1,6 @@
 /** The par of a night: the recovery plan, with repairs that take their time. */
 import { sameFault } from '../../../domain/faults.ts';
-import { risksData, type PlanStep } from '../../../domain/recovery-plan.ts';
+import { risksData, type PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { Engine } from '../../../engine/engine.ts';
 import { planRecovery } from '../../../engine/answers/recovery/plan.ts';

@@ -3,7 +3,7 @@ import type { Fault, FaultKind } from '../../../domain/faults.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { vmHost } from '../../../domain/vm-status.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 
 /** `minutes` is the time of the repair; null: an action of the console helps. `sign` is what the console shows of it. */

@@ -2,7 +2,7 @@
  * Replaces the text in a datacenter file or in the arguments of an action. Text stays only in the fields that are listed
  * here, so a field that is added later and forgotten makes the result invalid instead of giving a name away.
  */
-import { serverOf, sharePath } from '../../../domain/witness-share.ts';
+import { serverOf, sharePath } from '../../../domain/clusters/witness-share.ts';
 import type { NeutralNames } from './names.ts';
 import { neutralSeed } from './seed.ts';
 
@@ -62,7 +62,7 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
     subnet: (text) => `198.${18 + (subnet(text) >> 8)}.${subnet(text) & 255}.0/24`,
     mac: (text) => (GIVEN_MAC.test(text) ? text : macOf(mac(text))),
     model: (text) => text && `Model ${model(text)}`,
-    // The series decides where a running virtual machine can move, see `domain/processors.ts`.
+    // The series decides where a running virtual machine can move, see `domain/hosts/processors.ts`.
     family: (text) => [`Family ${family(text)}`, ...(text.match(/E[357]-|\d{4,}/g) ?? [])].join(' '),
     share: (text) => {
       const server = serverOf(text);

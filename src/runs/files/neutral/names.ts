@@ -2,9 +2,9 @@
  * Gives each name a neutral one. All kinds of objects share one table, because rules compare names across kinds: the server
  * of a share with the nodes, a disk with its virtual machine, a cluster with the hosts.
  */
-import { USUAL_LIBRARY } from '../../../domain/library.ts';
+import { USUAL_LIBRARY } from '../../../domain/machines/library.ts';
 import { nameKey } from '../../../domain/names.ts';
-import { CLOUD_ACCOUNT } from '../../../domain/quorum.ts';
+import { CLOUD_ACCOUNT } from '../../../domain/clusters/quorum.ts';
 import { ROLE_SERVICES } from '../../../domain/services/roles.ts';
 
 export type Replacement = { before: string; after: string };

@@ -1,5 +1,5 @@
 /** A seed is free text, and may be the name of a company. Another one gives the same run if it has the same hash. */
-import { FNV_START, fold } from '../../../domain/text-hash.ts';
+import { FNV_START, fold } from '../../../domain/text/text-hash.ts';
 
 /** Multiplying by this undoes the multiplication of `fold`. */
 const INVERSE_PRIME = 0x359c449b;

@@ -1,6 +1,6 @@
 /** A cluster and its hosts, as a datacenter file has them. */
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
-import { RESILIENCY_RANGES } from '../../../domain/resiliency-settings.ts';
+import { RESILIENCY_RANGES } from '../../../domain/clusters/resiliency-settings.ts';
 import { can, VERSIONS } from '../../../domain/versions.ts';
 import { shortened } from '../../../tables/sheet.ts';
 import type { InventoryCluster } from '../inventory.ts';

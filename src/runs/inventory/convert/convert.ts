@@ -2,7 +2,7 @@
  * Turns an inventory and a person's choices into a datacenter file. No inventory is refused: whatever a datacenter cannot
  * have is changed or left out, and reported.
  */
-import { CORE_GROUP_NAMES, FreeNames } from '../../../domain/free-names.ts';
+import { CORE_GROUP_NAMES, FreeNames } from '../../../domain/text/free-names.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Inventory } from '../inventory.ts';
 import type { ImportChoices, Review, Size } from '../review.ts';

@@ -1,8 +1,8 @@
 /** The datacenter file of the clusters and stand-alone hosts of an import, with what is assumed of each. */
 import type { AssumptionTopic } from '../../../domain/assumptions.ts';
-import { FreeNames } from '../../../domain/free-names.ts';
+import { FreeNames } from '../../../domain/text/free-names.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
-import { witnessKind } from '../../../domain/quorum.ts';
+import { witnessKind } from '../../../domain/clusters/quorum.ts';
 import { newestOf, VERSIONS } from '../../../domain/versions.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Inventory, InventoryMachine } from '../inventory.ts';

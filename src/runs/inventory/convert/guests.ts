@@ -1,5 +1,5 @@
 /** The guest of the simulation for an operating system, as inventories write it. */
-import type { GuestKey } from '../../../domain/guests.ts';
+import type { GuestKey } from '../../../domain/machines/guests.ts';
 
 /** The first row that fits counts. A stand-in is the nearest guest to a system that has no figures of its own. */
 const SYSTEMS: readonly [name: RegExp, guest: GuestKey, isStandIn?: true][] = [

@@ -1,6 +1,6 @@
 /** The hosts of a group: those of the files with sizes that Hyper-V allows, and proposed ones where there are none. */
-import type { FreeNames } from '../../../domain/free-names.ts';
-import { HOST_RESERVE_MB } from '../../../domain/memory.ts';
+import type { FreeNames } from '../../../domain/text/free-names.ts';
+import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import { hostName } from '../../../domain/new-datacenter/file.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import { formatMB, formatQuantity } from '../../../format/format.ts';

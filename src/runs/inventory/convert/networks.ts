@@ -1,5 +1,5 @@
 /** The networks of a datacenter, each of which stands for one switch, and the ports of its hosts. */
-import { FreeNames } from '../../../domain/free-names.ts';
+import { FreeNames } from '../../../domain/text/free-names.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
 import { can } from '../../../domain/versions.ts';
 import { LIMITS } from '../../../scenario/limits.ts';

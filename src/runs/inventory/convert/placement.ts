@@ -1,6 +1,6 @@
 /** Puts each virtual machine on its own host if that has room, and otherwise on another one or turned off. */
 import { mostHostVcpus, mostRunning } from '../../../domain/limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { PRIORITIES } from '../../../domain/roles/settings.ts';
 import type { InventoryHost } from '../inventory.ts';
 import type { Machine, Platform } from './machines.ts';

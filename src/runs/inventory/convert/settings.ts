@@ -1,7 +1,7 @@
 /** The questions about machines, each with its suggestion. One is listed only if the files leave it open. */
 import { appOf } from '../../../domain/assessment/server.ts';
-import { GUESTS, type GuestKey } from '../../../domain/guests.ts';
-import { listed } from '../../../domain/listed.ts';
+import { GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import type { InventoryMachine } from '../inventory.ts';
 import { ofClusters, ofHardware } from './cluster-settings.ts';

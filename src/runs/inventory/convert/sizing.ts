@@ -1,6 +1,6 @@
 /** Suggests the memory and the number of hosts where the files do not tell them. */
-import { HOST_RESERVE_MB } from '../../../domain/memory.ts';
-import { reserveOf, type LoadNode } from '../../../domain/reserve.ts';
+import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
+import { reserveOf, type LoadNode } from '../../../domain/clusters/reserve.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import type { Machine } from './machines.ts';
 import { clamp, mostOf, sumOf } from './notes.ts';

@@ -1,6 +1,6 @@
 /** The array of a cluster: its volumes as the files name them, each large enough for its virtual machines. */
 import type { AssumptionTopic } from '../../../domain/assumptions.ts';
-import type { FreeNames } from '../../../domain/free-names.ts';
+import type { FreeNames } from '../../../domain/text/free-names.ts';
 import { can } from '../../../domain/versions.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { InventoryVolume } from '../inventory.ts';

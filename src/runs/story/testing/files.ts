@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StoryAmounts, PlayedStory } from '../../../domain/story.ts';
+import type { StoryAmounts, PlayedStory } from '../../../domain/runs/story.ts';
 import { openStory } from '../open.ts';
 
 export const FOLDER = join(import.meta.dirname, '../../../../public/stories');

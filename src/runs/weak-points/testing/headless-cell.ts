@@ -3,7 +3,7 @@ import { blockerLabel } from '../../../domain/diagnosis/labels.ts';
 import type { FactName } from '../../../domain/facts.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { HOUR } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Cell } from '../../../domain/weak-points/analysis.ts';
 import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { runCase } from '../../conditions/run-case.ts';

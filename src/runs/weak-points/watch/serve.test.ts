@@ -1,6 +1,6 @@
 /** What the Map and Compare show of a failure is what its cell and its remedy say. */
 import { expect, it } from 'vitest';
-import { isServing } from '../../../domain/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
 import { staysDown, type Cell } from '../../../domain/weak-points/analysis.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import { randomHistory } from '../../../engine/testing/random-history.ts';

@@ -1,5 +1,5 @@
-import { CHANGES, type Change } from '../../../domain/changes.ts';
-import type { NotApplicable } from '../../../domain/comparison.ts';
+import { CHANGES, type Change } from '../../../domain/runs/changes.ts';
+import type { NotApplicable } from '../../../domain/runs/comparison.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
 import { toFile } from '../../../scenario/to-file.ts';

@@ -1,4 +1,4 @@
-import type { Change, CHANGES, ChangeInfo, ChangeKind } from '../../../domain/changes.ts';
+import type { Change, CHANGES, ChangeInfo, ChangeKind } from '../../../domain/runs/changes.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { Scenario, ScenarioNic } from '../../../domain/scenario.ts';
 

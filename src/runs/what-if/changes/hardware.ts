@@ -1,6 +1,6 @@
 /** Changes of all hosts, of a network, and of an array. */
-import { LATER_FABRICS, pathsOf, usualPolicy } from '../../../domain/fabrics.ts';
-import { couldRunServerCore } from '../../../domain/guests.ts';
+import { LATER_FABRICS, pathsOf, usualPolicy } from '../../../domain/storage/fabrics.ts';
+import { couldRunServerCore } from '../../../domain/machines/guests.ts';
 import type { FabricKey } from '../../../domain/records/hardware.ts';
 import type { ScenarioHost, ScenarioNic } from '../../../domain/scenario.ts';
 import { addNetwork, freeName, type Edits } from './edit.ts';

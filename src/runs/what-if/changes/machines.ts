@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioCluster, ScenarioLun, ScenarioVm } from '../../../domain/scenario.ts';
 import { versionWith } from '../../../domain/versions.ts';
-import { canGrow, layDisks } from '../../../domain/virtual-disks.ts';
+import { canGrow, layDisks } from '../../../domain/machines/virtual-disks.ts';
 import { freeName, type Edit, type Edits } from './edit.ts';
 
 const lunsOf = ({ arrays }: Scenario): ScenarioLun[] => arrays.flatMap(({ luns }) => luns);

@@ -1,5 +1,5 @@
 /** Each change as an administrator would write it into a datacenter file. It shares no code with `changes/`. */
-import type { Change, ChangeKind } from '../../../domain/changes.ts';
+import type { Change, ChangeKind } from '../../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost, ScenarioVm } from '../../../domain/scenario.ts';
 
 /** For the random datacenters of the tests, which have one cluster, one array and no storage ports. */

@@ -1,9 +1,9 @@
 /** What the headless runner makes of a datacenter file, with and without a change. It uses no code of Compare. */
-import type { Change } from '../../../domain/changes.ts';
-import type { Outcome } from '../../../domain/comparison.ts';
+import type { Change } from '../../../domain/runs/changes.ts';
+import type { Outcome } from '../../../domain/runs/comparison.ts';
 import { DEGRADED_ABOVE } from '../../../domain/load/contention.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import { isServing, vmStatus } from '../../../domain/vm-status.ts';
+import { isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { buildWorld } from '../../../engine/build.ts';
 import { later } from '../../../engine/wiring/later.ts';
 import { engineOn, type Engine } from '../../../engine/wiring/core.ts';

@@ -1,6 +1,6 @@
 /** Downtime as a reader of the trace would add it up: from events alone, without the engine's records of outages. */
 import type { Fact, FactName } from '../../../domain/facts.ts';
-import type { Period } from '../../../domain/report.ts';
+import type { Period } from '../../../domain/outages/report.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';

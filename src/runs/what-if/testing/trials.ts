@@ -1,7 +1,7 @@
 /** Random comparisons and proofs, each with what headless runs say that it must be. */
 import { isDeepStrictEqual } from 'node:util';
 import { changesToTry, incidentOf } from '../../../explain/changes-to-try.ts';
-import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/changes.ts';
+import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/runs/changes.ts';
 import { KINDS } from '../../../domain/records.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import type { World } from '../../../engine/kernel/world.ts';

@@ -1,7 +1,7 @@
 /** The object of Get-Cluster. Heartbeats, votes and balancing are set by assigning to its properties. */
-import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../../domain/cluster-networks.ts';
-import { guidOf } from '../../../domain/guid.ts';
-import { CLUSTER_SETTINGS } from '../../../domain/resiliency-settings.ts';
+import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../../domain/clusters/cluster-networks.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import { CLUSTER_SETTINGS } from '../../../domain/clusters/resiliency-settings.ts';
 import {
   BALANCING_LEVELS,
   BALANCING_MODES,
@@ -10,7 +10,7 @@ import {
 } from '../../../domain/roles/settings.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
-import type { GivenVotes } from '../../../domain/votes.ts';
+import type { GivenVotes } from '../../../domain/clusters/votes.ts';
 import type { Connection, Fields } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { toInteger, toText } from '../../language/convert.ts';

@@ -1,7 +1,7 @@
 /** The object of Get-ClusterGroup. Failover, failback, priority and anti-affinity are set by assigning to its properties. */
-import { guidOf } from '../../../domain/guid.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import { groupState, type GroupState } from '../../../domain/records/groups.ts';
-import { groupResiliency } from '../../../domain/resiliency.ts';
+import { groupResiliency } from '../../../domain/clusters/resiliency.ts';
 import { PRIORITIES, priorityOf } from '../../../domain/roles/settings.ts';
 import { HOUR } from '../../../domain/units.ts';
 import type { Connection, Fields } from '../../connection/connection.ts';

@@ -1,6 +1,6 @@
 /** The objects of cluster networks and of their interfaces. */
-import { guidOf } from '../../../domain/guid.ts';
-import { metricOf } from '../../../domain/network-metric.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import { metricOf } from '../../../domain/clusters/network-metric.ts';
 import type { NetworkRole } from '../../../domain/records/hardware.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Connection } from '../../connection/connection.ts';

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../domain/ids.ts';
 import { nodeState, type NodeState } from '../../../domain/records/failover-cluster.ts';
 import { can } from '../../../domain/versions.ts';
-import { hasAssignedVote, votersOf } from '../../../domain/votes.ts';
+import { hasAssignedVote, votersOf } from '../../../domain/clusters/votes.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { itemById, MODULE, NAMESPACE, running, type ClusterItem, type Item } from '../items.ts';

@@ -1,6 +1,6 @@
 /** The object of Get-ClusterResource. Its policies are set by assigning to its properties. */
-import { guidOf } from '../../../domain/guid.ts';
-import { policiesOf, type ResourcePolicies } from '../../../domain/policies.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import { policiesOf, type ResourcePolicies } from '../../../domain/clusters/policies.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';

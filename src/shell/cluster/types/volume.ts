@@ -1,5 +1,5 @@
 /** The objects of Cluster Shared Volumes, and of disks that a cluster could take. */
-import { guidOf } from '../../../domain/guid.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Connection } from '../../connection/connection.ts';

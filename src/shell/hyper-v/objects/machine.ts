@@ -1,9 +1,9 @@
 /** The properties that the Hyper-V module has for a virtual machine. */
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { VmReading } from '../../../domain/console-status.ts';
-import { guidOf } from '../../../domain/guid.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import type { VmPhase } from '../../../domain/records/virtual-machines.ts';
-import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/resiliency.ts';
+import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/clusters/resiliency.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
 import type { Connection } from '../../connection/connection.ts';

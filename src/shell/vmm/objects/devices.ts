@@ -1,12 +1,12 @@
 /** The disks, network adapters and checkpoints of a virtual machine: how they are found, and what VMM shows of them. */
-import { diskName, placeOf } from '../../../domain/disk-places.ts';
-import { fileMB } from '../../../domain/file-sizes.ts';
-import { guidOf } from '../../../domain/guid.ts';
-import { adaptersOf } from '../../../domain/mac-addresses.ts';
+import { diskName, placeOf } from '../../../domain/machines/disk-places.ts';
+import { fileMB } from '../../../domain/storage/file-sizes.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
 import { can } from '../../../domain/versions.ts';
-import type { VmAdapter } from '../../../domain/vm-devices.ts';
+import type { VmAdapter } from '../../../domain/machines/vm-devices.ts';
 import { virtualNetworkName } from '../../../domain/vmm-names.ts';
-import { folderOfVolume } from '../../../domain/volume-paths.ts';
+import { folderOfVolume } from '../../../domain/storage/volume-paths.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { gone } from '../../connection/errors.ts';
 import type { Shown } from '../../connection/records.ts';

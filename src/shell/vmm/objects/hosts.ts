@@ -1,13 +1,13 @@
 /** The properties that VMM has for hosts, clusters and host groups. */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import type { HostReading, HostStatus } from '../../../domain/console-status.ts';
-import { guidOf } from '../../../domain/guid.ts';
-import { ROOT_GROUP, withSubgroups } from '../../../domain/host-groups.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
+import { ROOT_GROUP, withSubgroups } from '../../../domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../../domain/ids.ts';
 import { editionIn } from '../../../domain/limits.ts';
 import { PRO_LEVELS } from '../../../domain/vmm-names.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
-import { folderOfVolume } from '../../../domain/volume-paths.ts';
+import { folderOfVolume } from '../../../domain/storage/volume-paths.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Ref, Shown } from '../../connection/records.ts';
 import { folderOf, hostReading, machinesOf, readings, type Folder, type Server } from '../inventory.ts';

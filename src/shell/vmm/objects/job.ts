@@ -1,6 +1,6 @@
 /** Jobs and their steps. */
 import { jobLabel } from '../../../domain/actions.ts';
-import { guidOf } from '../../../domain/guid.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { failureOf } from '../../connection/jobs.ts';

@@ -1,6 +1,6 @@
 /** The items of the library. */
-import { APPS, GUESTS, type GuestKey } from '../../../domain/guests.ts';
-import { guidOf } from '../../../domain/guid.ts';
+import { APPS, GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import type { LibraryKind } from '../../../domain/records/library.ts';
 import { LIBRARY_NOUNS } from '../../../domain/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';

@@ -1,12 +1,12 @@
 /** The properties that VMM has for a virtual machine. */
 import type { ShownVmStatus, VmReading } from '../../../domain/console-status.ts';
-import { allFilesMB } from '../../../domain/file-sizes.ts';
-import { GUESTS } from '../../../domain/guests.ts';
-import { guidOf } from '../../../domain/guid.ts';
+import { allFilesMB } from '../../../domain/storage/file-sizes.ts';
+import { GUESTS } from '../../../domain/machines/guests.ts';
+import { guidOf } from '../../../domain/text/guid.ts';
 import type { JobId, VmId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { SECOND } from '../../../domain/units.ts';
-import type { StartAction } from '../../../domain/vm-settings.ts';
+import type { StartAction } from '../../../domain/machines/vm-settings.ts';
 import { START_VALUES, STOP_VALUES } from '../../../domain/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Shown } from '../../connection/records.ts';

@@ -1,5 +1,5 @@
 /** Finds where the merged files contradict themselves, or look incomplete. */
-import { listed } from '../../../../domain/listed.ts';
+import { listed } from '../../../../domain/text/listed.ts';
 import { nameKey } from '../../../../domain/names.ts';
 import { formatMB, formatQuantity } from '../../../../format/format.ts';
 import type { InventoryMachine, InventoryVolume } from '../../inventory.ts';

@@ -1,0 +1,115 @@
+/**
+ * Failover clusters whose nodes are guests. The hosts see only virtual machines: a guest cluster has its own heartbeats,
+ * votes and storage, which its guests reach with their own iSCSI initiators.
+ */
+import { GUESTS, type AppKey, type GuestKey } from '../machines/guests.ts';
+import type { FactId, GuestClusterId, JobId, LunId, VmId } from '../ids.ts';
+import type { QuorumModel } from '../records/failover-cluster.ts';
+import type { Timer } from '../records/timer.ts';
+import type { Outage } from '../records/virtual-machines.ts';
+import type { SimMs } from '../units.ts';
+
+export type GuestClusterKind = 'sql-server-fci' | 'exchange-scc' | 'exchange-ccr' | 'file-server';
+
+export type GuestClusterProfile = {
+  label: string;
+  /** The application that starts when the guest cluster comes online. */
+  app: AppKey;
+  /** True: the data is on shared disks. False: each node has its own copy. */
+  sharedStorage: boolean;
+};
+
+export const GUEST_CLUSTERS: Record<GuestClusterKind, GuestClusterProfile> = {
+  'sql-server-fci': { label: 'SQL Server 2008 failover cluster', app: 'sql-server', sharedStorage: true },
+  'exchange-scc': { label: 'Exchange 2007 single copy cluster', app: 'exchange', sharedStorage: true },
+  'exchange-ccr': {
+    label: 'Exchange 2007 cluster continuous replication',
+    app: 'exchange',
+    sharedStorage: false,
+  },
+  'file-server': { label: 'File server cluster', app: 'file-server', sharedStorage: true },
+};
+
+/** Quorum models of guest clusters: a witness disk with shared storage, a file share witness without. */
+export type GuestQuorumModel = Exclude<QuorumModel, 'DO' | 'NCM'>;
+
+export type GuestMember = {
+  vm: VmId;
+  /** Waiting: its cluster service runs, but there are not enough votes to form the cluster. */
+  state: 'up' | 'down' | 'waiting';
+  /** Set while the other nodes do not receive its heartbeats: since when, and whether its memory is lost. */
+  silent: { since: SimMs; gone: boolean } | null;
+  /** Since when the other nodes receive its heartbeats. */
+  heardSince: SimMs;
+  /** It was removed from the cluster while it was frozen, and has not noticed yet. */
+  removed: boolean;
+  /** When its restarted cluster service joins the cluster or begins to wait. */
+  joinsAt: SimMs | null;
+  /** The latest fact about this node. */
+  because: FactId;
+};
+
+/** The state of the application. `left` is the rest of a phase that is interrupted while its node is frozen. */
+type OnNode = { on: VmId; since: SimMs; because: FactId };
+type Timed = OnNode & { until: SimMs | null; left: SimMs | null };
+export type ApplicationPhase =
+  | ({ kind: 'online' } & OnNode)
+  | ({ kind: 'starting' } & Timed)
+  /** It crashed, and the next health check will notice. */
+  | ({ kind: 'crashed' } & Timed)
+  /** No node could take it over; `until`: time of the next attempt. */
+  | ({ kind: 'failed' } & Timed)
+  | { kind: 'offline'; since: SimMs; because: FactId };
+
+/** The shared disk cannot be reached: I/O is paused until then, or the disk has failed and is restarted then. */
+export type GuestDiskTrouble = { state: 'held' | 'failed'; until: SimMs; because: FactId };
+
+export type GuestCluster = {
+  id: GuestClusterId;
+  name: string;
+  kind: GuestClusterKind;
+  quorumModel: GuestQuorumModel;
+  members: GuestMember[];
+  /** The shared disk, which the guests reach over iSCSI; no host mounts it. */
+  lun: LunId | null;
+  diskTrouble: GuestDiskTrouble | null;
+  application: ApplicationPhase;
+  /** The last active node, which is tried first when the cluster forms again. */
+  lastActive: VmId;
+  /** Times of restarts on the current node. */
+  restarts: SimMs[];
+  /** Times of failovers after a crash; failovers after the loss of a node do not count (rule R-71). */
+  failoverTimes: SimMs[];
+  /** Total number of log files that were lost because a failover came before they were copied. */
+  logsLost: number;
+  job: JobId | null;
+  outage: Outage | null;
+  /** Newest first. */
+  pastOutages: Outage[];
+  lastFact: FactId;
+  timer: Timer;
+};
+
+/** Guests that can be nodes of a failover cluster, and whether Microsoft supports them on Hyper-V. */
+export const CLUSTERED_GUESTS: Partial<Record<GuestKey, 'supported' | 'unsupported'>> = {
+  'windows-2000': 'unsupported',
+  'windows-2003-r2': 'unsupported',
+  'windows-2008-full': 'supported',
+  'windows-2008-core': 'supported',
+  'windows-2008-r2': 'supported',
+  'windows-2012-r2': 'supported',
+  'windows-2016': 'supported',
+  'windows-2019': 'supported',
+  'windows-2022': 'supported',
+  'windows-2022-core': 'supported',
+  'windows-2025': 'supported',
+};
+
+/** Returns the reason why a guest cannot be a node, or null if it can. */
+export const cannotCluster = (kind: GuestClusterKind, guest: GuestKey): string | null => {
+  const { label } = GUESTS[guest];
+  if (CLUSTERED_GUESTS[guest] === undefined) return `${label} does not include failover clustering.`;
+  return kind !== 'file-server' && guest === 'windows-2008-core'
+    ? `Server Core does not support this kind of guest cluster (${GUEST_CLUSTERS[kind].label}).`
+    : null;
+};

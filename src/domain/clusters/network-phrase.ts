@@ -1,0 +1,17 @@
+import { listed } from '../text/listed.ts';
+
+/**
+ * A network as a sentence names it: "the Heartbeat network". A bare name
+ * reads as something else, as in "Heartbeat is down".
+ */
+export function networkPhrase(name: string): string {
+  return /\bnetwork$/i.test(name) ? `the ${name}` : `the ${name} network`;
+}
+
+/** "the LAN network", "the Heartbeat and LAN networks". */
+export function networksPhrase(names: readonly string[]): string {
+  if (names.length === 1) return networkPhrase(names[0]);
+  return names.some((name) => /\bnetwork$/i.test(name))
+    ? listed(names.map(networkPhrase))
+    : `the ${listed(names)} networks`;
+}

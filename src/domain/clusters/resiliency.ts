@@ -1,0 +1,76 @@
+/** How long a cluster of 2016 or later waits for a node or for storage before it restarts virtual machines. */
+import type { FactId, NodeId } from '../ids.ts';
+import { SECOND, type SimMs } from '../units.ts';
+import { can } from '../versions.ts';
+import type { ClusterOs } from '../cluster-os.ts';
+
+export type ClusterResiliency = {
+  /** 1: only a node whose cluster service crashed is isolated. 2: every node that is lost. */
+  resiliencyLevel: 1 | 2;
+  resiliencyPeriodSeconds: number;
+  quarantineThreshold: number;
+  quarantineSeconds: number;
+};
+
+export type GroupResiliency = {
+  /** null: the period of its cluster. */
+  resiliencyPeriodSeconds: number | null;
+  criticalErrorAction: 'pause' | 'none';
+  criticalErrorMinutes: number;
+};
+
+/** Settings as a file or an action gives them: one that is left out has its default, or does not change. */
+export type Some<T> = { [K in keyof T]?: T[K] | undefined };
+
+export const CLUSTER_RESILIENCY: ClusterResiliency = {
+  resiliencyLevel: 2,
+  resiliencyPeriodSeconds: 240,
+  quarantineThreshold: 3,
+  quarantineSeconds: 7_200,
+};
+
+export const GROUP_RESILIENCY: GroupResiliency = {
+  resiliencyPeriodSeconds: null,
+  criticalErrorAction: 'pause',
+  criticalErrorMinutes: 30,
+};
+
+/** Returns those of the settings that are given; undefined if none is. */
+export const givenOf = <T extends object>(defaults: T, given: Some<T>): Partial<T> | undefined => {
+  const names = (Object.keys(defaults) as (keyof T)[]).filter((name) => given[name] !== undefined);
+  return names.length === 0
+    ? undefined
+    : (Object.fromEntries(names.map((name) => [name, given[name]])) as Partial<T>);
+};
+
+type Has<T> = { readonly resiliency?: Readonly<Partial<T>> | null | undefined };
+
+export const clusterResiliency = ({ resiliency }: Has<ClusterResiliency>): ClusterResiliency => ({
+  ...CLUSTER_RESILIENCY,
+  ...resiliency,
+});
+
+export const groupResiliency = ({ resiliency }: Has<GroupResiliency>): GroupResiliency => ({
+  ...GROUP_RESILIENCY,
+  ...resiliency,
+});
+
+/** How long a group may stay on an isolated node; 0: it fails over at once. */
+export const isolationMs = (
+  cluster: Has<ClusterResiliency> & { readonly os: ClusterOs },
+  group: Has<GroupResiliency> = {},
+): SimMs =>
+  can(cluster.os, 'isolation')
+    ? (group.resiliency?.resiliencyPeriodSeconds ?? clusterResiliency(cluster).resiliencyPeriodSeconds) *
+      SECOND
+    : 0;
+
+/** A group on a node that is out of contact. `until` is null while the other nodes have not missed that node yet. */
+export type Unmonitored = { node: NodeId; until: SimMs | null };
+
+export type Quarantine = {
+  until: SimMs;
+  because: FactId;
+  /** While it is a member only to hand over: the number of the last virtual machine whose live migration was tried. */
+  drained?: number;
+};

@@ -1,0 +1,34 @@
+/** What an added host begins with, for the dialog and for the action alike. */
+import { DEFAULT_OS, type ClusterOs } from '../cluster-os.ts';
+import { canCluster, STANDARD_MOST_MB, type Edition } from '../limits.ts';
+import { nameKey } from '../names.ts';
+import { LARGEST, VERSIONS } from '../versions.ts';
+
+/** The same as for the hosts of a datacenter file. */
+export const HOST_LIMITS = {
+  ramMB: [1_024, LARGEST.hostMB],
+  logicalCpus: [1, LARGEST.hostCpus],
+  adapters: 32,
+} as const;
+
+export const mostHostMB = (edition: Edition, os: ClusterOs): number =>
+  canCluster(edition, os) ? VERSIONS[os].hostMB : STANDARD_MOST_MB;
+
+export const mostHostCpus = (os: ClusterOs): number => VERSIONS[os].hostCpus;
+
+/** The version for a host like this one. A spare host of a file often names none, and is meant for the first cluster. */
+export const osLike = (
+  host: { readonly os: ClusterOs | null; readonly cluster: string | null },
+  clusters: readonly { readonly id: string; readonly os: ClusterOs }[],
+): ClusterOs =>
+  clusters.find(({ id }) => id === host.cluster)?.os ?? host.os ?? clusters.at(0)?.os ?? DEFAULT_OS;
+
+/** Returns the first free name that counts on from another one: HVNODE05 after HVNODE04, SPARE2 after SPARE. */
+export const nameAfter = (name: string, taken: readonly string[]): string => {
+  const keys = new Set(taken.map(nameKey));
+  const [, stem, digits] = /^(.*?)(\d{0,6})$/su.exec(name)!;
+  for (let n = Number(digits || 1) + 1; ; n += 1) {
+    const next = stem.slice(0, 56) + String(n).padStart(digits.length, '0');
+    if (!keys.has(nameKey(next))) return next;
+  }
+};

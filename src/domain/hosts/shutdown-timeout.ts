@@ -1,0 +1,16 @@
+/** How long a host that is shutting down waits for its virtual machines (R-302). */
+import type { ClusterOs } from '../cluster-os.ts';
+import { MINUTE, type SimMs } from '../units.ts';
+import { can } from '../versions.ts';
+
+const LEAST_MINUTES = 20;
+const MINUTES_PER_MB = 100 / 65_536;
+
+/**
+ * Returns the default of a host. `os` is that of its cluster, or null if it is in none. An R2 node with Hyper-V calculates it
+ * from its physical memory (Microsoft's reference for the cluster property ShutdownTimeoutInMinutes). The property is in
+ * whole minutes; that they are rounded down is our assumption.
+ */
+export const defaultShutdownMs = (ramMB: number, os: ClusterOs | null): SimMs =>
+  Math.max(LEAST_MINUTES, can(os, 'shutdownTimeoutByMemory') ? Math.floor(ramMB * MINUTES_PER_MB) : 0) *
+  MINUTE;

@@ -1,0 +1,123 @@
+/** The updates that WSUS offers, and the job that installs them on a cluster one node at a time. */
+import type { Forecast } from '../forecast.ts';
+import type { ClusterId, FactId, HostId, JobId, VmId } from '../ids.ts';
+import type { Refusal } from '../refusals.ts';
+import type { SimMs } from '../units.ts';
+
+/** `next`: as far as the next update that needs a restart, or the rest of an unfinished job. `all`: all that WSUS offers. */
+export type UpdateChoice = 'next' | 'all';
+
+/** Which virtual machines move back in the end: those of the last node, which is empty then; all; or none. */
+export type AfterUpdate = 'spread' | 'return' | 'stay';
+
+export type UpdateSettings = { updates: UpdateChoice; afterward: AfterUpdate };
+
+export const USUAL_UPDATE: UpdateSettings = { updates: 'next', afterward: 'spread' };
+
+export const UPDATE_CHOICES = ['next', 'all'] as const;
+export const UPDATE_WORDS: Record<UpdateChoice, string> = {
+  next: 'The next update that needs a restart',
+  all: 'All updates that WSUS offers',
+};
+
+export const AFTER_UPDATE_CHOICES = ['spread', 'return', 'stay'] as const;
+export const AFTER_UPDATE_WORDS: Record<AfterUpdate, string> = {
+  spread: 'Move back the virtual machines of the last node',
+  return: 'Move back all virtual machines',
+  stay: 'Leave all virtual machines where they are',
+};
+
+/** Cluster-Aware Updating fails the roles of each node back as soon as that node is resumed, or never. */
+export const FAILBACK_WORDS = {
+  spread: 'Fail roles back after each node',
+  stay: AFTER_UPDATE_WORDS.stay,
+} as Record<AfterUpdate, string>;
+
+/** Updates are numbered from 1 and installed in that order, so one number, the *level*, says which of them a host has. */
+export type Update = {
+  number: number;
+  title: string;
+  /** Negative for those from before the start of the simulation. */
+  publishedAt: number;
+  needsRestart: boolean;
+  /** False for an update of something that Server Core lacks. */
+  appliesToCore: boolean;
+};
+
+/** What one node has to do. */
+export type NodeUpdate = { host: HostId; count: number; restarts: boolean };
+
+export type UpdateStage =
+  | 'emptying'
+  | 'installing'
+  | 'restarting'
+  | 'joining'
+  | 'retrying'
+  | 'checking'
+  | 'failingBack'
+  | 'returning';
+
+/** A rolling update in progress. It outlasts a job that is canceled while a node restarts. */
+export type UpdateRun = {
+  job: JobId;
+  /** The event that accepted the action. */
+  because: FactId;
+  /** The level that all nodes get. */
+  level: number;
+  /** Nodes that had updates of their own at the start (F-43), which the others get too. */
+  ahead: HostId[];
+  afterward: AfterUpdate;
+  /** In the order of their turns. */
+  nodes: NodeUpdate[];
+  /** The position of the node whose turn it is; that of the last one while virtual machines return. */
+  turn: number;
+  stage: UpdateStage;
+  /** When the stage began, or a move began or ended. */
+  since: SimMs;
+  moving: { vm: VmId; from: HostId } | null;
+  /** Where each virtual machine was before its first move. */
+  homes: { vm: VmId; host: HostId }[];
+  /** Virtual machines that are not clustered and stop with the host; they are started again. */
+  stopped: VmId[];
+  /** Of Cluster-Aware Updating: when the restart or its retry began, the retries of this turn, and the nodes that it gave up. */
+  cau?: { since: SimMs; retries: number; isRetried: boolean; failed: HostId[] };
+};
+
+export type UpdateStatus = 'Not approved' | 'Approved' | 'Installed';
+
+export type ClusterUpdates = {
+  /** Oldest first. `nodes`: how many nodes have it. */
+  updates: (Update & { status: UpdateStatus; nodes: number })[];
+  /** `needed`: how many of the updates that apply to the node it lacks. */
+  nodes: { host: HostId; level: number; needed: number; hasOthers: boolean }[];
+  nextPatchDayAt: SimMs;
+};
+
+/** `during`: the node that the move empties; null for a move back. */
+export type UpdateMove = { vm: VmId; to: HostId; during: HostId | null };
+
+export type UpdateForecast = {
+  /** Why the action would be refused now; then nothing else is predicted. */
+  refusal: Refusal | null;
+  /** From now until the job ends, if all takes its usual time; null if that is more work than a forecast can follow. */
+  ms: SimMs | null;
+  endsAt: SimMs | null;
+  /** The sum of the planned downtimes of all virtual machines. */
+  downtimeMs: SimMs;
+  /** Why the job would stop before its end. */
+  stops: string | null;
+  /** The titles of the updates. */
+  updates: string[];
+  /** `ms`: how long its turn takes; null if it does not get that far. */
+  nodes: (NodeUpdate & { ms: SimMs | null })[];
+  moves: UpdateMove[];
+  /** The virtual machines that move or stop. */
+  machines: { vm: VmId; moves: number; downtimeMs: SimMs }[];
+};
+
+export type UpdateArgs = {
+  cluster: ClusterId;
+  updates: UpdateChoice;
+  afterward: AfterUpdate;
+  forecast?: Forecast | undefined;
+};

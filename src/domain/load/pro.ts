@@ -1,0 +1,92 @@
+/** PRO tips (Performance and Resource Optimization): what VMM recommends when a host or a virtual machine is overloaded. */
+import type { ArrayId, ClusterId, HostId, JobId, VmId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+
+export type TipKind =
+  | 'hostCpu'
+  | 'hostMemory'
+  | 'vmCpu'
+  | 'vmMemory'
+  | 'guestPorts'
+  | 'arrayLoad'
+  | 'controllers';
+
+export const TIP_NAMES: Record<TipKind, string> = {
+  hostCpu: 'PRO CPU Utilization',
+  hostMemory: 'PRO Memory Utilization',
+  vmCpu: 'PRO Virtual Machine CPU Utilization',
+  vmMemory: 'PRO Virtual Machine Memory Utilization',
+  guestPorts: 'PRO Network Ports',
+  arrayLoad: 'PRO Storage Utilization',
+  controllers: 'PRO Domain Controller Placement',
+};
+export const TIP_KINDS = Object.keys(TIP_NAMES) as [TipKind, ...TipKind[]];
+
+/** Which tips of a cluster are implemented without an administrator. */
+export type ProAutomation = 'off' | 'critical' | 'all';
+export const AUTOMATION_WORDS: Record<ProAutomation, string> = {
+  off: 'Never',
+  critical: 'Critical tips',
+  all: 'Critical tips and warnings',
+};
+export const AUTOMATIONS = Object.keys(AUTOMATION_WORDS) as [ProAutomation, ...ProAutomation[]];
+
+/** What Implement does. `restart`: a domain controller is shut down for its move, because it must not be saved. */
+export type TipRemedy =
+  | { kind: 'live' | 'quick' | 'restart'; vm: VmId; to: HostId }
+  | { kind: 'processors' | 'memory'; vm: VmId; amount: number };
+
+/** A condition that PRO has found. Exactly one of `vm`, `host` and `array` is its source. */
+export type Finding = {
+  /** Its kind and its source, such as `vmCpu/vm:6`. */
+  id: string;
+  kind: TipKind;
+  severity: 'Critical' | 'Warning';
+  vm: VmId | null;
+  host: HostId | null;
+  array: ArrayId | null;
+  cluster: ClusterId | null;
+  /** Whole sentences: the condition, the figures behind it, and what Implement does or what else helps. */
+  text: string;
+  reason: string;
+  advice: string;
+  remedy: TipRemedy | null;
+};
+
+export const TIP_STATES = ['Active', 'Running', 'Failed', 'Resolved', 'Dismissed', 'Closed'] as const;
+
+export type ProTip = Finding & {
+  /** `Closed`: its job failed, and the condition has ended since. */
+  state: (typeof TIP_STATES)[number];
+  /** The last job that implemented or dismissed it. */
+  job: JobId | null;
+  /** Why that job failed. */
+  error: string | null;
+};
+
+/** Whether a tip still asks for attention. */
+export const isOpen = ({ state }: Pick<ProTip, 'state'>): boolean =>
+  state === 'Active' || state === 'Running' || state === 'Failed';
+
+/** Of the job that implements or dismisses a tip. `child`: the job that carries out its running step. */
+export type TipWork = { finding: Finding; child: JobId | null };
+
+/** Chooses the first open tip that matches; null matches all. */
+export type TipChoice = { tip: TipKind | null; vm: VmId | null; host: HostId | null; array: ArrayId | null };
+
+export type ProArgs = {
+  implementTip: TipChoice;
+  dismissTip: TipChoice;
+  configurePro: { cluster: ClusterId; automatic: ProAutomation };
+};
+
+export type ProOrder =
+  | {
+      at: SimMs;
+      do: 'implementTip' | 'dismissTip';
+      tip?: TipKind;
+      vm?: string;
+      host?: string;
+      array?: string;
+    }
+  | { at: SimMs; do: 'configurePro'; cluster: string; automatic: ProAutomation };

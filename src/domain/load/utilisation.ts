@@ -1,0 +1,140 @@
+/**
+ * The load of processors, memory, disks and network (rule R-880): a function of what a virtual machine does and of the
+ * time. The simulation neither stores it nor waits for it. All factors are our own model.
+ */
+import type { Growth } from '../customers/customers.ts';
+import { cpuActivityOf, type CpuActivity } from './activity.ts';
+import { calendarAt, CURVE_KEYS, CURVES, localMs, multiplierAt } from './curves.ts';
+import type { Calendar, CurveKey } from './curves.ts';
+import { PROFILES } from './profiles.ts';
+import type { Host } from '../records/hardware.ts';
+import type { Vm } from '../records/virtual-machines.ts';
+import { FNV_START, fold, mix } from '../text/text-hash.ts';
+import { MINUTE, type SimMs } from '../units.ts';
+
+/** What load depends on besides the time. Without `jitter` there is no noise. */
+export type LoadClock = { startsAt: string; seed: string; timing: { readonly jitter: boolean } };
+
+/** What all virtual machines have in common at an instant, so that it is calculated once for thousands of them. */
+export type Moment = {
+  /** Of each curve: the multiple of its daily average, and the part of its peak. */
+  levels: Record<CurveKey, { ofAverage: number; ofPeak: number }>;
+  isMonthEnd: boolean;
+  /** Left out or null: the datacenter does not count customers. */
+  growth?: Growth | null;
+  /** The hash of the seed, the slot of five minutes, and how much of it has passed. */
+  noise: { seed: number; slot: number; passed: number } | null;
+};
+
+const NOISE_SLOT_MS = 5 * MINUTE;
+const NOISE = 0.1;
+const MONDAY_MORNING = 1.15;
+
+/** On Monday morning, offices reach the peak of their processors earlier, but do not exceed it. */
+const levelOf = (key: CurveKey, { time, isWeekend, isMondayMorning }: Calendar) => {
+  const { peak, weekend } = CURVES[key];
+  const usual = multiplierAt(key, time) * (isWeekend ? weekend : 1);
+  if (key !== 'office' || !isMondayMorning) return { ofAverage: usual, ofPeak: usual / peak };
+  return { ofAverage: usual * MONDAY_MORNING, ofPeak: Math.min(1, (usual * MONDAY_MORNING) / peak) };
+};
+
+/** Returns the moments of a datacenter by their simulated time, which may lie before its start. */
+export const momentsOf = ({ startsAt, seed, timing }: LoadClock): ((at: SimMs) => Moment) => {
+  const start = localMs(startsAt);
+  const hash = fold(seed, FNV_START);
+  return (at) => {
+    const calendar = calendarAt(start + at);
+    const levels = {} as Moment['levels'];
+    for (const key of CURVE_KEYS) levels[key] = levelOf(key, calendar);
+    const slot = Math.floor(at / NOISE_SLOT_MS);
+    const noise = timing.jitter ? { seed: hash, slot, passed: at / NOISE_SLOT_MS - slot } : null;
+    return { levels, isMonthEnd: calendar.isMonthEnd, noise };
+  };
+};
+
+const noiseIn = (hash: number, slot: number): number =>
+  1 - NOISE + (2 * NOISE * mix(hash ^ mix(slot))) / 4_294_967_296;
+
+const noiseOf = (id: string, { noise }: Moment): number => {
+  if (noise === null) return 1;
+  const hash = fold(id, noise.seed);
+  const from = noiseIn(hash, noise.slot);
+  return from + (noiseIn(hash, noise.slot + 1) - from) * noise.passed;
+};
+
+/** The books are closed on the last two working days of a month. */
+const monthEndFactor = (app: Vm['app'], curve: CurveKey): number => {
+  if (curve === 'batch') return 1.5;
+  return curve === 'office' && (app === 'sql-server' || app === 'line-of-business') ? 1.6 : 1;
+};
+
+export type Load = {
+  /** Logical processors that are busy. */
+  processors: number;
+  /** In use by the guest; with Dynamic Memory, the same share of its startup RAM. */
+  memoryMB: number;
+  iops: number;
+  networkMbps: number;
+};
+export const NO_LOAD: Load = { processors: 0, memoryMB: 0, iops: 0, networkMbps: 0 };
+
+export type Workload = Readonly<Pick<Vm, 'id' | 'app' | 'vcpus' | 'ramMB' | 'load' | 'surge'>>;
+
+/** An operating system keeps this part of its processors busy without any user. */
+const IDLE_SHARE = 0.03;
+
+/** The load of a virtual machine whose application is working, whatever its state is now. */
+export const workingLoad = (vm: Workload, moment: Moment): Load => {
+  const { app, vcpus, ramMB, load, surge } = vm;
+  const usual = PROFILES[app];
+  const curve = load?.curve ?? usual.curve;
+  const { ofAverage, ofPeak } = moment.levels[curve];
+  const scale = moment.growth?.curves.includes(curve) ? moment.growth.scale : 1;
+  const factor = (moment.isMonthEnd ? monthEndFactor(app, curve) : 1) * noiseOf(vm.id, moment) * scale;
+  const share = Math.max(IDLE_SHARE, ((load?.cpuPercent ?? usual.cpuPercent) / 100) * ofPeak * factor);
+  const atPeak = load?.memoryPercent ?? usual.memoryPercent;
+  const atNight = (atPeak * usual.nightMemoryPercent) / usual.memoryPercent;
+  const memoryPercent = atPeak - (atPeak - atNight) * Math.max(0, 1 - ofPeak);
+  return {
+    processors: Math.min(vcpus, Math.max(share * vcpus, surge?.processors ?? 0)),
+    memoryMB: Math.min(ramMB, Math.max(Math.floor((ramMB * memoryPercent) / 100), surge?.memoryMB ?? 0)),
+    iops: (load?.iops ?? usual.iops) * ofAverage * factor,
+    networkMbps: (load?.networkMbps ?? usual.networkMbps) * ofAverage * factor,
+  };
+};
+
+/** A guest that boots or shuts down has no users, but keeps its processors and disks busy. */
+const STARTING = { share: 0.6, iops: 300 };
+
+export const loadDuring = (activity: CpuActivity, vm: Workload, moment: Moment): Load => {
+  if (activity === 'none') return NO_LOAD;
+  const working = workingLoad(vm, moment);
+  if (activity === 'working') return working;
+  const { share, iops } = activity === 'starting' ? STARTING : { share: IDLE_SHARE, iops: 0 };
+  return { processors: share * vm.vcpus, memoryMB: working.memoryMB, iops, networkMbps: 0 };
+};
+
+export type LoadedVm = Workload & { readonly phase: Readonly<Vm['phase']> };
+
+export const vmLoad = (vm: LoadedVm, moment: Moment): Load => loadDuring(cpuActivityOf(vm.phase), vm, moment);
+
+export const addLoad = (a: Load, b: Load): Load => ({
+  processors: a.processors + b.processors,
+  memoryMB: a.memoryMB + b.memoryMB,
+  iops: a.iops + b.iops,
+  networkMbps: a.networkMbps + b.networkMbps,
+});
+
+/** What the parent partition does for itself. */
+export const PARENT_LOAD: Load = { ...NO_LOAD, processors: 0.2 };
+
+/** The load of a host with the virtual machines that use its memory. */
+export const hostLoad = (
+  { power, logicalCpus }: Readonly<Pick<Host, 'power' | 'logicalCpus'>>,
+  machines: readonly LoadedVm[],
+  moment: Moment,
+): Load => {
+  if (power.kind === 'off') return NO_LOAD;
+  const sum = machines.reduce((load, vm) => addLoad(load, vmLoad(vm, moment)), PARENT_LOAD);
+  return { ...sum, processors: Math.min(logicalCpus, sum.processors) };
+};

@@ -1,0 +1,141 @@
+/**
+ * Dynamic Memory, which Hyper-V has from Windows Server 2008 R2 with Service Pack 1: a host takes memory from guests that
+ * don't need it and gives it to those that do. Nothing waits for it; it is worked out when somebody needs it.
+ *
+ * Sources: "Hyper-V Dynamic Memory Configuration Guide" (TechNet, ff817651), and the blog of its program manager
+ * (blogs.msdn.microsoft.com/virtual_pc_guy, 5 August and 29 October 2010).
+ */
+import { GUESTS } from './guests.ts';
+import type { VmId } from '../ids.ts';
+import type { DynamicMemory } from './memory-settings.ts';
+import { keptMB, vmMemoryMB } from '../hosts/memory.ts';
+import type { GuestPhase, Vm } from '../records/virtual-machines.ts';
+import { HOUR, MINUTE, type SimMs } from '../units.ts';
+
+/** The words of Hyper-V Manager: all of its buffer is there; less than that; less than its guest needs, which pages. */
+export type MemoryStatus = 'OK' | 'Low' | 'Warning';
+
+export type MemoryState = {
+  assignedMB: number;
+  /** Without the buffer; null: its guest tells nobody. */
+  demandMB: number | null;
+  status: MemoryStatus | null;
+};
+
+type Machine = Readonly<
+  Pick<
+    Vm,
+    'id' | 'guest' | 'integrationServices' | 'ramMB' | 'heldMB' | 'memoryFileMB' | 'memoryFileGrows'
+  > & {
+    phase: { readonly kind: Vm['phase']['kind']; readonly guest?: { readonly kind: GuestPhase['kind'] } };
+    dynamicMemory:
+      | (Readonly<Omit<DynamicMemory, 'demandMB'>> & { readonly demandMB: readonly number[] })
+      | null;
+  }
+>;
+
+const AWAKE: ReadonlySet<GuestPhase['kind']> = new Set<GuestPhase['kind']>([
+  'applicationStarting',
+  'ready',
+  'applicationFailed',
+]);
+
+/** Its guest says what it needs, and takes and gives memory: it is supported, and its integration components run. */
+const tells = ({ phase, guest, integrationServices, dynamicMemory }: Machine): boolean =>
+  dynamicMemory !== null &&
+  integrationServices &&
+  GUESTS[guest].dynamicMemory &&
+  phase.kind === 'running' &&
+  AWAKE.has(phase.guest!.kind);
+
+/** Between two full hours it changes evenly; within a minute it is the same, whoever asks. */
+export const demandAt = (demandMB: readonly number[], now: SimMs): number => {
+  const minutes = Math.floor(now / MINUTE);
+  const hour = Math.floor(now / HOUR);
+  const [from, to] = [demandMB[hour % demandMB.length], demandMB[(hour + 1) % demandMB.length]];
+  return Math.round(from + ((to - from) * (minutes % 60)) / 60);
+};
+
+type Need = { needMB: number; weight: number };
+
+/**
+ * What is free among those that need it, by weight, and nobody gets more than that: what one leaves is for the others.
+ * In whole MiB, and never more than there is.
+ */
+export const shareOut = (freeMB: number, needs: readonly Need[]): number[] => {
+  const got = needs.map(() => 0);
+  // A weight of 0 is the last to get something, and gets what nobody else needs.
+  const weights = needs.map(({ weight }) => weight + 1);
+  const order = needs
+    .map((_, i) => i)
+    .toSorted((a, b) => needs[a].needMB * weights[b] - needs[b].needMB * weights[a] || a - b);
+  let left = Math.max(0, freeMB);
+  let weight = weights.reduce((sum, it) => sum + it, 0);
+  for (const i of order) {
+    got[i] = Math.min(needs[i].needMB, Math.floor((left * weights[i]) / weight));
+    left -= got[i];
+    weight -= weights[i];
+  }
+  return got;
+};
+
+const within = (mb: number, { ramMB, dynamicMemory }: Machine): number =>
+  Math.max(ramMB, Math.min(dynamicMemory!.maximumMB, mb));
+
+const withBuffer = (demandMB: number, bufferPercent: number): number =>
+  Math.ceil((demandMB * (100 + bufferPercent)) / 100);
+
+/** Whether its memory, and with it its memory file, follows what its guest needs at the moment. */
+export const isAdjusting = (vm: Machine): boolean => vm.memoryFileGrows && vm.heldMB === null && tells(vm);
+
+/** What a virtual machine with Dynamic Memory asks for at an instant: demand and buffer, within its settings. */
+export const requestedMB = (vm: Machine, at: SimMs): number =>
+  within(withBuffer(demandAt(vm.dynamicMemory!.demandMB, at), vm.dynamicMemory!.bufferPercent), vm);
+
+/** No more memory is assigned than its file could hold in a save (R-515). */
+const beyondStartup = (mb: number, vm: Machine): number =>
+  Math.min(within(mb, vm), vm.memoryFileGrows ? (vm.memoryFileMB ?? vm.ramMB) : Infinity) - vm.ramMB;
+
+const overheadMB = (ramMB: number): number => vmMemoryMB(ramMB) - ramMB;
+
+const statusOf = (assignedMB: number, demandMB: number, wantedMB: number): MemoryStatus =>
+  assignedMB < demandMB ? 'Warning' : assignedMB < wantedMB ? 'Low' : 'OK';
+
+/**
+ * The memory of those on one host that have Dynamic Memory. `freeMB`: what the host has beyond what it keeps for each
+ * (`keptMB`). Needs come first, then buffers.
+ */
+export const balanceMemory = (
+  freeMB: number,
+  machines: readonly Machine[],
+  now: SimMs,
+): Map<VmId, MemoryState> => {
+  const all = machines
+    .filter(({ dynamicMemory }) => dynamicMemory !== null)
+    .map((vm) => {
+      const { demandMB: hours, bufferPercent, weight } = vm.dynamicMemory!;
+      const demandMB = tells(vm) ? demandAt(hours, now) : null;
+      const wantedMB = demandMB === null ? 0 : withBuffer(demandMB, bufferPercent);
+      const takes = demandMB !== null && vm.heldMB === null;
+      const needMB = takes ? beyondStartup(demandMB, vm) : 0;
+      const moreMB = takes ? beyondStartup(wantedMB, vm) - needMB : 0;
+      return { vm, demandMB, wantedMB, weight, needMB, moreMB };
+    });
+  const overheads = all.reduce(
+    (sum, { vm, needMB, moreMB }) => sum + overheadMB(vm.ramMB + needMB + moreMB) - overheadMB(vm.ramMB),
+    0,
+  );
+  const needs = shareOut(freeMB - overheads, all);
+  const leftMB = needs.reduce((left, it) => left - it, freeMB - overheads);
+  const buffers = shareOut(
+    leftMB,
+    all.map(({ moreMB, weight }) => ({ needMB: moreMB, weight })),
+  );
+  return new Map(
+    all.map(({ vm, demandMB, wantedMB }, i) => {
+      const assignedMB = keptMB(vm) + needs[i] + buffers[i];
+      const status = demandMB === null ? null : statusOf(assignedMB, demandMB, wantedMB);
+      return [vm.id, { assignedMB, demandMB, status }];
+    }),
+  );
+};

@@ -1,0 +1,98 @@
+import type { HostId } from '../ids.ts';
+import type { FileWork, Flow, Vm, VmPhase } from '../records/virtual-machines.ts';
+import type { SimMs } from '../units.ts';
+
+/** The labels of the console's Status column. */
+export type VmStatus =
+  | 'Running'
+  | 'Stopped'
+  | 'Stopping'
+  | 'Saved State'
+  | 'Saving'
+  | 'Restoring'
+  | 'Paused'
+  | 'Paused-Critical'
+  | 'Starting'
+  | 'Under Creation'
+  | 'Under Migration';
+
+const LABELS: Record<VmPhase['kind'], VmStatus> = {
+  off: 'Stopped',
+  starting: 'Starting',
+  running: 'Running',
+  saving: 'Saving',
+  saved: 'Saved State',
+  restoring: 'Restoring',
+  paused: 'Paused',
+  stopping: 'Stopping',
+  switching: 'Under Migration',
+};
+
+export const vmStatus = (phase: VmPhase): VmStatus =>
+  phase.kind === 'paused' && (phase.outOfSpace || phase.withoutStorage)
+    ? 'Paused-Critical'
+    : LABELS[phase.kind];
+
+export const waitsForStorage = (phase: VmPhase): boolean =>
+  phase.kind === 'paused' && phase.withoutStorage !== undefined;
+
+/** From the action that creates a virtual machine until its job ends. */
+export const isUnderCreation = ({ fileWork }: { fileWork: Pick<FileWork, 'kind'> | null }): boolean =>
+  fileWork?.kind === 'deploy' || fileWork?.kind === 'setup';
+
+/** Like `vmStatus`, but it tells a virtual machine that is being created from one that is stopped. */
+export const statusOfVm = (vm: Pick<Vm, 'phase' | 'fileWork'>): VmStatus =>
+  isUnderCreation(vm) ? 'Under Creation' : vmStatus(vm.phase);
+
+/** The host whose memory it uses, if any. */
+export const vmHost = (phase: VmPhase): HostId | null =>
+  phase.kind === 'off' || phase.kind === 'saved' ? null : phase.on;
+
+/** Active VMs take memory of their host (invariants I-01 and I-18). */
+export const isActive = ({ kind }: VmPhase): boolean => kind !== 'off' && kind !== 'saved';
+
+/** Do users reach it? */
+export const isServing = ({ phase, connected }: Pick<Vm, 'phase' | 'connected'>): boolean =>
+  connected && phase.kind === 'running' && phase.guest.kind === 'ready';
+
+/** What a host is doing with the files of a virtual machine; completes "SQL01 is …". */
+export const FILE_WORK: Record<FileWork['kind'], string> = {
+  checkpoint: 'taking a checkpoint',
+  merge: 'merging the files of a removed checkpoint',
+  convert: 'converting a disk',
+  expand: 'expanding a disk',
+  create: 'creating a disk',
+  deploy: 'being created',
+  setup: 'being created',
+  store: 'being copied to the library',
+};
+
+/** Its host works on its files, or has some to merge. */
+export const hasFileWork = ({
+  checkpoint,
+  fileWork,
+}: {
+  checkpoint: number | null;
+  fileWork: object | null;
+}): boolean => checkpoint !== null || fileWork !== null;
+
+/** Its disks are in use by what is done with them, and it can't start; a merge makes way for it. */
+export const isBlocked = (fileWork: Pick<FileWork, 'kind'> | null): boolean =>
+  fileWork !== null && fileWork.kind !== 'merge';
+
+/** Amount done at an instant; a flow's rate is constant between two of its changes. */
+export const flowDone = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, now: SimMs): number =>
+  Math.min(flow.total, flow.done + flow.rate * Math.max(0, now - flow.since));
+
+export const flowFraction = (flow: Pick<Flow, 'done' | 'rate' | 'since' | 'total'>, now: SimMs): number =>
+  flow.total > 0 ? flowDone(flow, now) / flow.total : 1;
+
+const COLD_BOOT_MARK_MS = 600_000;
+
+/** Whether it booted after a failure, with its memory lost, within the last ten minutes. */
+export const wasColdBooted = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =>
+  vm.coldBootAt !== null && now - vm.coldBootAt < COLD_BOOT_MARK_MS;
+
+/** The mark of a cold boot ends with the next outage, such as a migration, to which it would seem to belong. */
+export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt' | 'outage' | 'pastOutages'>, now: SimMs): boolean =>
+  wasColdBooted(vm, now) && ((vm.outage ?? vm.pastOutages.at(0))?.from ?? 0) <= vm.coldBootAt!;

@@ -1,0 +1,163 @@
+/** What an outage began with: the fault in so many words, or else the first thing that happened. */
+import { jobLabel } from '../actions.ts';
+import { factSentence, factText, type NameOf } from './fact-text.ts';
+import { FACTS, type Fact, type FactName } from '../facts.ts';
+import type { FaultKind } from '../faults.ts';
+import type { FactId, Ids } from '../ids.ts';
+import { listed } from '../text/listed.ts';
+import { networkPhrase } from '../clusters/network-phrase.ts';
+import { inEsxWords, isOnEsx } from '../vmware/wording.ts';
+
+/** As a clause that begins with a name or "the". Words in braces are the things that the fault names. */
+const CLAUSES: Record<FaultKind, string> = {
+  nodePowerLoss: '{host} lost power',
+  sitePowerLoss: 'the site lost power',
+  siteLoss: '{site} was lost',
+  siteLinkLoss: 'the link {siteLink} was cut',
+  blueScreen: '{host} crashed with a stop error',
+  clusterServiceKill: 'the cluster service on {host} stopped unexpectedly',
+  clusterServiceHang: 'the cluster service on {host} stopped responding',
+  mixedVersionJoin: '{host} was reinstalled with another version of Windows Server',
+  patchDrift: '{host} received updates that the other nodes do not have',
+  nicFailure: '{host} lost an adapter on {network}',
+  networkDown: '{network} went down',
+  partition: '{host} was cut off from the other nodes',
+  split: '{subject} lost contact with the other nodes',
+  trunkLoss: 'the trunk between the switches was cut',
+  pairLoss: '{subject} lost contact with each other',
+  routeLoss: '{host} lost one route to another node on {network}',
+  fileSharingOff: 'file and printer sharing was turned off on {network}',
+  heartbeatJitter: '{host} lost heartbeats on {network}',
+  storagePathLoss: '{host} lost a storage path',
+  hostStorageLoss: '{host} lost all storage paths',
+  lunPathLoss: '{host} lost access to {lun}',
+  lunLost: '{lun} became unreachable from all hosts',
+  arrayDown: '{array} went down',
+  controllerFailover: '{array} lost a controller',
+  diskFailure: '{array} lost a disk',
+  secondDiskFailure: '{array} lost a second disk',
+  cloudKeyChanged: '{cluster} lost access to its cloud witness',
+  witnessShareDown: '{cluster} lost its file share witness',
+  witnessSlow: 'the witness of {cluster} responded too slowly',
+  reservationStolen: '{lun} was reserved by a host outside the cluster',
+  lunFill: '{lun} ran out of space',
+  dirtyVolume: '{lun} was not dismounted cleanly',
+  witnessDiskFail: '{cluster} lost its witness disk',
+  prUnsupported: '{array} stopped supporting persistent reservations',
+  vmConfigCorrupt: 'the configuration file of {vm} became corrupt',
+  savedStateCorrupt: 'the saved state of {vm} became corrupt',
+  virtualNetworkMissing: '{host} lost its virtual network',
+  hostMemoryPressure: 'other programs used up memory on {host}',
+  cpuMismatch: 'the processors of {host} lack a feature that the other hosts have',
+  vmmsStop: 'the Virtual Machine Management service on {host} stopped',
+  vmWorkerCrash: 'the worker process of {vm} crashed',
+  resourceHang: 'the cluster resource of {vm} stopped responding',
+  guestBugcheck: '{vm} crashed with a stop error',
+  appCrash: 'the application on {vm} crashed',
+  guestHang: '{vm} stopped responding',
+  cpuSurge: 'the CPU load of {vm} surged',
+  memorySurge: 'the memory use of {vm} surged',
+  guestShutdown: '{vm} was shut down from inside its guest',
+  duplicateIP: '{cluster} lost its IP address to another computer',
+  dcDown: '{server} stopped working as a domain controller',
+  dnsDown: '{server} stopped working as a DNS server',
+  computerObjectDeleted: 'the computer object of {cluster} was deleted',
+};
+
+/** The event of an action says what is going on. As a cause it is in the past. */
+const ACTED: Partial<Record<FactName, string>> = {
+  hostShuttingDown: '{host} was shut down',
+  nodeLeaving: 'the cluster service on {host} was stopped',
+  vmReset: '{vm} was reset',
+  groupMoving: '{group} was moved to {node}',
+  groupFailingBack: '{group} failed back to {node}',
+  migrationStarted: '{vm} was migrated to {host}',
+  migrationGoesAlong: '{vm} was migrated to {host}',
+  liveMigrationStarted: '{vm} was migrated to {host}',
+  vmotionStarted: '{vm} was migrated to {host}',
+};
+
+export type Cause = {
+  id: FactId;
+  at: number;
+  fault: FaultKind | null;
+  ids: Ids;
+  /** A clause that can stand after "because", and as a sentence of its own. */
+  text: string;
+  sentence: string;
+  /** The name that the clause begins with; empty where it begins with another word. */
+  subject: string;
+};
+
+/** Facts stand in the order of their numbers. */
+const factAt = (facts: readonly Fact[], id: FactId): Fact | undefined => {
+  let low = 0;
+  let high = facts.length - 1;
+  while (low <= high) {
+    const middle = (low + high) >> 1;
+    const found = facts[middle];
+    if (found.id === id) return found;
+    if (found.id < id) low = middle + 1;
+    else high = middle - 1;
+  }
+  return undefined;
+};
+
+/** From a fact back to the first one that is still known, which comes first. */
+export const chainOf = (facts: readonly Fact[], id: FactId): Fact[] => {
+  const chain: Fact[] = [];
+  for (let fact = factAt(facts, id); fact; fact = factAt(facts, fact.cause)) chain.push(fact);
+  return chain.toReversed();
+};
+
+const isFault = (kind: unknown): kind is FaultKind =>
+  typeof kind === 'string' && Object.hasOwn(CLAUSES, kind);
+
+const told = (clause: string, { ids, data }: Fact, nameOf: NameOf) => {
+  const filled = (words: string): string =>
+    words.replace(/\{(\w+)\}/g, (_, word: string) => {
+      const named = ids[word as keyof Ids];
+      if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
+      // Several things are told with commas.
+      return listed(String(data?.[word] ?? '').split(', '));
+    });
+  const text = filled(isOnEsx({ data }) ? inEsxWords(clause) : clause);
+  const [name = ''] = /^\{(?!network)\w+\}/.exec(clause) ?? [];
+  return { ids, text, sentence: text.replace(/^the /, 'The ').replace(/^a /, 'A '), subject: filled(name) };
+};
+
+/** What a chain of facts began with; undefined where nothing of it is known any more. */
+export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefined => {
+  const [root] = chain;
+  if (!root) return undefined;
+  const { id, at, data } = root;
+  const fault = data?.kind;
+  // Either side of a split may be the one that goes on.
+  if (root.kind === 'faultInjected' && fault === 'split' && String(data?.subject).includes(', '))
+    return {
+      id,
+      at,
+      fault,
+      ...told('a network split separated {subject} from the other nodes', root, nameOf),
+    };
+  if (root.kind === 'faultInjected' && isFault(fault))
+    return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };
+  // A move that went as planned is not what is wrong with a virtual machine on another subnet.
+  const first =
+    chain.find(({ kind }) => kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected') ??
+    chain.find(({ kind }) => FACTS[kind].area !== 'order') ??
+    root;
+  const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');
+  const isEviction = first.kind === 'nodeLeaving' && data?.command === jobLabel('evictNode');
+  const clause = isRestart ? '{host} was restarted' : isEviction ? '{host} was evicted' : ACTED[first.kind];
+  if (clause) return { id, at, fault: null, ...told(clause, first, nameOf) };
+  return {
+    id,
+    at,
+    fault: null,
+    ids: first.ids,
+    text: factText(first, nameOf),
+    sentence: factSentence(first, nameOf),
+    subject: '',
+  };
+};

@@ -1,0 +1,74 @@
+/**
+ * What an event is about, and which things belong to another one. The simulation filters by it and the console links by
+ * it, each with its own tables.
+ */
+import type { Fact } from '../facts.ts';
+import { withSubgroups } from '../hosts/host-groups.ts';
+import type { AnyId, GroupId } from '../ids.ts';
+import type { EntityOf, IdOf, Kind } from '../records.ts';
+
+export type Lookup = {
+  one: <K extends Kind>(kind: K, id: IdOf<K>) => EntityOf<K> | undefined;
+  all: <K extends Kind>(kind: K) => Iterable<EntityOf<K>>;
+};
+
+/** A group or a resource has no view of its own: its virtual machine or its LUN stands for it. */
+const behind = ({ ids }: Pick<Fact, 'ids'>, { one }: Lookup) => {
+  const resource = ids.resource && one('resources', ids.resource);
+  const group = ids.group ?? (resource ? resource.group : undefined);
+  const members = group ? (one('groups', group)?.resources ?? []) : [];
+  const found = (resource ? [resource.id, ...members] : members).map((id) => one('resources', id));
+  return {
+    vm: found.find((it) => it?.vm)?.vm ?? undefined,
+    lun: found.find((it) => it?.lun)?.lun ?? undefined,
+  };
+};
+
+/** The most particular thing that an event is about, out of all that it names. */
+export const subjectOf = (fact: Pick<Fact, 'ids'>, lookup: Lookup): AnyId | null => {
+  const { vm, lun, host, node, job, array, network, server, guestCluster, cluster, site, siteLink } =
+    fact.ids;
+  if (vm ?? lun) return (vm ?? lun)!;
+  const related = behind(fact, lookup);
+  const place = host ?? (node && lookup.one('nodes', node)?.host);
+  const others = array ?? network ?? server ?? guestCluster ?? cluster ?? site ?? siteLink ?? null;
+  return related.vm ?? related.lun ?? place ?? job ?? others;
+};
+
+const ofGroups = ({ one }: Lookup, groups: readonly GroupId[]): AnyId[] =>
+  groups.flatMap((id) => [id, ...(one('groups', id)?.resources ?? [])]);
+
+/** By the prefix of an id, which may come from an address and name nothing. */
+const PARTS: Record<string, ((lookup: Lookup, id: never) => AnyId[]) | undefined> = {
+  vm: (lookup, id) => {
+    const vm = lookup.one('vms', id);
+    return [
+      ...(vm?.group ? ofGroups(lookup, [vm.group]) : []),
+      ...(vm?.guestCluster ? [vm.guestCluster] : []),
+    ];
+  },
+  host: ({ one }, id) => {
+    const node = one('hosts', id)?.node;
+    return node ? [node] : [];
+  },
+  hostGroup: (lookup, id) => {
+    const groups = withSubgroups(lookup.all('hostGroups'), id);
+    const hosts = [...lookup.all('hosts')].filter(({ hostGroup }) => groups.has(hostGroup));
+    const members = new Set(
+      hosts.flatMap((host) => (host.cluster === null ? host.id : [host.id, host.cluster])),
+    );
+    return [...members].flatMap((member) => idsWithin(lookup, member) as AnyId[]);
+  },
+  lun: ({ all }, id) => [...all('resources')].flatMap((it) => (it.lun === id ? it.id : [])),
+  array: ({ one }, id) => one('arrays', id)?.luns ?? [],
+  cluster: (lookup, id) => {
+    const cluster = lookup.one('clusters', id);
+    return cluster ? [...cluster.nodes, ...ofGroups(lookup, cluster.groups)] : [];
+  },
+};
+
+/** The ids under which events name a thing, itself first: a host's node, a machine's group and resources, an array's LUNs. */
+export const idsWithin = (lookup: Lookup, id: string): string[] => [
+  id,
+  ...(PARTS[id.slice(0, id.indexOf(':'))]?.(lookup, id as never) ?? []),
+];

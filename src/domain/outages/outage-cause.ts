@@ -1,0 +1,121 @@
+/** The cause of an outage in words, for Why?, the list of outages and the report. */
+import { causeOf, type Cause } from './causes.ts';
+import { capitalized, clauses } from '../diagnosis/wording.ts';
+import { factSentence, factText, type NameOf } from './fact-text.ts';
+import type { Fact, FactName } from '../facts.ts';
+import type { FaultKind } from '../faults.ts';
+import type { Ids } from '../ids.ts';
+import { listed } from '../text/listed.ts';
+import { networkPhrase } from '../clusters/network-phrase.ts';
+import type { ExplainedOutage } from '../records/outages.ts';
+
+/** The kind of fault that an event injected, or null. */
+export const faultOf = ({ kind, data }: Fact): FaultKind | null =>
+  kind === 'faultInjected' ? (data?.kind as FaultKind) : null;
+
+/** The lasting faults that cost a cluster a vote, and whose vote it is. */
+export const FAULTS_OF_VOTES: Partial<Record<FaultKind, 'node' | 'witness'>> = {
+  nodePowerLoss: 'node',
+  partition: 'node',
+  split: 'node',
+  trunkLoss: 'node',
+  witnessDiskFail: 'witness',
+  cloudKeyChanged: 'witness',
+  witnessShareDown: 'witness',
+  witnessSlow: 'witness',
+};
+
+const APART: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
+  'partition',
+  'split',
+  'trunkLoss',
+  'siteLinkLoss',
+  'pairLoss',
+  'routeLoss',
+  'heartbeatJitter',
+  'nicFailure',
+  'networkDown',
+]);
+
+/** Whether an event is a fault that can separate running nodes. The cluster may then continue on the other side. */
+export const separatesNodes = (fact: Fact): boolean => APART.has(faultOf(fact));
+
+/** Events are worded for the moment at which they begin. As the cause of an outage, these are over. */
+const PAST: Partial<Record<FactName, (name: (id: keyof Ids) => string) => string>> = {
+  hostShuttingDown: (name) => `${name('host')} was shut down`,
+  nodeLeaving: (name) => `the cluster service on ${name('host')} was stopped`,
+  vmReset: (name) => `${name('vm')} was reset`,
+};
+
+const firstCause = (chain: readonly Fact[], nameOf: NameOf): Cause => {
+  const cause = causeOf(chain, nameOf)!;
+  const event = chain.find((fact) => factText(fact, nameOf) === cause.text);
+  const text = event && PAST[event.kind]?.((id) => nameOf(event.ids[id]!));
+  return text ? { ...cause, text, sentence: capitalized(text) } : cause;
+};
+
+/** Faults of one kind on several objects share their verb: "NODE2 and NODE4 lost power". */
+const clausesOf = (causes: readonly Cause[], nameOf: NameOf): string[] => {
+  const subjects = new Map<string, Set<string>>();
+  for (const { fault, ids, subject, text } of causes) {
+    // The subject of a split is a list already.
+    const name =
+      fault === 'networkDown' ? networkPhrase(nameOf(ids.network!)) : fault === 'split' ? '' : subject;
+    const predicate = text.slice(name.length);
+    subjects.set(predicate, (subjects.get(predicate) ?? new Set<string>()).add(name));
+  }
+  return Array.from(
+    subjects,
+    ([predicate, names]) =>
+      listed([...names]) + (names.size > 1 ? predicate.replace(/^ was /, ' were ') : predicate),
+  );
+};
+
+const shortage = ({ data }: Fact, isSplit: boolean): string => {
+  const { votes, total, need } = data as Record<string, number>;
+  if (total === 1) return 'its witness disk had the only vote and was not available';
+  return isSplit
+    ? `no side had the ${need} votes that it needed`
+    : `it had ${votes} of ${total} votes and needed ${need}`;
+};
+
+/** Within this time, a cluster has noticed a failure and decided about quorum. A later stop has another cause. */
+export const DECISION_MS = 60_000;
+
+export type CauseText = {
+  /** Can stand after "because". */
+  clause: string;
+  /** The same with a capital letter, and without a period. */
+  sentence: string;
+  /** A whole sentence on the loss of quorum that followed, or empty. */
+  sequel: string;
+};
+
+/** Returns undefined if no event of the chain is known any more. */
+export const outageCause = (
+  chain: readonly Fact[],
+  { planned, circumstances }: Pick<ExplainedOutage, 'planned' | 'circumstances'>,
+  nameOf: NameOf,
+): CauseText | undefined => {
+  const [root] = chain;
+  if (!root) return undefined;
+  if (planned) return { clause: factText(root, nameOf), sentence: factSentence(root, nameOf), sequel: '' };
+  const faults = circumstances.filter(faultOf);
+  const causes = [firstCause(chain, nameOf), ...faults.map((fact) => causeOf([fact], nameOf)!)].sort(
+    (a, b) => a.id - b.id,
+  );
+  const clause = clauses(clausesOf(causes, nameOf));
+  const isApart = [root, ...faults].some(separatesNodes);
+  const own = chain.find(({ kind }) => kind === 'quorumLost');
+  // The stop of the cluster is forgotten before the chain is.
+  const lost = circumstances.find(({ kind }) => kind === 'quorumLost') ?? (isApart ? undefined : own);
+  const sentence = causes[0].sentence.charAt(0) + clause.slice(1);
+  if (!lost || clause.includes(factText(lost, nameOf))) return { clause, sentence, sequel: '' };
+  const isResult = own !== undefined || (root.ids.host !== undefined && lost.at - root.at < DECISION_MS);
+  const lead = isResult ? 'The cluster then' : 'Later, the cluster also';
+  return {
+    clause,
+    sentence,
+    sequel: `${lead} lost quorum: ${shortage(lost, isApart && own !== undefined)}.`,
+  };
+};

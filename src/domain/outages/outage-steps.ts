@@ -1,0 +1,127 @@
+/** The steps of an outage, read from its events. */
+import type { Fact, FactName } from '../facts.ts';
+import type { ClusterId, GroupId } from '../ids.ts';
+import type { Outage, Vm } from '../records/virtual-machines.ts';
+import type { SimMs } from '../units.ts';
+
+export type OutagePhase = { label: string; ms: number; tone: 'error' | 'busy' };
+
+/** The step that begins with an event. */
+const BEGINS: Partial<Record<FactName, string>> = {
+  vmDied: 'Down',
+  vmWorkerCrashed: 'Down',
+  guestHung: 'Down',
+  resourceFailed: 'Down',
+  groupFailed: 'Down',
+  groupStranded: 'Down',
+  groupStaysOffline: 'Down',
+  groupUnmonitored: 'Unmonitored',
+  vmPausedWithoutStorage: 'Paused-Critical',
+  groupTakenOver: 'Disk',
+  groupOwnerChanged: 'Disk',
+  vmStarting: 'Boot',
+  vmReset: 'Boot',
+  guestStopError: 'Boot',
+  guestBooted: 'App',
+  vmSaving: 'Save memory',
+  vmSaved: 'Saved',
+  moveCopying: 'Copy files',
+  moveOverSan: 'Move LUN',
+  vmRestoring: 'Restore memory',
+  livePaused: 'Pause',
+  vmotionPaused: 'Pause',
+  vmConverting: 'Convert',
+  haCannotRestart: 'Down',
+  vmPaused: 'Paused',
+  vmShuttingDown: 'Shut down',
+  vmShutDown: 'Off',
+  vmTurnedOff: 'Off',
+  groupNotStarted: 'Off',
+  groupKeptOffline: 'Down',
+  startWaitsForPriority: 'Start order',
+  startWaitsForSet: 'Start order',
+  startWaitsForOwner: 'Start order',
+};
+
+/** A saved machine whose group changes its owner this soon was saved for that move. */
+const HANDOVER_MS = 15_000;
+
+export type Step = { label: string; at: SimMs };
+
+const DETECTION = 'Detection';
+
+/** How a node is lost without the others being told. */
+const SILENT_LOSSES: ReadonlySet<FactName | undefined> = new Set<FactName>([
+  'hostPowerLost',
+  'hostStopError',
+  'serviceKilled',
+]);
+
+const isAwaitedByHa = ({ esx }: Vm, { kind, cause }: Fact, facts: readonly Fact[]): boolean =>
+  kind === 'vmDied' &&
+  esx?.restarts === true &&
+  (esx.restart?.step === 'detecting' || facts.some((it) => it.kind === 'haHostFailed' && it.cause === cause));
+
+/** Events with which a virtual machine can leave its group or get another. */
+const REGROUPS: ReadonlySet<FactName> = new Set<FactName>([
+  'vmMoved',
+  'vmMadeStandalone',
+  'vmMadeHighlyAvailable',
+]);
+
+/** Returns the group of a virtual machine at an event of an outage. A former group is null if no event names it. */
+const groupsOf = (vm: Vm, { because }: Outage, facts: readonly Fact[]): ((at: number) => GroupId | null) => {
+  const change = facts.find(({ id, kind, ids }) => id > because && ids.vm === vm.id && REGROUPS.has(kind));
+  if (!change) return () => vm.group;
+  const named = facts.findLast(
+    ({ id, kind, ids }) =>
+      id < change.id && ids.vm === vm.id && (ids.group !== undefined || REGROUPS.has(kind)),
+  );
+  return (at) => (at < change.id ? (named?.ids.group ?? null) : vm.group);
+};
+
+/** Whether the outage begins with a failure that the cluster has yet to notice, by heartbeats or by a health check. */
+const awaitsDetection = (vm: Vm, { from, because, planned }: Outage, facts: readonly Fact[]): boolean => {
+  const first = facts.find(({ id }) => id === because);
+  if (planned || first?.at !== from) return false;
+  if (vm.group === null) return isAwaitedByHa(vm, first, facts);
+  if (first.kind === 'guestHung') return vm.checkHeartbeat && vm.integration.heartbeat;
+  return (
+    first.kind === 'vmWorkerCrashed' || SILENT_LOSSES.has(facts.find(({ id }) => id === first.cause)?.kind)
+  );
+};
+
+/** `cluster` is that of the virtual machine, and can be left out if the events concern no other. */
+export const stepsOf = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?: ClusterId): Step[] => {
+  const { from, because, endedBy, planned } = outage;
+  const groupAt = groupsOf(vm, outage, facts);
+  const isUnnoticed = awaitsDetection({ ...vm, group: groupAt(because) }, outage, facts);
+  const steps = [{ label: planned ? 'Unavailable' : isUnnoticed ? DETECTION : 'Down', at: from }];
+  for (const { id, at, kind, ids } of facts) {
+    if (at < from || id > (endedBy ?? id)) continue;
+    const last = steps.at(-1)!;
+    const isOwn =
+      id >= because + Number(isUnnoticed) && (ids.vm ? ids.vm === vm.id : ids.group === groupAt(id));
+    // A cluster that has stopped detects nothing.
+    const hasStopped =
+      kind === 'clusterDown' && last.label === DETECTION && ids.cluster === (cluster ?? ids.cluster);
+    const isPlaced = kind === 'haHostFailed' && last.label === DETECTION && at > last.at;
+    const label = hasStopped ? 'Down' : isPlaced ? 'Placement' : isOwn ? BEGINS[kind] : undefined;
+    if (label === undefined || label === last.label) continue;
+    const isHandover = last.label === 'Saved' && label === 'Disk' && at - last.at < HANDOVER_MS;
+    if (isHandover || at <= last.at) last.label = label;
+    else steps.push({ label, at });
+  }
+  return steps;
+};
+
+/** `isShared`: the virtual machine is on a Cluster Shared Volume. */
+export const phasesOf = (steps: readonly Step[], end: SimMs, isShared: boolean): OutagePhase[] =>
+  steps
+    .map(({ label, at }, i, all): OutagePhase => ({
+      // A shared volume stays where it is.
+      label: label === 'Disk' && isShared ? 'Owner' : label,
+      ms: (all[i + 1]?.at ?? end) - at,
+      tone: ['Down', DETECTION, 'Unmonitored', 'Paused-Critical'].includes(label) ? 'error' : 'busy',
+    }))
+    .filter(({ ms }) => ms > 0);

@@ -1,0 +1,65 @@
+/** The repairs and actions that bring back what is down, as they were tried on a copy of the datacenter. */
+import type { Diagnosis } from '../diagnosis.ts';
+import type { Fault } from '../faults.ts';
+import type { FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+
+export type PlanAction =
+  | { name: 'healFault'; args: { fault: FaultId } }
+  | { name: 'startHost' | 'startClusterService' | 'resumeNode' | 'forceQuorum'; args: { host: HostId } }
+  | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
+  | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
+  | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
+  | { name: 'onlineGroup'; args: { group: GroupId } }
+  | { name: 'stopVolumeMaintenance'; args: { lun: LunId } }
+  | { name: 'updateSiteAddresses'; args: { site: SiteId } }
+  | { name: 'extendLun'; args: { lun: LunId; sizeMB: number } }
+  | { name: 'moveGroup'; args: { group: GroupId; to: HostId } };
+
+/** `at` counts from the beginning of the datacenter. `fault` is the fault that a repair heals. */
+export type PlanStep = PlanAction & { at: SimMs; fault?: Fault };
+
+export type RecoveryPlan = {
+  /** The instant for which it was made. */
+  at: SimMs;
+  /** False if so much is down that it could not be tried. The plan is then empty and promises nothing. */
+  isTried: boolean;
+  steps: PlanStep[];
+  /** The virtual machines that are down, or about to go down, and are available again at `backAt`. */
+  back: VmId[];
+  backAt: SimMs;
+  /** Of those, the ones that are down now although nobody wanted that, and the ones that are still available. */
+  awaited: VmId[];
+  interrupted: VmId[];
+  /** Whether a cluster is stopped, or about to stop. */
+  lacksCluster: boolean;
+  /** The virtual machines that would go down without the plan, and do not with it. */
+  spared: VmId[];
+  /** The virtual machines that were stopped on purpose, or are being stopped, and that it leaves so. */
+  keptDown: VmId[];
+  /** The virtual machines that no repair or action brings back, and what then blocks them. */
+  lost: Diagnosis;
+  /** The faults that are still active afterward. */
+  leftAlone: Fault[];
+};
+
+/** Whether a step can cost data: changes to the configuration of the cluster, saved memory, or work since a backup. */
+export const risksData = ({ name }: Pick<PlanAction, 'name'>): boolean =>
+  name === 'forceQuorum' || name === 'discardSavedState' || name === 'restoreVm';
+
+/** Steps that are shown, and taken, as one: the same action on several virtual machines at the same time. */
+export type Stage = {
+  steps: PlanStep[];
+  text: string;
+  /** What it can cost, if it risks data. */
+  risk: string | null;
+  /** Whether it can be taken alone now, as opposed to after an earlier step. */
+  isReady: boolean;
+};
+
+/** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
+export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {
+  stages: Stage[];
+  lost: VmId[];
+  outlook: string;
+};

@@ -1,0 +1,59 @@
+/** Names for objects that were removed while events, outages and jobs still refer to them. */
+import type { Fact, FactName } from '../facts.ts';
+import type { AppKey, GuestKey } from '../machines/guests.ts';
+import type { AnyId, ClusterId, HostId, NodeId } from '../ids.ts';
+import type { CurveKey } from '../load/curves.ts';
+import type { SimMs } from '../units.ts';
+
+/** From when a virtual machine was first available until it was deleted, and what decides its service. */
+type Served = { from: SimMs; to: SimMs; app: AppKey; guest: GuestKey; curve?: CurveKey };
+
+/** What is remembered of an object that was deleted. `cluster`: that of a highly available virtual machine. */
+export type RemovedObject = { name: string; cluster?: ClusterId; served?: Served };
+
+/** An evicted node has the name of its host. */
+export type NodeAndHost = [NodeId, HostId];
+
+/** Returns the node and the host of an eviction, or nothing for another event. */
+export const evictionOf = ({ kind, ids, data }: Fact): NodeAndHost[] =>
+  kind === 'nodeEvicted' && data?.node ? [[data.node as NodeId, ids.host!]] : [];
+
+/** Events that name a node and its own host. */
+const OF_SERVICE: ReadonlySet<FactName> = new Set<FactName>([
+  'nodeLeaving',
+  'serviceLeft',
+  'serviceStopped',
+  'serviceDisowned',
+  'serviceKilled',
+  'serviceStarted',
+]);
+/** Events and their direct causes, of which one names a node and the other its host. */
+const CAUSED_BY: Partial<Record<FactName, FactName[]>> = {
+  heartbeatLost: ['hostPowerLost', 'hostStopError'],
+  vmStarting: ['configurationOnline'],
+  diskReserved: ['groupGoingOnline'],
+};
+
+/**
+ * Returns the pairs that events reveal. In older stored datacenters an eviction does not name its node, but other events of
+ * the node almost always tell its host.
+ */
+export const hostsOfNodes = (facts: readonly Fact[]): NodeAndHost[] => {
+  const byId = new Map(facts.map((fact) => [fact.id, fact]));
+  const inferred = facts.flatMap(({ kind, ids, cause }): NodeAndHost[] => {
+    const before = byId.get(cause);
+    const isLinked = before !== undefined && CAUSED_BY[kind]?.includes(before.kind);
+    const { node, host } = OF_SERVICE.has(kind) ? ids : isLinked ? { ...before.ids, ...ids } : {};
+    return node && host ? [[node, host]] : [];
+  });
+  return [...inferred, ...facts.flatMap(evictionOf)];
+};
+
+/** By the prefix of an id. The only resource that is removed without leaving its name is a witness. */
+const WITHOUT_NAME: Partial<Record<string, string>> = {
+  node: 'an evicted node',
+  resource: 'File Share Witness',
+};
+
+/** Returns what a sentence calls an object whose name is not known. */
+export const removedName = (id: AnyId): string => WITHOUT_NAME[id.slice(0, id.indexOf(':'))] ?? id;

@@ -1,0 +1,68 @@
+/** The figures of a report on a period of the history. */
+import type { Change } from '../runs/changes.ts';
+import type { Saving } from '../runs/comparison.ts';
+import type { Blocker, ClusterDiagnosis } from '../diagnosis.ts';
+import type { Fact } from '../facts.ts';
+import type { VmId } from '../ids.ts';
+import type { PeriodCost } from '../money/period-cost.ts';
+import type { ExplainedOutage } from '../records/outages.ts';
+import type { Scenario } from '../scenario.ts';
+import type { ServiceOutage } from '../services/status.ts';
+import type { SimMs } from '../units.ts';
+
+export type Period = { from: SimMs; to: SimMs };
+
+export type Moment = { at: SimMs; text: string };
+
+/** What kept a virtual machine down for a while. `cluster` is its cluster, if that was stopped. */
+export type Reason = { blocker: Blocker; cluster: ClusterDiagnosis | undefined };
+
+/** The reason that lasted longest for each of these virtual machines, in words. */
+export type SharedReason = { names: string[]; text: string };
+
+/** Only the part of an outage that is inside the period counts. */
+export type MachineDowntime = {
+  name: string;
+  firstDownAt: SimMs;
+  /** null: still down at the end of the period. */
+  lastBackAt: SimMs | null;
+  /** It did not come back at that time, but was deleted. */
+  deleted?: true;
+  outages: number;
+  downtimeMs: SimMs;
+  plannedMs: SimMs;
+  lostMemory: boolean;
+  /** The cause of the longest outage comes first. */
+  causes: string[];
+  /** What kept it down longest, whatever the cause was. Empty if its downtime was too short to be diagnosed. */
+  reason: string;
+};
+
+export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'clusters'> & {
+  period: Period;
+  hosts: number;
+  vms: number;
+  /** The most important events, in order, and the number of those that were left out. */
+  moments: Moment[];
+  moreMoments: number;
+  /** The longest downtime first. */
+  machines: MachineDowntime[];
+  /** Those of the machines with the longest downtime first. */
+  reasons: SharedReason[];
+  /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
+  longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
+  /** Comes from the datacenter itself, so that figures that were changed after the period apply. */
+  cost?: PeriodCost;
+  /** From the datacenter too. */
+  services?: { items: ServiceOutage[]; total: number };
+  /** When the incident began. A cause can precede its outage, and so the period. */
+  beganAt: SimMs;
+  /** False if the history led to another result than it did when it was written. */
+  isFaithful: boolean;
+};
+
+/** The downtime of all virtual machines together, without and with a change. */
+export type TotalSaving = Saving & { change: Change; continued: NonNullable<Saving['continued']> };
+
+/** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */
+export type NoLink = { because: 'too-large' | 'not-repeatable' };

@@ -1,0 +1,93 @@
+/** The results of running two histories side by side. */
+import type { Change } from './changes.ts';
+import type { VmId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+import type { ShownPractice } from '../validation/best-practices.ts';
+import type { VmStatus } from '../machines/vm-status.ts';
+
+export type Pair<T> = { left: T; right: T };
+export const SIDES = ['left', 'right'] as const;
+
+/** What has become of a virtual machine at the end of a run. */
+export type Outcome = {
+  host: string | null;
+  status: VmStatus | 'Does not exist';
+  isAvailable: boolean;
+  downtimeMs: SimMs;
+  memoryMB: number;
+  /** The number of outages in which the guest lost what was in memory. */
+  memoryLosses: number;
+  /** How many times slower than at rest it responds, if that is too slow for its users. */
+  slowdown?: number;
+};
+
+export type Difference = Pair<Outcome> & { name: string };
+
+/** An action that was accepted in the history, and refused when it was repeated. */
+export type RefusedAction = { at: SimMs; action: string; reason: string };
+
+export type SideResult = {
+  /** The end of its history. Afterwards, only timed actions of the datacenter file start. */
+  endsAt: SimMs;
+  downtimeMs: SimMs;
+  /** Virtual machines whose outage has not ended. */
+  stillDown: number;
+  /** For equal parts of the whole time, how many virtual machines were unavailable in each. */
+  down: number[];
+  refused: RefusedAction[];
+};
+
+export type Comparison = Pair<SideResult> & {
+  from: SimMs;
+  until: SimMs;
+  vms: number;
+  /** The largest difference of downtime first. */
+  differences: Difference[];
+  /** The start of the first outage that is not the same on both sides. */
+  differsFrom: SimMs | null;
+  /** False if a history led to another result than it did when it was written. */
+  isFaithful: boolean;
+};
+
+export type NotApplicable = { reason: string };
+
+/** An outage of a virtual machine, and the time of its first cause. Without `id`, `vm` is the name that it had then. */
+export type Incident = { vm: string; id?: VmId; causedAt: SimMs; from: SimMs; to: SimMs | null };
+
+export type Measured = { downtimeMs: SimMs; isStillDown: boolean };
+
+/** The downtime in one period, without a change (left) and with it (right). */
+export type Saving = Pair<Measured> & {
+  from: SimMs;
+  until: SimMs;
+  refused: number;
+  /**
+   * The same up to a later time, without new actions, if the period may end during an outage. It tells whether the outage
+   * would end sooner, but is no saving: that downtime has not occurred.
+   */
+  continued: (Pair<Measured> & { until: SimMs }) | null;
+};
+
+export type Proof = { change: Change } & (Saving | NotApplicable);
+
+/** What Compare shows when it opens. With `practice`, it plays the trial of that instead of the open datacenter. */
+export type CompareRequest = {
+  branch?: string;
+  change?: Change;
+  from?: SimMs | 'difference';
+  until?: SimMs;
+  practice?: ShownPractice;
+};
+
+/** A saved datacenter without its state, as the API returns it. */
+export type SavedHistory = { datacenter: unknown; actions: readonly unknown[]; at: SimMs; shown: string };
+
+/** The same failure in two small datacenters: the left one keeps a best practice, and the right one breaks it. */
+export type Trial = {
+  /** The failure, in whole sentences. */
+  failure: string;
+  names: Pair<string>;
+  /** Datacenter files, with the failure as timed actions. */
+  files: Pair<object>;
+  until: SimMs;
+};

@@ -1,0 +1,87 @@
+/** What must be true of a run, in datacenter files, stories, lessons and drills. */
+import type { MemoryStatus } from '../machines/dynamic-memory.ts';
+import type { ValidationResult, ValidationTestName } from '../validation.ts';
+
+/**
+ * An exact number, or a comparison as it was written: `<=3`, `>=1 <=3`. Times are text, too: `90s`, `<=2m`.
+ * In a drill, `60s..2m` is met in full up to the first value, and in part up to the second.
+ */
+export type Amount = number | string;
+
+/** Fields that are left out are not checked. */
+export type Condition =
+  | {
+      vm: string;
+      exists?: boolean;
+      state?: string;
+      /** The host that runs it; null: none does. */
+      on?: string | null;
+      guest?: string;
+      /** Length of its last outage. */
+      outageMs?: number;
+      /** The same as a comparison. */
+      outage?: string;
+      longest?: string;
+      coldBoot?: boolean;
+      available?: boolean;
+      downtime?: string;
+      lostMemory?: Amount;
+      offlineAction?: string;
+      apartFrom?: string;
+      togetherWith?: string;
+      assignedMB?: Amount;
+      memoryStatus?: MemoryStatus | null;
+    }
+  | {
+      host: string;
+      exists?: boolean;
+      power?: string;
+      node?: string;
+      machines?: Amount;
+      restarted?: Amount;
+      /** In a drill: whether it can receive virtual machines. It is running, Up, and not in maintenance mode. */
+      inService?: boolean;
+      /** Logical processors that are parked, and what it draws. */
+      parked?: Amount;
+      watts?: Amount;
+    }
+  | {
+      cluster: string;
+      exists?: boolean;
+      up?: boolean;
+      spareVotes?: Amount;
+      nodes?: Amount;
+      votes?: Amount;
+      /** Of its validation, or of one test in it. */
+      result?: ValidationResult;
+      test?: ValidationTestName;
+    }
+  | { service: string; state?: string; downtime?: string; longest?: string; exists?: boolean }
+  | { group: string; state?: string; owner?: string | null }
+  | {
+      guestCluster: string;
+      application?: string;
+      /** The node that has the application; null: none. */
+      active?: string | null;
+      votes?: Amount;
+      /** Length of the last outage of the application. */
+      outageMs?: number;
+      /** The same as a comparison. */
+      outage?: string;
+      longest?: string;
+    }
+  | {
+      all: true;
+      unavailable?: Amount;
+      hostsOn?: Amount;
+      downtime?: string;
+      longest?: string;
+      lostMemory?: Amount;
+    }
+  | { steps: true; count?: Amount }
+  /** `with`, in a drill: only the actions with these values. */
+  | { used: string; with?: Record<string, string | number | boolean>; times?: Amount }
+  /** The action at the position `order` was refused for this reason, or actions with this name were refused. */
+  | { refused: string; order?: number; times?: Amount }
+  /** How often a fact was told so far; at least once where `count` is left out. */
+  | { fact: string; count?: Amount };

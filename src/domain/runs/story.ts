@@ -1,0 +1,75 @@
+/** A story after it was played on the engine: plain data that says what to show from when to when. */
+import type { PlanText } from '../money/plan-text.ts';
+import type { CostPlan } from '../money/plan.ts';
+import type { Scenario } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
+
+/** `film`: slow while the cluster decides, fast while machines boot. */
+export type Pace = number | 'film';
+
+export const DETAILS = ['heartbeats', 'votes', 'disks', 'downtime', 'cost', 'plan'] as const;
+
+/** A part of the datacenter, by the names of what belongs to it. `of`: the names that the story gives. */
+export type Side = { label: string; of: string[]; clusters: string[]; hosts: string[]; vms: string[] };
+
+/** A room with walls, and the names of the hosts in it. */
+export type StoryRoom = { label: string; hosts: string[] };
+
+export type Camera = {
+  /** None: the whole datacenter. One: everything else steps back. Two: side by side. */
+  sides: Side[];
+  detail: (typeof DETAILS)[number] | null;
+  rooms?: StoryRoom[];
+};
+
+/** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`. */
+export type Figure = { label: string; of: string; value: string; amount: number };
+
+/**
+ * A stretch of a run. The picture at a time is the state after all actions up to and including that time. The actions of a
+ * scene come later than `from`, so a time alone is a position.
+ */
+export type Scene = {
+  from: SimMs;
+  /** Nothing is worth watching between `from` and this time, a second before the first action; the wait for a repair is shown. */
+  playsFrom: SimMs;
+  /** Equal to `from` in a still picture. */
+  to: SimMs;
+  pace: Pace;
+  camera: Camera;
+  /** The sentence while the scene plays. */
+  screen: string;
+  /** The sentence at its end. */
+  result: string;
+  /** Up to three, true at its end. */
+  figures: Figure[];
+  /** With the detail `plan`: the first side beside other designs. */
+  plan?: CostPlan & PlanText;
+};
+
+/** A question from the room, asked at the end of a beat. */
+export type WhatIf = {
+  question: string;
+  /** For the presenter. */
+  answer: string;
+  /** A still picture if the answer is only spoken. */
+  scene: Scene;
+  /** The story up to the end of the beat, and then the actions of the answer. */
+  scenario: Scenario;
+};
+
+/** `say`: notes for the presenter. `whatIfs` are on the keys 1 to 3. */
+export type Beat = Scene & { title: string; say: string; whatIfs: WhatIf[] };
+
+export type StoryAmounts = {
+  currency: string;
+  /** What an hour of downtime costs, by the name of the virtual machine; null: as the datacenter's figures say. */
+  perHour: Record<string, number> | null;
+  /** How long machines without a cluster would wait for their host. */
+  repairMs: SimMs;
+};
+
+export type StoryCard = { title: string; takes: string; audience: string; shows: string };
+
+/** `scenario` has the actions of all beats as its timed actions, and the amounts as its figures. */
+export type PlayedStory = StoryCard & { scenario: Scenario; money: StoryAmounts | null; beats: Beat[] };

@@ -1,0 +1,19 @@
+import type { FabricKey } from '../records/hardware.ts';
+
+/** Nominal rates of the line, one way. */
+export const FABRIC_NAMES: Record<FabricKey, string> = {
+  'iscsi-1g': 'iSCSI, 1 Gbit/s',
+  'iscsi-2x1g': 'iSCSI, 2 × 1 Gbit/s',
+  'iscsi-10g': 'iSCSI, 10 Gbit/s',
+  'fc-1g': 'Fibre Channel, 1 Gbit/s',
+  'fc-2g': 'Fibre Channel, 2 Gbit/s',
+  'fc-4g': 'Fibre Channel, 4 Gbit/s',
+  'fc-8g': 'Fibre Channel, 8 Gbit/s',
+  'sas-3g': 'SAS, 3 Gbit/s',
+  'iscsi-25g': 'iSCSI, 25 Gbit/s',
+  'iscsi-100g': 'iSCSI, 100 Gbit/s',
+  'fc-16g': 'Fibre Channel, 16 Gbit/s',
+  'fc-32g': 'Fibre Channel, 32 Gbit/s',
+};
+
+export const FABRIC_KEYS = Object.keys(FABRIC_NAMES) as [FabricKey, ...FabricKey[]];

@@ -1,0 +1,54 @@
+/** Makes a valid name of any text, and never the same name twice. */
+import { cleanName, nameKey } from '../names.ts';
+
+const LONGEST = 63;
+
+const cut = (text: string, most: number): string => Array.from(text).slice(0, most).join('').trim();
+
+export class FreeNames {
+  readonly #used: Set<string>;
+  /** The last number after each stem, so that thousands of equal names are not counted from 2 each. */
+  readonly #numbers = new Map<string, number>();
+  readonly #fallback: string;
+  readonly #longest: number;
+
+  /** `fallback` stands for a text without a letter or digit. `longest`: of a name without its number. */
+  constructor(fallback: string, taken: readonly string[] = [], longest = LONGEST) {
+    this.#used = new Set(taken.map(nameKey));
+    this.#fallback = fallback;
+    this.#longest = longest;
+  }
+
+  has(name: string): boolean {
+    return this.#used.has(nameKey(name));
+  }
+
+  take(text: string): string {
+    const stem = this.#stemOf(text);
+    let [name, number] = [stem, this.#numbers.get(stem) ?? 1];
+    while (this.has(name)) {
+      number += 1;
+      name = `${cut(stem, LONGEST - `-${number}`.length)}-${number}`;
+    }
+    this.#numbers.set(stem, number);
+    this.#used.add(nameKey(name));
+    return name;
+  }
+
+  /** Texts that are valid names come first, so that a second `web` does not take the name of `web-2`. */
+  takeAll(texts: readonly string[]): string[] {
+    const isFree = (text: string) => this.#stemOf(text) === text && !this.has(text);
+    const kept = texts.map((text) => (isFree(text) ? this.take(text) : null));
+    return kept.map((name, i) => name ?? this.take(texts[i]));
+  }
+
+  #stemOf(text: string): string {
+    const valid = cleanName(text)
+      .replaceAll(/[^\p{L}\p{M}\p{N} ._()&-]|\p{DI}/gu, '-')
+      .replace(/^[^\p{L}\p{N}]+/u, '');
+    return cut(valid, this.#longest) || this.#fallback;
+  }
+}
+
+/** The names of the groups that every cluster has, which no virtual machine can take. */
+export const CORE_GROUP_NAMES = ['Cluster Group', 'Available Storage'];

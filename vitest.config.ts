@@ -7,7 +7,7 @@ import app from './vite.config.ts';
  */
 const LOADED_BY_NODE = [
   /\/src\/(format|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
-  /\/src\/(scenario|api|runs|worker)\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  /\/src\/(scenario|api|runs|import|worker)\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
   /\/src\/testing\/(?!scripts\/).*(?<!\.test)\.ts$/,
 ];
 

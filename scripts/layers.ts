@@ -46,10 +46,10 @@ const layers: Record<string, Layer> = {
     ],
     packages: ['zod'],
   },
-  tables: { folders: [], packages: ['papaparse', 'read-excel-file', 'fflate'] },
-  'runs/assessment': { folders: ['runs/files', 'scenario', 'tables', 'domain'], packages: [] },
-  'runs/inventory': {
-    folders: ['runs/files', 'scenario', 'tables', 'engine', 'protocol', 'domain'],
+  'import/tables': { folders: [], packages: ['papaparse', 'read-excel-file', 'fflate'] },
+  'import/assessment': { folders: ['runs/files', 'scenario', 'import/tables', 'domain'], packages: [] },
+  'import/inventory': {
+    folders: ['runs/files', 'scenario', 'import/tables', 'engine', 'protocol', 'domain'],
     packages: ['zod'],
   },
   'runs/weak-points': {
@@ -67,7 +67,7 @@ const layers: Record<string, Layer> = {
       'runs/drill',
       'runs/conditions',
       'runs/years',
-      'runs/inventory',
+      'import/inventory',
       'runs/weak-points',
       'shell',
       'mocks',
@@ -103,9 +103,9 @@ const layers: Record<string, Layer> = {
       'client',
       'ui',
       'domain',
-      'tables',
-      'runs/assessment',
-      'runs/inventory',
+      'import/tables',
+      'import/assessment',
+      'import/inventory',
       'shell',
     ],
     packages: views,
@@ -120,8 +120,8 @@ const layers: Record<string, Layer> = {
       'runs/files',
       'runs/trainer',
       'runs/years',
-      'runs/assessment',
-      'runs/inventory',
+      'import/assessment',
+      'import/inventory',
       'runs/weak-points',
       'shell',
       'runs/what-if',
@@ -275,7 +275,7 @@ function layerOf(file: string): string {
   const [top, folder, ...rest] = file.split('/');
   if (top === 'mocks') return 'mocks';
   if (top !== 'src') return dirname(file);
-  if (folder === 'runs' && rest.length > 1) return `runs/${rest[0]}`;
+  if (['runs', 'import'].includes(folder) && rest.length > 1) return `${folder}/${rest[0]}`;
   return rest.length === 0 ? 'app' : folder;
 }
 

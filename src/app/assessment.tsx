@@ -1,6 +1,6 @@
 /** The page Assessment, with its worker and the way to open the datacenter that it proposes. */
 import { AssessmentView } from '../features/assessment/assessment-view.tsx';
-import { askAssessment } from '../runs/assessment/ask.ts';
+import { askAssessment } from '../import/assessment/ask.ts';
 import { loadLater } from '../ui/later.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
 import { chooseFile } from './datacenters/choose-file.ts';
@@ -8,7 +8,7 @@ import type { FilesLater } from './datacenters/files-later.ts';
 import { hasKnownForm, readAsInventory } from './datacenters/inventories.ts';
 
 // Without its server, the page cannot start a worker, and reads the table itself.
-loadLater(() => import('../runs/assessment/answer.ts'));
+loadLater(() => import('../import/assessment/answer.ts'));
 
 const chooseTable = (take: (file: File) => void) => chooseFile(take, false, '.csv,.tsv,.txt,.xlsx,.xlsm');
 

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
 import { bestScore, readProgress } from '../domain/learn/progress.ts';
-import { askAssessment } from '../runs/assessment/ask.ts';
-import { keptQuestion } from '../runs/assessment/kept.ts';
+import { askAssessment } from '../import/assessment/ask.ts';
+import { keptQuestion } from '../import/assessment/kept.ts';
 import { askFiles } from '../runs/files/file-worker.ts';
 import { savedFile } from '../runs/files/saved-file.ts';
 import { askTrainer } from '../runs/trainer/ask.ts';

@@ -1,6 +1,6 @@
 /** What the command `import` prints. */
 import { formatCount } from '../format/format.ts';
-import { totalsOf, type Inventory } from '../runs/inventory/inventory.ts';
+import { totalsOf, type Inventory } from '../import/inventory/inventory.ts';
 import {
   answerText,
   fileText,
@@ -8,8 +8,8 @@ import {
   loadText,
   sizeText,
   totalsText,
-} from '../runs/inventory/review-text.ts';
-import type { Finding, Review } from '../runs/inventory/review.ts';
+} from '../import/inventory/review-text.ts';
+import type { Finding, Review } from '../import/inventory/review.ts';
 
 const MOST_DETAILS = 5;
 

@@ -2,11 +2,11 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { jsonText } from '../domain/new-datacenter/json-text.ts';
-import { convert } from '../runs/inventory/convert/convert.ts';
-import { readInventory } from '../runs/inventory/forms/read-inventory.ts';
-import type { Inventory } from '../runs/inventory/inventory.ts';
-import { fileProblems, NOTHING_TO_IMPORT } from '../runs/inventory/review-text.ts';
-import { SUGGESTED } from '../runs/inventory/review.ts';
+import { convert } from '../import/inventory/convert/convert.ts';
+import { readInventory } from '../import/inventory/forms/read-inventory.ts';
+import type { Inventory } from '../import/inventory/inventory.ts';
+import { fileProblems, NOTHING_TO_IMPORT } from '../import/inventory/review-text.ts';
+import { SUGGESTED } from '../import/inventory/review.ts';
 import { parseNewScenario } from '../scenario/parse.ts';
 import { findingSections, jsonLines, textLines } from './import-lines.ts';
 import { BadInput, bytesOf, refusedFile, type Outside } from './input.ts';

@@ -2,19 +2,19 @@
 import { USUAL_HOSTS } from '../../domain/assessment/clusters.ts';
 import { Columns } from '../../features/assessment/columns.tsx';
 import { ImportDialog } from '../../features/import/import-dialog.tsx';
-import { askAssessment } from '../../runs/assessment/ask.ts';
-import { handOver } from '../../runs/assessment/kept.ts';
-import type { Question } from '../../runs/assessment/question.ts';
-import type { ImportAnswer } from '../../runs/inventory/answer.ts';
-import { askImport } from '../../runs/inventory/ask.ts';
-import type { InventorySource } from '../../runs/inventory/inventory.ts';
+import { askAssessment } from '../../import/assessment/ask.ts';
+import { handOver } from '../../import/assessment/kept.ts';
+import type { Question } from '../../import/assessment/question.ts';
+import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import { askImport } from '../../import/inventory/ask.ts';
+import type { InventorySource } from '../../import/inventory/inventory.ts';
 import { loadLater } from '../../ui/later.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { chooseFile } from './choose-file.ts';
 import type { FilesLater } from './files-later.ts';
 
 // Without its server, the page cannot start a worker, and reads the files itself.
-loadLater(() => import('../../runs/inventory/answer.ts'));
+loadLater(() => import('../../import/inventory/answer.ts'));
 
 const chooseFiles = (take: (...files: File[]) => void) =>
   chooseFile(take, true, '.xlsx,.xlsm,.csv,.tsv,.txt,.json');

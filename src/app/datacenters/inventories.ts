@@ -1,7 +1,7 @@
 /** Tells by their content whether files are an inventory. */
-import type { ImportAnswer } from '../../runs/inventory/answer.ts';
-import { askImport } from '../../runs/inventory/ask.ts';
-import { SUGGESTED } from '../../runs/inventory/review.ts';
+import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import { askImport } from '../../import/inventory/ask.ts';
+import { SUGGESTED } from '../../import/inventory/review.ts';
 import { TABLE_NEXT } from '../../scenario/file-kind.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 

@@ -1,10 +1,10 @@
 /** Plan, Assessment: which physical servers of a table can become virtual machines, and on how many hosts. */
 import { useEffect, useRef, useState } from 'react';
 import { formatQuantity } from '../../format/format.ts';
-import type { Question } from '../../runs/assessment/question.ts';
-import { SAMPLE_TABLE } from '../../runs/assessment/sample.ts';
-import { SERVER_FIELDS } from '../../runs/assessment/server-fields.ts';
-import { LIMITS_TEXT } from '../../tables/sheet.ts';
+import type { Question } from '../../import/assessment/question.ts';
+import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';
+import { SERVER_FIELDS } from '../../import/assessment/server-fields.ts';
+import { LIMITS_TEXT } from '../../import/tables/sheet.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
 import { download } from '../../ui/download.ts';

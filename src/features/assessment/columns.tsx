@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity } from '../../format/format.ts';
-import type { Choices, Field } from '../../tables/fields.ts';
-import type { DecimalMark } from '../../tables/numbers.ts';
-import type { Reading } from '../../tables/records.ts';
+import type { Choices, Field } from '../../import/tables/fields.ts';
+import type { DecimalMark } from '../../import/tables/numbers.ts';
+import type { Reading } from '../../import/tables/records.ts';
 import { Choice, type Option } from './choice.tsx';
 import './assessment.css';
 

@@ -1,10 +1,10 @@
 import { act, renderHook, waitFor } from '@testing-library/react';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { answer } from '../../runs/assessment/answer.ts';
-import { keepQuestion } from '../../runs/assessment/kept.ts';
-import type { Question } from '../../runs/assessment/question.ts';
-import { SAMPLE_TABLE } from '../../runs/assessment/sample.ts';
+import { answer } from '../../import/assessment/answer.ts';
+import { keepQuestion } from '../../import/assessment/kept.ts';
+import type { Question } from '../../import/assessment/question.ts';
+import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';
 import { useAssessment } from './use-assessment.ts';
 
 /** Calls `watch` for each write, with the table that it stores, or without one for a removal. */

@@ -4,9 +4,9 @@
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { USUAL_HOSTS } from '../../domain/assessment/clusters.ts';
-import { keepQuestion, keptQuestion, onHandedOver } from '../../runs/assessment/kept.ts';
-import type { Answer, Findings, Question } from '../../runs/assessment/question.ts';
-import { problemText } from '../../tables/sheet.ts';
+import { keepQuestion, keptQuestion, onHandedOver } from '../../import/assessment/kept.ts';
+import type { Answer, Findings, Question } from '../../import/assessment/question.ts';
+import { problemText } from '../../import/tables/sheet.ts';
 
 export type Ask = (question: Question, signal: AbortSignal) => Promise<Answer>;
 /** Passes files to the import if they have one of its forms, and resolves to whether it did. */

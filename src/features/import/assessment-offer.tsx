@@ -1,6 +1,6 @@
 /** A table with measured load fits both the import and the assessment, so the import offers the other way. */
 import { useEffect, useState } from 'react';
-import type { InventorySource } from '../../runs/inventory/inventory.ts';
+import type { InventorySource } from '../../import/inventory/inventory.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 
 export type AssessmentWay = {

@@ -1,10 +1,10 @@
 /** The files of an import: what was recognized in each, why one was not read, and the guesses for a plain list. */
 import { useRef, type ComponentType, type ReactNode } from 'react';
-import { LIST_FIELDS } from '../../runs/inventory/forms/list-fields.ts';
-import type { InventoryFile, InventorySource } from '../../runs/inventory/inventory.ts';
-import { fileProblems, fileText } from '../../runs/inventory/review-text.ts';
-import type { Choices, Fields } from '../../tables/fields.ts';
-import type { Reading } from '../../tables/records.ts';
+import { LIST_FIELDS } from '../../import/inventory/forms/list-fields.ts';
+import type { InventoryFile, InventorySource } from '../../import/inventory/inventory.ts';
+import { fileProblems, fileText } from '../../import/inventory/review-text.ts';
+import type { Choices, Fields } from '../../import/tables/fields.ts';
+import type { Reading } from '../../import/tables/records.ts';
 import { FormProblem } from '../../ui/form-row.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { Importing } from './use-import.ts';

@@ -1,6 +1,6 @@
 /** What contradicts itself, was changed or was left out, each with the things that it concerns. */
-import { findingsByKind } from '../../runs/inventory/review-text.ts';
-import type { Finding } from '../../runs/inventory/review.ts';
+import { findingsByKind } from '../../import/inventory/review-text.ts';
+import type { Finding } from '../../import/inventory/review.ts';
 import { StatusShape } from '../../ui/status-badge.tsx';
 
 const LISTED = 100;

@@ -1,7 +1,7 @@
 /** The clusters of an inventory, largest first, with the choice of which to import. */
 import { formatCount, formatPercent } from '../../format/format.ts';
-import { usedShare } from '../../runs/inventory/review-text.ts';
-import type { GroupRow, Size } from '../../runs/inventory/review.ts';
+import { usedShare } from '../../import/inventory/review-text.ts';
+import type { GroupRow, Size } from '../../import/inventory/review.ts';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 
 type GroupTableProps = {

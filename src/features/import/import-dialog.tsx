@@ -1,8 +1,8 @@
 /** File, Import: from inventory files, over one page to review, to a datacenter. */
 import { useRef } from 'react';
 import { useOpening, type OpenOther } from '../../client/opening.ts';
-import type { ImportAnswer } from '../../runs/inventory/answer.ts';
-import { SUGGESTED } from '../../runs/inventory/review.ts';
+import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import { SUGGESTED } from '../../import/inventory/review.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FormProblem } from '../../ui/form-row.tsx';

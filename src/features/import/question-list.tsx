@@ -1,7 +1,12 @@
 /** What the files do not tell, each with its suggestion, which a person can change. */
 import { useState } from 'react';
 import { formatCount } from '../../format/format.ts';
-import type { AmountQuestion, ImportChoices, OptionQuestion, Question } from '../../runs/inventory/review.ts';
+import type {
+  AmountQuestion,
+  ImportChoices,
+  OptionQuestion,
+  Question,
+} from '../../import/inventory/review.ts';
 import { FormRow } from '../../ui/form-row.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 

@@ -1,6 +1,6 @@
 /** The one page between files and datacenter: the result, what was read and found, and each assumption. */
 import { useEffect, useRef } from 'react';
-import { loadText, NOTHING_TO_IMPORT, sizeText, totalsText } from '../../runs/inventory/review-text.ts';
+import { loadText, NOTHING_TO_IMPORT, sizeText, totalsText } from '../../import/inventory/review-text.ts';
 import { AssessmentOffer, type AssessmentWay } from './assessment-offer.tsx';
 import { FileList, type ColumnsPart } from './file-list.tsx';
 import { FindingList } from './finding-list.tsx';

@@ -1,6 +1,6 @@
 /** The ways to give an inventory, and the forms that are read. */
 import { useId, useState } from 'react';
-import { INVENTORY_LIMITS_TEXT } from '../../runs/inventory/forms/limits.ts';
+import { INVENTORY_LIMITS_TEXT } from '../../import/inventory/forms/limits.ts';
 import { Button } from '../../ui/button.tsx';
 import { PASTED_TEXT } from '../../ui/pasted.ts';
 import { Collector } from './collector.tsx';

@@ -1,8 +1,8 @@
 /** The files and choices of an import, and the answer for them. Files are read again only when they have changed. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { ImportAnswer, ImportQuestion } from '../../runs/inventory/answer.ts';
-import type { InventorySource } from '../../runs/inventory/inventory.ts';
-import { SUGGESTED, type ImportChoices } from '../../runs/inventory/review.ts';
+import type { ImportAnswer, ImportQuestion } from '../../import/inventory/answer.ts';
+import type { InventorySource } from '../../import/inventory/inventory.ts';
+import { SUGGESTED, type ImportChoices } from '../../import/inventory/review.ts';
 
 export type Ask = (question: ImportQuestion, signal: AbortSignal) => Promise<ImportAnswer>;
 

@@ -2,9 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
 import { whyText } from '../../domain/weak-points/text.ts';
 import { parseNewScenario } from '../../scenario/parse.ts';
-import { convert } from '../inventory/convert/convert.ts';
-import { cluster, host, inventory, machine } from '../inventory/convert/testing/random-inventory.ts';
-import { SUGGESTED } from '../inventory/review.ts';
+import { convert } from '../../import/inventory/convert/convert.ts';
+import {
+  cluster,
+  host,
+  inventory,
+  machine,
+} from '../../import/inventory/convert/testing/random-inventory.ts';
+import { SUGGESTED } from '../../import/inventory/review.ts';
 import { savedAtStart } from './job.ts';
 import { analyze, cellOf } from './testing/analyze.ts';
 

@@ -1,0 +1,42 @@
+/** Reads a table of physical servers and assesses them. */
+import { assess } from '../../domain/assessment/assessment.ts';
+import type { Cluster } from '../../domain/assessment/clusters.ts';
+import { datacenterFileOf } from '../../domain/assessment/datacenter-file.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
+import { LIMITS } from '../../scenario/limits.ts';
+import { readBook } from '../tables/read-book.ts';
+import { readRecords } from '../tables/records.ts';
+import type { Answer, Question, Some } from './question.ts';
+import { SERVER_FIELDS } from './server-fields.ts';
+import { serversIn } from './servers.ts';
+
+const LISTED = 100;
+const some = <T>(all: readonly T[]): Some<T> => ({ first: all.slice(0, LISTED), count: all.length });
+
+const datacenterOf = (clusters: readonly Cluster[], { hosts: choice }: Question): Blob | string => {
+  const [hosts, vms] = [clusters.flat().length, clusters.flat(2).length];
+  if (vms === 0) return 'There are no candidates.';
+  if (hosts > LIMITS.hosts || clusters.length > LIMITS.clusters || vms > LIMITS.vms)
+    return `A datacenter has at most ${formatCount(LIMITS.hosts)} hosts, ${LIMITS.clusters} clusters and ${formatCount(LIMITS.vms)} virtual machines. Choose larger hosts, or assess a part of the table.`;
+  const name = `${formatQuantity(vms, 'converted server')} on ${formatCount(hosts)} hosts`;
+  return new Blob([JSON.stringify(datacenterFileOf(clusters, choice, name))]);
+};
+
+export const answer = async (question: Question): Promise<Answer> => {
+  const book = await readBook(question.source);
+  if ('problem' in book) return book;
+  const read = readRecords(book, SERVER_FIELDS, question.choices);
+  const { servers, problems, empty } = serversIn(read);
+  const findings = {
+    reading: read.reading,
+    missing: read.missing,
+    problems: some(problems),
+    rows: { good: servers.length, bad: new Set(problems.map(({ row }) => row)).size },
+    others: some(read.others),
+    empty,
+  };
+  if (servers.length === 0 || (problems.length > 0 && !question.leaveOut))
+    return { ...findings, assessment: null, datacenter: 'The table has not been assessed.' };
+  const { clusters, ...assessment } = assess(servers, question.hosts);
+  return { ...findings, assessment, datacenter: datacenterOf(clusters, question) };
+};

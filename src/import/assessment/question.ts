@@ -1,0 +1,38 @@
+/** What the page asks about a table of servers, and what it is answered. */
+import type { Assessment } from '../../domain/assessment/assessment.ts';
+import type { HostChoice } from '../../domain/assessment/clusters.ts';
+import type { Choices } from '../tables/fields.ts';
+import type { Reading } from '../tables/records.ts';
+import type { OtherRow } from '../tables/rows.ts';
+import type { TableProblem } from '../tables/sheet.ts';
+
+export type Question = {
+  /** Of the file, or what stands for it. */
+  title: string;
+  source: Blob;
+  choices: Choices;
+  hosts: HostChoice;
+  /** The user has agreed to assess the table without its rows that have problems. */
+  leaveOut: boolean;
+};
+
+/** The first entries of a list, and how many it has. */
+export type Some<T> = { first: T[]; count: number };
+
+export type Findings = {
+  reading: Reading;
+  /** The labels of required fields without a column. */
+  missing: string[];
+  problems: Some<TableProblem>;
+  /** How many rows are servers, and how many have problems. */
+  rows: { good: number; bad: number };
+  others: Some<OtherRow>;
+  /** By field: how many servers have no value. */
+  empty: Partial<Record<string, number>>;
+  /** null without servers, and while problems are neither corrected nor accepted. */
+  assessment: Assessment | null;
+  /** The file of the proposed datacenter, or the reason why there is none. */
+  datacenter: Blob | string;
+};
+
+export type Answer = Findings | { problem: TableProblem };

@@ -1,0 +1,106 @@
+/** A cluster and its hosts, as a datacenter file has them. */
+import { STORAGE } from '../../../domain/new-datacenter/values.ts';
+import { RESILIENCY_RANGES } from '../../../domain/clusters/resiliency-settings.ts';
+import { can, VERSIONS } from '../../../domain/versions.ts';
+import { shortened } from '../../tables/sheet.ts';
+import type { InventoryCluster } from '../inventory.ts';
+import { limiter, type Context } from './machines.ts';
+import type { Part } from './parts.ts';
+import type { Host } from './placement.ts';
+
+const MODELS = { none: 'NM', disk: 'NDM', 'disk-only': 'DO', share: 'NFSM', cloud: 'NCM' } as const;
+
+export const quorumModelOf = ({ group, os, name }: Part, { settings, notes }: Context) => {
+  const witness = group.cluster?.witness ?? settings.witness;
+  if (witness !== 'cloud' || can(os, 'cloudWitness')) return MODELS[witness];
+  notes.find('setting', `${name}: a file share witness instead of a cloud witness`);
+  return MODELS.share;
+};
+
+const heartbeatsOf = (given: InventoryCluster, { os, name }: Part, { notes }: Context) => {
+  const limited = limiter(notes, 'setting', name);
+  const beat = (what: string, delayMs: number | null, threshold: number | null, longestMs: number) => ({
+    ...(delayMs !== null && { delay: `${limited(`${what}Delay`, delayMs, [250, longestMs])}ms` }),
+    ...(threshold !== null && {
+      threshold: limited(`${what}Threshold`, threshold, [3, VERSIONS[os].thresholdMost]),
+    }),
+  });
+  return {
+    heartbeat: beat('SameSubnet', given.sameSubnetDelayMs, given.sameSubnetThreshold, 2_000),
+    crossSubnet: beat('CrossSubnet', given.crossSubnetDelayMs, given.crossSubnetThreshold, 4_000),
+  };
+};
+
+const resiliencyOf = (given: InventoryCluster, { name }: Part, { notes }: Context) =>
+  Object.fromEntries(
+    (['quarantineThreshold', 'resiliencyPeriodSeconds'] as const).flatMap((field) => {
+      const [value, [least, most]] = [given[field], RESILIENCY_RANGES[field]];
+      return value === null ? [] : [[field, limiter(notes, 'setting', name)(field, value, [least, most])]];
+    }),
+  );
+
+/** Votes that would leave the cluster without quorum at its start are not taken over. */
+const votesOf = ({ group, hosts, name }: Part, { notes }: Context) => {
+  const voters = hosts.filter(({ given }) => given?.hasVote !== false);
+  const on = voters.filter(({ isOn }) => isOn).length;
+  const isDynamic = group.cluster?.dynamicQuorum !== false;
+  if (on <= (isDynamic ? 0 : voters.length / 2)) {
+    notes.find(
+      'setting',
+      `${name}: dynamic quorum and a vote for each node, because it would not have quorum otherwise`,
+    );
+    return {};
+  }
+  const others = hosts.filter((host) => !voters.includes(host)).map((host) => host.name);
+  return {
+    ...(!isDynamic && { dynamicQuorum: false }),
+    ...(others.length > 0 && { nodesWithoutVote: others }),
+  };
+};
+
+/** Everything but the witness. */
+export const clusterOf = (part: Part, context: Context) => {
+  const { name, os, hosts, group } = part;
+  const given = group.cluster;
+  const roleSettings = {
+    ...(can(os, 'loadBalancing') && { balancing: context.settings.balancing }),
+    ...(can(os, 'drain') && given?.drainOnShutdown === false && { drainOnShutdown: false }),
+  };
+  return {
+    name,
+    os,
+    nodes: hosts.map((host) => host.name),
+    ...(given && heartbeatsOf(given, part, context)),
+    ...(can(os, 'isolation') && { resiliencyPeriodSeconds: context.settings.isolationSeconds }),
+    ...(given && can(os, 'isolation') && resiliencyOf(given, part, context)),
+    ...(can(os, 'dynamicQuorum') && votesOf(part, context)),
+    ...(can(os, 'drain') && { roleSettings }),
+  };
+};
+
+/**
+ * Only the vendor decides where a running guest can move. The simulation tells generations by the model numbers of servers
+ * up to 2012, which later models use again, so the model is given as that of the server.
+ */
+const processorsOf = (model: string | null) => ({
+  model: shortened(model ?? 'Rack server', 80)
+    .toWellFormed()
+    .replaceAll('\0', ''),
+  cpu: /amd|epyc|opteron/i.test(model ?? '')
+    ? { vendor: 'AMD', family: 'EPYC' }
+    : { vendor: 'Intel', family: 'Xeon' },
+});
+
+export const hostIn = (host: Host, { os, isCluster, hosts }: Part, { settings }: Context) => ({
+  name: host.name,
+  ...(!isCluster && { os }),
+  ...processorsOf(
+    (host.given?.processorModel ? host : hosts.find((it) => it.given?.processorModel))?.given
+      ?.processorModel ?? null,
+  ),
+  ramMB: host.ramMB,
+  logicalCpus: host.cpus,
+  fabric: STORAGE[settings.array].fabric,
+  ...(!host.isOn && { power: 'off' }),
+  ...(host.isPaused && { paused: true }),
+});

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { diceOf } from '../../../engine/testing/dice.ts';
+import { parseNewScenario } from '../../../scenario/parse.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { runCase } from '../../../runs/conditions/run-case.ts';
+import type { Inventory } from '../inventory.ts';
+import { SUGGESTED, type ImportChoices, type Review } from '../review.ts';
+import { convert } from './convert.ts';
+import { randomInventory } from './testing/random-inventory.ts';
+
+const MINUTE = 60_000;
+
+const SEEDS = Array.from({ length: sampleSize(40, 2_000) }, (_, i) => `inventory-${i}`);
+
+/** Answers half of the questions, some of them with nonsense. */
+const randomChoices = (seed: string, { questions }: Review): ImportChoices => {
+  const { roll, pick } = diceOf(`${seed} choices`);
+  const answers = questions
+    .filter(() => roll() < 0.5)
+    .map(
+      (it) =>
+        [it.key, 'options' in it ? pick([...it.options, ['?']])[0] : pick([-1, 1, 3, 20, 70, NaN])] as const,
+    );
+  return { answers: Object.fromEntries(answers), leftOut: [] };
+};
+
+const countOf = ({ findings }: Review, ...codes: string[]): number =>
+  findings.filter(({ code }) => codes.includes(code)).reduce((sum, { count }) => sum + count, 0);
+
+/** Returns the machines whose name, memory, state or host is no longer that of the files, although no finding names them. */
+const changedSilently = (
+  { machines, hosts }: Inventory,
+  { vms }: Scenario,
+  { findings }: Review,
+): string[] => {
+  const details = (...codes: string[]) =>
+    findings.flatMap((it) => (codes.includes(it.code) ? it.details : []));
+  const newNames = (old: string) =>
+    details('renamed').flatMap((line) => (line.startsWith(`${old}: now `) ? line.slice(old.length + 6) : []));
+  const isNamed = (name: string, ...codes: string[]) =>
+    details(...codes).some((line) => line.startsWith(name) && /^($|[,:]| \()/.test(line.slice(name.length)));
+  const hostNames = (name: string) => [name, name.split('.')[0]].flatMap((it) => [it, ...newNames(it)]);
+  const STATES = { on: 'running', off: 'off', saved: 'saved', paused: 'running' };
+  const isLike = (given: Inventory['machines'][number]) => (vm: Scenario['vms'][number]) =>
+    [given.name, ...newNames(given.name)].includes(vm.name) &&
+    (given.memoryMB === null ||
+      vm.ramMB === given.memoryMB ||
+      vm.dynamicMemory ||
+      isNamed(vm.name, 'machine-limit')) &&
+    (given.power === null ||
+      vm.state === STATES[given.power] ||
+      isNamed(vm.name, 'stays-off', 'host-down')) &&
+    (!hosts.some(({ name }) => name === given.host) ||
+      hostNames(given.host!).includes(vm.on) ||
+      isNamed(vm.name, 'moved', 'host-down'));
+  return machines
+    .filter(
+      (given) => !(given.physical && details('physical').includes(given.name)) && !vms.some(isLike(given)),
+    )
+    .map(({ name }) => name);
+};
+
+describe('random inventories with random choices', () => {
+  it.each(SEEDS)(
+    'given %s, then its datacenter passes the check, accounts for every machine, rests, and survives a run with a fault',
+    (seed) => {
+      const inventory = randomInventory(seed);
+      const { file, review } = convert(inventory, randomChoices(seed, convert(inventory, SUGGESTED).review));
+      expect(file === null).toBe(inventory.hosts.length + inventory.machines.length === 0);
+      if (file === null) return;
+      const read = parseNewScenario(JSON.parse(JSON.stringify(file)));
+      expect(read.ok ? [] : read.problems).toEqual([]);
+      if (!read.ok) return;
+      const { scenario } = read;
+      expect(scenario.vms.length + countOf(review, 'physical')).toBe(inventory.machines.length);
+      expect(scenario.vms.filter(({ state }) => state === 'running')).toHaveLength(review.size.running);
+      expect(changedSilently(inventory, scenario, review)).toEqual([]);
+
+      const host = diceOf(seed).pick(scenario.hosts).name;
+      const isBalanced = scenario.clusters.some(({ roleSettings }) => roleSettings?.balancing === 'always');
+      const faultAt = (isBalanced ? 25 : 45) * MINUTE;
+      const orders = [{ at: faultAt, do: 'injectFault', fault: 'nodePowerLoss', host } as const];
+      const { wrong, lines } = runCase({ ...scenario, orders, untilMs: faultAt + 10 * MINUTE });
+      expect(wrong).toEqual([]);
+      expect(lines.filter(({ data }) => Number(data.at) < faultAt).map(({ text }) => text)).toEqual([]);
+    },
+  );
+});

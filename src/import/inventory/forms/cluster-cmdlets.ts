@@ -1,0 +1,223 @@
+/** The cmdlets of the module FailoverClusters, and the failures that the collector records. */
+import type { ClusterOs } from '../../../domain/cluster-os.ts';
+import { compact } from '../../tables/fields.ts';
+import type { InventoryCluster } from '../inventory.ts';
+import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
+import { form, type Clues, type RowContext } from './form.ts';
+import { owners, roles } from './role-cmdlets.ts';
+import { BYTES, lookUp, TRUTH, vocabulary, volumesIn, wholeMB } from './values.ts';
+
+/** Several cmdlets print only Name and State, and so can a list of machines. */
+const isBare = ({ has }: Clues): boolean => has('name', 'state') && !has('\\w*(memory|ram|cpu)\\w*');
+
+const cluster = form({
+  title: 'Get-Cluster',
+  platform: 'hyper-v',
+  fits: ({ has, command }) =>
+    has('name', 'samesubnet\\w+|dynamicquorum|s2denabled') || (has('name') && command === 'get-cluster'),
+  fields: {
+    name: NAME,
+    sameDelay: setting('samesubnetdelay'),
+    sameThreshold: setting('samesubnetthreshold'),
+    crossDelay: setting('crosssubnetdelay'),
+    crossThreshold: setting('crosssubnetthreshold'),
+    quarantine: setting('quarantinethreshold'),
+    resiliency: setting('resiliencydefaultperiod'),
+    dynamic: { label: 'DynamicQuorum', headings: 'dynamicquorum' },
+    drain: { label: 'DrainOnShutdown', headings: 'drainonshutdown' },
+    direct: { label: 'S2DEnabled', headings: 's2denabled' },
+  },
+  read: (row, at) => {
+    at.facts.clusters.push({
+      ...factOf(row.name, at),
+      sameSubnetDelayMs: set(row.sameDelay),
+      sameSubnetThreshold: set(row.sameThreshold),
+      crossSubnetDelayMs: set(row.crossDelay),
+      crossSubnetThreshold: set(row.crossThreshold),
+      quarantineThreshold: set(row.quarantine),
+      resiliencyPeriodSeconds: set(row.resiliency),
+      dynamicQuorum: at.meaning(row.dynamic, TRUTH),
+      drainOnShutdown: at.meaning(row.drain, TRUTH),
+      storageSpacesDirect: at.meaning(row.direct, TRUTH),
+    });
+  },
+});
+
+/** The types and default names of witness resources, also in German and French. */
+const WITNESSES = vocabulary('a witness', [
+  ['.*cloud.*', 'cloud'],
+  ['.*(fileshare|dateifreigabe|partagede).*(witness|zeuge|fichiers).*', 'share'],
+  ['.*(disk|datentrager|disque).*', 'disk'],
+]);
+
+const QUORUM_TYPES = vocabulary('a quorum type', [
+  ['diskonly', 'disk-only'],
+  ['nodemajority', 'none'],
+  ['nodeanddiskmajority', 'disk'],
+  ['nodeandfilesharemajority', 'share'],
+]);
+
+const quorum = form({
+  title: 'Get-ClusterQuorum',
+  platform: 'hyper-v',
+  fits: ({ has }) => has('quorumresource'),
+  fields: {
+    cluster: { ...CLUSTER, marksRecord: true },
+    resource: { label: 'QuorumResource', headings: 'quorumresource', marksRecord: true },
+    resourceType: { label: 'ResourceType', headings: 'resourcetype' },
+    type: { label: 'QuorumType', headings: 'quorumtype' },
+  },
+  read: (row, at) => {
+    const witness: InventoryCluster['witness'] =
+      lookUp(row.type ?? '', QUORUM_TYPES) ??
+      (row.resource === null ? 'none' : (lookUp(row.resourceType ?? row.resource, WITNESSES) ?? null));
+    at.facts.clusters.push({ ...factOf(row.cluster, at), witness });
+  },
+});
+
+const resources = form({
+  title: 'Get-ClusterResource',
+  platform: 'hyper-v',
+  fits: ({ has }) => has('name', 'resourcetype', '(owner)?group') && !has('\\w*(memory|ram)\\w*'),
+  fields: {
+    name: NAME,
+    cluster: CLUSTER,
+    role: { label: 'OwnerGroup', headings: '(owner)?group' },
+    type: { label: 'ResourceType', headings: 'resourcetype' },
+  },
+  read: (row, at) => {
+    const type = compact(row.type ?? '');
+    const witness = /witness|zeuge|temoin/.test(type) ? lookUp(type, WITNESSES) : null;
+    if (witness) at.facts.clusters.push({ ...factOf(row.cluster, at), witness });
+    const isMachine = /^(virtualmachine|virtuellercomputer|ordinateurvirtuel)/.test(type);
+    at.facts.resources.push({ name: row.name!, role: row.role ?? '', isMachine });
+  },
+});
+
+const sharedVolumes = form({
+  title: 'Get-ClusterSharedVolume',
+  platform: 'hyper-v',
+  fits: (clues) =>
+    clues.has('name', 'sharedvolumeinfo|friendlyvolumename') ||
+    (isBare(clues) && (clues.has('node') || clues.command === 'get-clustersharedvolume')),
+  fields: {
+    name: NAME,
+    cluster: CLUSTER,
+    state: STATE,
+    path: { label: 'FriendlyVolumeName', headings: 'friendlyvolumename|sharedvolumeinfo' },
+    size: { label: 'Size', headings: 'size', amount: BYTES },
+  },
+  read: (row, at) => {
+    const [folder] = volumesIn(row.path);
+    at.facts.volumes.push({
+      ...factOf(row.cluster, at),
+      name: folder?.name ?? row.name!,
+      isResourceName: folder === undefined,
+      kind: 'csv',
+      sizeMB: wholeMB(row.size),
+      accessible: row.state === null ? null : /^(online|2)$/i.test(row.state),
+      hosts: [],
+    });
+  },
+});
+
+const NETWORK_ROLES = vocabulary('a role of a network', [
+  ['none|0', 'none'],
+  ['cluster|1', 'cluster'],
+  ['clusterandclient|3', 'cluster-and-client'],
+]);
+
+const networks = form({
+  title: 'Get-ClusterNetwork',
+  platform: 'hyper-v',
+  fits: (clues) =>
+    (clues.has('name') && clues.command === 'get-clusternetwork') ||
+    (isBare(clues) &&
+      (clues.has('metric|addressmask') ||
+        clues.has('role', 'address') ||
+        /^Cluster ?Net/i.test(clues.first('name')))),
+  fields: { name: NAME, cluster: CLUSTER, state: STATE, role: { label: 'Role', headings: 'role' } },
+  read: (row, at) => {
+    at.facts.networks.push({
+      ...factOf(row.cluster, at),
+      name: row.name!,
+      role: at.meaning(row.role, NETWORK_ROLES),
+      up: row.state === null ? null : /^(up|3)$/i.test(row.state),
+    });
+  },
+});
+
+const NODE_STATES = vocabulary('a state of a node', [
+  ['up|0|joining|3', 'up'],
+  ['down|1|isolated|quarantined', 'down'],
+  ['paused|2', 'paused'],
+]);
+
+const BUILDS: readonly (readonly [build: number, os: ClusterOs])[] = [
+  [6_002, '2008'],
+  [7_601, '2008R2'],
+  [9_600, '2012R2'],
+  [14_393, '2016'],
+  [17_763, '2019'],
+  [20_348, '2022'],
+  [26_100, '2025'],
+];
+
+const osOf = (name: string, build: number, at: RowContext): ClusterOs => {
+  const [nearest, os] = BUILDS.reduce((a, b) => (Math.abs(b[0] - build) < Math.abs(a[0] - build) ? b : a));
+  // A service pack adds 1.
+  if (Math.abs(nearest - build) > 1) at.findings.add('nearest-version', `${name}: build ${build}`);
+  return os;
+};
+
+const nodes = form({
+  title: 'Get-ClusterNode',
+  platform: 'hyper-v',
+  fits: (clues) =>
+    clues.has('name', '(node|dynamic)weight|drainstatus') ||
+    (clues.has('name') && clues.command === 'get-clusternode') ||
+    (isBare(clues) && !clues.has('network') && /^(Up|Down|Paused)$/.test(clues.first('state'))),
+  fields: {
+    name: NAME,
+    cluster: CLUSTER,
+    state: STATE,
+    weight: { label: 'NodeWeight', headings: 'nodeweight' },
+    build: setting('buildnumber'),
+  },
+  read: (row, at) => {
+    at.facts.hosts.push({
+      ...factOf(row.cluster, at),
+      name: row.name!,
+      isNode: true,
+      state: at.meaning(row.state, NODE_STATES),
+      hasVote: at.meaning(row.weight, TRUTH),
+      os: row.build ? osOf(row.name!, row.build, at) : null,
+    });
+  },
+});
+
+const failures = form({
+  title: 'Failed requests',
+  platform: 'hyper-v',
+  fits: ({ has }) => has('failedcommand', 'target', 'category'),
+  fields: {
+    command: { label: 'FailedCommand', headings: 'failedcommand' },
+    target: { label: 'Target', headings: 'target' },
+    category: { label: 'Category', headings: 'category' },
+  },
+  read: ({ command, target, category }, { findings }) => {
+    findings.add('no-answer', `${command} for ${target ?? 'the cluster'}: ${category}`);
+  },
+});
+
+export const CLUSTER_CMDLETS = [
+  failures,
+  quorum,
+  owners,
+  sharedVolumes,
+  resources,
+  roles,
+  networks,
+  nodes,
+  cluster,
+];

@@ -1,0 +1,73 @@
+/** Guesses which of the tables that have no known form is a list of machines, and which columns it has. */
+import { compact, type Choices, type Fields } from '../../tables/fields.ts';
+import { layoutOf, type Layout } from '../../tables/layout.ts';
+import type { Reading, Records } from '../../tables/records.ts';
+import { LIST_FIELDS } from './list-fields.ts';
+import { PLAIN_LIST } from './lists.ts';
+import { recordsOf } from './read-table.ts';
+import type { Table } from './table.ts';
+import { lookUp, powerStates, TRUTH } from './values.ts';
+
+const REQUIRED = ['name', 'memory'] as const;
+const POWER = powerStates();
+
+const layoutIn = (table: Table, choices: Choices): Layout =>
+  layoutOf({ form: '', sheets: [table] }, LIST_FIELDS, { ...choices, sheet: 0 });
+
+/** Required columns count most. */
+const scoreOf = ({ columns }: Layout): number =>
+  100 * REQUIRED.filter((key) => columns[key] !== null).length +
+  Object.values(columns).filter((it) => it !== null).length;
+
+/** The fields whose heading fits, but whose values or neighbors show that the column means something else. */
+const misleadingIn = ({ rows }: Table, { headings, headingRow, columns }: Layout): string[] => {
+  const valuesOf = (key: string) =>
+    rows.slice(headingRow).flatMap((cells) => String(cells[columns[key] ?? -1] ?? '') || []);
+  const headingOf = (key: string) => compact(headings[columns[key] ?? -1] ?? '');
+  const [hosts, clusters, states] = [valuesOf('host'), valuesOf('cluster'), [...new Set(valuesOf('power'))]];
+  return [
+    // Beside a name, "Hostname" is more often the name of the guest than that of its host.
+    headingOf('host') === 'hostname' && new Set(hosts).size > 0.9 * hosts.length && 'host',
+    !headingOf('power').startsWith('power') && !states.some((state) => lookUp(state, POWER)) && 'power',
+    // Yes and No are not the names of two clusters.
+    clusters.some((it) => lookUp(it, TRUTH)) &&
+      clusters.every((it) => lookUp(it, TRUTH) !== undefined) &&
+      'cluster',
+    /core|kerne|vcpu|logical|virtual/.test(headingOf('processors')) && 'coresEach',
+  ].filter((key) => key !== false);
+};
+
+export type GuessedList = {
+  reading: Reading;
+  /** The labels of required fields without a column. */
+  missing: string[];
+  /** The guessed table first, then those with the same headings. */
+  parts: { table: Table; read: Records<Fields> }[];
+};
+
+export const guessList = (tables: readonly Table[], savedAs: string, choices: Choices): GuessedList => {
+  const guesses = tables.map((table) => layoutIn(table, {}));
+  const scores = guesses.map(scoreOf);
+  const isChosen = choices.sheet !== undefined && choices.sheet in tables;
+  const sheet = isChosen ? choices.sheet! : scores.indexOf(Math.max(...scores));
+  const layout = layoutIn(tables[sheet], choices);
+  const unused = Object.fromEntries(misleadingIn(tables[sheet], layout).map((key) => [key, null]));
+  const corrected = { ...choices, columns: { ...unused, ...choices.columns } };
+  const headingsOf = (i: number) => guesses[i].headings.map(compact).join();
+  const alike = [...tables.keys()].filter(
+    (i) => !isChosen && i !== sheet && scores[i] >= 200 && headingsOf(i) === headingsOf(sheet),
+  );
+  const parts = [sheet, ...alike].map((i) => ({
+    table: tables[i],
+    read: recordsOf(tables[i], PLAIN_LIST, {
+      ...corrected,
+      headingRow: (i === sheet ? layout : guesses[i]).headingRow,
+    }),
+  }));
+  const sheets = tables.map(({ name }, i) => name || `Table ${i + 1}`);
+  const reading = { ...parts[0].read.reading, form: savedAs, sheets, sheet };
+  const missing = REQUIRED.filter((key) => reading.columns[key] === null).map(
+    (key) => LIST_FIELDS[key].label,
+  );
+  return { reading, missing, parts };
+};

@@ -1,0 +1,84 @@
+/** The columns of a plain list of machines. A person can correct each guess. */
+import { compact, headingPatterns, type Field, type Fields } from '../../tables/fields.ts';
+import type { Cell } from '../../tables/sheet.ts';
+import { COUNT, DISK, MEMORY } from './values.ts';
+
+const RAM = '(memory|ram|mem|vram|arbeitsspeicher|hauptspeicher|memoire|memoria|geheugen)';
+const DISKS = '(disk|storage|hdd|festplatte|disque)';
+const NUMBER_OF = '(numberof|noof|num|no|total|anzahl)?';
+
+/** `required`: without a column for it, no row is read. */
+export const LIST_FIELDS = {
+  name: {
+    label: 'Name',
+    required: true,
+    headings: [
+      '(vm|virtualmachine|guest)(name)?|nameofvm',
+      '(server|computer|machine|system|rechner|device|asset|instance|display)name|name|nom|nombre|naam',
+      'server|computer|machine|serveur|servidor|hostname',
+      'fqdn|dnsname|host|system|node|(server|vm)id',
+    ],
+    verbatim: true,
+  },
+  memory: {
+    label: 'Memory',
+    required: true,
+    headings: [
+      `(total|installed|physical|assigned|allocated|configured|provisioned|vm)?${RAM}(size|total|installed|assigned|allocated|capacity)?`,
+      'speicher',
+    ],
+    amount: MEMORY,
+  },
+  processors: {
+    label: 'Processors',
+    headings: [
+      `${NUMBER_OF}(vcpus?|vcores?|(logical|virtual)(processors|cpus))(count)?`,
+      `${NUMBER_OF}((cpu)?(cores?|kerne))(count)?`,
+      `${NUMBER_OF}(cpus?|processors?|prozessoren|processeurs|sockets)(count)?`,
+    ],
+    amount: COUNT,
+  },
+  coresEach: {
+    label: 'Cores per processor',
+    headings: `${NUMBER_OF}coresper(cpu|processor|socket)`,
+    amount: COUNT,
+  },
+  power: {
+    label: 'Power state',
+    headings: ['power(state|status)?', '(vm)?state|zustand', '(vm)?status'],
+    marksRecord: true,
+  },
+  host: {
+    label: 'Host',
+    headings: [
+      '(esxi?|hyperv|vm|hypervisor|physical|parent|current)host(name)?|esxi?|ownernode|runson',
+      'host|node|hote',
+      'hostname',
+    ],
+  },
+  cluster: { label: 'Cluster', headings: '(host|failover|vmware)?cluster(name)?' },
+  system: {
+    label: 'Operating system',
+    headings: ['(guest)?(os|operatingsystem)(name)?|betriebssystem', 'os(version|type)'],
+  },
+  version: { label: 'Version of the system', headings: '(os|operatingsystem)version' },
+  disk: {
+    label: 'Disk',
+    headings: `(storage)?(total|provisioned)?${DISKS}(size|space|capacity|total)?|provisioned(space)?`,
+    amount: DISK,
+  },
+  type: {
+    label: 'Physical or virtual',
+    headings: ['isphysical|physical(or)?virtual|virtual(or)?physical', '(server|machine)?type'],
+  },
+  template: { label: 'Template', headings: '(is)?template' },
+  placeholder: { label: 'SRM placeholder', headings: 'srmplaceholder' },
+} as const satisfies Fields;
+
+const headingTest = (field: Field) => {
+  const patterns = headingPatterns(field);
+  return (cell: Cell): boolean => patterns.some((pattern) => pattern.test(compact(cell)));
+};
+
+export const isNameHeading = headingTest(LIST_FIELDS.name);
+export const isMemoryHeading = headingTest(LIST_FIELDS.memory);

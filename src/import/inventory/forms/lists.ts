@@ -1,0 +1,95 @@
+/** Lists of servers that people fill in: the template of Azure Migrate, and any other. */
+import { compact, type Field } from '../../tables/fields.ts';
+import { form } from './form.ts';
+import { LIST_FIELDS } from './list-fields.ts';
+import { isLeftOut } from './rvtools.ts';
+import { COUNT, DISK, lookUp, MEMORY, NO, powerStates, vocabulary, wholeMB, YES } from './values.ts';
+
+/** Other words are not reported: a column called Type can be about anything. */
+const PHYSICAL = vocabulary('physical or virtual', [
+  [`physi[ckqs].*|baremetal|${YES}`, true],
+  [`virtu.*|vm|${NO}`, false],
+]);
+
+const systemOf = (name: string | null, version: string | null): string | null =>
+  name !== null && version !== null && !compact(name).includes(compact(version))
+    ? `${name} ${version}`
+    : (name ?? version);
+
+const MOST_DISKS = 20;
+const DISK_KEYS = Array.from({ length: MOST_DISKS }, (_, i) => `disk${i + 1}size`);
+const DISK_FIELDS: object = Object.fromEntries(
+  DISK_KEYS.map((key): [string, Field] => [key, { label: 'Disk size', headings: key, amount: DISK }]),
+);
+
+const disksOf = (row: Record<string, unknown>): number =>
+  DISK_KEYS.reduce((sum, key) => sum + Number(row[key]), 0);
+
+export const AZURE_MIGRATE = form({
+  title: 'Azure Migrate',
+  platform: null,
+  listsMachines: true,
+  fits: ({ has }) => has('servername', 'cores', 'memoryinmb', 'osname') && !has('host|cluster|powerstate'),
+  fields: {
+    name: { label: 'Server name', headings: 'servername', verbatim: true },
+    cores: { label: 'Cores', headings: 'cores', amount: COUNT },
+    memory: { label: 'Memory', headings: 'memory', amount: MEMORY },
+    system: { label: 'OS name', headings: 'osname', marksRecord: true },
+    version: { label: 'OS version', headings: 'osversion' },
+    type: { label: 'Server type', headings: 'servertype' },
+    used: { label: 'Storage in use', headings: 'storageinuse', amount: DISK },
+    ...DISK_FIELDS,
+  },
+  read: (row, at) => {
+    at.facts.machines.push({
+      origin: at.origin,
+      place: at.place,
+      cluster: null,
+      name: row.name!,
+      memoryMB: wholeMB(row.memory),
+      processors: row.cores || null,
+      physical: at.meaning(row.type, PHYSICAL),
+      system: systemOf(row.system, row.version),
+      diskMB: wholeMB(disksOf(row)),
+      usedDiskMB: wholeMB(row.used),
+    });
+  },
+});
+
+const POWER = powerStates([
+  [YES, 'on'],
+  [NO, 'off'],
+]);
+
+/** What people write in the column of the cluster for a host that is in none. */
+const NO_CLUSTER = /^(none|no(cluster)?|no[nt]clustered|standalone(host)?|keine[rs]?|aucun)$/;
+
+/** An empty cell is no reason to leave a machine out, so only the columns are required. */
+const { required: _name, ...name } = LIST_FIELDS.name;
+const { required: _memory, ...memory } = LIST_FIELDS.memory;
+
+export const PLAIN_LIST = form({
+  title: 'Plain list',
+  platform: null,
+  listsMachines: true,
+  fits: () => false,
+  fields: { ...LIST_FIELDS, name, memory },
+  read: (row, at) => {
+    if (isLeftOut(row, at)) return;
+    const standalone = NO_CLUSTER.test(compact(row.cluster ?? ''));
+    at.facts.machines.push({
+      origin: at.origin,
+      place: at.place,
+      name: row.name!,
+      power: at.meaning(row.power, POWER),
+      memoryMB: wholeMB(row.memory),
+      processors: (row.processors ?? 0) * (row.coresEach || 1) || null,
+      host: row.host,
+      cluster: standalone ? null : row.cluster,
+      standalone,
+      physical: lookUp(row.type ?? '', PHYSICAL) ?? null,
+      system: systemOf(row.system, row.version),
+      diskMB: wholeMB(row.disk),
+    });
+  },
+});

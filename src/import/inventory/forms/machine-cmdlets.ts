@@ -1,0 +1,232 @@
+/** Get-VM and Get-VMHost of Hyper-V, VMM and PowerCLI, with any choice of their properties. */
+import type { TableRecord } from '../../tables/fields.ts';
+import type { Platform } from '../inventory.ts';
+import { form, type Form } from './form.ts';
+import {
+  BYTES,
+  COUNT,
+  DISK,
+  EXPORTED_MEMORY,
+  HOST_MEMORY,
+  lookUp,
+  powerStates,
+  RESTART_PRIORITIES,
+  TRUTH,
+  vocabulary,
+  volumesIn,
+  wholeMB,
+} from './values.ts';
+
+/** PowerCLI prints sizes in GB with three decimals. */
+const PRINTED = { writtenAs: 'fraction' } as const;
+const MEMORY = { ...EXPORTED_MEMORY, ...PRINTED };
+
+const MACHINE_FIELDS = {
+  name: { label: 'Name', headings: ['name', 'vmname|vm'], verbatim: true },
+  power: {
+    label: 'State',
+    headings: ['(power|virtualmachine)state', 'state', 'statusstring', 'status'],
+    marksRecord: true,
+  },
+  stateText: { label: 'StatusString', headings: 'statusstring' },
+  assignedMB: {
+    label: 'MemoryAssigned(M)',
+    headings: 'memoryassignedm',
+    amount: { least: 0, most: MEMORY.most, writtenAs: 'whole' },
+  },
+  assigned: { label: 'MemoryAssigned', headings: 'memoryassigned|assignedmemory', amount: MEMORY },
+  startup: {
+    label: 'MemoryStartup',
+    headings: ['memorystartup|startup(memory|ram)?', '(memory|ram|mem)(size)?'],
+    amount: MEMORY,
+  },
+  isDynamic: { label: 'DynamicMemoryEnabled', headings: 'dynamicmemory(enabled)?' },
+  maximum: { label: 'MemoryMaximum', headings: '(dynamic)?memorymaximum', amount: MEMORY },
+  demand: { label: 'MemoryDemand', headings: '(dynamic)?memorydemand', amount: MEMORY },
+  processors: {
+    label: 'ProcessorCount',
+    headings: ['(processor|cpu)count|numcpus?', 'v?cpus?|processors|cores'],
+    amount: COUNT,
+  },
+  // In VMM, ComputerName is the name of the guest.
+  host: { label: 'Host', headings: ['vmhost', 'hostname|host|ownernode'] },
+  computer: { label: 'ComputerName', headings: ['computername', 'pscomputername'] },
+  cluster: { label: 'Cluster', headings: 'cluster(name)?' },
+  clustered: { label: 'IsClustered', headings: 'isclustered|ishighlyavailable' },
+  role: { label: 'ClusterGroup', headings: 'clustergroup' },
+  system: { label: 'OperatingSystem', headings: ['operatingsystem|os', 'guestid'] },
+  disk: { label: 'ProvisionedSpace', headings: 'provisionedspace', amount: { ...DISK, ...PRINTED } },
+  used: { label: 'UsedSpace', headings: 'usedspace', amount: { ...DISK, ...PRINTED } },
+  totalSize: { label: 'TotalSize', headings: 'totalsize', amount: BYTES },
+  disks: { label: 'HardDrives', headings: 'harddrives' },
+  path: { label: 'Path', headings: ['path', 'configurationlocation|location'] },
+  id: { label: 'VMId', headings: 'vmid' },
+} as const;
+
+type Product = Pick<Form, 'title' | 'fits'> & { platform: Platform; states: ReturnType<typeof powerStates> };
+
+const dynamicMemoryOf = (row: TableRecord<typeof MACHINE_FIELDS>) => ({
+  startupMB: wholeMB(row.startup),
+  maximumMB: wholeMB(row.maximum),
+  demandMB: wholeMB(row.demand),
+});
+
+const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {}): Form =>
+  form({
+    ...product,
+    listsMachines: true,
+    fields: { ...MACHINE_FIELDS, priority: { label: 'HARestartPriority', headings: 'harestartpriority' } },
+    read: (row, at) => {
+      const { origin, place, asked } = at;
+      at.facts.machines.push({
+        origin,
+        place,
+        name: row.name!,
+        id: row.id,
+        power: lookUp(row.stateText ?? '', states) ?? at.meaning(row.power, states),
+        // A machine that is off has no memory assigned.
+        memoryMB: wholeMB(row.assigned) ?? wholeMB(row.assignedMB) ?? wholeMB(row.startup),
+        dynamicMemory: at.meaning(row.isDynamic, TRUTH) ? dynamicMemoryOf(row) : null,
+        processors: row.processors || null,
+        host: isOwnHost ? (row.computer ?? row.host ?? asked.computer) : row.host,
+        cluster: row.cluster,
+        clustered: at.meaning(row.clustered, TRUTH),
+        role: row.role,
+        physical: false,
+        system: row.system,
+        diskMB: wholeMB(row.disk),
+        usedDiskMB: wholeMB(row.used ?? row.totalSize),
+        disksOn: volumesIn(row.disks),
+        filesOn: volumesIn(row.path),
+        // JSON has numbers for it, which differ from those of a cluster.
+        priority: /^\d$/.test(row.priority ?? '') ? null : at.meaning(row.priority, RESTART_PRIORITIES),
+      });
+    },
+  });
+
+const HOST_STATES = vocabulary('a state of a host', [
+  ['connected|responding|ok', 'up'],
+  ['maintenance(mode)?', 'paused'],
+  ['disconnected|notresponding', 'down'],
+  ['\\d+|needsattention|oklimited|pending', null],
+]);
+
+const hostsOf = (product: Omit<Product, 'states'>): Form =>
+  form({
+    ...product,
+    fields: {
+      name: { label: 'Name', headings: ['name', 'computername', 'pscomputername'] },
+      memoryMB: {
+        label: 'MemoryCapacity(M)',
+        headings: 'memorycapacitym',
+        amount: { least: 0, most: MEMORY.most, writtenAs: 'whole' },
+      },
+      memory: {
+        label: 'MemoryCapacity',
+        headings: 'memorycapacity|totalmemory|memorytotal',
+        amount: { ...HOST_MEMORY, ...PRINTED },
+      },
+      processors: {
+        label: 'LogicalProcessorCount',
+        headings: 'logical(processor|cpu)count|numcpu',
+        amount: COUNT,
+      },
+      threads: { label: 'HyperthreadingActive', headings: 'hyperthreadingactive' },
+      model: { label: 'ProcessorType', headings: 'processor(type|model)' },
+      cluster: { label: 'Cluster', headings: ['(host)?cluster', 'parent'] },
+      state: { label: 'ConnectionState', headings: 'connectionstate|overallstate' },
+    },
+    read: (row, at) => {
+      at.facts.hosts.push({
+        origin: at.origin,
+        name: row.name!,
+        // The parent of an ESX host without a cluster is the folder "host".
+        cluster: row.cluster === 'host' ? null : row.cluster,
+        standalone: at.hasColumn('cluster') && (row.cluster ?? 'host') === 'host',
+        state: at.meaning(row.state, HOST_STATES),
+        memoryMB: Math.floor(row.memory ?? row.memoryMB ?? 0) || null,
+        logicalProcessors: (row.processors ?? 0) * (at.meaning(row.threads, TRUTH) ? 2 : 1) || null,
+        processorModel: row.model,
+      });
+    },
+  });
+
+const hardDisks = form({
+  title: 'Get-VMHardDiskDrive',
+  platform: 'hyper-v',
+  fits: ({ has, command }) =>
+    has('vmname', 'path') && (has('controller(type|number)') || command === 'get-vmharddiskdrive'),
+  fields: {
+    name: { label: 'VMName', headings: 'vmname', verbatim: true },
+    host: { label: 'ComputerName', headings: 'computername' },
+    path: { label: 'Path', headings: 'path' },
+  },
+  read: ({ name, host, path }, { facts }) => {
+    facts.disks.push({ machine: name!, host, on: volumesIn(path) });
+  },
+});
+
+/** The numbers of the states are from memory, except Running and Off of Hyper-V. An unknown number is reported. */
+export const MACHINE_CMDLETS = [
+  hardDisks,
+  hostsOf({
+    title: 'Get-VMHost',
+    platform: 'hyper-v',
+    fits: ({ has }) => has('(ps)?(computer)?name', 'memorycapacity\\w*'),
+  }),
+  hostsOf({
+    title: 'Get-SCVMHost',
+    platform: 'hyper-v',
+    fits: ({ has, command }) =>
+      has('(computer)?name', 'totalmemory') &&
+      (has('hostcluster|logical(processor|cpu)count|overallstate') || command.endsWith('vmhost')),
+  }),
+  hostsOf({
+    title: 'PowerCLI Get-VMHost',
+    platform: 'vmware',
+    fits: ({ has, command }) =>
+      has('name', 'memorytotal[mg]b') &&
+      (has('connectionstate|numcpu|cputotalmhz') || command === 'get-vmhost'),
+  }),
+  machinesOf({
+    title: 'Get-SCVirtualMachine',
+    platform: 'hyper-v',
+    fits: ({ has, command }) =>
+      has('name', 'memory') &&
+      (has('cpucount', 'vmhost|virtualmachinestate|ishighlyavailable|statusstring') ||
+        command === 'get-scvirtualmachine'),
+    states: powerStates([
+      ['0', 'on'],
+      ['1', 'off'],
+    ]),
+  }),
+  machinesOf({
+    title: 'PowerCLI Get-VM',
+    platform: 'vmware',
+    fits: ({ has, first }) =>
+      has('name', 'memory[mg]b') &&
+      (has('numcpu') || (has('numcpus') && /^(Powered|Suspended)/.test(first('powerstate')))),
+    states: powerStates([
+      ['0', 'off'],
+      ['1', 'on'],
+      ['2', 'saved'],
+    ]),
+  }),
+  machinesOf(
+    {
+      title: 'Get-VM',
+      platform: 'hyper-v',
+      fits: ({ has, command }) =>
+        has('(vm)?name', 'memory(assigned|startup)\\w*|isclustered') ||
+        has('(vm)?name', 'state', 'processorcount|cpuusage(percent)?') ||
+        (has('(vm)?name', 'state') && command === 'get-vm'),
+      states: powerStates([
+        ['2|4|10', 'on'],
+        ['3', 'off'],
+        ['6', 'saved'],
+        ['9', 'paused'],
+      ]),
+    },
+    { isOwnHost: true },
+  ),
+];

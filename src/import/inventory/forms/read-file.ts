@@ -1,0 +1,89 @@
+/** Reads the tables of one file: those of a known form, and otherwise the one that looks most like a list of machines. */
+import { formatQuantity } from '../../../format/format.ts';
+import type { Choices } from '../../tables/fields.ts';
+import { filledIn } from '../../tables/layout.ts';
+import { cleanCell, shortened, type TableProblem } from '../../tables/sheet.ts';
+import type { InventoryFile } from '../inventory.ts';
+import { guessList } from './guess-list.ts';
+import { PLAIN_LIST } from './lists.ts';
+import { placeOf, readTable, recordsOf, type FileContext } from './read-table.ts';
+import { recognize } from './recognize.ts';
+import type { Table } from './table.ts';
+import type { FileTables } from './tables-in.ts';
+
+/** `isExtra`: it is a sheet of RVTools that is not needed, which is a problem only if vInfo is missing. */
+export type ReadFile = Omit<InventoryFile, 'name'> & { isExtra: boolean };
+
+const problemOf = (missing: readonly string[], isExtra: boolean): TableProblem =>
+  isExtra
+    ? {
+        reason: 'The file is an export of RVTools without the columns VM and Memory of vInfo.',
+        next: 'Add the sheet vInfo.',
+      }
+    : {
+        reason: `The file has no known form, and no column was found for ${missing.join(' or ')}.`,
+        next: 'Give the columns the headings Name and Memory (GB), or choose the columns when you import it in the console.',
+      };
+
+const describe = (context: FileContext, table: Table): string => {
+  const rows = table.rows.filter((row) => filledIn(row).length > 0);
+  const place = placeOf(context, table, table.rowName && 1);
+  return `${place ? `${place}: ` : ''}${shortened(filledIn(rows[0]).join(', '), 60)} (${formatQuantity(rows.length, 'row')})`;
+};
+
+/** Tables of one form are counted together. */
+const counted = (read: readonly InventoryFile['forms'][number][]): InventoryFile['forms'] =>
+  [...Map.groupBy(read, ({ title }) => title)].map(([title, all]) => ({
+    title,
+    rows: all.reduce((sum, { rows }) => sum + rows, 0),
+  }));
+
+export const readFile = (
+  { tables, stray, skipped, savedAs }: FileTables,
+  choices: Choices,
+  context: FileContext,
+): ReadFile => {
+  const { findings, label } = context;
+  const found = tables.map((table) => ({ table, ...recognize(table) }));
+  const known = found.filter((it) => it.form !== null);
+  const others = found.filter((it) => it.form === null);
+  const needsList = others.length > 0 && !known.some(({ form }) => form.listsMachines);
+  const guess = needsList
+    ? guessList(
+        others.map(({ table }) => table),
+        savedAs,
+        choices,
+      )
+    : null;
+  if (guess && guess.missing.length > 0 && known.length === 0) {
+    const isExtra = others.every(({ is }) => is === 'rvtools');
+    return {
+      forms: [],
+      savedAs,
+      problem: problemOf(guess.missing, isExtra),
+      reading: guess.reading,
+      isExtra,
+    };
+  }
+  const list = guess?.missing.length === 0 ? guess : null;
+  const parts = [
+    ...known.map(({ table, form, headingRow }) => ({
+      table,
+      form,
+      read: recordsOf(table, form, { headingRow }),
+    })),
+    ...(list?.parts ?? []).map((part) => ({ ...part, form: PLAIN_LIST })),
+  ];
+  const forms = parts.map(({ table, form, read }) => ({
+    title: form.title,
+    rows: readTable(table, form, read, context),
+  }));
+  for (const { table } of list?.parts.slice(1) ?? []) findings.add('more-sheets', describe(context, table));
+  for (const { table, is } of others.filter((it) => !parts.some((part) => part.table === it.table)))
+    if (is === 'rvtools') findings.add('not-needed', placeOf(context, table));
+    else findings.add('table-not-read', describe(context, table));
+  for (const name of skipped) findings.add('not-needed', placeOf(context, { name, rows: [] }));
+  for (const line of stray)
+    findings.add('stray-line', `${label ? `${label}: ` : ''}${shortened(cleanCell(line), 120)}`);
+  return { forms: counted(forms), savedAs, problem: null, reading: list?.reading ?? null, isExtra: false };
+};

@@ -1,0 +1,140 @@
+/** Reads the rows of one table by its form. Every row becomes a fact or a finding. */
+import { formatCount } from '../../../format/format.ts';
+import type { Choices, Fields, TableRecord } from '../../tables/fields.ts';
+import { readRecords, type Reading, type Records } from '../../tables/records.ts';
+import { shortened } from '../../tables/sheet.ts';
+import type { Facts } from './facts.ts';
+import type { Findings } from './findings.ts';
+import type { Form, RowContext } from './form.ts';
+import { PLAIN_LIST } from './lists.ts';
+import type { Table } from './table.ts';
+import { CUT, lookUp } from './values.ts';
+
+/** What the tables of one file are read into. `label`: its name, if there are several files. */
+export type FileContext = {
+  facts: Facts;
+  findings: Findings;
+  file: number;
+  label: string;
+  nextTable: () => number;
+};
+
+const LONGEST_NAME = 200;
+
+/** Fields that list several names or paths. */
+const LONG_FIELDS = new Set([
+  'disks',
+  'hosts',
+  'nodes',
+  'preferred',
+  'possible',
+  'apart',
+  'rules',
+  'ruleNames',
+]);
+
+/** As Excel saves a large number that it shows in a narrow column. */
+const ROUNDED = /^\d([.,]\d{1,5})?E\+(0?[7-9]|1\d)$/;
+
+export const placeOf = ({ label }: FileContext, table: Table, row?: number): string =>
+  [label, shortened(table.name), row && (table.rowName?.(row) ?? `row ${formatCount(row)}`)]
+    .filter(Boolean)
+    .join(', ');
+
+/** The one computer and the cluster that a command names. */
+const askedIn = (prompt = ''): RowContext['asked'] => {
+  const argument = (name: string) =>
+    new RegExp(`\\s-${name}\\s+['"]?([\\w.-]{1,200})['"]?(?=\\s*($|\\||\\s-))`, 'i').exec(prompt)?.[1];
+  const computer = /\s-Co/i.test(prompt) ? argument('Comp\\w*') : /^\s*\[([\w.-]{1,200})\]/.exec(prompt)?.[1];
+  return {
+    computer: /^(\.|localhost)$/i.test(computer ?? '.') ? null : computer!,
+    cluster: argument('Cluster') ?? null,
+  };
+};
+
+/** `isList`: a person can correct how it is read. */
+const reportRows = (
+  { records, problems, others }: Records<Fields>,
+  isList: boolean,
+  table: Table,
+  context: FileContext,
+): void => {
+  const kept = new Set(records.map(({ row }) => row));
+  for (const { row, column, reason, next } of problems) {
+    const place = placeOf(context, table, row);
+    if (!kept.has(row!)) context.findings.add('row-unreadable', `${place}: ${reason} ${next}`);
+    else
+      context.findings.add(
+        'cell-unreadable',
+        `${place}, column ${column}: ${reason}${isList ? ` ${next}` : ''}`,
+      );
+  }
+  for (const { row, is, text } of others)
+    if (is !== 'headings') context.findings.add('other-row', `${placeOf(context, table, row)}: ${text}`);
+};
+
+const reportColumns = (
+  form: Form,
+  { columns, units, titles }: Reading,
+  table: Table,
+  context: FileContext,
+): void => {
+  for (const [key, unit] of Object.entries(units)) {
+    const place = columns[key];
+    if (unit === null || place === null || !titles[place]?.example) continue;
+    const column = [placeOf(context, table), `column ${titles[place].title}`].filter(Boolean).join(', ');
+    // Programs write MB or bytes, and their sizes cannot be mistaken for each other.
+    if (unit.from === 'values' && (form.platform === null || unit.name === 'GB'))
+      context.findings.add('unit-guessed', `${column}: ${unit.name}`);
+    if (table.rows.some((cells) => ROUNDED.test(String(cells[place]))))
+      context.findings.add('rounded', column);
+  }
+};
+
+/** Limits the texts of a record, and names it. Returns false if it is left out. */
+const prepare = (record: Record<string, unknown>, form: Form, { findings, place }: RowContext): boolean => {
+  for (const key in record) {
+    const value = record[key];
+    if (typeof value !== 'string') continue;
+    if (CUT.test(value) && key !== 'system') findings.add('cut', `${place}: ${shortened(value, 60)}`);
+    if (!LONG_FIELDS.has(key)) record[key] = shortened(value, LONGEST_NAME);
+  }
+  if (record.name !== null) return true;
+  const isMachine = form.listsMachines && Boolean(record.power ?? record.system ?? record.host);
+  if (isMachine) record.name = 'Unnamed';
+  findings.add(
+    isMachine ? 'unnamed' : 'row-unreadable',
+    isMachine ? place : `${place}: The row has no name.`,
+  );
+  return isMachine === true;
+};
+
+export const recordsOf = (table: Table, form: Form, choices: Choices): Records<Fields> =>
+  readRecords({ form: '', sheets: [table] }, form.fields, { ...choices, sheet: 0, keepsRows: true });
+
+/** Returns the number of rows that were read. */
+export const readTable = (table: Table, form: Form, read: Records<Fields>, context: FileContext): number => {
+  const { facts, findings, file } = context;
+  reportRows(read, form === PLAIN_LIST, table, context);
+  reportColumns(form, read.reading, table, context);
+  const at: RowContext = {
+    facts,
+    findings,
+    origin: { file, table: context.nextTable(), platform: form.platform },
+    place: '',
+    hasColumn: (field) => read.reading.columns[field] !== null,
+    asked: askedIn(table.prompt),
+    meaning: (text, vocabulary) => {
+      const meaning = text === null ? null : lookUp(text, vocabulary);
+      if (meaning === undefined)
+        findings.add('cell-unreadable', `${at.place}: "${shortened(text!)}" is not ${vocabulary.what}.`);
+      return meaning ?? null;
+    },
+  };
+  return read.records.filter((record: TableRecord<Fields>) => {
+    at.place = placeOf(context, table, record.row);
+    const isRead = prepare(record, form, at);
+    if (isRead) form.read(record, at);
+    return isRead;
+  }).length;
+};

@@ -1,0 +1,59 @@
+/** Finds the form of a table by its headings, never by the name of its file or sheet. */
+import { compact } from '../../tables/fields.ts';
+import { filledIn, SEARCHED_ROWS } from '../../tables/layout.ts';
+import { Unreadable, type Cell } from '../../tables/sheet.ts';
+import { CLUSTER_CMDLETS } from './cluster-cmdlets.ts';
+import type { Clues, Form } from './form.ts';
+import { AZURE_MIGRATE } from './lists.ts';
+import { MACHINE_CMDLETS } from './machine-cmdlets.ts';
+import { isOfRvTools, RVTOOLS_FORMS } from './rvtools.ts';
+import type { Table } from './table.ts';
+
+/** The first that fits is taken. */
+const FORMS: readonly Form[] = [AZURE_MIGRATE, ...RVTOOLS_FORMS, ...MACHINE_CMDLETS, ...CLUSTER_CMDLETS];
+
+const cluesOf = (headings: readonly Cell[], below: readonly Cell[], command: string): Clues => {
+  const names = headings.map(compact);
+  const all = [
+    ...names,
+    ...names.filter((_, i) => String(headings[i]).startsWith('#')).map((it) => `#${it}`),
+  ].join('\n');
+  const whole = (pattern: string) => new RegExp(`^(${pattern})$`, 'm');
+  return {
+    has: (...patterns) => patterns.every((pattern) => whole(pattern).test(all)),
+    first: (pattern) => String(below[names.findIndex((name) => whole(pattern).test(name))] ?? ''),
+    command,
+  };
+};
+
+/** The cmdlet that printed the table: the last one outside of parentheses. Of several commands in a line, it is not known. */
+const commandIn = (prompt: string): string => {
+  const line = prompt.slice(0, 2_000).replaceAll(/\([^()]*\)|@\{[^{}]*(\{[^{}]*\}[^{}]*)*\}/g, '');
+  return line.includes(';')
+    ? ''
+    : (line
+        .toLowerCase()
+        .match(/\bget-\w+/g)
+        ?.at(-1) ?? '');
+};
+
+/** `rvtools`: one of its sheets that say nothing that is needed. */
+export type Recognized = { form: Form; headingRow: number } | { form: null; is: 'rvtools' | 'unknown' };
+
+export const recognize = ({ rows, prompt = '' }: Table): Recognized => {
+  const filled: number[] = [];
+  for (let i = 0; i < rows.length && filled.length <= SEARCHED_ROWS; i += 1)
+    if (filledIn(rows[i]).length > 0) filled.push(i);
+  for (const [n, i] of filled.slice(0, SEARCHED_ROWS).entries()) {
+    const clues = cluesOf(rows[i], rows[filled[n + 1]] ?? [], commandIn(prompt));
+    if (clues.has('classid2e4f\\w+'))
+      throw new Unreadable({
+        reason: 'The file has the layout of Format-Table or Format-List, but not the data.',
+        next: 'Export again, with Select-Object in place of the Format command.',
+      });
+    const form = FORMS.find(({ fits }) => fits(clues));
+    if (form) return { form, headingRow: i + 1 };
+    if (isOfRvTools(clues)) return { form: null, is: 'rvtools' };
+  }
+  return { form: null, is: 'unknown' };
+};

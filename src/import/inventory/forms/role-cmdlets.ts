@@ -1,0 +1,71 @@
+/** The cmdlets that list clustered roles and their owners. */
+import { compact } from '../../tables/fields.ts';
+import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
+import { form } from './form.ts';
+import { itemsIn, RESTART_PRIORITIES, TRUTH, vocabulary } from './values.ts';
+
+export const owners = form({
+  title: 'Get-ClusterOwnerNode',
+  platform: 'hyper-v',
+  fits: ({ has }) => has('clusterobject', 'ownernodes'),
+  fields: {
+    name: { ...NAME, headings: 'clusterobject', marksRecord: true },
+    nodes: { label: 'OwnerNodes', headings: 'ownernodes' },
+  },
+  read: ({ name, nodes }, { facts }) => {
+    facts.owners.push({ of: name!, nodes: itemsIn(nodes) });
+  },
+});
+
+const ROLE_STATES = vocabulary('a state of a role', [
+  ['online|0', 'on'],
+  ['offline|failed|1|2', 'off'],
+  ['partialonline|pending|3|4', null],
+]);
+
+const CORE_ROLES =
+  /^(clustergroup|availablestorage|sddcgroup|clustergruppe|verfugbarerspeicher|groupeducluster|stockagedisponible|[\da-f]{32})$/;
+
+export const roles = form({
+  title: 'Get-ClusterGroup',
+  platform: 'hyper-v',
+  fits: ({ has }) => has('name', 'ownernode') && !has('\\w*(memory|ram)\\w*'),
+  fields: {
+    name: NAME,
+    cluster: CLUSTER,
+    state: STATE,
+    host: { label: 'OwnerNode', headings: 'ownernode' },
+    type: { label: 'GroupType', headings: 'grouptype' },
+    priority: { label: 'Priority', headings: 'priority' },
+    apart: { label: 'AntiAffinityClassNames', headings: 'antiaffinityclassnames' },
+    preferred: { label: 'PreferredOwners', headings: 'preferredowners' },
+    possible: { label: 'PossibleOwners', headings: 'possibleowners' },
+    failback: { label: 'AutoFailbackType', headings: 'autofailbacktype' },
+    threshold: setting('failoverthreshold'),
+    period: setting('failoverperiod'),
+  },
+  read: (row, at) => {
+    const role = row.name!;
+    const ofVmm = /^SCVMM (.+?)( Resources( ?\(\d+\))?)?$/.exec(role)?.[1];
+    const isMachine = row.type === null ? (ofVmm ? true : null) : /^(111|virtualmachine)$/i.test(row.type);
+    at.facts.roles.push({
+      ...factOf(row.cluster, at),
+      place: at.place,
+      name: ofVmm ?? role,
+      role,
+      isMachine,
+      isCore: CORE_ROLES.test(compact(role)),
+      power: at.meaning(row.state, ROLE_STATES),
+      host: row.host,
+      clustered: true,
+      physical: false,
+      priority: isMachine === false ? null : at.meaning(row.priority, RESTART_PRIORITIES),
+      antiAffinity: itemsIn(row.apart),
+      preferredOwners: itemsIn(row.preferred),
+      possibleOwners: itemsIn(row.possible),
+      autoFailback: at.meaning(row.failback, TRUTH),
+      failoverThreshold: set(row.threshold),
+      failoverPeriodHours: set(row.period),
+    });
+  },
+});

@@ -1,0 +1,101 @@
+/** Cuts the lines of Format-Table into cells. Values contain spaces, so the columns follow from the row of dashes. */
+import { checkLimit, cleanCell } from '../../../tables/sheet.ts';
+import type { Table } from '../table.ts';
+
+/** `number`: counted from 1, in the whole text. */
+export type Line = { number: number; text: string };
+
+/** A console gives two places to each of these characters. */
+const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF00-\uFF60\uFFE0-\uFFE6]/g;
+
+/** Returns the text with one character for each place. `cleanCell` removes the filler. */
+const laidOut = (text: string): string => text.replaceAll(WIDE, '$&\u200B');
+
+const isBlankAt = (text: string, place: number): boolean => place >= text.length || text[place] === ' ';
+
+/** The places between columns. Right-aligned values begin before their dashes, so it is the last place that most lines leave blank. */
+const gapsOf = (dashes: string, lines: readonly string[]): number[] =>
+  [...dashes.matchAll(/(?<=-) +(?=-)/g)].map(({ index, 0: spaces }) => {
+    let [best, most] = [index, -1];
+    for (let place = index + spaces.length - 1; place >= index && most < lines.length; place -= 1) {
+      const blank = lines.reduce((count, text) => count + Number(isBlankAt(text, place)), 0);
+      if (blank > most) [best, most] = [place, blank];
+    }
+    return best;
+  });
+
+const cut = (text: string, gaps: readonly number[]): string[] =>
+  [0, ...gaps].map((from, i) => cleanCell(text.slice(from, gaps[i])));
+
+/** A line that was edited, or lost its alignment in a mail, is read if its spaces leave only one way. */
+const cellsOf = (text: string, gaps: readonly number[]): string[] | undefined =>
+  !text.includes('\t') && gaps.every((place) => isBlankAt(text, place))
+    ? cut(text, gaps)
+    : [/\s{2,}|\t/, /\s+/]
+        .map((spaces) => text.trim().split(spaces).map(cleanCell))
+        .find(({ length }) => length === gaps.length + 1);
+
+/** In the table of Get-VM, only Name and Status contain spaces, so its columns can be found after those were collapsed. */
+const cellsAroundState = (text: string, headings: readonly string[]): string[] | undefined => {
+  const words = cleanCell(text).split(' ');
+  const state = words.findIndex((word, i) => i > 0 && /^(Running|Off|Saved|Paused)$/.test(word));
+  if (headings[1] !== 'State' || state === -1) return undefined;
+  const cells = [words.slice(0, state).join(' '), ...words.slice(state)];
+  const [status, extra] = [headings.indexOf('Status'), cells.length - headings.length];
+  if (status !== -1 && extra > 0)
+    cells.splice(status, extra + 1, cells.slice(status, status + extra + 1).join(' '));
+  return cells.length === headings.length ? cells : undefined;
+};
+
+/** A heading that is wider than its column continues in the next line. */
+const headingsOf = (lines: readonly string[], gaps: readonly number[]): string[] =>
+  lines
+    .map((text) => cellsOf(text, gaps) ?? cut(text, gaps))
+    .reduce((above, cells) => above.map((cell, i) => cell + cells[i]));
+
+/** With -Wrap, a value that does not fit continues below, where the states and numbers of the row are empty. */
+const continued = (
+  above: readonly string[],
+  cells: readonly string[],
+  widths: readonly number[],
+): string[] | null => {
+  const short = [...above.keys()].filter((i) => /^(\d+|Running|Off|Online|Offline|Up)$/.test(above[i]));
+  const overflows = (i: number) => above[i].length + 1 + cells[i].split(' ')[0].length > widths[i];
+  if (short.length === 0 || short.some((i) => cells[i] !== '')) return null;
+  if (cells[0] !== '' && !overflows(0)) return null;
+  const endsInWord = (cell: string, i: number) => cell.length >= widths[i] && !cell.includes(' ');
+  return above.map((cell, i) => (cell + (endsInWord(cell, i) ? '' : ' ') + cells[i]).trim());
+};
+
+/** `stray`: the lines that do not fit the columns. */
+export const readConsoleTable = (headings: readonly Line[], dashes: string, body: readonly Line[]) => {
+  const texts = body.map(({ text }) => laidOut(text));
+  const columns = dashes.split('- ').length;
+  checkLimit('columns', columns);
+  checkLimit('cells', columns * body.length);
+  checkLimit('rows', body.length);
+  const gaps = gapsOf(dashes, texts);
+  const rows = [
+    headingsOf(
+      headings.map(({ text }) => laidOut(text)),
+      gaps,
+    ),
+  ];
+  const all = texts.map((text) => cellsOf(text, gaps) ?? cellsAroundState(text, rows[0]));
+  const widths = rows[0].map((_, i) =>
+    all.reduce((most, cells) => Math.max(most, cells?.[i].length ?? 0), 0),
+  );
+  const [numbers, stray]: [number[], Line[]] = [[headings[0].number], []];
+  for (const [i, line] of body.entries()) {
+    const cells = all[i];
+    const follows = rows.length > 1 && body[i - 1].number === line.number - 1;
+    const joined = cells && follows ? continued(rows.at(-1)!, cells, widths) : null;
+    if (joined) rows[rows.length - 1] = joined;
+    else if (cells && cells.filter(Boolean).length > Math.min(1, gaps.length)) {
+      rows.push(cells);
+      numbers.push(line.number);
+    } else stray.push(line);
+  }
+  const table: Table = { name: '', rows, rowName: (row) => `line ${numbers[row - 1]}` };
+  return { table, stray };
+};

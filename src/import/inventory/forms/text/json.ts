@@ -1,0 +1,110 @@
+/** Reads what ConvertTo-Json and the collector write: one object, a list of them, or an object of such lists. */
+import { cleanCell, shortened, Unreadable, type Cell } from '../../../tables/sheet.ts';
+import { checkTableCount, type Table, type Tables } from '../table.ts';
+import { tablesOfObjects } from './objects.ts';
+
+const COLLECTOR_FORMAT = 'failover-lab-inventory/1';
+
+type JsonObject = Record<string, unknown>;
+
+const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** What stands for a nested object. `Value` and `value` are how remoting wraps a state, and 5.1 some lists. */
+const STANDS_FOR = ['Path', 'FriendlyVolumeName', 'Name', 'name', 'Value', 'value'];
+
+/** Below its depth, ConvertTo-Json writes an object as its name, so both become the same text. */
+const cellOf = (value: unknown, depth = 3): Cell => {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'string' || typeof value === 'boolean') return cleanCell(String(value));
+  if (depth === 0) return '';
+  if (Array.isArray(value)) return value.map((item) => cellOf(item, depth - 1)).join(', ');
+  return isObject(value) ? cellOf(value[STANDS_FOR.find((key) => value[key]) ?? ''], depth - 1) : '';
+};
+
+const OF_A_RECORD = /^((vm|server|host) ?)?name$|^(vm|quorumresource|clusterobject)$/i;
+
+const hasSections = (value: JsonObject): boolean =>
+  !Object.keys(value).some((key) => OF_A_RECORD.test(key)) &&
+  Object.values(value).some((it) => isObject(it) || (Array.isArray(it) && it.some(isObject)));
+
+const checkFormat = ({ format }: JsonObject): void => {
+  if (typeof format !== 'string' || !format.startsWith('failover-lab') || format === COLLECTOR_FORMAT) return;
+  throw new Unreadable(
+    format.startsWith('failover-lab-inventory/')
+      ? {
+          reason: `The file has the format ${shortened(format)}, which this version cannot read.`,
+          next: 'Run the collector script of this version.',
+        }
+      : {
+          reason: 'The file was written by Failover Lab, and is not an inventory.',
+          next: 'Use File, Open, or a command such as "weak-points".',
+        },
+  );
+};
+
+const SECTION_DEPTH = 3;
+
+const tablesIn = (value: unknown, name: string, depth: number): Table[] => {
+  const objects = [value].flat(2).filter(isObject);
+  if (objects.length === 1) checkFormat(objects[0]);
+  if (objects.length === 1 && depth < SECTION_DEPTH && hasSections(objects[0]))
+    return Object.entries(objects[0]).flatMap(([key, it]) => tablesIn(it, shortened(key), depth + 1));
+  const entries = objects.map((object, i) => ({
+    place: `entry ${i + 1}`,
+    cells: new Map(Object.entries(object).map(([key, it]) => [key, cellOf(it)])),
+  }));
+  return tablesOfObjects(entries, name);
+};
+
+/** Where the value that begins at `start` ends; -1 if it does not. */
+const endOfValue = (text: string, start: number): number => {
+  let [depth, isQuoted] = [0, false];
+  for (let at = start; at < text.length; at += 1) {
+    const character = text[at];
+    if (character === '\\') at += 1;
+    else if (character === '"') isQuoted = !isQuoted;
+    else if (isQuoted) continue;
+    else if (character === '{' || character === '[') depth += 1;
+    else if ((character === '}' || character === ']') && (depth -= 1) === 0) return at + 1;
+  }
+  return -1;
+};
+
+const parsed = (text: string, start: number, end: number, firstLine: number): unknown => {
+  try {
+    // A console breaks long lines, also inside of strings. Deleting the last entry by hand leaves a comma.
+    return JSON.parse(text.slice(start, end === -1 ? undefined : end).replaceAll(/,(?=\s*[\]}])|\n/g, ''));
+  } catch {
+    const line = firstLine + text.slice(0, start).split('\n').length - 1;
+    throw new Unreadable({
+      reason: `The JSON that begins in line ${line} is ${end === -1 ? 'cut off' : 'not valid'}.`,
+      next: 'Write the output to a file with Out-File, and import that file.',
+    });
+  }
+};
+
+/** At the start of a line. `[HV01]: PS>` and `[datastore] folder` are no JSON. */
+export const JSON_START = /^[ \t]*(\{\s*["}]|\[\s*[{[\]])/m;
+
+/** The text can have several values, as `>>` appends them, and other lines between them. */
+export const readJson = (text: string, firstLine: number): Tables & { isCollector: boolean } => {
+  const [values, stray]: [unknown[], string[]] = [[], []];
+  for (let at = 0; at < text.length;) {
+    const skipped = text.slice(at).search(JSON_START);
+    const start = skipped === -1 ? text.length : at + skipped;
+    for (const line of text.slice(at, start).split('\n')) if (/[^\s,]/.test(line)) stray.push(line);
+    if (skipped === -1) break;
+    at = endOfValue(text, start);
+    values.push(parsed(text, start, at, firstLine));
+  }
+  // Objects that follow each other are one list, as in a file with an object on each line.
+  const isLoose = (value: unknown) => isObject(value) && !hasSections(value);
+  const lists = [values.filter(isLoose), ...values.filter((value) => !isLoose(value))];
+  checkTableCount(lists);
+  return {
+    tables: lists.flatMap((list) => tablesIn(list, '', 0)),
+    stray,
+    isCollector: values.some((value) => isObject(value) && value.format === COLLECTOR_FORMAT),
+  };
+};

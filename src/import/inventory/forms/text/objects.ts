@@ -1,0 +1,44 @@
+/** Makes tables of objects, as JSON and Format-List have them: a column for each property. */
+import { checkLimit, type Cell } from '../../../tables/sheet.ts';
+import { isMemoryHeading } from '../list-fields.ts';
+import { checkTableCount, type Table } from '../table.ts';
+
+/** `place`: for people. */
+export type Entry = { place: string; cells: Map<string, Cell> };
+
+const MOST_PROPERTIES = 1_000;
+
+type Group = { keys: Set<string>; entries: Entry[] };
+
+const belongsTo = ({ keys }: Group, { cells }: Entry): boolean => {
+  const shared = [...cells.keys()].filter((key) => keys.has(key));
+  return shared.length === Math.min(keys.size, cells.size) || shared.some(isMemoryHeading);
+};
+
+const tableOf = ({ keys, entries }: Group, name: string): Table => {
+  const headings = [...keys];
+  checkLimit('columns', headings.length, MOST_PROPERTIES);
+  checkLimit('rows', entries.length);
+  checkLimit('cells', entries.length * headings.length);
+  return {
+    name,
+    rows: [headings, ...entries.map(({ cells }) => headings.map((key) => cells.get(key) ?? ''))],
+    rowName: (row) => entries[Math.max(0, row - 2)].place,
+  };
+};
+
+/**
+ * Some programs leave out the properties that are empty. Objects therefore share a table if one has all properties of the
+ * other, or if they have the same one for memory.
+ */
+export const tablesOfObjects = (entries: readonly Entry[], name = ''): Table[] => {
+  const groups: Group[] = [];
+  for (const entry of entries.filter(({ cells }) => cells.size > 0)) {
+    let group = groups.findLast((it) => belongsTo(it, entry));
+    if (group === undefined) groups.push((group = { keys: new Set(), entries: [] }));
+    checkTableCount(groups);
+    for (const key of entry.cells.keys()) group.keys.add(key);
+    group.entries.push(entry);
+  }
+  return groups.map((group) => tableOf(group, name));
+};

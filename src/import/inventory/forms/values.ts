@@ -1,0 +1,114 @@
+/** The fields and words that several forms share. */
+import { compact, SIZE_UNITS, type Amount } from '../../tables/fields.ts';
+import type { InventoryMachine } from '../inventory.ts';
+import type { VolumeName } from './facts.ts';
+
+const TB = 1_024 * 1_024;
+
+/** A column without a unit is in GB if its median is below `gigabytesBelow`, and in bytes if it is above `bytesAbove`. */
+const size = (most: number, gigabytesBelow: number, bytesAbove: number) =>
+  ({
+    least: 0,
+    most,
+    units: SIZE_UNITS,
+    guess: ({ median }) => (median < gigabytesBelow ? 'GB' : median > bytesAbove ? 'bytes' : 'MB'),
+    writtenAs: 'whole',
+  }) satisfies Amount;
+
+export const MEMORY = size(64 * TB, 512, 16_000_000);
+/** Of a program that writes MB or bytes. Only values that no machine has show that a person converted them. */
+export const EXPORTED_MEMORY = size(64 * TB, 100, 16_000_000);
+export const HOST_MEMORY = size(64 * TB, 2_048, 100_000_000);
+export const DISK = size(65_536 * TB, 8_192, 1_000_000_000);
+export const EXPORTED_DISK = size(65_536 * TB, 0, Infinity);
+export const BYTES = size(65_536 * TB, 0, 0);
+export const COUNT = { least: 0, most: 100_000, whole: true, writtenAs: 'whole' } as const satisfies Amount;
+
+/** Exports have 0 for what is not known. */
+export const wholeMB = (megabytes: number | null): number | null => Math.round(megabytes ?? 0) || null;
+
+/** `what`: completes "… is not". Patterns are for whole words, as `compact` leaves them. */
+export type Vocabulary<T> = {
+  what: string;
+  words: readonly (readonly [pattern: RegExp, meaning: T | null])[];
+};
+
+export const vocabulary = <const T>(
+  what: string,
+  words: readonly (readonly [string, T | null])[],
+): Vocabulary<T> => ({
+  what,
+  words: words.map(([pattern, meaning]) => [new RegExp(`^(${pattern})$`), meaning]),
+});
+
+/** Returns undefined for an unknown word. */
+export const lookUp = <T>(text: string, { words }: Vocabulary<T>): T | null | undefined => {
+  const word = /^-?\d+([.,]0+)?$/.test(text) ? String(Number.parseInt(text)) : compact(text);
+  return words.find(([pattern]) => pattern.test(word))?.[1];
+};
+
+/** Excel translates True and False when it saves a CSV file. */
+export const YES = 'true|yes|y|x|1|enabled|wahr|ja|vrai|oui|verdadero|verdadeiro|vero|si|waar|sant|prawda';
+export const NO = 'false|no|n|0|disabled|falsch|nein|faux|non|falso|onwaar|nee|falskt|fałsz';
+
+export const TRUTH = vocabulary('True or False', [
+  [YES, true],
+  [NO, false],
+]);
+
+type Power = InventoryMachine['power'];
+
+/** Each product has other `numbers` for its states in JSON. */
+export const powerStates = (numbers: readonly (readonly [string, Power])[] = []) =>
+  vocabulary<NonNullable<Power>>('a power state', [
+    ...numbers,
+    [
+      '(power(ed)?)?on|(vm)?running(critical)?|starting|stopping|saving|pausing|resuming|reset|online|up|active|started|undermigration|ein|an|eingeschaltet|wirdausgefuhrt',
+      'on',
+    ],
+    [
+      '(power(ed)?|turned|shut)?off(critical)?|(vm)?(stopped|deallocated)|stored|offline|down|shutdown|inactive|halted|aus|ausgeschaltet',
+      'off',
+    ],
+    ['suspended|(fast)?saved(critical|state)?|hibernated|gespeichert', 'saved'],
+    ['paused(critical)?|angehalten', 'paused'],
+  ]);
+
+export const RESTART_PRIORITIES = vocabulary('a priority', [
+  ['high(est)?|3000', 'high'],
+  ['medium|2000', 'medium'],
+  ['low(est)?|1000', 'low'],
+  ['disabled|noautostart|0', 'none'],
+  ['clusterrestartpriority', null],
+]);
+
+/** A console ends a value that does not fit with dots. */
+export const CUT = /(\.\.\.|…)\}?$/;
+
+/** The items of `{a, b}` or `a, b`. Export-Csv writes the name of the list's type instead, and a list that is cut is not used. */
+export const itemsIn = (text: string | null): string[] =>
+  text === null || CUT.test(text) || /^(System|Microsoft)\.[\w.]+(`|\[|Collection$)/.test(text)
+    ? []
+    : text
+        .replaceAll(/^\{|\}$/g, '')
+        .split(',')
+        .map((item) => item.trim())
+        .filter(Boolean);
+
+const WINDOWS_PATH = /\b[a-z]:\\ClusterStorage\\([^\\,}]+)|(\\\\[^\\]+\\[^\\,}]+)|\b([a-z]:)\\/gi;
+
+/** The volumes in `[datastore] folder/file`, or in one or more paths of Windows. */
+export const volumesIn = (paths: string | null): VolumeName[] => {
+  if (paths === null) return [];
+  const datastore = /^\[([^\]]+)\]/.exec(paths)?.[1];
+  if (datastore !== undefined) return [{ name: datastore, kind: 'datastore' }];
+  return [...paths.matchAll(WINDOWS_PATH)]
+    .map(([, folder, share, drive]): VolumeName =>
+      folder
+        ? { name: folder, kind: 'csv' }
+        : share
+          ? { name: share, kind: 'smb' }
+          : { name: drive.toUpperCase(), kind: 'drive' },
+    )
+    .filter(({ name, kind }) => !CUT.test(kind === 'drive' ? paths : name));
+};

@@ -1,0 +1,167 @@
+/**
+ * What a set of inventory files says, whatever their form. Nothing here is assumed: a value is null, and a list is empty,
+ * where no file says it. Names are as they were written, at most 200 characters long. Sizes are whole MB.
+ */
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { Choices } from '../tables/fields.ts';
+import type { Reading } from '../tables/records.ts';
+import type { TableProblem } from '../tables/sheet.ts';
+
+/** A file or pasted text. `name` is only shown. `choices` correct the guesses for a plain list. */
+export type InventorySource = { name: string; content: Blob; choices?: Choices };
+
+export type InventoryFile = {
+  name: string;
+  /** What was recognized in it, for people: `RVTools vInfo`, `Get-VM`, `Plain list`. */
+  forms: { title: string; rows: number }[];
+  /** How it was saved, for people: `Excel workbook`. Empty if that is not known. */
+  savedAs: string;
+  /** Why nothing of it was read. The other files are read nevertheless. */
+  problem: TableProblem | null;
+  /** The guesses for a plain list, by the keys of `LIST_FIELDS`; also if the problem is a column that was not found. */
+  reading: Reading | null;
+};
+
+export type Platform = 'vmware' | 'hyper-v';
+
+export type InventoryCluster = {
+  /** Unique. */
+  name: string;
+  platform: Platform | null;
+  /** That of its oldest node. */
+  os: ClusterOs | null;
+  witness: 'none' | 'disk' | 'disk-only' | 'share' | 'cloud' | null;
+  /** Whether VMware HA is turned on. */
+  haEnabled: boolean | null;
+  sameSubnetDelayMs: number | null;
+  sameSubnetThreshold: number | null;
+  crossSubnetDelayMs: number | null;
+  crossSubnetThreshold: number | null;
+  dynamicQuorum: boolean | null;
+  drainOnShutdown: boolean | null;
+  quarantineThreshold: number | null;
+  resiliencyPeriodSeconds: number | null;
+  storageSpacesDirect: boolean | null;
+};
+
+export type InventoryHost = {
+  /** Unique. It can have a domain, or be an IP address. */
+  name: string;
+  platform: Platform | null;
+  /** The name of one of the clusters. */
+  cluster: string | null;
+  /** The files say that it is in no cluster. If false and `cluster` is null, they do not say. */
+  standalone: boolean;
+  /** `paused` is also maintenance mode. */
+  state: 'up' | 'paused' | 'down' | null;
+  memoryMB: number | null;
+  logicalProcessors: number | null;
+  processorModel: string | null;
+  os: ClusterOs | null;
+  /** Its NodeWeight is 1. */
+  hasVote: boolean | null;
+};
+
+export type InventoryMachine = {
+  /** Several machines can have the same. */
+  name: string;
+  /** `saved` is also suspended. */
+  power: 'on' | 'off' | 'saved' | 'paused' | null;
+  /** What it has now or, if it is not running, what it starts with. Never 0. */
+  memoryMB: number | null;
+  /** null: its memory is static, or the files do not say. */
+  dynamicMemory: { startupMB: number | null; maximumMB: number | null; demandMB: number | null } | null;
+  processors: number | null;
+  /** The name of one of the hosts. Also null if the files name a host that their list of hosts lacks. */
+  host: string | null;
+  /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */
+  cluster: string | null;
+  /** Whether its cluster restarts it. */
+  clustered: boolean | null;
+  physical: boolean | null;
+  /** The operating system, as written. */
+  system: string | null;
+  diskMB: number | null;
+  usedDiskMB: number | null;
+  /** Names of volumes. */
+  volumes: string[];
+  /** `none`: it is not started automatically. */
+  priority: 'high' | 'medium' | 'low' | 'none' | null;
+  /** The names of its anti-affinity classes or rules. */
+  antiAffinity: string[];
+  /** The names of the rules that keep it on one host with other machines. */
+  affinity: string[];
+  /** Names of hosts. */
+  preferredOwners: string[];
+  possibleOwners: string[];
+  autoFailback: boolean | null;
+  failoverThreshold: number | null;
+  failoverPeriodHours: number | null;
+};
+
+export type InventoryVolume = {
+  /** Unique. */
+  name: string;
+  /** `csv`: a Cluster Shared Volume. `disk`: a cluster disk with a drive letter. `local`: only one host has it. */
+  kind: 'csv' | 'disk' | 'smb' | 'vmfs' | 'nfs' | 'vsan' | 'vvol' | 'local' | null;
+  sizeMB: number | null;
+  accessible: boolean | null;
+  /** Names of the hosts that are connected to it. */
+  hosts: string[];
+};
+
+export type InventoryNetwork = {
+  name: string;
+  cluster: string;
+  role: 'none' | 'cluster' | 'cluster-and-client' | null;
+  up: boolean | null;
+};
+
+export type InventoryFinding = {
+  /** The same for findings of one kind. */
+  code: string;
+  /** `doubt`: something was read, but may be wrong or incomplete. */
+  kind: 'left-out' | 'contradiction' | 'doubt';
+  /** Whole sentences: what was found, and what follows from it. */
+  text: string;
+  /** How many things it concerns, and a line for each of the first 100. */
+  count: number;
+  details: string[];
+};
+
+export type Inventory = {
+  /** One for each source, in their order. */
+  files: InventoryFile[];
+  clusters: InventoryCluster[];
+  hosts: InventoryHost[];
+  /** Without templates and placeholders. */
+  machines: InventoryMachine[];
+  volumes: InventoryVolume[];
+  networks: InventoryNetwork[];
+  findings: InventoryFinding[];
+};
+
+/** null: the files do not say. A machine or host of unknown size counts with 0 MB. */
+export type Totals = {
+  hosts: number | null;
+  hostMemoryMB: number | null;
+  machines: number;
+  memoryMB: number;
+  poweredOn: number | null;
+  poweredOnMemoryMB: number | null;
+};
+
+const memoryOf = (all: readonly { memoryMB: number | null }[]): number =>
+  all.reduce((sum, { memoryMB }) => sum + (memoryMB ?? 0), 0);
+
+export const totalsOf = ({ hosts, machines }: Pick<Inventory, 'hosts' | 'machines'>): Totals => {
+  const on = machines.some(({ power }) => power) ? machines.filter(({ power }) => power === 'on') : null;
+  return {
+    hosts: hosts.length || null,
+    hostMemoryMB: memoryOf(hosts) || null,
+    machines: machines.length,
+    memoryMB: memoryOf(machines),
+    poweredOn: on && on.length,
+    poweredOnMemoryMB: on && memoryOf(on),
+  };
+};

@@ -1,0 +1,64 @@
+/** The sentences about an import that the review page and the command line share. */
+import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
+import { problemText } from '../tables/sheet.ts';
+import { totalsOf, type Inventory, type InventoryFile } from './inventory.ts';
+import type { Finding, Question, Size } from './review.ts';
+
+export const NOTHING_TO_IMPORT =
+  'The files list no host and no machine. Add the list of virtual machines, such as the output of Get-VM or the vInfo sheet of RVTools.';
+
+export const fileText = ({ forms, savedAs }: InventoryFile): string =>
+  [forms.map(({ title, rows }) => `${title} (${formatQuantity(rows, 'row')})`).join(', '), savedAs]
+    .filter(Boolean)
+    .map((part) => `${part}.`)
+    .join(' ');
+
+const withMemory = (things: string, memoryMB: number | null): string =>
+  memoryMB ? `${things} with ${formatMB(memoryMB)}` : things;
+
+export const totalsText = (inventory: Inventory): string => {
+  const totals = totalsOf(inventory);
+  const unsized = totals.hostMemoryMB && inventory.hosts.filter(({ memoryMB }) => memoryMB === null).length;
+  const hosts = totals.hosts
+    ? withMemory(formatQuantity(totals.hosts, 'host'), totals.hostMemoryMB)
+    : 'no hosts';
+  const machines = withMemory(formatQuantity(totals.machines, 'machine'), totals.memoryMB);
+  return [
+    `The inventory has ${machines}${totals.memoryMB > 0 ? ' of memory' : ''}, and ${hosts}.`,
+    unsized && `No size is given for ${formatCount(unsized)} of the hosts.`,
+    totals.poweredOn !== null &&
+      `Powered on: ${withMemory(formatCount(totals.poweredOn), totals.poweredOnMemoryMB)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+};
+
+export const sizeText = ({ hosts, machines }: Size): string =>
+  `${formatQuantity(machines, 'virtual machine')} on ${formatQuantity(hosts, 'Hyper-V host')}`;
+
+export const usedShare = ({ hostMB, runningMB }: Size): number => (hostMB === 0 ? 0 : runningMB / hostMB);
+
+export const loadText = (size: Size): string =>
+  size.running === 0
+    ? 'No virtual machine is running.'
+    : `${formatQuantity(size.running, 'is running and uses', 'are running and use')} ${formatPercent(usedShare(size))} of ${formatMB(size.hostMB)} of memory.`;
+
+export const fileProblems = (files: readonly InventoryFile[]): string[] =>
+  files.flatMap(({ name, problem }) => (problem ? `${name} was not read. ${problemText(problem)}` : []));
+
+export const answerText = (question: Question): string =>
+  'options' in question
+    ? question.options.find(([value]) => value === question.value)![1]
+    : `${question.value} ${question.unit}`.trim();
+
+const KINDS: readonly [Finding['kind'], string][] = [
+  ['contradiction', 'Contradictions'],
+  ['doubt', 'To check'],
+  ['changed', 'Changed'],
+  ['left-out', 'Left out'],
+];
+
+export const findingsByKind = (findings: readonly Finding[]) =>
+  KINDS.map(([kind, title]) => ({ kind, title, own: findings.filter((it) => it.kind === kind) })).filter(
+    ({ own }) => own.length > 0,
+  );

@@ -1,0 +1,151 @@
+/** Reads the records of a table. Each row becomes a record, has a problem, or is listed as something else. */
+import { formatQuantity } from '../../format/format.ts';
+import {
+  amountReader,
+  settledNumbers,
+  unitOf,
+  type Complaint,
+  type NumberColumn,
+  type UnitGuess,
+} from './amounts.ts';
+import type { Choices, Field, Fields, TableRecord } from './fields.ts';
+import { layoutOf, type Layout } from './layout.ts';
+import { markIn, writtenIn, type DecimalMark } from './numbers.ts';
+import { sortRows, type OtherRow, type Row } from './rows.ts';
+import { columnLetters, shortened, type Book, type Cell, type TableProblem } from './sheet.ts';
+
+/** How a table was read, for a person to check. */
+export type Reading = Omit<Layout, 'headings'> & {
+  form: string;
+  sheets: string[];
+  /** Of each column of the sheet: `C (Cores)`, and its first value. */
+  titles: { title: string; example: string }[];
+  /** By field. */
+  units: Record<string, UnitGuess | null>;
+  /** null: no number shows it, or the numbers disagree. */
+  decimalMark: DecimalMark | null;
+};
+
+export type Records<F extends Fields> = {
+  reading: Reading;
+  /** The labels of required fields without a column. While there are any, no row is read. */
+  missing: string[];
+  records: TableRecord<F>[];
+  /** A row with a problem is not among the records, unless `keepsRows` was asked for and only a cell is unreadable. */
+  problems: TableProblem[];
+  others: OtherRow[];
+};
+
+/** What people and programs write for "no value". */
+const NO_VALUE = /^([-–—?]*|n\/?a|n\.a\.|null|unknown)$/i;
+
+const titlesOf = (headings: readonly Cell[], data: readonly Row[]): Reading['titles'] => {
+  const width = data.reduce((most, { cells }) => Math.max(most, cells.length), headings.length);
+  return Array.from({ length: width }, (_, place) => ({
+    title: columnLetters(place) + (headings[place] ? ` (${shortened(headings[place])})` : ''),
+    example: shortened(data.find(({ cells }) => (cells[place] ?? '') !== '')?.cells[place] ?? ''),
+  }));
+};
+
+/** A column that proves its own decimal mark keeps it: columns are sometimes pasted together from several sources. */
+const numberColumns = (data: readonly Row[], layout: Layout, fields: Fields, choices: Choices) => {
+  const chosen = choices.decimalMark;
+  const all = Object.entries(layout.columns).flatMap(([key, place]) => {
+    const { amount } = fields[key];
+    if (place === null || amount === undefined) return [];
+    const numbers = data.map(({ cells }) => writtenIn(cells[place] ?? ''));
+    const column = { heading: layout.headings[place] ?? '', numbers, mark: markIn(numbers) };
+    return {
+      key,
+      ...column,
+      numbers: chosen ? numbers : settledNumbers(amount, column, choices.units?.[key]),
+    };
+  });
+  const decimalMark = chosen ?? markIn(all.flatMap(({ numbers }) => numbers));
+  const marked = all.map(({ key, ...column }): [string, NumberColumn] => [
+    key,
+    { ...column, mark: chosen ?? markIn(column.numbers) ?? decimalMark },
+  ]);
+  return { decimalMark, columns: new Map(marked) };
+};
+
+type CellReader = (cell: Cell, place: number) => Cell | null | Complaint;
+
+const cellReader =
+  ({ label, required, verbatim }: Field, read: CellReader = String): CellReader =>
+  (cell, place) => {
+    if (typeof cell === 'number' || (verbatim ? cell !== '' : !NO_VALUE.test(cell))) return read(cell, place);
+    return required ? { reason: `${label} has no value.`, next: 'Fill in the cell.' } : null;
+  };
+
+/** `least`: the fewest cells that a row may have. */
+type Widths = { width: number; least: number };
+
+/** Some programs leave out the empty cells at the end of a row. If few rows are short, those are damaged instead. */
+const widthsOf = (data: readonly Row[], width: number, required: readonly number[]): Widths => {
+  const short = data.filter(({ cells }) => cells.length < width).length;
+  return { width, least: 2 * short >= data.length ? Math.max(0, ...required) + 1 : width };
+};
+
+/** In text, a separator too many or too few shifts the cells after it. */
+const checkShift = ({ row, cells }: Row, { width, least }: Widths): TableProblem | null => {
+  const isLong = cells.length > width;
+  if (width === 0 || (!isLong && cells.length >= least)) return null;
+  return {
+    row,
+    column: columnLetters(Math.min(width, cells.length)),
+    reason: `The row has ${formatQuantity(cells.length, 'cell')}, but there are ${width} headings.`,
+    next: isLong
+      ? 'Put quotation marks around a cell that contains the separator, or add the missing heading.'
+      : 'Add the missing cells.',
+  };
+};
+
+/** `keepsRows`: an unreadable cell of a field that is not required has no value, and its row is still a record. */
+export const readRecords = <F extends Fields>(
+  book: Book,
+  fields: F,
+  choices: Choices & { keepsRows?: true } = {},
+): Records<F> => {
+  const layout = layoutOf(book, fields, choices);
+  const { headings, ...where } = layout;
+  const marks = Object.keys(fields).flatMap((key) => (fields[key].marksRecord && layout.columns[key]) ?? []);
+  const { data, others } = sortRows(book.sheets[layout.sheet], layout, marks);
+  const { decimalMark, columns } = numberColumns(data, layout, fields, choices);
+  const wanted = Object.entries(fields).map(([key, field]) => {
+    const column = columns.get(key);
+    const unit = column ? unitOf(field.amount!, column, choices.units?.[key]) : null;
+    const read = cellReader(field, column && amountReader(field.amount!, column, unit));
+    return { key, field, unit, read, place: layout.columns[key] };
+  });
+  const titles = titlesOf(headings, data);
+  const units = Object.fromEntries(wanted.map(({ key, unit }) => [key, unit]));
+  const sheets = book.sheets.map(({ name }) => name);
+  const reading = { ...where, form: book.form, sheets, titles, units, decimalMark };
+  const required = wanted.filter(({ field }) => field.required);
+  const missing = required.filter(({ place }) => place === null).map(({ field }) => field.label);
+  const widths = widthsOf(
+    data,
+    headings.length,
+    required.map(({ place }) => place ?? 0),
+  );
+  const [records, problems]: [TableRecord<F>[], TableProblem[]] = [[], []];
+  for (const [i, { row, cells }] of missing.length > 0 ? [] : data.entries()) {
+    const shift = checkShift(data[i], widths);
+    const found = shift ? [shift] : [];
+    const record: Record<string, Cell | null> = { row };
+    let isRecord = shift === null;
+    for (const { key, field, read, place } of shift ? [] : wanted) {
+      const value = place === null ? null : read(cells[place] ?? '', i);
+      const isComplaint = typeof value === 'object' && value !== null;
+      record[key] = isComplaint ? null : value;
+      if (!isComplaint) continue;
+      found.push({ row, column: titles[place!]?.title, ...value });
+      if (field.required || !choices.keepsRows) isRecord = false;
+    }
+    // The fields were read by their descriptions, from which the type follows.
+    if (isRecord) records.push(record as TableRecord<F>);
+    problems.push(...found);
+  }
+  return { reading, missing, records, problems, others };
+};

@@ -1,0 +1,82 @@
+/** What every kind of table is read into, the limits of a table, and the problems that a table can have. */
+import { formatCount } from '../../format/format.ts';
+
+/** Only a workbook has numbers. An empty cell is empty text. */
+export type Cell = string | number;
+
+/** `rows[0]` is row 1 as a spreadsheet counts, so empty rows keep their place. */
+export type Sheet = { name: string; rows: Cell[][] };
+
+/** `form`: how the source was read, for people. Text has one sheet without a name. */
+export type Book = { form: string; sheets: Sheet[] };
+
+export type TableProblem = { row?: number; column?: string; reason: string; next: string };
+
+const MB = 1_024 * 1_024;
+
+export const TABLE_LIMITS = {
+  bytes: 20 * MB,
+  /** Of all parts of a workbook that are read. */
+  unpackedBytes: 80 * MB,
+  /** Of a sheet. */
+  rows: 50_000,
+  columns: 256,
+  /** Rows times columns, of all sheets together. */
+  cells: 4_000_000,
+} as const;
+
+export const LIMITS_TEXT = `Up to ${TABLE_LIMITS.bytes / MB} MB (${TABLE_LIMITS.unpackedBytes / MB} MB unpacked), ${formatCount(TABLE_LIMITS.rows)} rows and ${TABLE_LIMITS.columns} columns.`;
+
+/** Ends the reading of a source. `readBook` turns it into an answer. */
+export class Unreadable extends Error {
+  readonly problem: TableProblem;
+
+  constructor(problem: TableProblem) {
+    super(problem.reason);
+    this.problem = problem;
+  }
+}
+
+const TOO_MUCH: Record<keyof typeof TABLE_LIMITS, (most: number) => string> = {
+  bytes: (most) => `The table is larger than ${most / MB} MB.`,
+  unpackedBytes: (most) => `Unpacked, the workbook is larger than ${most / MB} MB.`,
+  rows: (most) => `The table has more than ${formatCount(most)} rows.`,
+  columns: (most) => `The table has more than ${most} columns.`,
+  cells: (most) => `The table has more than ${formatCount(most)} cells.`,
+};
+
+export const checkLimit = (
+  limit: keyof typeof TABLE_LIMITS,
+  amount: number,
+  most: number = TABLE_LIMITS[limit],
+): void => {
+  if (amount <= most) return;
+  const next = 'Remove the sheets, rows and columns that are not needed, or split the table.';
+  throw new Unreadable({ reason: TOO_MUCH[limit](most), next });
+};
+
+/** `A`, `Z`, `AA`: the letters of a column, whose place is counted from 0. */
+export const columnLetters = (place: number): string =>
+  (place < 26 ? '' : columnLetters(Math.floor(place / 26) - 1)) + String.fromCharCode(65 + (place % 26));
+
+/** A cell inside a message or a list. */
+export const shortened = (cell: Cell, most = 40): string => {
+  const text = String(cell);
+  return text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text;
+};
+
+/** One spelling for text that looks the same: without invisible characters, and with single, plain spaces. */
+export const cleanCell = (text: string): string =>
+  /^[!-~]*$/.test(text)
+    ? text
+    : text
+        .normalize('NFC')
+        .replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\u2066-\u2069\uFEFF]/g, '')
+        .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+        .trim();
+
+/** `Row 7, column C (Cores): "x" is not a number. Enter …` */
+export const problemText = ({ row, column, reason, next }: TableProblem): string => {
+  const place = row === undefined ? '' : `Row ${formatCount(row)}${column ? `, column ${column}` : ''}: `;
+  return `${place}${reason} ${next}`;
+};

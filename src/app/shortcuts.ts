@@ -1,4 +1,6 @@
-/** Keys that work anywhere in the window. */
+/**
+ * Keys that work anywhere in the window. One that looks for a part says so here, and then waits while that part loads.
+ */
 import { useEffect, useEffectEvent } from 'react';
 import { useTransport } from '../client/commands.ts';
 import { toggleDrawer } from '../store/drawer.ts';

@@ -1,5 +1,6 @@
 /**
  * Loads lists that are too long for one response: first the newest page, then the older ones, and later only new rows.
+ * The views Events and Outages need it, because a window mirrors only the latest events, and no past outages.
  */
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useClient } from './client.tsx';

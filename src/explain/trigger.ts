@@ -1,4 +1,8 @@
-/** What began an outage, and when a headline may name it. What keeps it going is the diagnosis, and is told apart from this. */
+/**
+ * What began an outage, and when a headline may name it. What keeps it going is the diagnosis, and is told apart from
+ * this. A headline names causes only if each of them leads to each present reason. `agreement.test.ts` checks the texts
+ * on random histories.
+ */
 import { causeOf, chainOf, type Cause } from '../domain/outages/causes.ts';
 import { isStopped, type Absent, type Blocked, type Obstacle, type Stopped } from '../domain/diagnosis.ts';
 import type { Fact, FactName } from '../domain/facts.ts';

@@ -1,4 +1,7 @@
-/** The management API over an engine in this process. Simulated time passes only while a command waits. */
+/**
+ * The management API over an engine in this process. Simulated time passes only while a command waits. The timed actions
+ * of the file are taken meanwhile, and a refused one is skipped.
+ */
 import { answerRequest, API_ROOT } from '../../mocks/answer.ts';
 import type { Surroundings } from '../../mocks/handling.ts';
 import type { SimMs } from '../domain/units.ts';

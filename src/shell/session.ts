@@ -1,4 +1,14 @@
-/** A PowerShell session on a datacenter: the same in the drawer, on the command line and in tests. */
+/**
+ * A PowerShell session on a datacenter: the same in the drawer, on the command line and in tests. It is one more client
+ * of the API, and needs a `Line` to a datacenter and a `Terminal`. In the browser it runs in `shell/worker`, and
+ * `features/powershell` sends its requests as a dialog would. It drops its variables when another datacenter is opened,
+ * because ids mean other objects there.
+ *
+ * `language` parses an input (`syntax`), refuses what is not supported (`check`), and only then runs it (`run`). Like
+ * `output`, which prints objects, and `general`, which has PowerShell's own cmdlets, it knows nothing of datacenters.
+ * The cmdlets in `vmm`, `hyper-v`, `cluster` and `programs` are declarations, and reach the datacenter only through
+ * `connection`.
+ */
 import { COMMANDS } from './commands.ts';
 import { reachComputer } from './connection/computers.ts';
 import { Connection, type Line } from './connection/connection.ts';

@@ -1,4 +1,7 @@
-/** The legs that the clock still has to play. It is in the worker, because a page sees time only in frames, and late. */
+/**
+ * The legs that the clock still has to play. It is in the worker, because a page sees time only in frames, and late. A
+ * question gives it the legs, each with a speed and a least real time. The clock pauses after the last one.
+ */
 import type { Leg } from '../domain/runs/leg.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Speed } from '../protocol/frames.ts';

@@ -1,4 +1,7 @@
-/** The steps of a recovery plan that is being carried out. Each is started at its time, and recorded like any other action. */
+/**
+ * The steps of a recovery plan that is being carried out. Each is started at its time, and recorded like any other
+ * action. So the journal, links and Compare know nothing of plans. A refused step ends the plan.
+ */
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { SimMs } from '../domain/units.ts';

@@ -1,4 +1,7 @@
-/** Converts real time to simulated time. No other code uses both. */
+/**
+ * Converts real time to simulated time. For the open datacenter, no other code uses both. It advances in slices within a
+ * time budget, and reports the speed that it reaches.
+ */
 import type { Engine } from '../engine/wiring/core.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Speed, Transport, TransportOrder, TransportReply } from '../protocol/frames.ts';

@@ -1,6 +1,10 @@
 /**
- * My datacenters. Before another datacenter replaces the open one, that one is kept here. While the datacenter of an entry
- * is open, the entry is out of date, so nothing may read it: the worker has the present state and knows the entry's id.
+ * My datacenters. Before another datacenter replaces the open one, that one is kept here. While the datacenter of an
+ * entry is open, the entry is out of date, so nothing may read it: the worker has the present state and knows the
+ * entry's id.
+ *
+ * Every way of opening another datacenter goes through here. The worker refuses to replace a datacenter that changed
+ * after it was kept.
  */
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';

@@ -1,4 +1,8 @@
-/** Begins and leaves lessons and drills. The datacenter that was open waits meanwhile, and comes back as it was. */
+/**
+ * Begins and leaves lessons and drills. The datacenter that was open waits meanwhile, and comes back as it was. A lesson
+ * or a drill is the open datacenter with an `exercise` in its record, and frames carry what the learner may know of it.
+ * It is never kept in My datacenters.
+ */
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';

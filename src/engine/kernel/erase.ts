@@ -1,4 +1,7 @@
-/** Removes objects that have a name, so that nothing pending or active refers to them and the history keeps the name. */
+/**
+ * Removes objects that have a name, so that nothing pending or active refers to them and the history keeps the name.
+ * Events, outages and jobs show that name, within a limit (`docs/managing/changing-machines.md`).
+ */
 import type { CauseId, ClusterId } from '../../domain/ids.ts';
 import type { EntityOf, IdOf, Kind } from '../../domain/records.ts';
 import type { Ctx } from './context.ts';

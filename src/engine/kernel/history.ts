@@ -1,3 +1,7 @@
+/**
+ * Keeps a limited number of events. An event that something still refers to stays, with its whole chain of causes. So
+ * does the eviction of a node, which keeps its name.
+ */
 import type { Fact } from '../../domain/facts.ts';
 import type { FactId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';

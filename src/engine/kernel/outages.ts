@@ -1,4 +1,8 @@
-/** The datacenter's list of outages. It stands beside the machines, so that frames carry none of it. */
+/**
+ * The datacenter's list of outages. It stands beside the machines, so that frames carry none of it. It is limited, but
+ * has room for one outage of each virtual machine. The events that explain a listed outage stay in the history. A
+ * dropped outage is added to the totals of its virtual machine.
+ */
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Downtime, OtherOutage, PastOutage } from '../../domain/records/outages.ts';

@@ -1,4 +1,7 @@
-/** Everything around the hosts of a frame that can fail. */
+/**
+ * Everything around the hosts of a frame that can fail. Each part has its state. `src/testing/drawn-faults.test.tsx`
+ * checks that every fault is drawn.
+ */
 import type { HostId } from '../../domain/ids.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';

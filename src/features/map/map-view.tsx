@@ -1,4 +1,8 @@
-/** The Map view: a picture of hosts, virtual machines and disks, with ownership, votes and movements. */
+/**
+ * The Map view: a picture of hosts, virtual machines and disks, with ownership, votes and movements. It is a function of
+ * the store and the room that it has, so every window shows the same. It shares `explain/picture` with the stage. Only
+ * `travel.tsx` runs between frames, from simulated time.
+ */
 import { useMemo } from 'react';
 import { HeadlineBand } from '../../explain/headline-band.tsx';
 import { useOrder } from '../../client/order.tsx';

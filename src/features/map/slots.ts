@@ -1,4 +1,7 @@
-/** Gives virtual machines and disks their slots in a host by replaying their moves, so that only a move changes a place. */
+/**
+ * Gives virtual machines and disks their slots in a host by replaying their moves, so that only a move changes a place.
+ * When a move is older than the mirrored events, tiles can change their order.
+ */
 import type { HostId } from '../../domain/ids.ts';
 import type { Move } from '../../explain/picture/moves.ts';
 

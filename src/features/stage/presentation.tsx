@@ -1,4 +1,7 @@
-/** A presentation: the stage over the console, or in a second window with a desk for the presenter in the first. */
+/**
+ * A presentation: the stage over the console, or in a second window with a desk for the presenter in the first. The
+ * second window is a portal without state.
+ */
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { DatacenterProvider } from '../../store/hooks.tsx';

@@ -1,4 +1,6 @@
-/** Runs a scenario with its timed actions and expectations as fast as possible. */
+/**
+ * Runs a scenario with its timed actions and expectations as fast as possible. A refused action is a line of the trace.
+ */
 import { newTally, noteOrder, takeIn } from './tally.ts';
 import { watch } from './watch.ts';
 import type { Fact } from '../../domain/facts.ts';

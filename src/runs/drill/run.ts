@@ -1,4 +1,7 @@
-/** Plays what a learner did on an engine of its own, and follows criteria on the way. */
+/**
+ * Plays what a learner did on an engine of its own, and follows criteria on the way. A condition can ask whether an
+ * action was refused.
+ */
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';

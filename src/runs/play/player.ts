@@ -1,6 +1,10 @@
 /**
- * Runs an engine and takes timed steps on the way. A step is taken once everything else at its time has happened, like an
- * action of a user. The worker, the headless runner, replays, Compare and stories all play through it, so they agree.
+ * Runs an engine and takes timed steps on the way. A step is taken once everything else at its time has happened, like
+ * an action of a user. The worker, the headless runner, replays, Compare and stories all play through it, so they agree.
+ * `scripts/golden.test.ts` checks that each scenario ends in the same state in the runner, the worker and Compare.
+ *
+ * This is the only loop that merges the queue of the engine with timed steps. Each caller decides what a refused action
+ * means. Forecasts and recovery plans watch a copy from event to event, and have their own loops.
  */
 import type { SimMs } from '../../domain/units.ts';
 import { step, type Engine } from '../../engine/wiring/core.ts';

@@ -1,4 +1,7 @@
-/** Returns the engine at a position of a timeline, or as close to it as the stored data allow. */
+/**
+ * Returns the engine at a position of a timeline, or as close to it as the stored data allow. It plays the journal from
+ * a checkpoint on, and stops at an action that is refused.
+ */
 import type { Engine } from '../../engine/wiring/core.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import type { Position, StoredEntry, Timeline, TimelineParts } from './timeline.ts';

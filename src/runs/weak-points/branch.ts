@@ -1,4 +1,7 @@
-/** A copy of a datacenter that goes its own way, with the timed actions that it got and the outages that followed. */
+/**
+ * A copy of a datacenter that goes its own way, with the timed actions that it got and the outages that followed. A
+ * refused action marks the case as not played.
+ */
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { refusalText } from '../../domain/refusals.ts';

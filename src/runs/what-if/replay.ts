@@ -1,4 +1,6 @@
-/** Runs a history from its start, and afterwards goes to any instant of it. */
+/**
+ * Runs a history from its start, and afterwards goes to any instant of it. Refused actions are listed in the result.
+ */
 import type { RefusedAction } from '../../domain/runs/comparison.ts';
 import type { PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';

@@ -1,4 +1,7 @@
-/** Plays one year of a datacenter on the engine. */
+/**
+ * Plays one year of a datacenter on the engine. A failure that is refused counts as hitting something that is already
+ * down.
+ */
 import type { FaultId, VmId } from '../../domain/ids.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';

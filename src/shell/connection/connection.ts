@@ -1,6 +1,7 @@
 /**
  * The datacenter as cmdlets see it: reads and actions of the management API, and waiting in simulated time. Answers are
- * kept until the next input, action or wait, so a pipeline over thousands of objects reads each list once.
+ * kept until the next input, action or wait, so a pipeline over thousands of objects reads each list once. A whole list
+ * comes in one request, `GET /packed/{collection}`.
  */
 import type { CommandName } from '../../api/contract/commands.ts';
 import type { AnswerOf, BodyInput, OperationName, ParamsOf } from '../../api/contract/operations.ts';

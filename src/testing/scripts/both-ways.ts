@@ -1,4 +1,7 @@
-/** Carries out an action on two copies of a datacenter: as its dialog does, and as Run does. */
+/**
+ * Carries out an action on two copies of a datacenter: as its dialog does, and as Run does. `compared.ts` lists what may
+ * differ between the two states.
+ */
 import type { ScriptOrder } from '../../client/view-script.tsx';
 import { DAY, MINUTE } from '../../domain/units.ts';
 import { fork, type Engine } from '../../engine/engine.ts';

@@ -1,4 +1,12 @@
-/** A drill as the session sees it. This folder is loaded only when a drill is opened. */
+/**
+ * A drill as the session sees it. This folder is loaded only when a drill is opened. The proctor refuses what a drill
+ * does not allow, and adds each action to the attempt.
+ *
+ * The attempt is stored before the journal, and the datacenter follows from it alone. So the history before the
+ * takeover, a crash, Try again from here and Play the solution are one case: `catchUp` plays what the journal lacks.
+ * Checks and the verdict come from `runs/drill`, on an engine of its own; `random-attempts.test.ts` proves that both
+ * engines agree.
+ */
 import type { TakenAction } from '../../domain/learn/attempt.ts';
 import { isForbidden } from '../../domain/learn/drill.ts';
 import type { Exercise, Sitting } from '../../domain/learn/exercise.ts';

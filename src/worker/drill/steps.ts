@@ -1,4 +1,7 @@
-/** Plays a drill on the open datacenter: its hidden actions, the repairs that end, and actions that are only in the attempt. */
+/**
+ * Plays a drill on the open datacenter: its hidden actions, the repairs that end, and actions that are only in the
+ * attempt. A refused action leaves no trace.
+ */
 import type { Attempt } from '../../domain/learn/attempt.ts';
 import { repairOrder } from '../../domain/learn/drill.ts';
 import type { Sitting } from '../../domain/learn/exercise.ts';

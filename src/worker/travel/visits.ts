@@ -1,4 +1,7 @@
-/** The windows that show the past. Each has its own engine, clock and frames, and nothing of them is stored. */
+/**
+ * The windows that show the past. Each has its own engine, clock and frames, and nothing of them is stored. The engine
+ * is replayed from thinned snapshots. Every frame and every query names the branch and the time that its window shows.
+ */
 import { positionOf, replaying, type Cursor } from '../../runs/timeline/replay.ts';
 import type { Position } from '../../runs/timeline/timeline.ts';
 import { isAt, mayDiffer } from '../../runs/timeline/tree.ts';

@@ -1,4 +1,10 @@
-/** What keeps clusters and virtual machines down now. Nothing here changes the datacenter. */
+/**
+ * What keeps clusters and virtual machines down now. Nothing here changes the datacenter.
+ *
+ * It calls the checks with which the rules form a cluster, join it, mount a LUN and start a virtual machine, and never
+ * looks at what began an outage. The result is data, which frames carry whenever it changes. `domain/diagnosis/` puts it
+ * into words for the console, the report, the API and the command line.
+ */
 import { HEALTHY, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { ClusterId, LunId, VmId } from '../../../domain/ids.ts';
 import { same } from '../../../domain/same.ts';

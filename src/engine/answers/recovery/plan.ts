@@ -1,6 +1,11 @@
 /**
- * Finds a recovery plan by playing copies of the datacenter. It first repairs everything, which shows what can come back. Then
- * it leaves out one step after another, for as long as the result stays as good.
+ * Finds a recovery plan on demand by playing copies of the datacenter. It first repairs everything and takes the action
+ * that each blocker calls for (`moves.ts`), which shows what can come back. Steps that risk data are tried only if
+ * something does not. Then it leaves out one repair after another, and one step after another, for as long as the result
+ * stays as good.
+ *
+ * The work is limited in queue entries and not in time, so that every computer finds the same plan. `plan.test.ts`
+ * checks plans on random histories.
  */
 import { HEALTHY, isTrouble, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { Fault } from '../../../domain/faults.ts';

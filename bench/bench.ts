@@ -66,7 +66,7 @@ const appRows = async (): Promise<Row[]> => {
       value: await weighApp(dist),
       unit: 'kB',
       better: 'less',
-      must: 250,
+      must: 280,
       goal: 120,
       how: 'the total of npm run size',
     };

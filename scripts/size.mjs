@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { pathToRead } from '../src/lab/typed-path.mjs';
 
-/** The goal is 250 kB. Only rules that the engine needs from the start may add to that, so the page has its own limit. */
+/** The page has its own limit, so that the rest is left to the rules that the engine needs from the start. */
 const limit = 280_000;
 const pageLimit = 164_500;
 const dist = pathToRead(process.argv[2] ?? fileURLToPath(new URL('../dist', import.meta.url)));

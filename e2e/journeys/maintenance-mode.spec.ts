@@ -14,7 +14,9 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await lab.select('Hosts', 'HVNODE01');
     await lab.act('Start maintenance mode…');
     const dialog = page.getByRole('dialog', { name: 'Start maintenance mode on HVNODE01' });
-    await expect(dialog.getByText(/^HVNODE01 is not a node of a 2008 R2 cluster/)).toBeVisible();
+    await expect(
+      dialog.getByText(/^HVNODE01 is not a node of a cluster with 2008 R2 or later/),
+    ).toBeVisible();
     await expect(dialog.getByRole('row', { name: /State is saved/ }).first()).toBeVisible();
     await dialog.getByRole('button', { name: 'Start maintenance mode' }).click();
     await dialog.waitFor({ state: 'hidden' });

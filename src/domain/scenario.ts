@@ -145,7 +145,7 @@ export type ScenarioVm = Some<GroupResiliency> & {
   guest: GuestKey;
   app: AppKey;
   ramMB: number;
-  /** R2 only; left out: its memory is static. `demandMB`: what it needs on average; null takes what is usual. */
+  /** 2008 R2 or later; left out: its memory is static. `demandMB`: what it needs on average; null takes what is usual. */
   dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
   /** Left out: typical for its application. */
   load?: LoadSettings;
@@ -162,9 +162,9 @@ export type ScenarioVm = Some<GroupResiliency> & {
   on: string;
   state: 'running' | 'off' | 'saved';
   offlineAction: OfflineAction;
-  /** R2 only, and off where left out: its cluster fails a guest without a heartbeat for a minute. */
+  /** 2008 R2 or later, and off where left out: its cluster fails a guest without a heartbeat for a minute. */
   checkHeartbeat?: boolean;
-  /** R2 only, and off where left out: it sees no feature that other processors of the vendor lack. */
+  /** 2008 R2 or later, and off where left out: it sees no feature that other processors of the vendor lack. */
   cpuCompatibility?: boolean;
   integrationServices: GivenIntegration;
   /** Of its last backup; left out: it has none. */

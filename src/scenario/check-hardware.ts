@@ -45,13 +45,13 @@ export const checkHosts = (file: DatacenterFile, index: Index, tell: Tell): void
       tell(
         ['hosts', i, 'powerPlan'],
         `${name} runs Windows Server 2008, which does not support Core Parking, so the power plan has no effect.`,
-        'Remove this field, or make sure that the host is in a cluster with "os": "2008R2".',
+        'Remove this field, or make sure that the host is in a cluster with "os": "2008R2" or later.',
       );
     if (mpio === 'leastBlocks' && !can(versions.get(name), 'leastBlocks'))
       tell(
         ['hosts', i, 'mpio'],
-        'The policy Least Blocks needs Windows Server 2008 R2.',
-        'Choose another policy, or make sure that the host is in a cluster with "os": "2008R2".',
+        'The policy Least Blocks needs Windows Server 2008 R2 or later.',
+        'Choose another policy, or make sure that the host is in a cluster with "os": "2008R2" or later.',
       );
     unique(
       nics.map(({ name }, n) => ({ name, path: ['hosts', i, 'nics', n, 'name'] })),

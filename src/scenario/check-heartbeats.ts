@@ -33,6 +33,6 @@ export const checkHeartbeats = (cluster: DatacenterFile['clusters'][number], i: 
     tell(
       ['clusters', i, 'crossSite'],
       `${name} runs ${OS_NAMES[os]}, which does not have this setting.`,
-      `Remove this field, or change the "os" of the cluster to "${versionWith('siteAwareness')}".`,
+      `Remove this field, or change the "os" of the cluster to "${versionWith('siteAwareness')}" or later.`,
     );
 };

@@ -67,7 +67,7 @@ const LATER_SETTINGS = [
   ['dynamicMemory', 'dynamicMemory'],
 ] as const;
 
-/** Reports settings that need a cluster with Windows Server 2008 R2. */
+/** Reports settings that need a cluster with Windows Server 2008 R2 or later. */
 const checkOs: Check = (vm, i, index, tell) => {
   const cluster = index.clusterOf.get(vm.on);
   for (const [field, capability] of LATER_SETTINGS) {
@@ -75,11 +75,11 @@ const checkOs: Check = (vm, i, index, tell) => {
     tell(
       ['vms', i, field],
       cluster === undefined
-        ? `This setting needs a cluster with Windows Server 2008 R2, and ${vm.on} is not in a cluster.`
+        ? `This setting needs a cluster with Windows Server 2008 R2 or later, and ${vm.on} is not in a cluster.`
         : `${cluster} runs Windows Server 2008, which does not have this setting.`,
       cluster === undefined
         ? 'Remove this field, or choose a host in such a cluster.'
-        : 'Remove this field, or change the "os" of the cluster to "2008R2".',
+        : 'Remove this field, or change the "os" of the cluster to "2008R2" or later.',
     );
   }
 };
@@ -139,8 +139,8 @@ const checkLuns = (vm: Vm, i: number, index: Index, uses: Map<string, Use>, tell
     if (kind === 'csv' && os !== undefined && !can(os, 'sharedVolumes'))
       tell(
         path,
-        `${name} is a Cluster Shared Volume, which needs Windows Server 2008 R2, but ${cluster} runs Windows Server 2008.`,
-        'Change the "os" of the cluster to "2008R2", or the "kind" of the LUN to "cluster-file-system".',
+        `${name} is a Cluster Shared Volume, which needs Windows Server 2008 R2 or later, but ${cluster} runs Windows Server 2008.`,
+        'Change the "os" of the cluster to "2008R2" or later, or the "kind" of the LUN to "cluster-file-system".',
       );
     use.needed += laid.reduce((sum, disk) => sum + (disk.lun === name ? disk.usedMB : 0), 0);
     if (n === 0) use.needed += vm.ramMB;

@@ -104,14 +104,14 @@ const host = z.strictObject({
     }),
   powerPlan: oneOf(POWER_PLANS).default('balanced').meta({
     description:
-      'In 2008 R2, Balanced parks idle processors and High performance does not; highPerformance needs 2008 R2',
+      'In 2008 R2 or later, Balanced parks idle processors and High performance does not; highPerformance needs 2008 R2 or later',
   }),
   fabric: oneOf(FABRIC_KEYS)
     .default('iscsi-1g')
     .meta({ description: 'How the host connects to shared storage' }),
   mpio: oneOf(MPIO_POLICIES).nullable().default(null).meta({
     description:
-      'MPIO load balance policy; null: Round Robin for two 1 GbE ports, otherwise Fail Over Only. leastBlocks needs 2008 R2',
+      'MPIO load balance policy; null: Round Robin for two 1 GbE ports, otherwise Fail Over Only. leastBlocks needs 2008 R2 or later',
   }),
   nics: list(port, 32).default([]),
   power: oneOf(['on', 'off']).default('on'),
@@ -121,7 +121,7 @@ const host = z.strictObject({
   }),
   shutdownGrace: duration.optional().meta({
     description:
-      'How long a shutdown waits for the virtual machines to stop before it turns off the host; default: 20 minutes, or for a 2008 R2 node 100 minutes per 64 GB of memory if that is longer',
+      'How long a shutdown waits for the virtual machines to stop before it turns off the host; default: 20 minutes, or for a node with 2008 R2 or later 100 minutes per 64 GB of memory if that is longer',
   }),
 });
 
@@ -145,7 +145,7 @@ const lun = z.strictObject({
   }),
   kind: oneOf(['plain', 'cluster-file-system', 'csv', 'vmfs', 'smb']).default('plain').meta({
     description:
-      'plain: mounted by one host at a time; cluster-file-system: mounted by all nodes with third-party software; csv: Cluster Shared Volume, needs 2008 R2; vmfs: a datastore of ESX hosts; smb: a share of the file server that the array stands for, needs 2012 R2',
+      'plain: mounted by one host at a time; cluster-file-system: mounted by all nodes with third-party software; csv: Cluster Shared Volume, needs 2008 R2 or later; vmfs: a datastore of ESX hosts; smb: a share of the file server that the array stands for, needs 2012 R2',
   }),
   controller: oneOf(['A', 'B']).nullable().default(null).meta({
     description: 'Preferred controller of the LUN; null: alternates between A and B in the order of the LUNs',
@@ -291,7 +291,7 @@ const vm = z.strictObject({
     .default(null)
     .meta({
       description:
-        'Dynamic Memory, which adjusts memory to the needs of the guest; needs 2008 R2; null: static memory',
+        'Dynamic Memory, which adjusts memory to the needs of the guest; needs 2008 R2 or later; null: static memory',
     }),
   usedMB: whole(1, LARGEST.vmMB, 'MB').nullable().default(null).meta({
     description:
@@ -316,11 +316,11 @@ const vm = z.strictObject({
   state: oneOf(['running', 'off', 'saved']).default('running'),
   checkHeartbeat: z.boolean().optional().meta({
     description:
-      'Treat a guest without a heartbeat for one minute as failed; needs 2008 R2; default: true from 2012 R2, otherwise false',
+      'Treat a guest without a heartbeat for one minute as failed; needs 2008 R2 or later; default: true from 2012 R2, otherwise false',
   }),
   cpuCompatibility: z.boolean().default(false).meta({
     description:
-      'Processor compatibility mode: use only features that all processors of the vendor have; needs 2008 R2',
+      'Processor compatibility mode: use only features that all processors of the vendor have; needs 2008 R2 or later',
   }),
   offlineAction: oneOf(['turnOff', 'save', 'shutDown', 'shutDownForced']).default('save'),
   backupAgeHours,

@@ -214,9 +214,9 @@ export const drawSchema = z
   .object({
     host: hostId,
     busy: z.number().meta({ description: 'Processor utilization, from 0 to 1' }),
-    parked: z
-      .int()
-      .meta({ description: 'Number of parked logical processors (2008 R2, depends on the power plan)' }),
+    parked: z.int().meta({
+      description: 'Number of parked logical processors (2008 R2 or later, depends on the power plan)',
+    }),
     watts: z.int(),
   })
   .meta({ id: 'HostDraw' });

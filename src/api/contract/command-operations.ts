@@ -46,7 +46,7 @@ const machinesChoice = z
   .default('save')
   .meta({
     title: 'Virtual machines',
-    description: 'Live migration is possible only on a node of a 2008 R2 cluster',
+    description: 'Live migration is possible only on a node of a cluster with 2008 R2 or later',
     'x-words': {
       migrate: 'Live migrate; save virtual machines that are not highly available',
       save: 'Save all',
@@ -62,7 +62,7 @@ const DETAILS = {
   },
   liveMigrate: {
     summary:
-      'Live migrate virtual machine: live migration (2008 R2) copies its memory to another node while it keeps running',
+      'Live migrate virtual machine: live migration (2008 R2 or later) copies its memory to another node while it keeps running',
     body: z.strictObject({ to: hostId, forecast: shownForecast }),
   },
   startVm: { summary: 'Start virtual machine: the guest boots, or continues from its saved state' },
@@ -105,7 +105,7 @@ const DETAILS = {
   },
   addDisk: {
     summary:
-      'Add virtual hard disk: a new disk is created, then attached. On 2008 R2, the virtual machine can keep running if the disk is on SCSI',
+      'Add virtual hard disk: a new disk is created, then attached. On 2008 R2 or later, the virtual machine can keep running if the disk is on SCSI',
     body: z.strictObject({
       disk: newDiskName.meta({
         title: 'Name',
@@ -147,7 +147,7 @@ const DETAILS = {
   },
   ...PROVISIONING_DETAILS,
   configureMemory: {
-    summary: 'Change memory: choose static memory, or Dynamic Memory (2008 R2)',
+    summary: 'Change memory: choose static memory, or Dynamic Memory (2008 R2 or later)',
     body: memoryBody,
     ifMatch: 'the memory settings',
     present: 'memorySettings',
@@ -206,7 +206,7 @@ const DETAILS = {
       'Restart host: services and applications move to other nodes if possible, the remaining virtual machines stop, and the host restarts',
   },
   changePowerPlan: {
-    summary: 'Change power plan: affects only the power consumption of the host (2008 R2)',
+    summary: 'Change power plan: affects only the power consumption of the host (2008 R2 or later)',
     body: planBody,
     ifMatch: 'the power plan',
     present: 'powerPlan',

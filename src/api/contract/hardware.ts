@@ -67,7 +67,7 @@ export const hostSchema = shows<Host>()({
   cpu,
   esx: esxHost,
   powerPlan: z.enum(POWER_PLANS).meta({
-    description: 'The Balanced plan parks idle processors on 2008 R2',
+    description: 'The Balanced plan parks idle processors on 2008 R2 or later',
   }),
   cpuLacks: z
     .boolean()

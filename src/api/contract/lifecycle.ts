@@ -50,7 +50,7 @@ const properties = {
   vcpus: whole(1, LARGEST.vmCpus).meta({ title: 'Processors' }),
   cpuCompatibility: z.boolean().meta({
     title: 'Processor compatibility',
-    description: 'Allows migration to a host with older processors of the same vendor (2008 R2)',
+    description: 'Allows migration to a host with older processors of the same vendor (2008 R2 or later)',
   }),
   adapters: z
     .array(adapter, { error: ADAPTERS_WORDS })

@@ -185,7 +185,8 @@ const memoryShape = {
     .nullable()
     .meta({
       title: 'Dynamic Memory',
-      description: 'The host adds memory when the guest needs it (2008 R2 clusters only); null: static',
+      description:
+        'The host adds memory when the guest needs it (only in clusters with 2008 R2 or later); null: static',
     }),
 };
 

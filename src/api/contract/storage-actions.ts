@@ -26,7 +26,7 @@ const presentation = {
     description: 'All nodes of a cluster mount a shared volume at once',
     'x-words': {
       plain: 'Plain disk',
-      csv: 'Cluster Shared Volume (2008 R2)',
+      csv: 'Cluster Shared Volume (2008 R2 or later)',
       'cluster-file-system': 'Cluster file system of a third party',
     },
   }),

@@ -234,10 +234,10 @@ export const vmSchema = shows<Vm>()({
   integrationServices: z.boolean(),
   checkHeartbeat: z
     .boolean()
-    .meta({ description: 'Whether a minute without a heartbeat counts as a failure (2008 R2)' }),
+    .meta({ description: 'Whether a minute without a heartbeat counts as a failure (2008 R2 or later)' }),
   silentSince: simMs.nullable().meta({ description: 'Time of the first missing heartbeat of its guest' }),
   startedOn: cpu.meta({ description: 'The processors that it was started on' }),
-  cpuCompatibility: z.boolean().meta({ description: 'Processor compatibility mode (2008 R2)' }),
+  cpuCompatibility: z.boolean().meta({ description: 'Processor compatibility mode (2008 R2 or later)' }),
   startsWithHost: z
     .boolean()
     .meta({ description: 'For a virtual machine that is not clustered: it starts when its host has booted' }),

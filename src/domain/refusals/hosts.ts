@@ -121,8 +121,8 @@ export const hostRefusals = {
   'no-core-parking': {
     title: 'Core Parking is not supported',
     reason:
-      '{host} runs {os}, so its power plan has no effect on its processors. Core Parking requires Windows Server 2008 R2.',
-    next: 'Choose a node of a 2008 R2 cluster.',
+      '{host} runs {os}, so its power plan has no effect on its processors. Core Parking requires Windows Server 2008 R2 or later.',
+    next: 'Choose a node of a cluster with 2008 R2 or later.',
   },
   'same-power-plan': {
     title: 'No changes',
@@ -151,7 +151,8 @@ export const hostRefusals = {
   },
   'no-live-migration': {
     title: 'Live migration is not supported',
-    reason: '{host} is not a node of a Windows Server 2008 R2 cluster, so live migration is not available.',
+    reason:
+      '{host} is not a node of a cluster with Windows Server 2008 R2 or later, so live migration is not available.',
     next: 'Save the state of its virtual machines instead. Those in a cluster can also be moved with quick migration first.',
   },
   'fault-already-active': {

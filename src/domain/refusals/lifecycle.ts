@@ -19,7 +19,8 @@ export const lifecycleRefusals = {
   },
   'compatibility-needs-r2': {
     title: 'Processor compatibility is not supported',
-    reason: 'Processor compatibility needs a Windows Server 2008 R2 cluster, and {vm} is not on one.',
+    reason:
+      'Processor compatibility needs a cluster with Windows Server 2008 R2 or later, and {vm} is not on one.',
     next: '',
   },
   'mac-taken': {

@@ -23,7 +23,7 @@ export const lunRefusals = {
     next: 'Choose another array, or delete a LUN that is no longer needed.',
   },
   'volume-needs-r2': {
-    title: 'Cluster Shared Volumes need 2008 R2',
+    title: 'Cluster Shared Volumes need 2008 R2 or later',
     reason: '{cluster} runs Windows Server 2008, which has no Cluster Shared Volumes.',
     next: 'Use a plain LUN for each virtual machine.',
   },

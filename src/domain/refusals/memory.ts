@@ -4,8 +4,8 @@ import type { RefusalInfo } from './refusal-info.ts';
 export const memoryRefusals = {
   'dynamic-memory-needs-r2': {
     title: 'Dynamic Memory is not supported',
-    reason: '{where}. Dynamic Memory requires Windows Server 2008 R2 Service Pack 1.',
-    next: 'Choose static memory, or choose a virtual machine in a 2008 R2 cluster.',
+    reason: '{where}. Dynamic Memory requires Windows Server 2008 R2 Service Pack 1 or later.',
+    next: 'Choose static memory, or choose a virtual machine in a cluster with 2008 R2 or later.',
   },
   'memory-is-dynamic': {
     title: 'The virtual machine has Dynamic Memory',

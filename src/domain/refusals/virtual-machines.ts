@@ -41,7 +41,7 @@ export const virtualMachineRefusals = {
   'disk-needs-off': {
     title: 'The virtual machine is running',
     reason:
-      '{vm} is running. On Windows Server 2008, disks can be added or removed only while a virtual machine is off. On 2008 R2, SCSI disks can also be added or removed while it is running.',
+      '{vm} is running. On Windows Server 2008, disks can be added or removed only while a virtual machine is off. On 2008 R2 or later, SCSI disks can also be added or removed while it is running.',
     next: 'Shut down {vm} first.',
   },
   'disk-needs-scsi': {
@@ -74,7 +74,7 @@ export const virtualMachineRefusals = {
   },
   'needs-r2': {
     title: 'Live migration is not supported',
-    reason: '{cluster} runs Windows Server 2008. Live migration requires 2008 R2.',
+    reason: '{cluster} runs Windows Server 2008. Live migration requires 2008 R2 or later.',
     next: 'Use quick migration: it saves the virtual machine and restores it on the target node.',
   },
   'several-in-group': {

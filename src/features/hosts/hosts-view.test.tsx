@@ -313,7 +313,9 @@ describe('actions', () => {
   it('given a node of 2008, then it parks nothing, and the action says why', async () => {
     const { look, host } = opened({ nodes: 2, vmsPerNode: 1 });
     look({ selected: host('NODE1') });
-    await waitFor(() => expect(valueOf('Parked')).toBe('None: Core Parking requires Windows Server 2008 R2'));
+    await waitFor(() =>
+      expect(valueOf('Parked')).toBe('None: Core Parking requires Windows Server 2008 R2 or later'),
+    );
     expect(reasonOf('Change power plan…')).toMatch(
       /^NODE1 runs Windows Server 2008, so its power plan has no effect/,
     );
@@ -396,7 +398,9 @@ describe('actions', () => {
     accepted(engine, 'evictNode', { host: host('NODE2') });
     runUntil(60_000);
     expect(way(/^Live migrate/).checked).toBe(true);
-    expect(dialog.getByRole('alert').textContent).toMatch(/^NODE2 is no longer a node of a 2008 R2 cluster/);
+    expect(dialog.getByRole('alert').textContent).toMatch(
+      /^NODE2 is no longer a node of a cluster with 2008 R2 or later/,
+    );
     start();
     expect(engine.world.hosts[host('NODE2')].maintenance).toBeNull();
     fireEvent.click(way(/^Save/));

@@ -35,7 +35,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
   const machines = chosen ?? 'save';
   const noMigration =
     machines === 'migrate' && !canMigrate
-      ? `${host.name} is no longer a node of a 2008 R2 cluster, so live migration is not available. Choose to save the virtual machines.`
+      ? `${host.name} is no longer a node of a cluster with 2008 R2 or later, so live migration is not available. Choose to save the virtual machines.`
       : undefined;
   const emptying = useEmptying(host, machines);
   const { forecast } = emptying;
@@ -102,8 +102,8 @@ function Choice({ host, canMigrate, chosen, onChoose }: ChoiceProps) {
   if (!canMigrate && chosen === 'save')
     return (
       <p>
-        {host.name} is not a node of a 2008 R2 cluster, so live migration is not available and its virtual
-        machines are saved.
+        {host.name} is not a node of a cluster with 2008 R2 or later, so live migration is not available and
+        its virtual machines are saved.
         {host.cluster !== null &&
           ' To keep their downtime short, evacuate the node instead, which moves them with quick migration.'}
       </p>

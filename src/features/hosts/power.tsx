@@ -37,7 +37,7 @@ export function HostPower({ host }: { host: Host }) {
                 name: 'Parked',
                 value: parks
                   ? `${parked} of ${logicalCpus}`
-                  : 'None: Core Parking requires Windows Server 2008 R2',
+                  : 'None: Core Parking requires Windows Server 2008 R2 or later',
               },
             ]),
         ...(parks ? [{ name: 'Power plan', value: POWER_PLAN_NAMES[host.powerPlan] }] : []),

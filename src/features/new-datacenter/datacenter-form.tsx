@@ -151,7 +151,7 @@ function Storage({ values, onChange }: FormProps) {
             ? 'Beyond 21 letters, a LUN is mounted on another one, and their virtual machines fail over together.'
             : hasSharedVolumes || values.volumes !== 'luns'
               ? 'Each virtual machine can fail over to a different host.'
-              : `Cluster Shared Volumes require ${OS_NAMES[versionWith('sharedVolumes')]}.`}
+              : `Cluster Shared Volumes require ${OS_NAMES[versionWith('sharedVolumes')]} or later.`}
         </span>
       </div>
     </Section>

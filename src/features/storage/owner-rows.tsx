@@ -74,7 +74,7 @@ export function OwnerRows({ owner, onChange, problemAt }: OwnerRowsProps) {
                 const needsR2 = kind === 'csv' && !can(cluster.os, 'sharedVolumes');
                 return (
                   <option key={kind} value={kind} disabled={needsR2}>
-                    {needsR2 ? `${label} (needs 2008 R2)` : label}
+                    {needsR2 ? `${label} (needs 2008 R2 or later)` : label}
                   </option>
                 );
               })}

@@ -9,16 +9,22 @@ export const BAD_HARDWARE: BadFile[] = [
     says: 'ALONE is not in a cluster, and only a node can be paused. Remove this field.',
   },
   {
+    given: 'heartbeats between sites in a cluster of 2008',
+    changes: [['clusters[0].crossSite', { delay: '1s' }]],
+    field: 'clusters[0].crossSite',
+    says: 'CLUSTER1 runs Windows Server 2008, which does not have this setting. Remove this field, or change the "os" of the cluster to "2016" or later.',
+  },
+  {
     given: 'a policy of R2 in a cluster of 2008',
     changes: [['hosts[0].mpio', 'leastBlocks']],
     field: 'hosts[0].mpio',
-    says: 'The policy Least Blocks needs Windows Server 2008 R2. Choose another policy, or make sure that the host is in a cluster with "os": "2008R2".',
+    says: 'The policy Least Blocks needs Windows Server 2008 R2 or later. Choose another policy, or make sure that the host is in a cluster with "os": "2008R2" or later.',
   },
   {
     given: 'a power plan against Core Parking in 2008',
     changes: [['hosts[0].powerPlan', 'highPerformance']],
     field: 'hosts[0].powerPlan',
-    says: 'NODE1 runs Windows Server 2008, which does not support Core Parking, so the power plan has no effect. Remove this field, or make sure that the host is in a cluster with "os": "2008R2".',
+    says: 'NODE1 runs Windows Server 2008, which does not support Core Parking, so the power plan has no effect. Remove this field, or make sure that the host is in a cluster with "os": "2008R2" or later.',
   },
   {
     given: 'a team of ports to storage',

@@ -205,19 +205,19 @@ export const BAD_VMS: BadFile[] = [
     given: 'a look at the heartbeat of a guest in a cluster of 2008',
     changes: [['vms[0].checkHeartbeat', true]],
     field: 'vms[0].checkHeartbeat',
-    says: 'CLUSTER1 runs Windows Server 2008, which does not have this setting. Remove this field, or change the "os" of the cluster to "2008R2".',
+    says: 'CLUSTER1 runs Windows Server 2008, which does not have this setting. Remove this field, or change the "os" of the cluster to "2008R2" or later.',
   },
   {
     given: 'Dynamic Memory in a cluster of 2008',
     changes: [['vms[0].dynamicMemory', {}]],
     field: 'vms[0].dynamicMemory',
-    says: 'CLUSTER1 runs Windows Server 2008, which does not have this setting. Remove this field, or change the "os" of the cluster to "2008R2".',
+    says: 'CLUSTER1 runs Windows Server 2008, which does not have this setting. Remove this field, or change the "os" of the cluster to "2008R2" or later.',
   },
   {
     given: 'Dynamic Memory on a host alone',
     changes: [['vms[1].dynamicMemory', {}]],
     field: 'vms[1].dynamicMemory',
-    says: 'This setting needs a cluster with Windows Server 2008 R2, and ALONE is not in a cluster. Remove this field, or choose a host in such a cluster.',
+    says: 'This setting needs a cluster with Windows Server 2008 R2 or later, and ALONE is not in a cluster. Remove this field, or choose a host in such a cluster.',
   },
   {
     given: 'a maximum RAM below the startup RAM',
@@ -244,7 +244,7 @@ export const BAD_VMS: BadFile[] = [
     given: 'a Cluster Shared Volume in a cluster of 2008',
     changes: [['arrays[0].luns[1].kind', 'csv']],
     field: 'vms[0].luns[0]',
-    says: 'LUN1 is a Cluster Shared Volume, which needs Windows Server 2008 R2, but CLUSTER1 runs Windows Server 2008. Change the "os" of the cluster to "2008R2", or the "kind" of the LUN to "cluster-file-system".',
+    says: 'LUN1 is a Cluster Shared Volume, which needs Windows Server 2008 R2 or later, but CLUSTER1 runs Windows Server 2008. Change the "os" of the cluster to "2008R2" or later, or the "kind" of the LUN to "cluster-file-system".',
   },
   {
     given: 'a virtual machine outside of the cluster on a volume that the nodes share',

@@ -203,7 +203,7 @@ export const sameProcessors: Look = ({ hosts }) => {
           warning(
             hosts,
             `The nodes have different processors: ${who.join('; ')}.`,
-            'Use the same processor model in all nodes. Until then, a virtual machine may have to restart after a quick migration. In R2, processor compatibility mode avoids this between processors of the same vendor.',
+            'Use the same processor model in all nodes. Until then, a virtual machine may have to restart after a quick migration. In 2008 R2 or later, processor compatibility mode avoids this between processors of the same vendor.',
           ),
         ],
   );

@@ -6,7 +6,7 @@ import app from './vite.config.ts';
  * runner each use of an import calls a getter, which slows the engine down.
  */
 const LOADED_BY_NODE = [
-  /\/src\/(format|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
+  /\/src\/(format|threads|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
   /\/src\/(scenario|api|runs|import|worker)\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
   /\/src\/testing\/(?!scripts\/).*(?<!\.test)\.ts$/,
 ];

@@ -14,6 +14,7 @@ const views = [...components, '@tanstack/react-query', 'zustand', 'wouter', 'zod
 /** What a folder may import besides itself and `format`. */
 const layers: Record<string, Layer> = {
   format: { folders: [], packages: [] },
+  threads: { folders: ['domain'], packages: [] },
   domain: { folders: [], packages: [] },
   protocol: { folders: ['domain'], packages: [] },
   engine: { folders: ['domain', 'protocol'], packages: [] },
@@ -34,6 +35,7 @@ const layers: Record<string, Layer> = {
   },
   'runs/trainer': {
     folders: [
+      'threads',
       'runs/drill',
       'runs/files',
       'runs/timeline',
@@ -47,22 +49,29 @@ const layers: Record<string, Layer> = {
     packages: ['zod'],
   },
   'import/tables': { folders: [], packages: ['papaparse', 'read-excel-file', 'fflate'] },
-  'import/assessment': { folders: ['runs/files', 'scenario', 'import/tables', 'domain'], packages: [] },
+  'import/assessment': {
+    folders: ['threads', 'runs/files', 'scenario', 'import/tables', 'domain'],
+    packages: [],
+  },
   'import/inventory': {
-    folders: ['runs/files', 'scenario', 'import/tables', 'engine', 'protocol', 'domain'],
+    folders: ['threads', 'runs/files', 'scenario', 'import/tables', 'engine', 'protocol', 'domain'],
     packages: ['zod'],
   },
   'runs/weak-points': {
-    folders: ['runs/what-if', 'runs/play', 'scenario', 'engine', 'protocol', 'domain'],
+    folders: ['threads', 'runs/what-if', 'runs/play', 'scenario', 'engine', 'protocol', 'domain'],
     packages: [],
   },
   shell: { folders: ['client', 'api', 'domain'], packages: ['chevrotain', 're2js', 'papaparse'] },
-  'runs/years': { folders: ['runs/play', 'engine', 'domain'], packages: [] },
+  'runs/years': { folders: ['threads', 'runs/play', 'engine', 'domain'], packages: [] },
   'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
-  'runs/files': { folders: ['runs/timeline', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
+  'runs/files': {
+    folders: ['threads', 'runs/timeline', 'scenario', 'engine', 'protocol', 'domain'],
+    packages: [],
+  },
   'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   lab: {
     folders: [
+      'threads',
       'runs/story',
       'runs/drill',
       'runs/conditions',

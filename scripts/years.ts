@@ -9,7 +9,7 @@ import type { World } from '../src/engine/kernel/world.ts';
 import { storedForm } from '../src/engine/stored/form.ts';
 import { outlookLines } from '../src/lab/run-years.ts';
 import { serveYears } from '../src/runs/years/serve.ts';
-import { inThisThread } from '../src/runs/play/workers.ts';
+import { inThisThread } from '../src/threads/workers.ts';
 import { playYearsWith } from '../src/runs/years/share-out.ts';
 import { PRODUCT_DATACENTERS } from '../src/testing/product-datacenters.ts';
 

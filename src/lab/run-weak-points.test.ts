@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { inThisThread } from '../runs/play/workers.ts';
+import { inThisThread } from '../threads/workers.ts';
 import { serveWeakPoints } from '../runs/weak-points/serve.ts';
 import { readArguments } from './arguments.ts';
 import { runWeakPoints } from './run-weak-points.ts';

@@ -1,7 +1,7 @@
 /** Threads of Node as workers. */
 import './node-20.ts';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import type { StartWorker } from '../runs/play/workers.ts';
+import type { StartWorker } from '../threads/workers.ts';
 
 /**
  * To be called while the file `url` loads. Each thread loads that file again, which also works where the runner is a single

@@ -1,6 +1,5 @@
 /** Reads and converts inventories beside the page: a large workbook takes seconds. */
-import { answer, type ImportQuestion } from './answer.ts';
+import { answerInWorker } from '../../threads/ask-once.ts';
+import { answer } from './answer.ts';
 
-addEventListener('message', ({ data }: MessageEvent<ImportQuestion>) => {
-  answer(data).then((given) => postMessage(given), reportError);
-});
+answerInWorker(answer);

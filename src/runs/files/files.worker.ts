@@ -1,7 +1,5 @@
 /** Reads and writes files beside the page: a large one takes seconds, and the page stays usable meanwhile. */
-import { answer, type FileQuestion } from './answer.ts';
+import { answerInWorker } from '../../threads/ask-once.ts';
+import { answer } from './answer.ts';
 
-addEventListener('message', ({ data }: MessageEvent<FileQuestion>) => {
-  // Only an error that is reported reaches the page, which would otherwise wait forever.
-  answer(data).then((given) => postMessage(given), reportError);
-});
+answerInWorker(answer);

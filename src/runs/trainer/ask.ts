@@ -1,18 +1,11 @@
-import { askOnce } from '../files/one-time-worker.ts';
+/** Sends a trainer's job to a worker. */
+import { askingOnce } from '../../threads/ask-once.ts';
 import type { Jobs } from './answer.ts';
 
-type AnswerTo<Job extends keyof Jobs> = Awaited<ReturnType<Jobs[Job]>>;
+const ask = askingOnce({
+  newWorker: () => new Worker(new URL('./trainer.worker.ts', import.meta.url), { type: 'module' }),
+  inThePage: () => import('./answer.ts'),
+});
 
-/** Has a job done by a worker, or in the page if no worker can be started. */
-export const askTrainer = async <Job extends keyof Jobs>(
-  job: Job,
-  ...args: Parameters<Jobs[Job]>
-): Promise<AnswerTo<Job>> => {
-  const question = { job, args };
-  try {
-    const worker = new Worker(new URL('./trainer.worker.ts', import.meta.url), { type: 'module' });
-    return await askOnce<AnswerTo<Job>>(worker, question);
-  } catch {
-    return (await (await import('./answer.ts')).answer(question)) as AnswerTo<Job>;
-  }
-};
+export const askTrainer = <Job extends keyof Jobs>(job: Job, ...args: Parameters<Jobs[Job]>) =>
+  ask({ job, args }) as Promise<Awaited<ReturnType<Jobs[Job]>>>;

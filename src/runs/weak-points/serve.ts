@@ -1,6 +1,6 @@
 /** What a worker of the analysis does: it opens a datacenter once, and then plays the cases and remedies that it is given. */
 import type { Case, Cell, Reason, Remedy, Survey, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import type { Failure } from '../play/workers.ts';
+import type { Failure } from '../../threads/workers.ts';
 import { openForCases } from './open.ts';
 import { findRemedy, type Goal } from './remedy.ts';
 import { surveyOf } from './survey.ts';

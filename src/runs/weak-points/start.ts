@@ -1,6 +1,6 @@
 /** Finds weak points for a window. */
 import type { FindWeakPoints } from '../../domain/weak-points/analysis.ts';
-import { onAllProcessors } from '../play/workers.ts';
+import { onAllProcessors } from '../../threads/workers.ts';
 import { findWeakPointsWith } from './share-out.ts';
 
 export const findWeakPoints: FindWeakPoints = onAllProcessors({

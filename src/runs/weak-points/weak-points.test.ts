@@ -9,7 +9,7 @@ import { remedyText } from '../../domain/weak-points/weak-point-text.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { runCase } from '../conditions/run-case.ts';
-import { inThisThread } from '../play/workers.ts';
+import { inThisThread } from '../../threads/workers.ts';
 import { historyOf } from '../what-if/testing/histories.ts';
 import { doubleCases } from './double-cases.ts';
 import { savedAtStart, savedOf } from './job.ts';

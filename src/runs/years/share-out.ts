@@ -1,6 +1,7 @@
 /** Shares years out among workers, and adds them up in their order, so that the number of workers changes nothing. */
 import type { PlayYears } from '../../domain/years/outlook.ts';
-import type { StartWorker } from '../play/workers.ts';
+import { runPool } from '../../threads/pool.ts';
+import type { StartWorker } from '../../threads/workers.ts';
 import type { Year } from './books.ts';
 import type { Answer, Question } from './serve.ts';
 import { Tally } from './tally.ts';
@@ -22,38 +23,28 @@ const inOrder = (tally: Tally) => {
 
 export const playYearsWith =
   (start: StartWorker<Question, Answer>, count: number): PlayYears =>
-  (job, { onProgress, signal }) =>
-    new Promise((resolve, reject) => {
-      if (signal.aborted) return resolve(null);
-      let sums: { tally: Tally; add: ReturnType<typeof inOrder> } | undefined;
-      let [given, isOver] = [0, false];
-      const end = (error?: string) => {
-        isOver = true;
-        signal.removeEventListener('abort', cancel);
-        for (const worker of workers) worker.close();
-        if (error === undefined) resolve(sums && sums.tally.years > 0 ? sums.tally.outlook() : null);
-        else reject(new Error(error));
-      };
-      const cancel = () => end();
-      const receive = (place: number, answer: Answer): void => {
-        if (isOver) return;
-        if ('error' in answer) return end(answer.error);
-        const wanted = 'setting' in answer ? AHEAD : 1;
-        for (let i = 0; i < wanted && given < job.years; i += 1) workers[place].send(given++);
-        if ('setting' in answer) {
-          const tally = new Tally(answer.setting);
-          sums ??= { tally, add: inOrder(tally) };
-          return;
-        }
-        const { tally, add } = sums!;
-        const before = tally.years;
-        add(answer.number, answer.year);
-        if (tally.years === job.years) end();
-        else if (tally.years > before) onProgress(tally.outlook());
-      };
-      const workers = Array.from({ length: Math.min(count, Math.ceil(job.years / AHEAD)) }, (_, place) =>
-        start((answer) => receive(place, answer)),
-      );
-      signal.addEventListener('abort', cancel);
-      for (const worker of workers) worker.send(job);
-    });
+  (job, { onProgress, signal }) => {
+    let sums: { tally: Tally; add: ReturnType<typeof inOrder> } | undefined;
+    let given = 0;
+    return runPool(
+      { start, count: Math.min(count, Math.ceil(job.years / AHEAD)), job, signal },
+      {
+        receive: (answer, from, send) => {
+          const wanted = 'setting' in answer ? AHEAD : 1;
+          for (let i = 0; i < wanted && given < job.years; i += 1) send(from, given++);
+          if ('setting' in answer) {
+            const tally = new Tally(answer.setting);
+            sums ??= { tally, add: inOrder(tally) };
+            return false;
+          }
+          const { tally, add } = sums!;
+          const before = tally.years;
+          add(answer.number, answer.year);
+          if (tally.years === job.years) return true;
+          if (tally.years > before) onProgress(tally.outlook());
+          return false;
+        },
+        result: () => (sums && sums.tally.years > 0 ? sums.tally.outlook() : null),
+      },
+    );
+  };

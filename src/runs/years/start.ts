@@ -1,6 +1,6 @@
 /** Plays years for a window. */
 import type { PlayYears } from '../../domain/years/outlook.ts';
-import { onAllProcessors } from '../play/workers.ts';
+import { onAllProcessors } from '../../threads/workers.ts';
 import { playYearsWith } from './share-out.ts';
 
 export const playYears: PlayYears = onAllProcessors({

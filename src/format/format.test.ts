@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   formatCount,
   formatDuration,
-  formatGB,
   formatMB,
   formatPercent,
   formatQuantity,
@@ -42,8 +41,7 @@ describe('amounts', () => {
     [1.2 * 1024 * 1024, '1.2 TB'],
   ])('%d MB reads %s', (megabytes, text) => expect(formatMB(megabytes)).toBe(text));
 
-  it('counts gigabytes and rates in the same steps', () => {
-    expect(formatGB(0.5)).toBe('512 MB');
+  it('counts rates in the same steps', () => {
     expect(formatRate(96.42)).toBe('96.4 MB/s');
     expect(formatRate(Number.NaN)).toBe('–');
   });

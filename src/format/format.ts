@@ -42,10 +42,6 @@ export function formatMB(megabytes: number): string {
   return `${threeDigits(gigabytes / 1024)} TB`;
 }
 
-export function formatGB(gigabytes: number): string {
-  return formatMB(gigabytes * 1024);
-}
-
 /** `0 MB/s`, `96.4 MB/s`, `1.2 GB/s`. */
 export function formatRate(megabytesPerSecond: number): string {
   const amount = formatMB(megabytesPerSecond);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getTheme, setTheme, startTheme, toggleTheme } from './theme.ts';
+import { getTheme, setTheme, startTheme } from './theme.ts';
 
 // Read from disk: the test runner hands out empty modules for style sheets.
 const themeCss = readFileSync(`${import.meta.dirname}/theme.css`, 'utf8');
@@ -73,16 +73,6 @@ describe('the chosen theme', () => {
     document.documentElement.dataset.theme = '';
     startTheme()();
     expect(document.documentElement.dataset.theme).toBe('dark');
-  });
-
-  it('steps through all of them', () => {
-    setTheme('system');
-    expect([toggleTheme(), toggleTheme(), toggleTheme(), toggleTheme()]).toEqual([
-      'light',
-      'dark',
-      'contrast',
-      'system',
-    ]);
   });
 
   it('falls back to the system when something else was stored', () => {

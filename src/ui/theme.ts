@@ -26,13 +26,6 @@ export function setTheme(theme: Theme): void {
   applyTheme(theme);
 }
 
-/** Steps through the themes in the order of `themes` and returns the new one. */
-export function toggleTheme(): Theme {
-  const next = themes[(themes.indexOf(getTheme()) + 1) % themes.length];
-  setTheme(next);
-  return next;
-}
-
 /** Call once before the first paint; returns a function that stops following the system. */
 export function startTheme(): () => void {
   applyTheme(getTheme());

@@ -1,10 +1,11 @@
 /** The assessment of physical servers: the candidates, the hosts that they need, and utilization before and after. */
 import { PARENT_LOAD } from '../load/utilisation.ts';
 import { HOST_RESERVE_MB } from '../hosts/memory.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { verdictOn, type Machine, type Verdict } from './candidates.ts';
 import { clustersFor, hostsBy, takenMB, usableMB, type Cluster, type HostChoice } from './clusters.ts';
 import { arrayFor } from './datacenter-file.ts';
-import { averageOf, busiestOf, dayOf, sumOf, type Busiest, type Quantity } from './day.ts';
+import { averageOf, busiestOf, dayOf, type Busiest, type Quantity } from './day.ts';
 import { capacityOf, type Server } from './server.ts';
 
 /** Flat, because tens of thousands pass between threads. `vcpus` and `ramMB` are null for a server that stays physical. */

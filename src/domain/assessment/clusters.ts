@@ -3,8 +3,9 @@ import { mostRunning, VCPUS_PER_CPU } from '../limits.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
 import { FIRST_VALUES, type Processors } from '../new-datacenter/values.ts';
 import { VERSIONS } from '../versions.ts';
+import { sumOf } from '../../format/numbers.ts';
 import type { Machine } from './candidates.ts';
-import { busiestOf, sumOf } from './day.ts';
+import { busiestOf } from './day.ts';
 
 /** `spare`: the hosts that each cluster can lose. */
 export type HostChoice = { processors: Processors; memoryGB: number; spare: 1 | 2 };

@@ -4,9 +4,10 @@ import { CURVES } from '../load/curves.ts';
 import { hostsOf, lunMB, networksOf } from '../new-datacenter/file.ts';
 import { twoDigits } from '../new-datacenter/machines.ts';
 import { FIRST_VALUES, recommendedQuorum, STORAGE } from '../new-datacenter/values.ts';
+import { sumOf } from '../../format/numbers.ts';
 import type { Machine } from './candidates.ts';
 import type { Cluster, HostChoice } from './clusters.ts';
-import { averageOf, busiestOf, sumOf } from './day.ts';
+import { averageOf, busiestOf } from './day.ts';
 
 /** Estimates for one EqualLogic member with 16 disks of 450 GB in RAID-10. A group scales with its members. */
 const MEMBER = { disks: 16, writeMBs: 250, readMBs: 320, iops: 2_500, sizeMB: 3_000_000 };

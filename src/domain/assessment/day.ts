@@ -1,6 +1,7 @@
 /** The load of several servers over a day. Curves are added, not peaks: peaks at different hours do not meet. */
 import { CURVES, multiplierAt } from '../load/curves.ts';
 import { HOUR } from '../units.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { capacityOf, type Server } from './server.ts';
 
 export type Quantity = 'processors' | 'iops' | 'mbps';
@@ -9,9 +10,6 @@ export const averageOf = (server: Server, quantity: Quantity): number => {
   if (quantity === 'processors') return (capacityOf(server) * server.cpuAverage) / 100;
   return quantity === 'iops' ? server.iopsAverage : server.mbps;
 };
-
-export const sumOf = <T>(items: readonly T[], part: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + part(item), 0);
 
 /** The load in each of the 24 hours. */
 export const dayOf = (servers: readonly Server[], quantity: Quantity, isWeekend: boolean): number[] => {

@@ -1,10 +1,9 @@
 /** Shares the points of a drill among its checks and questions, so that a trainer never has to add them up. */
+import { sum } from '../../format/numbers.ts';
 import type { Draft } from './draft.ts';
 import { FULL_SCORE } from './drill.ts';
 
 const WEIGHTS = { goal: 3, limit: 1, question: 2 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Returns whole numbers of at least 1 that add up to `total`, nearly in proportion to the weights. */
 const shareOut = (total: number, weights: readonly number[]): number[] => {

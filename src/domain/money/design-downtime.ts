@@ -1,4 +1,5 @@
 /** The downtime that a design has to expect, by the closed formula of the table of rates, and what it costs. */
+import { sumOf } from '../../format/numbers.ts';
 import {
   downtimeMs,
   outageMs,
@@ -9,7 +10,7 @@ import {
   type Rates,
 } from './rates.ts';
 import { HOUR, MINUTE, SECOND } from '../units.ts';
-import { sumOf, type Design, type Workload } from './designs.ts';
+import type { Design, Workload } from './designs.ts';
 import { ratesOf } from './figures.ts';
 import type { Money } from './money.ts';
 

@@ -1,6 +1,7 @@
 /** What a design costs to buy, set up and run. */
 import { hostDraw } from '../hosts/power.ts';
-import { INCLUDED_GB, isLarge, sumOf, type Design, type HostSize, type Pool } from './designs.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { INCLUDED_GB, isLarge, type Design, type HostSize, type Pool } from './designs.ts';
 import type { Money } from './money.ts';
 
 export type Price = { hardware: number; licenses: number; setup: number; runningPerYear: number };

@@ -1,6 +1,7 @@
 /** The designs that are compared: which hardware runs the same workloads. */
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { VmId } from '../ids.ts';
+import { sumOf } from '../../format/numbers.ts';
 
 export const DESIGN_KEYS = ['open', 'servers', 'host', 'two', 'four'] as const;
 export type DesignKey = (typeof DESIGN_KEYS)[number];
@@ -28,9 +29,6 @@ const MEMORY_STEP_GB = 8;
 const PARENT_GB = 2;
 /** Hyper-V supports eight virtual processors for each core. */
 const MOST_VCPUS = 8 * SMALL_HOST_CORES;
-
-export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + valueOf(item), 0);
 
 export const isLarge = ({ cores }: HostSize): boolean => cores > SMALL_HOST_CORES;
 

@@ -2,6 +2,7 @@
 import type { Lun } from '../records/hardware.ts';
 import type { Checkpoint, Vm, VmDisk } from '../records/virtual-machines.ts';
 import { HOUR, type SimMs } from '../units.ts';
+import { sum } from '../../format/numbers.ts';
 
 /** The growth of the LUN that a disk lies on: `usedMB` is of its last look. */
 type Growth = Pick<Lun, 'growth'> | undefined;
@@ -13,8 +14,6 @@ export const fileMB = ({ usedMB, rateMBh, sizeMB }: VmDisk, lun: Growth, now: Si
 /** All files of the machine's disk with this number: also those that lie still for checkpoints. */
 export const allFilesMB = (vm: Vm, index: number, lun: Growth, now: SimMs): number =>
   vm.checkpoints.reduce((sum, { files }) => sum + (files[index] ?? 0), fileMB(vm.disks[index], lun, now));
-
-const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
 
 /**
  * What exists because of this checkpoint: the saved memory, and the differencing disks that began with it. The first one's

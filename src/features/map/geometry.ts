@@ -3,9 +3,6 @@ export type Point = { x: number; y: number };
 export type Box = Point & { w: number; h: number };
 export type Size = { w: number; h: number };
 
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.min(most, Math.max(least, value));
-
 export const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 
 export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });

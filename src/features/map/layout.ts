@@ -1,6 +1,7 @@
 /** Chooses rows, columns and sizes for the room that the picture has. The style sheets place everything from these. */
+import { clamp } from '../../format/numbers.ts';
 import { BESIDE_CHIP, busLayoutOf, TARGET, type BusLayout } from './bus-layout.ts';
-import { clamp, type Size } from './geometry.ts';
+import type { Size } from './geometry.ts';
 import type { Places } from './places.ts';
 import { atRest, NO_LAYERS, outsideOf, sceneOf, type Framed, type PartLayers, type Scene } from './scene.ts';
 import { roomFor } from './slots.ts';

@@ -1,6 +1,6 @@
 /** The virtual machines of a node: all as tiles, or as squares with tiles for those that have news. */
 import { useContext } from 'react';
-import { clamp } from './geometry.ts';
+import { clamp } from '../../format/numbers.ts';
 import { hasRoomFor, type Layout } from './layout.ts';
 import type { NodeRow, TileRow } from './node-rows.ts';
 import { StateShape } from '../../explain/picture/glyphs.tsx';

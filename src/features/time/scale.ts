@@ -4,6 +4,7 @@ import { timeOfDay } from '../../domain/clusters/failback.ts';
 import type { Stretch } from '../../domain/runs/timeline.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { dateText, momentText } from '../../store/clock.ts';
+import { clamp } from '../../format/numbers.ts';
 
 export type Period = { from: SimMs; to: SimMs };
 /** A period on so many pixels. */
@@ -12,9 +13,6 @@ export type Scale = Period & { width: number };
 export type Zoom = { span: SimMs; from: SimMs; follows: boolean } | null;
 
 const SHORTEST_MS = 10_000;
-
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.max(least, Math.min(most, value));
 
 export const xOf = ({ from, to, width }: Scale, at: SimMs): number =>
   clamp((at - from) / (to - from), 0, 1) * width;

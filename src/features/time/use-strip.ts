@@ -4,8 +4,9 @@ import { useGoToTime, type Destination } from '../../client/timeline.ts';
 import { outlineEnd } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
+import { clamp } from '../../format/numbers.ts';
 import { useLanes } from './lanes.ts';
-import { clamp, periodOf, zoomAround, type Period, type Zoom } from './scale.ts';
+import { periodOf, zoomAround, type Period, type Zoom } from './scale.ts';
 import { useOutline } from './use-outline.ts';
 
 export type Strip = ReturnType<typeof useStrip>;

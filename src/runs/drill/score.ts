@@ -2,11 +2,10 @@
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
 import { HINT_PRICE } from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
+import { sum } from '../../format/numbers.ts';
 
 /** A check or a question, and how much of it is met. */
 export type Part = Omit<VerdictRow, 'points'> & { share: number };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Doing nothing breaks no limit, so limits count only as far as the goals and questions are met. */
 export const rowsOf = (parts: readonly Part[], hints: number): VerdictRow[] => {

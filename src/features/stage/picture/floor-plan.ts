@@ -2,7 +2,8 @@
  * Where everything stands. From the top, a panel has its heading, the network, the hosts and the storage. So memory that
  * goes over the network passes above the hosts, and memory that goes through a disk passes below them.
  */
-import { spans, sum, type Point, type Rect, type Size } from './geometry.ts';
+import { sum } from '../../../format/numbers.ts';
+import { spans, type Point, type Rect, type Size } from './geometry.ts';
 
 /** What needs a place: for each room of each panel, its hosts with their memory. */
 export type Wanted = { hasWalls: boolean; cells: { id: string; ramMB: number }[] }[];

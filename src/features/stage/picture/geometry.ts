@@ -1,12 +1,11 @@
 /** Lengths are in units of `--u`, a hundredth of the height of a 16:9 screen, so that every projector shows the same. */
+import { sum } from '../../../format/numbers.ts';
 export type Size = { w: number; h: number };
 export type Point = { x: number; y: number };
 export type Rect = Point & Size;
 
 /** The side of a shape that stands beside text, with its gap. */
 export const SHAPE = 3.1;
-
-export const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 
 export const middleOf = ({ x, w }: Pick<Rect, 'x' | 'w'>): number => x + w / 2;
 

@@ -1,7 +1,8 @@
 /** The lines between things, and the labels that stand on them. */
 import { TONES, type Part } from '../../../explain/picture/part-state.ts';
 import type { Status } from '../../../ui/status-badge.tsx';
-import { keptApart, SHAPE, sum, textWidth, type Point, type Rect } from './geometry.ts';
+import { sum } from '../../../format/numbers.ts';
+import { keptApart, SHAPE, textWidth, type Point, type Rect } from './geometry.ts';
 
 export type Wire = {
   points: Point[];

@@ -2,7 +2,8 @@
  * Memory as area. A tank is filled from the bottom in rows, as an allocator fills addresses: a machine takes the first gap
  * that is large enough, and keeps it while others come and go.
  */
-import { sum, type Rect } from './geometry.ts';
+import { sum } from '../../../format/numbers.ts';
+import type { Rect } from './geometry.ts';
 
 export type Block = { id: string; megabytes: number };
 type Taken = Block & { address: number };

@@ -1,7 +1,8 @@
 /** An array with its controllers and its disks. */
 import { Glyph, StateShape } from '../../../explain/picture/glyphs.tsx';
 import { partAttributes, TONES } from '../../../explain/picture/part-state.ts';
-import { fitting, placed, SHAPE, sum, textWidth, type Point } from './geometry.ts';
+import { sum } from '../../../format/numbers.ts';
+import { fitting, placed, SHAPE, textWidth, type Point } from './geometry.ts';
 import { Vote } from './shapes.tsx';
 import type { Disk, Shelf } from './storage.ts';
 import './shelf.css';

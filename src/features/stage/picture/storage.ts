@@ -4,8 +4,9 @@ import { moving, recordOf, type Part } from '../../../explain/picture/part-state
 import type { ArrayPart, Paths } from '../../../explain/picture/storage-parts.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Lun } from '../../../domain/records/hardware.ts';
+import { sum } from '../../../format/numbers.ts';
 import { wayOut } from './floor-plan.ts';
-import { keptApart, middleOf, spans, sum, type Rect } from './geometry.ts';
+import { keptApart, middleOf, spans, type Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { labelOf, wireOf, type Label, type Wire } from './marks.ts';
 import { isForStorage, portOf, switchLabels } from './network.ts';

@@ -6,11 +6,12 @@ import { CORE_GROUP_NAMES, FreeNames } from '../../../domain/text/free-names.ts'
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Inventory } from '../inventory.ts';
 import type { ImportChoices, Review, Size } from '../review.ts';
+import { sumOf } from '../../../format/numbers.ts';
 import { fileOf } from './file.ts';
 import { groupsOf, knownOs, type Group } from './groups.ts';
 import { hostsOf, shortNames } from './hosts.ts';
 import { findStandIns, machineOf, type Context } from './machines.ts';
-import { Notes, sumOf } from './notes.ts';
+import { Notes } from './notes.ts';
 import { partsOf, type Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';

@@ -6,7 +6,7 @@ import { can, VERSIONS } from '../../../domain/versions.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { InventoryMachine, InventoryVolume } from '../inventory.ts';
 import { guestFor } from './guests.ts';
-import { clamp, type Notes } from './notes.ts';
+import { wholeWithin, type Notes } from './notes.ts';
 import type { Settings } from './settings.ts';
 
 export type Machine = {
@@ -48,7 +48,7 @@ type Limited = (what: string, value: number, range: [number, number], format?: t
 export const limiter =
   (notes: Notes, code: 'machine-limit' | 'host-limit' | 'setting', name: string): Limited =>
   (what, value, [least, most], format = String) => {
-    const kept = clamp(value, least, most);
+    const kept = wholeWithin(value, least, most);
     if (kept !== Math.round(value))
       notes.find(code, `${name}, ${what}: ${format(kept)} instead of ${format(value)}`);
     return kept;
@@ -71,13 +71,17 @@ const memoryOf = (
   const startupMB = dynamic.startupMB ?? presentMB;
   if (startupMB > presentMB)
     notes.find('startup-memory', `${name}: ${formatMB(presentMB)} instead of ${formatMB(startupMB)}`);
-  const maximumMB = clamp(dynamic.maximumMB ?? TB, presentMB, most);
-  const demandMB = clamp(
+  const maximumMB = wholeWithin(dynamic.maximumMB ?? TB, presentMB, most);
+  const demandMB = wholeWithin(
     dynamic.demandMB || presentMB / (1 + USUAL_MEMORY.bufferPercent / 100),
     1,
     maximumMB,
   );
-  return { ramMB: clamp(startupMB, least, presentMB), presentMB, dynamicMemory: { maximumMB, demandMB } };
+  return {
+    ramMB: wholeWithin(startupMB, least, presentMB),
+    presentMB,
+    dynamicMemory: { maximumMB, demandMB },
+  };
 };
 
 const isClusteredOn = (
@@ -114,7 +118,7 @@ export const machineOf = (
     vcpus: limited('processors', given.processors ?? Math.min(settings.processors, mostCpus), [1, mostCpus]),
     ...memoryOf(given, name, platform, context),
     diskMB,
-    usedDiskMB: clamp(given.usedDiskMB ?? diskMB, 0, diskMB),
+    usedDiskMB: wholeWithin(given.usedDiskMB ?? diskMB, 0, diskMB),
   };
 };
 

@@ -1,15 +1,13 @@
 /** Collects what a conversion asks, assumes and changes, so that no step can do one of these without saying so. */
 import type { Assumption, AssumptionTopic } from '../../../domain/assumptions.ts';
 import type { AmountQuestion, Finding, ImportChoices, OptionQuestion, Question } from '../review.ts';
+import { clamp } from '../../../format/numbers.ts';
 import { FINDING_TEXTS, type FindingCode } from './finding-texts.ts';
 
 const MOST_DETAILS = 100;
 
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.min(most, Math.max(least, Math.round(value)));
-
-export const sumOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
-  all.reduce((sum, one) => sum + amount(one), 0);
+export const wholeWithin = (value: number, least: number, most: number): number =>
+  clamp(Math.round(value), least, most);
 
 export const mostOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
   all.reduce((most, one) => Math.max(most, amount(one)), 0);
@@ -32,8 +30,11 @@ export class Notes {
   }
 
   amount(asked: Omit<AmountQuestion, 'value'>, matters = true): number {
-    const [answer, suggestion] = [this.#answers[asked.key], clamp(asked.suggestion, asked.least, asked.most)];
-    const value = Number.isFinite(answer) ? clamp(Number(answer), asked.least, asked.most) : suggestion;
+    const [answer, suggestion] = [
+      this.#answers[asked.key],
+      wholeWithin(asked.suggestion, asked.least, asked.most),
+    ];
+    const value = Number.isFinite(answer) ? wholeWithin(Number(answer), asked.least, asked.most) : suggestion;
     if (matters) this.#questions.set(asked.key, { ...asked, suggestion, value });
     return value;
   }

@@ -2,8 +2,9 @@
 import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import { reserveOf, type LoadNode } from '../../../domain/clusters/reserve.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
+import { sumOf } from '../../../format/numbers.ts';
 import type { Machine } from './machines.ts';
-import { clamp, mostOf, sumOf } from './notes.ts';
+import { wholeWithin, mostOf } from './notes.ts';
 import { isRunning, place, takenMB, type Host, type Rules } from './placement.ts';
 
 const GB = 1_024;
@@ -102,7 +103,7 @@ export const sizeForProposal = (
   const running = runningOf(machines);
   const totalMB = sumOf(running, takenMB);
   const shareMB = Math.min(
-    totalMB / clamp(Math.sqrt(totalMB / (128 * GB)), 1, 15),
+    totalMB / wholeWithin(Math.sqrt(totalMB / (128 * GB)), 1, 15),
     LARGEST_PROPOSED_MB - HOST_RESERVE_MB,
   );
   const largestMB = mostOf(running, takenMB);

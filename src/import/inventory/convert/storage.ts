@@ -5,7 +5,7 @@ import { can } from '../../../domain/versions.ts';
 import { formatMB } from '../../../format/format.ts';
 import type { InventoryVolume } from '../inventory.ts';
 import { MOST, type Context, type Machine } from './machines.ts';
-import { clamp } from './notes.ts';
+import { wholeWithin } from './notes.ts';
 import type { Part } from './parts.ts';
 import type { Placed } from './placement.ts';
 
@@ -32,7 +32,7 @@ const NOT_SIMULATED: Partial<
 
 /** The file for its memory. That of Dynamic Memory grows with the demand of the day. */
 const memoryFileMB = ({ presentMB, dynamicMemory }: Machine): number =>
-  dynamicMemory ? clamp(3 * dynamicMemory.demandMB, presentMB, dynamicMemory.maximumMB) : presentMB;
+  dynamicMemory ? wholeWithin(3 * dynamicMemory.demandMB, presentMB, dynamicMemory.maximumMB) : presentMB;
 
 export class Storage {
   readonly #part: Part;

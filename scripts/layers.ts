@@ -51,7 +51,7 @@ const layers: Record<string, Layer> = {
   'import/tables': { folders: [], packages: ['papaparse', 'read-excel-file', 'fflate'] },
   'import/assessment': {
     folders: ['threads', 'runs/files', 'scenario', 'import/tables', 'domain'],
-    packages: [],
+    packages: ['idb'],
   },
   'import/inventory': {
     folders: ['threads', 'runs/files', 'scenario', 'import/tables', 'engine', 'protocol', 'domain'],
@@ -66,7 +66,7 @@ const layers: Record<string, Layer> = {
   'runs/timeline': { folders: ['runs/play', 'engine', 'protocol', 'domain'], packages: [] },
   'runs/files': {
     folders: ['threads', 'runs/timeline', 'scenario', 'engine', 'protocol', 'domain'],
-    packages: [],
+    packages: ['idb'],
   },
   'runs/what-if': { folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'], packages: [] },
   lab: {

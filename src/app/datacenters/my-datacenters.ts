@@ -65,7 +65,7 @@ export class MyDatacenters {
     this.#link = link;
     this.#store = store;
     this.#base = base;
-    this.#shelf = createShelf(() => indexedDB, `failover-lab kept ${base.pathname}`);
+    this.#shelf = createShelf(`failover-lab kept ${base.pathname}`);
   }
 
   async list(): Promise<Listed[]> {

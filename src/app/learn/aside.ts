@@ -7,7 +7,7 @@ import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 export type Waiting = { about: Omit<Kept, 'id'>; bytes: Blob };
 
 export const createAside = (base: URL) => {
-  const shelf = createShelf(() => indexedDB, `failover-lab aside ${base.pathname}`);
+  const shelf = createShelf(`failover-lab aside ${base.pathname}`);
   let unstored: Waiting | null = null;
 
   const removeAllBut = async (kept?: number) => {

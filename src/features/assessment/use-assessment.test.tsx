@@ -1,10 +1,11 @@
 import { act, renderHook, waitFor } from '@testing-library/react';
-import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
+import { IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { answer } from '../../import/assessment/answer.ts';
 import { keepQuestion } from '../../import/assessment/kept.ts';
 import type { Question } from '../../import/assessment/question.ts';
 import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';
+import { stubDatabases } from '../../runs/files/testing/databases.ts';
 import { useAssessment } from './use-assessment.ts';
 
 /** Calls `watch` for each write, with the table that it stores, or without one for a removal. */
@@ -25,7 +26,7 @@ const onEachWrite = (watch: (request: IDBRequest, table?: Question) => void) => 
 const outline = (table?: Question) => (table ? `${table.title}, leaveOut ${table.leaveOut}` : 'no table');
 
 beforeEach(async () => {
-  vi.stubGlobal('indexedDB', new IDBFactory());
+  stubDatabases();
   await keepQuestion(null);
 });
 afterEach(() => {

@@ -1,4 +1,5 @@
 /** Keeps the last table and its corrections in this browser. Without storage, they last as long as the page. */
+import { openDB, type IDBPDatabase } from 'idb';
 import type { Question } from './question.ts';
 
 const STORE = 'assessment';
@@ -7,31 +8,12 @@ const KEY = 'last';
 /** Some browsers cannot store a Blob, and a File could no longer be read once it was changed on the disk. */
 type Stored = Omit<Question, 'source'> & { bytes: ArrayBuffer };
 
-const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
-  new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error ?? new Error('The request failed.'));
+/** `put` and `delete` of the database wait for the end of their transaction: until then, a reload can still undo them. */
+const inDatabase = async <T>(act: (database: IDBPDatabase) => Promise<T>): Promise<T> => {
+  const database = await openDB(`failover-lab assessment ${new URL('.', location.href).pathname}`, 1, {
+    upgrade: (empty) => void empty.createObjectStore(STORE),
   });
-
-const inStore = async <T>(
-  mode: IDBTransactionMode,
-  ask: (store: IDBObjectStore) => IDBRequest<T>,
-): Promise<T> => {
-  const opening = indexedDB.open(`failover-lab assessment ${new URL('.', location.href).pathname}`);
-  opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
-  const database = await resultOf(opening);
-  try {
-    const transaction = database.transaction(STORE, mode);
-    const request = ask(transaction.objectStore(STORE));
-    // A request succeeds before its transaction ends. A reload or a full disk can still undo it.
-    await new Promise((resolve, reject) => {
-      transaction.oncomplete = resolve;
-      transaction.onabort = () => reject(transaction.error ?? new Error('The transaction was aborted.'));
-    });
-    return request.result;
-  } finally {
-    database.close();
-  }
+  return act(database).finally(() => database.close());
 };
 
 let inPage: Question | null | undefined;
@@ -39,19 +21,17 @@ let writing: Promise<unknown> = Promise.resolve();
 
 export const keptQuestion = async (): Promise<Question | null> => {
   if (inPage !== undefined) return inPage;
-  const stored = await inStore<Stored | undefined>('readonly', (store) => store.get(KEY)).catch(
-    () => undefined,
-  );
+  const stored = await inDatabase<Stored | undefined>((from) => from.get(STORE, KEY)).catch(() => undefined);
   if (stored === undefined) return null;
   const { bytes, ...rest } = stored;
   return { ...rest, source: new Blob([bytes]) };
 };
 
 const write = async (question: Question | null): Promise<unknown> => {
-  if (question === null) return inStore('readwrite', (store) => store.delete(KEY));
+  if (question === null) return inDatabase((from) => from.delete(STORE, KEY));
   const { source, ...rest } = question;
   const stored: Stored = { ...rest, bytes: await source.arrayBuffer() };
-  return inStore('readwrite', (store) => store.put(stored, KEY));
+  return inDatabase((into) => into.put(STORE, stored, KEY));
 };
 
 /** null removes the table. Resolves to false if the browser cannot store it. */

@@ -1,13 +1,14 @@
-import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
+import { IDBObjectStore } from 'fake-indexeddb';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createShelf } from './shelf.ts';
+import { stubDatabases } from './testing/databases.ts';
 
 const about = (name: string, keptAt: string) => ({ name, keptAt, state: '16 of 16 available' });
 const file = (text: string) => new Blob([text]);
 
 const shelf = () => {
-  const factory = new IDBFactory();
-  return createShelf(() => factory, 'kept');
+  stubDatabases();
+  return createShelf('kept');
 };
 
 describe('kept datacenters', () => {

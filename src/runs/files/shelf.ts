@@ -2,6 +2,7 @@
  * Stores the entries of My datacenters, each as the file that Save writes. The data for the list are stored separately,
  * because the files can be large.
  */
+import { openDB, type IDBPTransaction } from 'idb';
 import type { Speed } from '../../protocol/frames.ts';
 
 /** What every entry has. Drills and results are kept on shelves, too. */
@@ -35,41 +36,33 @@ export type Shelf<T = Kept> = {
 
 const STORES = ['about', 'files'];
 
-const settled = <T>(request: IDBRequest<T>): Promise<T> =>
-  new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error ?? new Error('The request failed.'));
+type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<unknown, string[], Mode>;
+
+const open = (name: string) =>
+  openDB(name, 1, {
+    upgrade: (db) => {
+      db.createObjectStore('about', { keyPath: 'id', autoIncrement: true });
+      db.createObjectStore('files');
+    },
   });
 
-const open = (factory: () => IDBFactory, name: string): Promise<IDBDatabase> => {
-  const request = factory().open(name, 1);
-  request.onupgradeneeded = () => {
-    request.result.createObjectStore('about', { keyPath: 'id', autoIncrement: true });
-    request.result.createObjectStore('files');
-  };
-  return settled(request);
-};
-
-type Stores = (store: string) => IDBObjectStore;
-
 /** Files are stored as bytes, because Safari stores no Blob in a private window. */
-const put = async (stores: Stores, about: object, bytes: ArrayBuffer): Promise<number> => {
-  const id = (await settled(stores('about').put(about))) as number;
-  await settled(stores('files').put(bytes, id));
+const put = async (into: Transaction<'readwrite'>, about: object, bytes: ArrayBuffer): Promise<number> => {
+  const id = (await into.objectStore('about').put(about)) as number;
+  await into.objectStore('files').put(bytes, id);
   return id;
 };
 
-export const createShelf = <E extends Entry = Kept>(factory: () => IDBFactory, name: string): Shelf<E> => {
+export const createShelf = <E extends Entry = Kept>(name: string): Shelf<E> => {
   /** Opens the database for each use, because an open database in one window can block another window. */
-  const within = async <T>(mode: IDBTransactionMode, act: (stores: Stores) => Promise<T>): Promise<T> => {
-    const db = await open(factory, name);
+  const within = async <Mode extends IDBTransactionMode, T>(
+    mode: Mode,
+    act: (transaction: Transaction<Mode>) => Promise<T>,
+  ): Promise<T> => {
+    const db = await open(name);
     try {
       const transaction = db.transaction(STORES, mode);
-      const done = new Promise<void>((resolve, reject) => {
-        transaction.oncomplete = () => resolve();
-        transaction.onabort = () => reject(transaction.error ?? new Error('The transaction was aborted.'));
-      });
-      const [result] = await Promise.all([act((store) => transaction.objectStore(store)), done]);
+      const [result] = await Promise.all([act(transaction), transaction.done]);
       return result;
     } finally {
       db.close();
@@ -77,38 +70,39 @@ export const createShelf = <E extends Entry = Kept>(factory: () => IDBFactory, n
   };
 
   return {
-    list: () =>
-      within('readonly', async (stores) => {
-        const all = await settled(stores('about').getAll() as IDBRequest<E[]>);
-        return all.toSorted((a, b) => (a.keptAt === b.keptAt ? b.id - a.id : a.keptAt < b.keptAt ? 1 : -1));
-      }),
+    list: async () => {
+      const all = (await within('readonly', (from) => from.objectStore('about').getAll())) as E[];
+      return all.toSorted((a, b) => (a.keptAt === b.keptAt ? b.id - a.id : a.keptAt < b.keptAt ? 1 : -1));
+    },
     add: async (about, file) => {
       const bytes = await file.arrayBuffer();
-      return within('readwrite', (stores) => put(stores, about, bytes));
+      return within('readwrite', (into) => put(into, about, bytes));
     },
     replace: async (listed, about, file) => {
       const bytes = await file.arrayBuffer();
-      return within('readwrite', async (stores) => {
-        const stored: unknown = await settled(stores('about').get(listed.id));
+      return within('readwrite', async (into) => {
+        const stored: unknown = await into.objectStore('about').get(listed.id);
         if (JSON.stringify(stored) !== JSON.stringify(listed)) return false;
-        await put(stores, { ...about, id: listed.id }, bytes);
+        await put(into, { ...about, id: listed.id }, bytes);
         return true;
       });
     },
-    fileOf: (id) =>
-      within('readonly', async (stores) => {
-        // Version 15 stored a Blob.
-        const bytes = await settled(stores('files').get(id) as IDBRequest<ArrayBuffer | Blob | undefined>);
-        return bytes ? new Blob([bytes]) : null;
-      }),
+    fileOf: async (id) => {
+      // Version 15 stored a Blob.
+      const bytes = await within(
+        'readonly',
+        (from) => from.objectStore('files').get(id) as Promise<BlobPart | undefined>,
+      );
+      return bytes ? new Blob([bytes]) : null;
+    },
     rename: (id, to) =>
-      within('readwrite', async (stores) => {
-        const about = await settled(stores('about').get(id) as IDBRequest<Kept | undefined>);
-        if (about) await settled(stores('about').put({ ...about, name: to }));
+      within('readwrite', async (into) => {
+        const about = (await into.objectStore('about').get(id)) as Entry | undefined;
+        if (about) await into.objectStore('about').put({ ...about, name: to });
       }),
     remove: (id) =>
-      within('readwrite', async (stores) => {
-        for (const store of STORES) await settled(stores(store).delete(id));
+      within('readwrite', async (from) => {
+        for (const store of STORES) await from.objectStore(store).delete(id);
       }),
   };
 };

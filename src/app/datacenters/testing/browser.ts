@@ -1,5 +1,4 @@
 /** A browser profile without a browser: the real worker, link, store and files over a disk that outlives reloads. */
-import { IDBFactory } from 'fake-indexeddb';
 import { resolveObjectURL } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { vi } from 'vitest';
@@ -7,6 +6,7 @@ import first from 'virtual:first-datacenter';
 import { connectLink } from '../../../link/link.ts';
 import { createPage } from '../../../link/testing/fake-page.ts';
 import { createShelf } from '../../../runs/files/shelf.ts';
+import { stubDatabases } from '../../../runs/files/testing/databases.ts';
 import { applyFrames, applyStatus, createDatacenterStore } from '../../../store/datacenter-store.ts';
 import { settled } from '../../../worker/testing/hand-clock.ts';
 import { createLab } from '../../../worker/testing/lab.ts';
@@ -62,7 +62,7 @@ export type Tab = Awaited<ReturnType<typeof openTab>>;
 
 /** Replaces the globals of a page; undo it with `vi.unstubAllGlobals`. */
 export const createProfile = () => {
-  const databases = new IDBFactory();
+  const databases = stubDatabases();
   const local = new Map<string, string>();
   const downloads: { name: string; bytes: Blob }[] = [];
   const anchor = {
@@ -70,7 +70,6 @@ export const createProfile = () => {
     download: '',
     click: () => downloads.push({ name: anchor.download, bytes: resolveObjectURL(anchor.href) as Blob }),
   };
-  vi.stubGlobal('indexedDB', databases);
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => local.get(key) ?? null,
     setItem: (key: string, text: string) => local.set(key, text),
@@ -82,7 +81,7 @@ export const createProfile = () => {
     databases,
     disk,
     downloads,
-    shelf: createShelf(() => databases, 'failover-lab kept /'),
+    shelf: createShelf('failover-lab kept /'),
     /** Starts a worker that finds only what is stored. */
     start: (build = 'first') => createLab({ disk, build }),
   };

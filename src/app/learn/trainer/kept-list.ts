@@ -13,10 +13,7 @@ export const isUnstored = ({ id }: Entry): boolean => id < 0;
 
 export const createKeptList = <T extends object>(kind: string): KeptList<T> => {
   const shelf = () =>
-    createShelf<T & Entry>(
-      () => indexedDB,
-      `failover-lab ${kind} ${new URL('.', document.baseURI).pathname}`,
-    );
+    createShelf<T & Entry>(`failover-lab ${kind} ${new URL('.', document.baseURI).pathname}`);
   let unstored: (T & Entry)[] = [];
   let lastId = 0;
   return {

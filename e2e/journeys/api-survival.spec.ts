@@ -91,7 +91,7 @@ test('given a service worker that comes and goes, when orders are given, then al
 test.describe('where there are no service workers', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('given none, when orders are given, then the page answers itself, and says so in the About box @variation', async ({
+  test('given none, when orders are given, then the page answers itself, and says so in the About box', async ({
     page,
   }) => {
     const stray: string[] = [];

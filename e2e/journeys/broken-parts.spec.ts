@@ -89,7 +89,7 @@ const openDialog = async (page: Page, menu: string, entry: RegExp) => {
   await expect(page.getByRole('dialog')).toBeHidden();
 };
 
-test('given a page that was loaded, when its server is gone, then every view and dialog still opens and works @variation', async ({
+test('given a page that was loaded, when its server is gone, then every view and dialog still opens and works', async ({
   page,
 }) => {
   const { port, stop } = await startServer();

@@ -5,7 +5,7 @@ import { Lab } from '../console.ts';
 
 test.use({ baseURL: ({ baseURL }, provide) => provide(baseURL!.replace('127.0.0.1', 'lab.test')) });
 
-test('given a page over plain http, when the reproduction is copied, then it can be taken with Ctrl+C @variation', async ({
+test('given a page over plain http, when the reproduction is copied, then it can be taken with Ctrl+C', async ({
   page,
 }) => {
   await Lab.open(page);

@@ -5,7 +5,7 @@ import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { openReport, pagesIn } from '../report.ts';
 import { Stage } from '../stage.ts';
 
-test('given an outage, then its cost is the same everywhere, and the figures behind it are kept', async ({
+test('given an outage, then its cost is the same everywhere, and the figures behind it are kept @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

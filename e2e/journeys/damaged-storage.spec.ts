@@ -35,7 +35,7 @@ const DAMAGES: [string, (page: Page) => Promise<unknown>, RegExp?][] = [
   ['an entry in the middle', (page) => deleteStored(page, 'entries', [1]), ONE_IS_MISSING],
 ];
 
-test('given one stored record after the other that is damaged, when the console is opened, then its state is complete @variation', async ({
+test('given one stored record after the other that is damaged, when the console is opened, then its state is complete', async ({
   page,
 }) => {
   const left = await pauseAll(page);

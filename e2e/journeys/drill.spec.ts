@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { finishDrill, openDrill } from '../drills.ts';
 
-test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90', async ({
+test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90 @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

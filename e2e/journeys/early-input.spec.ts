@@ -30,7 +30,7 @@ test('given a search that is still loading, when a command is typed and correcte
   await expect(page.getByRole('dialog', { name: /HVNODE03/ })).toBeVisible();
 });
 
-test('given a view and a time strip that are still loading, when keys are pressed, then each reaches its part in order @variation', async ({
+test('given a view and a time strip that are still loading, when keys are pressed, then each reaches its part in order', async ({
   page,
 }) => {
   const release = await holdBack(page, 'time-strip', 'hosts-view');
@@ -43,7 +43,7 @@ test('given a view and a time strip that are still loading, when keys are presse
   await expect(page).toHaveURL(/#\/hosts.*q=NODE03/);
 });
 
-test('given menus that are still loading, when one is clicked and a key follows, then both are carried out @variation', async ({
+test('given menus that are still loading, when one is clicked and a key follows, then both are carried out', async ({
   page,
 }) => {
   const release = await holdBack(page, 'menu-parts');
@@ -54,7 +54,7 @@ test('given menus that are still loading, when one is clicked and a key follows,
   await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });
 
-test('given a link, when a view is chosen before the rest of the window has loaded, then the link still opens @variation', async ({
+test('given a link, when a view is chosen before the rest of the window has loaded, then the link still opens', async ({
   page,
 }) => {
   const release = await holdBack(page, 'background', 'dialogs');

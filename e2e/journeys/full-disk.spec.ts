@@ -22,7 +22,7 @@ const writeTooMuch = (page: Page) =>
     ROOM,
   );
 
-test('given a disk that gets full, when there is room again, then the notice of it goes away and a reload has everything @variation', async ({
+test('given a disk that gets full, when there is room again, then the notice of it goes away and a reload has everything', async ({
   page,
   context,
   baseURL,

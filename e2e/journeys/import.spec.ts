@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { MEASURED, send, VINFO } from '../inventories.ts';
 
-test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail', async ({
+test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

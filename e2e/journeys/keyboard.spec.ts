@@ -25,7 +25,7 @@ test('given only a keyboard, when a node is killed and healed, then it works and
   await expect(page.getByRole('region', { name: 'Current problems' }).getByText('is starting')).toBeVisible();
 });
 
-test('given only a keyboard, when views, panes, time and a context menu are used, then each is reached @variation', async ({
+test('given only a keyboard, when views, panes, time and a context menu are used, then each is reached', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -41,7 +41,7 @@ test('given names of 15 letters and a failover, when each view and tab is shown,
   }
 });
 
-test('given 120 virtual machines and a failover, when each view is shown, then all text can be read @variation', async ({
+test('given 120 virtual machines and a failover, when each view is shown, then all text can be read', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -52,7 +52,7 @@ test('given 120 virtual machines and a failover, when each view is shown, then a
   }
 });
 
-test('given the dark theme, when menus and dialogs are open, then all of them can be read and used @variation', async ({
+test('given the dark theme, when menus and dialogs are open, then all of them can be read and used', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });

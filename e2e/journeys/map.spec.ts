@@ -12,7 +12,7 @@ const placesOn = (page: Page) =>
       all.map((one) => `${one.textContent} ${JSON.stringify(one.getBoundingClientRect())}`),
     );
 
-test('given a failover paused while tiles travel, then another window shows the same, and one with reduced motion shows them arrived @variation', async ({
+test('given a failover paused while tiles travel, then another window shows the same, and one with reduced motion shows them arrived', async ({
   page,
   context,
 }) => {
@@ -41,7 +41,7 @@ test('given a failover paused while tiles travel, then another window shows the 
   await page.waitForFunction(() => !document.fullscreenElement);
 });
 
-test('given only a keyboard, when a VM is sent to another node on the map, then it goes there @variation', async ({
+test('given only a keyboard, when a VM is sent to another node on the map, then it goes there', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -72,7 +72,7 @@ const SHAPES_BEFORE = [
   ['reference', 122],
 ] as const;
 
-test('given a calm Map, then it stays quiet, and a cable is cut and repaired where it is drawn', async ({
+test('given a calm Map, then it stays quiet, and a cable is cut and repaired where it is drawn @main', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -11,7 +11,7 @@ const openForm = async (page: Page) => {
   return dialog;
 };
 
-test('given a new user, when three hosts, ten machines and Fibre Channel are opened and a host is killed, then its machines come back', async ({
+test('given a new user, when three hosts, ten machines and Fibre Channel are opened and a host is killed, then its machines come back @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
@@ -43,7 +43,7 @@ test('given a new user, when three hosts, ten machines and Fibre Channel are ope
   expect(await lab.cell('Virtual Machines', 'VM-SQL01', 'Host')).not.toBe(host);
 });
 
-test('given a small screen and the keyboard alone, when a datacenter is made, then it is opened, kept and can be changed @variation', async ({
+test('given a small screen and the keyboard alone, when a datacenter is made, then it is opened, kept and can be changed', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -39,7 +39,7 @@ test.describe(() => {
   });
 });
 
-test('given 400 % zoom, when the search and a menu are opened, then their entries can be seen and clicked @variation', async ({
+test('given 400 % zoom, when the search and a menu are opened, then their entries can be seen and clicked', async ({
   page,
 }) => {
   await page.setViewportSize(MAGNIFIED);

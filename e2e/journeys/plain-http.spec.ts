@@ -17,7 +17,7 @@ const expectPaused = async (lab: Lab, vm: string) => {
 
 const readOnly = (lab: Lab) => lab.statusBar.getByText(/^Read-only: Another tab is running this datacenter/);
 
-test('given two windows without a shared worker, when the first one is closed, then the second one stops being read-only and has everything @variation', async ({
+test('given two windows without a shared worker, when the first one is closed, then the second one stops being read-only and has everything', async ({
   page,
   context,
 }) => {

@@ -101,7 +101,7 @@ test.describe('where the service worker does not control the page', () => {
     await expect(lab.search).toHaveValue('typed by hand');
   };
 
-  test('given "Bypass for network" in a second tab and then a hard reload, when the user acts and types, then the page does not reload by itself @variation', async ({
+  test('given "Bypass for network" in a second tab and then a hard reload, when the user acts and types, then the page does not reload by itself', async ({
     page,
     context,
   }) => {

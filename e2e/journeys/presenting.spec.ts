@@ -3,7 +3,7 @@ import { Lab } from '../console.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';
 
-test('given a clicker, then it plays a story, answers a question and returns, and the open datacenter stays as it was', async ({
+test('given a clicker, then it plays a story, answers a question and returns, and the open datacenter stays as it was @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

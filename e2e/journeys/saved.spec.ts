@@ -39,7 +39,7 @@ const confirmOpening = async ({ page }: Lab) => {
   await dialog.waitFor({ state: 'hidden' });
 };
 
-test('given a datacenter in which something was done, when it is saved, sent as a link and kept, then each copy has its state', async ({
+test('given a datacenter in which something was done, when it is saved, sent as a link and kept, then each copy has its state @main', async ({
   page,
   browser,
   context,
@@ -124,7 +124,7 @@ test('given a datacenter in which something was done, when it is saved, sent as 
   });
 });
 
-test('given files that are far too large, when they are dropped onto the window, then a worker refuses them @variation', async ({
+test('given files that are far too large, when they are dropped onto the window, then a worker refuses them', async ({
   page,
 }) => {
   await Lab.open(page);

@@ -12,7 +12,7 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
   test.describe(() => {
     test.use({ viewport, hasTouch: true, isMobile: true });
 
-    test(`given a ${device}, then a finger migrates a machine, kills a node and has a question answered${device === 'phone' ? '' : ' @variation'}`, async ({
+    test(`given a ${device}, then a finger migrates a machine, kills a node and has a question answered${device === 'phone' ? '' : ''}`, async ({
       page,
     }) => {
       const lab = await Lab.open(page);

@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
-test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was', async ({
+test('given an imported datacenter, when its weak points are watched and it is sent, then it stays as it was @main', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -49,7 +49,7 @@ test('given a visit of a few seconds, when the server is stopped, then a reload 
   await page.close();
 });
 
-test('given a visit, when the server is stopped, updated and replaced, then each reload shows the right page @variation', async ({
+test('given a visit, when the server is stopped, updated and replaced, then each reload shows the right page', async ({
   page,
   context,
 }) => {

@@ -65,7 +65,7 @@ const outermost = async (words: Locator): Promise<Locator[]> => {
   return [...new Set(places)].map((place) => words.nth(place));
 };
 
-test('given a small window, when the words nearest to its edges are clicked, then each explanation is whole and beside its word @variation', async ({
+test('given a small window, when the words nearest to its edges are clicked, then each explanation is whole and beside its word', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

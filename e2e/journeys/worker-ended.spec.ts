@@ -25,7 +25,7 @@ const showPage = (page: Page, visibility: DocumentVisibilityState) =>
 
 const expectNoError = (page: Page) => expect(page.getByRole('alert')).toHaveCount(0);
 
-test('given a worker that ended in the background, when the user comes back, then time goes on and an action is carried out @variation', async ({
+test('given a worker that ended in the background, when the user comes back, then time goes on and an action is carried out', async ({
   page,
   browser,
 }) => {

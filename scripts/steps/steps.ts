@@ -1,0 +1,81 @@
+/** The steps that `npm test`, `test:more` and `test:quick` are made of. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../toolchain.mjs';
+import type { Count, Step } from './take.ts';
+
+const tool = (...path: string[]): string => join(root, 'node_modules', ...path);
+const tsc = tool('typescript', 'bin', 'tsc');
+const reportOf = (suite: string): string => join(root, 'test-results', `${suite}.json`);
+const readReport = (suite: string) =>
+  JSON.parse(readFileSync(reportOf(suite), 'utf8')) as Record<string, number> & {
+    stats: Record<string, number>;
+  };
+
+export const TYPES: Step[] = [
+  { name: 'types', budget: 55, args: [tsc, '-p', 'tsconfig.json'] },
+  { name: 'types of the engine alone', budget: 5, args: [tsc, '-p', 'tsconfig.engine.json'] },
+];
+
+/** Without files, lints all. */
+export const lint = (files: readonly string[] = []): Step => ({
+  name: 'lint',
+  budget: 35,
+  args: [
+    tool('oxlint', 'bin', 'oxlint'),
+    '--type-aware',
+    '--deny-warnings',
+    '--ignore-pattern',
+    'scripts/fixtures/**',
+    ...files,
+  ],
+});
+
+export const FORMAT: Step = { name: 'format', budget: 5, args: [tool('oxfmt', 'bin', 'oxfmt'), '--check'] };
+
+export const UNUSED_CODE: Step = {
+  name: 'unused code',
+  budget: 15,
+  args: [tool('knip', 'bin', 'knip.js'), '--no-progress'],
+};
+
+export const BUILD: Step = {
+  name: 'build',
+  budget: 30,
+  args: [tool('vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn'],
+};
+
+export const vitest = (...args: string[]): string[] => [tool('vitest', 'vitest.mjs'), ...args];
+
+export const UNIT_TESTS: Step = {
+  name: 'unit and property tests',
+  budget: 200,
+  args: vitest('run', '--reporter=default', '--reporter=json', `--outputFile.json=${reportOf('unit')}`),
+  count: (): Count => {
+    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport('unit');
+    return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests + numTodoTests };
+  },
+};
+
+export const swarm = (runs: number, full: number, budget: number): Step => ({
+  name: 'swarm',
+  budget,
+  args: ['scripts/swarm.ts', '--runs', String(runs), '--full', String(full), '--seed', 'ci'],
+});
+
+/** The journeys whose names end in `@main`, or all others. */
+export const journeys = (which: 'main' | 'other', budget: number): Step => ({
+  name: `${which} journeys`,
+  budget,
+  args: [
+    tool('@playwright', 'test', 'cli.js'),
+    'test',
+    which === 'main' ? '--grep' : '--grep-invert',
+    '@main',
+  ],
+  count: (): Count => {
+    const { expected, flaky, unexpected, skipped } = readReport('e2e').stats;
+    return { passed: expected + flaky, failed: unexpected, skipped };
+  },
+  minutes: 45,
+});

@@ -261,7 +261,7 @@ export const MACHINE_SWITCHES: readonly SwitchedOff[] = [
     'R-91',
     'a group is sent to a node without its storage',
     'no-move-to-a-node-without-storage',
-    ['storage-checks.ts', 'storageReached'],
+    ['checks/storage-checks.ts', 'storageReached'],
     always(null),
   ),
   off('R-503', 'a paused guest keeps running', 'pause-and-resume', ['hyperv/power.ts', 'pause'], idle),

@@ -1,6 +1,6 @@
 /** For tests: the Map as it opens, without a chosen layer, and the parts that it draws. */
 import { cleanup, render } from '@testing-library/react';
-import { afterEach, beforeEach, vi } from 'vitest';
+import { beforeAll } from 'vitest';
 import type { PartState } from '../../../explain/picture/part-state.ts';
 import type { DatacenterStore } from '../../../store/datacenter-store.ts';
 import { DatacenterProvider } from '../../../store/hooks.tsx';
@@ -28,14 +28,17 @@ export type MapName = keyof typeof MAPS;
 
 let room = MAPS.full;
 
-/** jsdom lays nothing out, so the pane is told its size. */
-export const withPanes = (): void => {
-  beforeEach(() => {
-    vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockImplementation(() => room.w);
-    vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockImplementation(() => room.h);
+/** happy-dom lays nothing out, so the pane is told its size. Not by a spy, which would keep every page that has asked. */
+export const withPanes = (): void =>
+  beforeAll(() => {
+    const before = Object.getOwnPropertyDescriptors(HTMLElement.prototype);
+    Object.defineProperties(HTMLElement.prototype, {
+      clientWidth: { get: () => room.w },
+      clientHeight: { get: () => room.h },
+    });
+    const { clientWidth, clientHeight } = before;
+    return () => void Object.defineProperties(HTMLElement.prototype, { clientWidth, clientHeight });
   });
-  afterEach(() => void vi.restoreAllMocks());
-};
 
 /** `text` is what can be read in the part, without its label for screen readers. */
 export type Drawn = { id: string; kind: string; state: PartState; text: string };

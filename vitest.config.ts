@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import app from './vite.config.ts';
 
@@ -11,9 +12,6 @@ const LOADED_BY_NODE = [
   /\/src\/testing\/(?!scripts\/).*(?<!\.test)\.ts$/,
 ];
 
-/** Tests that replace a module need the module runner for all files, and a process of their own. */
-const REPLACING_MODULES = ['src/testing/{planted-modules,switched-off,what-always-holds}.test.ts'];
-
 const everywhere = {
   // A limit for tests that never end, not for how fast they are: the machine may have other things to do.
   testTimeout: 120_000,
@@ -23,6 +21,8 @@ const everywhere = {
   maxWorkers: '100%',
   // The engine makes many objects that live for a moment: with more room for them, fewer are copied.
   execArgv: ['--min-semi-space-size=32'],
+  // Each process, and each command line that a test starts, would strip the types of the same files and compile them again.
+  env: { NODE_COMPILE_CACHE: fileURLToPath(new URL('node_modules/.cache/node', import.meta.url)) },
 };
 
 const sharedProcess = { isolate: false, server: { deps: { external: LOADED_BY_NODE } } };
@@ -32,9 +32,6 @@ export default defineConfig({
   test: {
     ...everywhere,
     projects: [
-      // Projects run in the order of their names, and this one has the longest file.
-      // Those that extend this file share a Vite server, and with it the decision who loads a module.
-      { extends: false, test: { ...everywhere, name: 'altered engine', include: REPLACING_MODULES } },
       {
         extends: true,
         test: {
@@ -42,7 +39,7 @@ export default defineConfig({
           name: 'node',
           setupFiles: ['scripts/unit/each-file.ts'],
           include: ['{src,mocks,scripts,bench}/**/*.test.ts'],
-          exclude: ['**/node_modules/**', 'src/ui/**', ...REPLACING_MODULES],
+          exclude: ['**/node_modules/**', 'src/ui/**'],
         },
       },
       {
@@ -56,6 +53,7 @@ export default defineConfig({
           setupFiles: [
             'scripts/unit/each-file.ts',
             'scripts/unit/no-devtools.ts',
+            'scripts/unit/computed-style.ts',
             'scripts/unit/dom.ts',
             'src/ui/testing/load-the-rest.ts',
           ],

@@ -66,8 +66,8 @@ const inRandomRuns = (from: number, to: number, seen: RegExp, wires?: Wiring): C
   return null;
 };
 
-const inCases = (wires?: Wiring): Catch | null => {
-  for (const name of readdirSync(CASES).toSorted()) {
+const inCases = (names: readonly string[], wires?: Wiring): Catch | null => {
+  for (const name of names) {
     const read = parseScenarioText(readFileSync(`${CASES}${name}/case.json`, 'utf8'));
     if (!read.ok) continue;
     const { lines, wrong } = runCase(read.scenario, wires);
@@ -85,11 +85,15 @@ const inCases = (wires?: Wiring): Catch | null => {
 /** Runs before the cases are tried, and the most after that. */
 const [SOME, ALL] = [20, 600];
 
-/** The first thing that notices what is wrong with these rules, in the words of `seen`; null when nothing does. */
-export const hunt = (seen: RegExp, wires?: Wiring): Catch | null =>
+/**
+ * The first thing that notices what is wrong with these rules, in the words of `seen`; null when nothing does. `likely` are
+ * cases to try before all else.
+ */
+export const hunt = (seen: RegExp, wires?: Wiring, likely: readonly string[] = []): Catch | null =>
+  inCases(likely, wires) ??
   (seen.test('I-33') ? inRepeatedRuns(wires) : null) ??
   inRandomRuns(0, SOME, seen, wires) ??
-  inCases(wires) ??
+  inCases(readdirSync(CASES).toSorted(), wires) ??
   inRandomRuns(SOME, ALL, seen, wires);
 
 /** Matches what `hunt` reports for a slip: the words of `seen`, or the kept trace of a scenario, which notices anything. */

@@ -15,9 +15,16 @@ import type * as random from '../engine/kernel/random.ts';
 import type * as vmChecks from '../engine/checks/vm-checks.ts';
 import type * as clusterChecks from '../engine/checks/cluster-checks.ts';
 
-/** Takes the functions of a module as they are, and gives some of them otherwise. */
+/** Takes the functions of a module as they are, and gives one of them otherwise. */
 type Slip = (actual: unknown) => object;
-export type PlantedModule = readonly [floor: string, what: string, module: string, slip: Slip, seen: RegExp];
+export type PlantedModule = readonly [
+  floor: string,
+  what: string,
+  module: string,
+  slip: Slip,
+  seen: RegExp,
+  ...likelyCases: string[],
+];
 
 const slip =
   <M extends object>(replaced: (actual: M) => Partial<M>): Slip =>
@@ -74,6 +81,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
         ),
     })),
     /trace/,
+    'the-list-goes-on-downwards',
   ],
   [
     'cluster',

@@ -1,56 +1,85 @@
 /**
  * The engine with single exports of its files replaced for a moment. Only what another file imports can be replaced: a
- * call within a file can't.
+ * call within a file can't. Node loads a copy of the modules for this, so other tests in the process keep the real ones.
  */
-import { vi } from 'vitest';
+import { registerHooks } from 'node:module';
 
 export type Fn = (...args: unknown[]) => unknown;
-/** An export, and what stands in for it. `file` is seen from `src/engine/`. */
-export type Replaced = { file: string; name: string; by: (real: Fn) => Fn };
+/** An export. `file` is seen from `src/engine/`. */
+type Export = { file: string; name: string };
+/** An export, and what stands in for it. */
+export type Replaced = Export & { by: (real: Fn) => Fn };
+type Module = Record<string, unknown>;
+type Switch = { real: Module; set: (value: unknown) => void };
 
+const SOURCES = new URL('../', import.meta.url).href;
 const ENGINE = new URL('../engine/', import.meta.url);
 
-/** What stands in for an export at the moment, by file and name. */
-const instead = new Map<string, unknown>();
-const originals = new Map<string, Record<string, unknown>>();
+let copies = 0;
 
-/** The module with every export behind a switch: a function is looked up when it is called, a value when it is read. */
-const switched = (file: string, real: Record<string, unknown>): Record<string, unknown> => {
-  const exports: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(real)) {
-    const key = `${file} ${name}`;
-    const call = (...args: unknown[]) => ((instead.get(key) ?? value) as Fn)(...args);
-    Object.defineProperty(exports, name, {
-      enumerable: true,
-      get: () => (typeof value === 'function' ? call : (instead.get(key) ?? value)),
-    });
+/**
+ * A module that stands for the one at `url`, with a switch in front of these exports. Functions stay the same function, since
+ * tables of rules take them while they are loaded.
+ */
+const switchedSource = (url: string, names: readonly string[], plain: Module): string =>
+  [
+    `import * as real from '${url}';`,
+    `export * from '${url}';`,
+    'export var switches$ = {};',
+    ...names.map((name) =>
+      typeof plain[name] === 'function'
+        ? `var ${name}$;
+           export function ${name}(...args) { return (${name}$ ?? real.${name})(...args); }
+           switches$.${name} = { real, set: (value) => { ${name}$ = value; } };`
+        : `export var ${name} = real.${name};
+           switches$.${name} = { real, set: (value) => { ${name} = value; } };`,
+    ),
+  ].join('\n');
+
+/** Loads a copy of these modules, which are seen from `src/`, with a switch for each of the exports. Returns all that they export. */
+export const withSwitches = async <Exports>(switched: readonly Export[], modules: readonly string[]) => {
+  const copy = `?copy-${(copies += 1)}`;
+  const urlOf = (file: string) => new URL(file, ENGINE).href;
+  const sources = new Map<string, string>();
+  for (const [url, exports] of Map.groupBy(switched, ({ file }) => urlOf(file))) {
+    const plain = (await import(url)) as Module;
+    const names = [...new Set(exports.map(({ name }) => name))];
+    for (const name of names) if (!(name in plain)) throw new Error(`${url} exports no ${name}`);
+    sources.set(`${url}${copy}-switched`, switchedSource(url + copy, names, plain));
   }
-  return exports;
-};
 
-/** What is imported from now on takes these files with switches. */
-export const putSwitches = (files: Iterable<string>): void => {
-  vi.resetModules();
-  for (const file of new Set(files))
-    vi.doMock(new URL(file, ENGINE).pathname, async (importOriginal) => {
-      const real = await importOriginal<Record<string, unknown>>();
-      originals.set(file, real);
-      return switched(file, real);
-    });
-};
-
-export const takeSwitches = (): void => {
-  for (const file of originals.keys()) vi.doUnmock(new URL(file, ENGINE).pathname);
-  vi.resetModules();
-};
-
-export const replacing = <T>({ file, name, by }: Replaced, act: () => T): T => {
-  const real = originals.get(file)?.[name];
-  if (real === undefined) throw new Error(`${file} exports no ${name}`);
-  instead.set(`${file} ${name}`, by(real as Fn));
+  const inCopy = (url: string) => url + copy + (sources.has(`${url}${copy}-switched`) ? '-switched' : '');
+  const hooks = registerHooks({
+    resolve: (specifier, context, next) => {
+      const found = next(specifier, context);
+      const isCopied = context.parentURL?.endsWith(copy) && found.url.startsWith(SOURCES);
+      return isCopied ? { ...found, url: inCopy(found.url) } : found;
+    },
+    load: (url, context, next) =>
+      sources.has(url)
+        ? { format: 'module', source: sources.get(url), shortCircuit: true }
+        : next(url, context),
+  });
+  const exports: Module = {};
+  const switches = new Map<string, Record<string, Switch>>();
   try {
-    return act();
+    for (const module of modules) Object.assign(exports, await import(inCopy(SOURCES + module)));
+    for (const { file } of switched)
+      switches.set(file, ((await import(inCopy(urlOf(file)))) as Module).switches$ as Record<string, Switch>);
   } finally {
-    instead.clear();
+    hooks.deregister();
   }
+
+  const replacing = <T>({ file, name, by }: Replaced, act: () => T): T => {
+    const { real, set } = switches.get(file)![name];
+    set(by(real[name] as Fn));
+    try {
+      return act();
+    } finally {
+      set(real[name]);
+    }
+  };
+  /** The copy of a file without its switches. */
+  const actual = (file: string): Module => Object.values(switches.get(file)!)[0].real;
+  return { exports: exports as Exports, replacing, actual };
 };

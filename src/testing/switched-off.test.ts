@@ -3,39 +3,36 @@
  * the scenario that shows the rule must not come out as it is kept.
  */
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { putSwitches, replacing, takeSwitches } from './replaced.ts';
+import { describe, expect, it } from 'vitest';
+import type * as cases from '../runs/conditions/run-case.ts';
+import type * as reader from '../scenario/parse.ts';
+import { withSwitches } from './replaced.ts';
 import { RULES } from './rules.ts';
 import { SWITCHED_OFF } from './switches.ts';
 import { CHECKED_OFF, type Lab } from './switches/checks.ts';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
 
-let run: (scenario: string) => string;
-let lab: Lab;
+const { exports: lab, replacing } = await withSwitches<Lab & typeof cases & typeof reader>(
+  [...SWITCHED_OFF, ...CHECKED_OFF],
+  [
+    'runs/conditions/run-case.ts',
+    'engine/engine.ts',
+    'engine/invariants.ts',
+    'engine/load/contention.ts',
+    'engine/answers/queries.ts',
+    'engine/testing/datacenters.ts',
+    'scenario/parse.ts',
+    'engine/manage/validation/report.ts',
+  ],
+);
 
-beforeAll(async () => {
-  putSwitches([...SWITCHED_OFF, ...CHECKED_OFF].map(({ file }) => file));
-  const { runCase } = await import('../runs/conditions/run-case.ts');
-  const { parseScenarioText } = await import('../scenario/parse.ts');
-  lab = {
-    ...(await import('../engine/engine.ts')),
-    ...(await import('../engine/invariants.ts')),
-    ...(await import('../engine/load/contention.ts')),
-    ...(await import('../engine/answers/queries.ts')),
-    ...(await import('../engine/testing/datacenters.ts')),
-    ...(await import('../scenario/parse.ts')),
-    ...(await import('../engine/manage/validation/report.ts')),
-  };
-  run = (scenario) => {
-    const parsed = parseScenarioText(readFileSync(new URL(`${scenario}/case.json`, SCENARIOS), 'utf8'));
-    if (!parsed.ok) throw new Error(`${scenario}: ${parsed.problems.map(({ reason }) => reason).join(' ')}`);
-    const { lines, wrong } = runCase(parsed.scenario);
-    return [...lines.map(({ text }) => `${text}\n`), ...wrong].join('');
-  };
-});
-
-afterAll(takeSwitches);
+const run = (scenario: string): string => {
+  const parsed = lab.parseScenarioText(readFileSync(new URL(`${scenario}/case.json`, SCENARIOS), 'utf8'));
+  if (!parsed.ok) throw new Error(`${scenario}: ${parsed.problems.map(({ reason }) => reason).join(' ')}`);
+  const { lines, wrong } = lab.runCase(parsed.scenario);
+  return [...lines.map(({ text }) => `${text}\n`), ...wrong].join('');
+};
 
 const kept = (scenario: string) => readFileSync(new URL(`${scenario}/trace.txt`, SCENARIOS), 'utf8');
 

@@ -2,33 +2,27 @@
  * A check that never fails checks nothing. For each rule of `docs/rules/what-always-holds.md` one function of the engine is replaced by
  * a slip that breaks this rule and no other, and the watch over the run must say so by its number.
  */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type * as datacenters from '../engine/testing/datacenters.ts';
+import type * as watching from '../engine/testing/watched.ts';
 import type { Breach, Tools } from './breaches/breach.ts';
 import { BREACHES } from './breaches.ts';
-import { putSwitches, replacing, takeSwitches } from './replaced.ts';
+import { withSwitches } from './replaced.ts';
 import { ALWAYS } from './rules.ts';
 
+const { exports: tools, replacing } = await withSwitches<Tools & typeof datacenters & typeof watching>(
+  BREACHES,
+  ['watched', 'datacenters', 'after-healing', 'same-way'].map((name) => `engine/testing/${name}.ts`),
+);
+
 /** What is false in the end: numbers of rules, or the words of what has none. */
-let play: (breach: Breach) => string[];
-
-beforeAll(async () => {
-  putSwitches(BREACHES.map(({ file }) => file));
-  const { watched } = await import('../engine/testing/watched.ts');
-  const { datacenter } = await import('../engine/testing/datacenters.ts');
-  const tools: Tools = {
-    ...(await import('../engine/testing/after-healing.ts')),
-    ...(await import('../engine/testing/same-way.ts')),
-  };
-  play = ({ in: { but, ...shape }, play: act }) => {
-    const scenario = datacenter({ nodes: 3, vmsPerNode: 1, ...shape });
-    but?.(scenario);
-    const run = watched(scenario, { hashed: 1 });
-    if (run.sound()) act(run, tools);
-    return run.wrong;
-  };
-});
-
-afterAll(takeSwitches);
+const play = ({ in: { but, ...shape }, play: act }: Breach): string[] => {
+  const scenario = tools.datacenter({ nodes: 3, vmsPerNode: 1, ...shape });
+  but?.(scenario);
+  const run = tools.watched(scenario, { hashed: 1 });
+  if (run.sound()) act(run, tools);
+  return run.wrong;
+};
 
 describe('what always holds', () => {
   it.each(BREACHES.map((one) => [`${one.rule} ${one.slip}`, one] as const))('%s', (_, breach) => {

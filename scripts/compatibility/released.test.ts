@@ -10,7 +10,7 @@ import { readDrill } from '../../src/runs/drill/read.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
 import { readResult } from '../../src/runs/trainer/result-file.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
-import { commandLineBreaks } from './command-lines.ts';
+import { commandLineBreaks, outcomeOf } from './command-lines.ts';
 import { promisedDocuments } from '../docs/documents.ts';
 import { readCopy, releasesWith } from './released.ts';
 import type { SchemaDocument } from './schema-alternatives.ts';
@@ -19,11 +19,42 @@ import { schemaBreaks } from './schema-breaks.ts';
 // Written from the contract, so that a document that was not generated again hides nothing.
 const [openapi, schema, storySchema, drillSchema] = promisedDocuments();
 
+/** Most of a release is the same as in the one before, and the same text needs to be checked only once. */
+const oncePerText = <T>(check: (text: string) => T) => {
+  const results = new Map<string, T>();
+  return (text: string): T => {
+    if (!results.has(text)) results.set(text, check(text));
+    return results.get(text)!;
+  };
+};
+
+const problemsOf = oncePerText((text) => {
+  const read = parseScenarioText(text);
+  return read.ok ? [] : read.problems;
+});
+
 const refusedFiles = (files: Record<string, string>): string[] =>
-  Object.entries(files).flatMap(([path, text]) => {
-    const read = parseScenarioText(text);
-    return read.ok ? [] : read.problems.map(({ field, reason }) => `${path}, ${field}: ${reason}`);
-  });
+  Object.entries(files).flatMap(([path, text]) =>
+    problemsOf(text).map(({ field, reason }) => `${path}, ${field}: ${reason}`),
+  );
+
+const drillIn = oncePerText((text) => readDrill(JSON.parse(text)));
+
+const storyIn = oncePerText((text) => {
+  const files = JSON.parse(text) as { story: string; datacenter: string };
+  const read = readStory(JSON.parse(files.story));
+  return read.ok ? withDatacenter(read.story, JSON.parse(files.datacenter)) : read;
+});
+
+const outcomeIn = oncePerText((text) => outcomeOf(...(JSON.parse(text) as Parameters<typeof outcomeOf>)));
+
+/** Each release has its own saved file and story, which matter only to the lines that name them. */
+const runOnce: typeof outcomeOf = (line, files) => {
+  const isRead = (name: string) => !['saved.json', 'story.json'].includes(name) || line.includes(name);
+  return outcomeIn(
+    JSON.stringify([line, Object.fromEntries(Object.entries(files).filter(([name]) => isRead(name)))]),
+  );
+};
 
 describe.each(releasesWith('openapi'))('given programs and files made for %s', (release) => {
   it('when they send requests and read answers, then every route and field is as it was', () => {
@@ -65,7 +96,7 @@ describe.each(releasesWith('drills'))('given drills written for %s', (release) =
   it.each(Object.entries(readCopy(release, 'drills')))(
     'when %s is opened, then it is accepted',
     (_, text) => {
-      expect(readDrill(JSON.parse(text))).toMatchObject({ ok: true });
+      expect(drillIn(text)).toMatchObject({ ok: true });
     },
   );
 });
@@ -89,10 +120,7 @@ describe.each(releasesWith('stories'))('given stories written for %s', (release)
   it.each(Object.entries(readCopy(release, 'stories')))(
     'when %s is opened, then it is accepted',
     (_, files) => {
-      const read = readStory(JSON.parse(files.story));
-      expect(read.ok ? withDatacenter(read.story, JSON.parse(files.datacenter)) : read).toMatchObject({
-        ok: true,
-      });
+      expect(storyIn(JSON.stringify(files))).toMatchObject({ ok: true });
     },
   );
 });
@@ -115,7 +143,7 @@ describe.each(releasesWith('addresses'))('given addresses of %s', (release) => {
 describe('given released command lines of the headless runner', () => {
   it.each(releasesWith('command-lines'))(
     'when those of %s are run, then each has its exit code, its files and its fields',
-    (release) => expect(commandLineBreaks(readCopy(release, 'command-lines'))).toEqual([]),
+    (release) => expect(commandLineBreaks(readCopy(release, 'command-lines'), runOnce)).toEqual([]),
   );
 
   it('when an exit code changes, or a file or a field is missing, then the command line is reported', () => {

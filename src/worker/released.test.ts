@@ -1,6 +1,6 @@
 /** This version opens every datacenter that a released version stored in a browser, and nothing of it is lost. */
 import { IDBFactory } from 'fake-indexeddb';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
 import { HOUR } from '../domain/units.ts';
 import type { Engine } from '../engine/wiring/core.ts';
@@ -8,16 +8,24 @@ import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { answer as askFiles } from '../runs/files/answer.ts';
 import { savedFile } from '../runs/files/saved-file.ts';
+import { IS_THOROUGH } from '../testing/sample-size.ts';
 import { createJournal } from './idb-journal.ts';
 import { parts } from './testing/parts.ts';
 import { readReleased, storedSamples } from './testing/released.ts';
 import { restoreDatabase, type Released } from './testing/stored-database.ts';
 
-const files = storedSamples();
+const samples = new Map(storedSamples().map((file) => [file, readReleased(file)]));
+const files = [...samples.keys()];
+const sampleIn = (file: string): Released => samples.get(file)!;
+afterAll(() => samples.clear());
+
+const releaseOf = (file: string): string => file.split('/')[0];
+/** Every sample is opened. As a rule, only the first of each release is played on. */
+const playedOn = files.filter((file, i) => IS_THOROUGH || releaseOf(file) !== releaseOf(files[i - 1] ?? ''));
 
 /** The management API on a browser's database as the released version left it, and what that version showed. */
 const open = async (file: string) => {
-  const { database, shown } = readReleased(file);
+  const { database, shown } = sampleIn(file);
   const browser = new IDBFactory();
   await restoreDatabase(browser, database);
   const journal = createJournal({ factory: () => browser, name: database.name, id: 'new', now: () => 0 });
@@ -92,7 +100,9 @@ describe.each(files)('%s', (file) => {
     expect(await lab.json('GET /datacenter/reproduction')).toMatchObject({ at: shown.at });
     expect(await listsOf(lab, shown)).toMatchObject(withoutTexts(shown.lists));
   });
+});
 
+describe.each(playedOn)('%s', (file) => {
   it(`given random orders and faults of the seed ${file}, when it runs for two more hours, then all invariants hold`, async () => {
     const { lab, engine } = await open(file);
     await lab.json('GET /clusters');
@@ -100,9 +110,9 @@ describe.each(files)('%s', (file) => {
   });
 });
 
-describe.each(files.filter((file) => readReleased(file).saved))('%s', (file) => {
+describe.each(files.filter((file) => sampleIn(file).saved))('%s', (file) => {
   it('given the file that it was saved to, when it is opened, then the API answers the same fields of all that it lists', async () => {
-    const { saved, shown } = readReleased(file);
+    const { saved, shown } = sampleIn(file);
     const lab = await openLab();
     await lab.json('PUT /datacenter', { body: { scenario: saved } });
     expect(await lab.json('GET /datacenter/reproduction')).toMatchObject({ at: shown.at });
@@ -110,11 +120,11 @@ describe.each(files.filter((file) => readReleased(file).saved))('%s', (file) => 
   });
 });
 
-describe.each(files.filter((file) => readReleased(file).waiting))('%s', (file) => {
+describe.each(files.filter((file) => sampleIn(file).waiting))('%s', (file) => {
   it.each(['database', 'saved file'])(
     'given its %s, when the user switches to the other branch, then that is as it was left',
     async (from) => {
-      const { saved, waiting } = readReleased(file);
+      const { saved, waiting } = sampleIn(file);
       const lab = from === 'database' ? (await open(file)).lab : await openLab();
       if (from !== 'database') await lab.json('PUT /datacenter', { body: { scenario: saved } });
       const { items } = await lab.json<{ items: { id: string; name: string }[] }>('GET /branches');
@@ -126,8 +136,8 @@ describe.each(files.filter((file) => readReleased(file).waiting))('%s', (file) =
   );
 });
 
-describe.each(files.filter((file) => readReleased(file).links))('%s', (file) => {
-  const { links, shown } = readReleased(file);
+describe.each(files.filter((file) => sampleIn(file).links))('%s', (file) => {
+  const { links, shown } = sampleIn(file);
 
   it.each(Object.entries(links!))(
     'given its link to the %s, when it is followed, then all of its actions are taken again',

@@ -35,7 +35,20 @@ export const restored = (value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, restored(inner)]));
 };
 
-export const fromJson = (text: string): unknown => restored(JSON.parse(text));
+/** Does the same in place, which is several times faster for a large tree. */
+const restoreIn = (tree: Record<string, unknown>): void => {
+  for (const key of Object.keys(tree)) {
+    const inner = tree[key];
+    if (typeof inner === 'string') tree[key] = restored(inner);
+    else if (typeof inner === 'object' && inner !== null) restoreIn(inner as Record<string, unknown>);
+  }
+};
+
+export const fromJson = (text: string): unknown => {
+  const root = { value: JSON.parse(text) as unknown };
+  restoreIn(root);
+  return root.value;
+};
 
 /** Writes a database that does not exist yet, and closes it. */
 export const restoreDatabase = (factory: IDBFactory, { name, version, stores }: StoredDatabase) =>

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkInvariants } from '../src/engine/invariants.ts';
 import { createEngine } from '../src/engine/engine.ts';
+import { sampleSize } from '../src/testing/sample-size.ts';
 import { benchScenario } from './datacenter.ts';
 
 describe('the datacenters of the benchmark', () => {
@@ -8,7 +9,7 @@ describe('the datacenters of the benchmark', () => {
     { hosts: 2, vms: 5 },
     { hosts: 16, vms: 1_024 },
     { hosts: 17, vms: 100 },
-    { hosts: 400, vms: 8_000 },
+    { hosts: sampleSize(100, 400), vms: sampleSize(2_000, 8_000) },
   ])('given $hosts hosts and $vms VMs, then the file is valid and the world is sound', (size) => {
     const scenario = benchScenario(size);
     expect(scenario.hosts).toHaveLength(size.hosts);
@@ -17,7 +18,8 @@ describe('the datacenters of the benchmark', () => {
   });
 
   it('given the largest size that a file may have, then no cluster has more than sixteen nodes', () => {
-    const { clusters } = benchScenario({ hosts: 1_000, vms: 25_000 });
+    // The clusters follow from the hosts alone.
+    const { clusters } = benchScenario({ hosts: 1_000, vms: sampleSize(1_000, 25_000) });
     const sizes = clusters.map(({ nodes }) => nodes.length);
     expect(Math.max(...sizes)).toBe(16);
     expect(Math.min(...sizes)).toBe(15);

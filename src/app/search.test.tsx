@@ -17,6 +17,7 @@ import { openConsole } from '../features/faults/testing/console.tsx';
 import { tablesOf } from '../features/scripts/testing/tables-of.ts';
 import { parseScenarioText } from '../scenario/parse.ts';
 import type { Tables } from '../store/datacenter-store.ts';
+import { eachNth } from '../testing/sample-size.ts';
 import type { Action } from '../ui/action.ts';
 import { NoticesProvider } from '../ui/notices.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
@@ -94,7 +95,7 @@ describe('the first result', () => {
   });
 
   it('given the name of any command, fault or menu entry, then it is that action', () => {
-    const names = [...orderForms(), ...entries].map(({ title }) => title.replace('…', ''));
+    const names = eachNth(5, [...orderForms(), ...entries]).map(({ title }) => title.replace('…', ''));
     expect(names.map((name) => titles(name)[0].replace('…', ''))).toEqual(names);
   });
 

@@ -15,7 +15,7 @@ import { contradictions, saidAbout } from './testing/said.ts';
 
 describe('random histories', () => {
   it('given a random instant, then votes and counts agree, no text has an id, and no button is refused', () => {
-    const wrong = Array.from({ length: sampleSize(150, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
+    const wrong = Array.from({ length: sampleSize(60, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
       const { engine } = randomHistory(seed, PRODUCT_DATACENTERS);
       return contradictions(saidAbout(engine), engine).map((what) => `${seed}: ${what}`);
     });

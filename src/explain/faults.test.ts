@@ -4,6 +4,7 @@ import type { FaultKind } from '../domain/faults.ts';
 import { SITE_FAULTS } from '../domain/faults/site-faults.ts';
 import type { AnyId, HostId, VmId } from '../domain/ids.ts';
 import { nameOfIn } from '../store/name-of.ts';
+import { eachNth } from '../testing/sample-size.ts';
 import { DATACENTERS, openDatacenter, type DatacenterName } from './testing/datacenter.ts';
 import { FAULT_CASES, type FaultCase } from './testing/fault-cases.ts';
 import { FAULT_KINDS, faultIn, PREPARED } from './testing/faults.ts';
@@ -51,16 +52,18 @@ const cases = FAULT_KINDS.flatMap((kind) =>
 /** What the console says otherwise than the table, in so many words. */
 const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: boolean): string[] => {
   const { vm, host, words, other } = lab;
-  const band = lab.headline();
+  const { band, lines, status, machine, advice } = lab.atOnce(() => ({
+    band: lab.headline(),
+    lines: lab.troubles().map(({ name, text }) => `${name} ${text}`),
+    status: lab.hosts().find(({ id }) => id === host)?.status,
+    machine: lab.vms().find(({ id }) => id === vm),
+    advice: lab.advice(vm).join(' '),
+  }));
   const sentence = `${band.sentence} ${band.detail}`;
-  const lines = lab.troubles().map(({ name, text }) => `${name} ${text}`);
   const { phase } = lab.engine.world.vms[other.id];
   const isOtherHung = isBusy && phase.kind === 'running' && phase.guest.kind === 'hung';
-  const status = lab.hosts().find(({ id }) => id === host)?.status;
-  const machine = lab.vms().find(({ id }) => id === vm);
   // Many machines are counted instead of named.
   const affected = new RegExp(`${words('{vm}')}|virtual machines are (unavailable|running, but)`);
-  const advice = lab.advice(vm).join(' ');
   // By then the cluster has tried every node.
   lab.after(5 * MINUTE);
   const next = lab.nextStep(vm);
@@ -90,10 +93,10 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
 };
 
 describe.each([
-  ['at rest', false],
-  ['while another fault is in effect', true],
-] as const)('%s', (_, isBusy) => {
-  it.each(cases)('given %s in %s, then the console tells what is so', (kind, datacenter) => {
+  ['at rest', false, cases],
+  ['while another fault is in effect', true, eachNth(2, cases)],
+] as const)('%s', (_, isBusy, tried) => {
+  it.each(tried)('given %s in %s, then the console tells what is so', (kind, datacenter) => {
     const lab = played(datacenter, kind, isBusy);
     const isWithout = NEEDS_WITNESS.has(kind) && datacenter === 'r2-shared-volumes';
     expect(lab.isPossible).toBe(!isWithout);

@@ -20,7 +20,7 @@ import { drawnOn, withPanes, type MapName } from '../features/map/testing/drawn.
 import { applyFrame, createDatacenterStore } from '../store/datacenter-store.ts';
 import { veiledFrame } from '../worker/veil/frames.ts';
 import { scenarioIn } from './case-file.ts';
-import { sampleSize } from './sample-size.ts';
+import { eachNth } from './sample-size.ts';
 
 withPanes();
 
@@ -92,7 +92,7 @@ const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck',
 
 describe.each([
   ['reference', ['small', 'full'], FAULT_KINDS],
-  ['twelve-nodes', ['full'], FAULT_KINDS.filter((_, i) => i % sampleSize(6, 1) === 0)],
+  ['twelve-nodes', ['full'], eachNth(12, FAULT_KINDS)],
 ] as const)('in %s', (datacenter, maps, kinds) => {
   it.each(kinds)('given %s, then what it hit is drawn and marked', (kind) => {
     const lab = injected(

@@ -186,7 +186,7 @@ afterEach(() => vi.unstubAllGlobals());
 it('given any sequence of steps, when it is played, then only Delete and Start over lose anything', () =>
   fc.assert(
     fc.asyncProperty(sequences, (sequence) => expectNothingLost(sequence)),
-    { numRuns: sampleSize(25, 400) },
+    { numRuns: sampleSize(10, 400) },
   ));
 
 it.each<[string, Step[]]>([

@@ -28,7 +28,9 @@ const fileOf = (name: DatacenterName): object =>
 export const consoleOf = (engine: Engine) => {
   const store = createDatacenterStore();
   let seq = 0;
+  let isStill = false;
   const look = () => {
+    if (isStill) return store.getState();
     seq += 1;
     const { world } = engine;
     // Posted from a worker, as it is in the window, a frame is a copy.
@@ -64,6 +66,16 @@ export const consoleOf = (engine: Engine) => {
       return reply.ok ? reply.value : null;
     },
     state: look,
+    /** For many questions about one instant, which would each take a frame of their own. */
+    atOnce: <T>(ask: () => T): T => {
+      look();
+      isStill = true;
+      try {
+        return ask();
+      } finally {
+        isStill = false;
+      }
+    },
     outage: () => (look(), currentOutage(store)),
     headline: () => headlineOf(look(), currentOutage(store), troubles(store)),
     troubles: () => (look(), troubles(store)),

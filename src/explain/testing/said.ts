@@ -9,10 +9,10 @@ import { isNeverStarted } from '../../store/never-started.ts';
 import { voters } from '../../store/voters.ts';
 import { tileLook } from '../picture/tile-look.ts';
 import { actionsOf } from '../remedy.ts';
-import { consoleOf } from './datacenter.ts';
+import { consoleOf, type Opened } from './datacenter.ts';
 
-export const saidAbout = (engine: Engine) => {
-  const lab = consoleOf(engine);
+const saidIn = (lab: Opened) => {
+  const { engine } = lab;
   const state = lab.state();
   const { sentence, detail, tone } = lab.headline();
   const down = [...state.tables.vms.values()].filter((vm) => !isServing(vm));
@@ -29,6 +29,11 @@ export const saidAbout = (engine: Engine) => {
     ofApi: problems.map(({ text }) => text),
     readySteps: plan.stages.filter(({ isReady }) => isReady).map(({ steps }) => steps),
   };
+};
+
+export const saidAbout = (engine: Engine) => {
+  const lab = consoleOf(engine);
+  return lab.atOnce(() => saidIn(lab));
 };
 
 type Said = ReturnType<typeof saidAbout>;

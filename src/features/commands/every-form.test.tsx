@@ -1,10 +1,15 @@
-/** Whatever the contract and the catalogue have, can be filled in and ordered. */
+/** Whatever the contract and the catalogue have, can be filled in and ordered, and has a script or a reason why it has none. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Operation } from '../../api/contract/operation.ts';
 import { OPERATIONS } from '../../api/contract/operations.ts';
-import { orderForms } from '../../client/order-forms.ts';
-import { fillInAll, labelled, openForm } from './testing/fill-in.tsx';
+import type { FormField } from '../../client/form-fields.ts';
+import { orderForms, type OrderForm } from '../../client/order-forms.ts';
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import { eachNth } from '../../testing/sample-size.ts';
+import { Script } from '../scripts/script-view.tsx';
+import { HOLES } from '../scripts/testing/holes.ts';
+import { fillInAll, fillInThose, isNeeded, labelled, openForm } from './testing/fill-in.tsx';
 
 afterEach(cleanup);
 
@@ -14,47 +19,101 @@ const paramsIn = ({ path: template }: Operation, path: string): Record<string, s
   return Object.fromEntries(names.map((name, i) => [name, decodeURIComponent(values[i])]));
 };
 
-describe.each(orderForms().map((form) => [form.id, form] as const))('the form of %s', (_, form) => {
-  it('has a control for each of its fields, with its name, or one that goes with a choice', async () => {
-    openForm(form);
-    await fillInAll(form);
-    expect(screen.getByRole('form').textContent).toContain(form.summary);
-  });
+const NOT_YET = /^To see the script, complete the form/;
 
-  it('given it is filled in and ordered, then the request is as the contract has it', async () => {
-    const { sent, onDone } = openForm(form);
+const openDetails = (title: string): string | null => {
+  const details = screen.queryByText(title)?.closest('details');
+  if (!details) return null;
+  details.open = true;
+  fireEvent(details, new Event('toggle'));
+  return details.textContent.slice(title.length);
+};
+
+const openScript = (): string | null => {
+  const button = screen.queryByText('View Script');
+  if (!button) return null;
+  fireEvent.click(button);
+  return screen.getByLabelText('Script').textContent;
+};
+
+/** The request and the script, if they are not what a person should see. */
+const wrongTexts = (form: OrderForm): (string | null)[] => {
+  const request = openDetails('View API request');
+  const script = openScript();
+  // Faults, the clock and the opening of datacenters are typed nowhere.
+  const isTyped = !['Faults', 'Time', 'Datacenter'].includes(form.tag);
+  const isRight = isTyped ? script && !NOT_YET.test(script) && !HOLES.test(script) : script === null;
+  return [...(request?.startsWith(form.method) ? [] : [request]), ...(isRight ? [] : [script])];
+};
+
+const opened = (form: OrderForm, os: ClusterOs) =>
+  openForm(form, { os, script: (props) => <Script {...props} /> });
+
+/** One setting at a time where the form begins with what is set: the others are not ordered then. */
+const fewest = ({ fields, present }: OrderForm): ((field: FormField) => boolean)[] =>
+  present === null
+    ? [isNeeded]
+    : fields
+        .filter(({ part, when }) => part === 'body' && when === null)
+        .filter(({ ifPresent }) => !ifPresent || present === 'roleSettings')
+        .map((one) => (field) => field === one || field.part !== 'body');
+
+const submit = () => fireEvent.submit(document.querySelector('form')!);
+
+/** With nothing filled in, each field that is needed says so. */
+const expectNeeded = (form: OrderForm): void => {
+  const empty = form.fields.filter(
+    ({ required, nullable, usual, shape, part }) =>
+      required &&
+      !nullable &&
+      usual === undefined &&
+      shape.is !== 'flag' &&
+      shape.is !== 'list' &&
+      (form.present === null || part === 'params'),
+  );
+  if (empty.length > 0) submit();
+  for (const { label } of empty) {
+    const control = labelled(label);
+    expect(control.getAttribute('aria-invalid')).toBe('true');
+    const about = control.getAttribute('aria-describedby')!.split(' ').at(-1)!;
+    expect(document.getElementById(about)!.textContent).toContain(label);
+  }
+};
+
+describe.each(orderForms().map((form) => [form.id, form] as const))('the form of %s', (_, form) => {
+  it('is not ordered while empty, has a control for each field and a script, and sends what the contract has', async () => {
+    const { sent, onDone } = opened(form, '2008');
+    expectNeeded(form);
     await fillInAll(form);
-    fireEvent.submit(screen.getByRole('form', { name: form.title }));
-    await waitFor(() => expect(sent).toHaveLength(1));
+    expect(screen.getByRole('form', { name: form.title }).textContent).toContain(form.summary);
+    expect(wrongTexts(form)).toEqual([]);
+    expect(sent).toEqual([]);
+
+    submit();
+    await waitFor(() => expect(sent).toHaveLength(1), { interval: 1 });
     const operation: Operation = OPERATIONS[form.operation];
     expect(sent[0].method).toBe(operation.method);
     expect(operation.params.safeParse(paramsIn(operation, sent[0].path)).error).toBeUndefined();
     expect(operation.body?.safeParse(sent[0].body).error).toBeUndefined();
     expect(sent[0].body).toMatchObject(form.fixed);
     if (operation.answer.status !== 202) return;
-    await waitFor(() => expect(onDone).toHaveBeenCalledTimes(1));
+    await waitFor(() => expect(onDone).toHaveBeenCalledTimes(1), { interval: 1 });
     expect(onDone.mock.calls[0][0]).toMatchObject({ text: 'Job 7 started.' });
   });
-
-  it('given nothing is filled in, then each field that is needed says so, and nothing is ordered', () => {
-    const { sent } = openForm(form);
-    const empty = form.fields.filter(
-      ({ required, nullable, usual, shape, part }) =>
-        required &&
-        !nullable &&
-        usual === undefined &&
-        shape.is !== 'flag' &&
-        shape.is !== 'list' &&
-        (form.present === null || part === 'params'),
-    );
-    if (empty.length === 0) return;
-    fireEvent.submit(screen.getByRole('form', { name: form.title }));
-    for (const { label } of empty) {
-      const control = labelled(label);
-      expect(control.getAttribute('aria-invalid')).toBe('true');
-      const about = control.getAttribute('aria-describedby')!.split(' ').at(-1)!;
-      expect(document.getElementById(about)!.textContent).toContain(label);
-    }
-    expect(sent).toEqual([]);
-  });
 });
+
+const VARIATIONS = orderForms().flatMap((form) => [
+  { id: form.id, form, os: '2008R2' as const, filled: 'all that can be', wanted: () => true },
+  ...(['2008', '2008R2'] as const).flatMap((os) =>
+    fewest(form).map((wanted) => ({ id: form.id, form, os, filled: 'only what has to be', wanted })),
+  ),
+]);
+
+it.each(eachNth(5, VARIATIONS))(
+  'given $id with $filled filled in, then its script can be shown for $os',
+  async ({ form, os, wanted }) => {
+    opened(form, os);
+    await fillInThose(form, wanted);
+    expect(wrongTexts(form)).toEqual([]);
+  },
+);

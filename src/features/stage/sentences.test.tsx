@@ -1,4 +1,4 @@
-import { cleanup, render } from '@testing-library/react';
+import { act, cleanup, render } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Scene } from '../../domain/runs/story.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
@@ -15,30 +15,35 @@ const TICK_MS = 1_500;
 
 afterEach(cleanup);
 
-const look = (talk: Talk): Seen => {
+const stageOf = (talk: Talk) => {
   const position = talk.position.getState();
-  cleanup();
-  const { container } = render(
+  return (
     <DatacenterProvider store={position.reel.store}>
       <Figures figures={position.figures} />
       <Scenery position={position} selected={null} onSelect={() => {}} />
-    </DatacenterProvider>,
+    </DatacenterProvider>
   );
-  return new Seen(container);
 };
 
 /** Plays the scene. Each claim of its first sentence must hold while that is shown, and those of its result at its end. */
 const faultsOf = (talk: Talk, { screen, result, from, to }: Scene): string[] => {
   const [first, last] = [screen, result].map((sentence) => claimsOf(sentence, talk.story.scenario));
   let open = first.claims;
-  while (open.length > 0 && talk.position.getState().at < to) {
-    const seen = look(talk);
+  // Without a claim to look for on the way, only the end is drawn.
+  if (open.length === 0 && talk.position.getState().at < to) talk.next();
+  const { container, rerender } = render(stageOf(talk));
+  const seen = new Seen(container);
+  const show = (step: () => unknown) =>
+    act(() => {
+      step();
+      rerender(stageOf(talk));
+    });
+  while (talk.position.getState().at < to) {
     open = open.filter(({ holds }) => !holds(seen));
-    talk.tick(TICK_MS);
+    show(() => (open.length > 0 ? talk.tick(TICK_MS) : talk.next()));
   }
-  if (talk.position.getState().at < to) talk.next();
-  const seen = look(talk);
   const atEnd = from === to || result !== screen ? last.claims.filter(({ holds }) => !holds(seen)) : [];
+  cleanup();
   return [
     ...[...(from === to ? [] : open), ...atEnd].map(({ phrase }) => `Not drawn: ${phrase}`),
     ...first.forgotten.map((thing) => `No phrase in testing/phrases covers "${thing}" in: ${screen}`),

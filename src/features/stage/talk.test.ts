@@ -1,12 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import type { PlayedStory } from '../../domain/runs/story.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
-import { played } from '../../runs/story/testing/files.ts';
+import { played as playedAnew } from '../../runs/story/testing/files.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { amountGroups } from './amount-groups.ts';
 import { drawingOf, WIDE } from './picture/drawing.ts';
 import { Talk } from './talk.ts';
 
 const TICK_MS = 250;
+
+const stories = new Map<string, PlayedStory>();
+const played = (id: string): PlayedStory => stories.get(id) ?? stories.set(id, playedAnew(id)).get(id)!;
 
 const pictureOf = (talk: Talk): string => {
   const {

@@ -54,11 +54,19 @@ export const historyOf = (scenario: Scenario, orders: ScenarioOrder[], until = 1
 
 const RANDOM_MS = 45 * MINUTE;
 
-export const randomHistory = (seed: string) => {
+const drawn = (seed: string) => {
   const scenario = randomScenario(seed);
   const dice = diceOf(`${seed}/history`);
   if (dice.roll() < 0.5)
     for (const host of scenario.hosts) host.nics = host.nics.filter(({ name }) => name !== 'VM 2');
+  return { scenario, dice };
+};
+
+/** The datacenter of a random history, without playing that. */
+export const datacenterOf = (seed: string): Scenario => scenarioIn(fileOf(drawn(seed).scenario));
+
+export const randomHistory = (seed: string) => {
+  const { scenario, dice } = drawn(seed);
   const mix = mixOf(dice);
   return recorded(scenario, RANDOM_MS, (engine) => {
     for (let at = nextWait(engine, dice); at < RANDOM_MS; at += nextWait(engine, dice)) {

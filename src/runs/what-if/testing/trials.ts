@@ -12,7 +12,7 @@ import { applyChange } from '../changes/apply.ts';
 import { compare, type Compared } from '../compare.ts';
 import { prove } from '../prove.ts';
 import { headless, headlessWith, outcomeIn } from './headless.ts';
-import { finished, randomHistory } from './histories.ts';
+import { datacenterOf, finished, randomHistory } from './histories.ts';
 
 export type Trial = { seed: string; change: Change; got: unknown; expected: unknown; differs: boolean };
 
@@ -28,15 +28,18 @@ const firstOf = <T>(seed: string, attempt: (seed: string, tried: number) => T | 
 const applicable = (scenario: Scenario, kind: ChangeKind): Change | undefined => {
   const { of } = CHANGES[kind];
   const changes = of === null ? [{ kind }] : scenario[of].map(({ name }) => ({ kind, name }));
-  return diceOf(scenario.seed).pick(changes.filter((change) => !('reason' in applyChange(scenario, change))));
+  const from = diceOf(scenario.seed).below(changes.length);
+  return [...changes.slice(from), ...changes.slice(0, from)].find(
+    (change) => !('reason' in applyChange(scenario, change)),
+  );
 };
 
 /** The changes take turns, so that rare ones are tried as often as the others. */
 export const comparisonTrial = (series: string, number: number): Trial =>
   firstOf(`${series}-${number}`, (seed, tried) => {
-    const { history, file } = randomHistory(seed);
-    const change = applicable(history.scenario, CHANGE_KINDS[number % CHANGE_KINDS.length]);
+    const change = applicable(datacenterOf(seed), CHANGE_KINDS[number % CHANGE_KINDS.length]);
     if (!change) return null;
+    const { history, file } = randomHistory(seed);
     const { comparison } = finished(compare(history, change, history.at)) as Compared;
     const original = headless(file);
     const changed = headlessWith(file, change, original);

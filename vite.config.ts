@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type BuildOptions, type Plugin } from 'vite';
 import { listFiles } from './scripts/list-files.ts';
+import { separateWorkerEntry } from './scripts/worker-entry.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
 /**
@@ -74,9 +75,9 @@ const SELDOM_FIRST =
   /^assets\/(assessment|compare|continue-dialog|cost|migrate-dialog|parse|present|replication-part|script-view|shell|sites-view|weak-points|why-pane)-/;
 
 /** What the page or a worker needs at once is one file: twenty small ones compress worse and need more requests. */
-const oneFirstChunk: BuildOptions['rolldownOptions'] = {
-  output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
-};
+const oneFirstChunk = (name: string): BuildOptions['rolldownOptions'] => ({
+  output: { codeSplitting: { groups: [{ name, tags: ['$initial'] }] } },
+});
 
 export default defineConfig({
   // Relative, so that one build runs from any folder of any static host.
@@ -93,7 +94,11 @@ export default defineConfig({
     alias: { tldts: fileURLToPath(new URL('./scripts/stubs/tldts.ts', import.meta.url)) },
   },
   // The React Compiler has no business in the simulation.
-  worker: { format: 'es', plugins: () => [fetchAgainAfterFailure()], rolldownOptions: oneFirstChunk },
+  worker: {
+    format: 'es',
+    plugins: () => [separateWorkerEntry(), fetchAgainAfterFailure()],
+    rolldownOptions: oneFirstChunk('worker'),
+  },
   build: {
     target: 'es2022',
     modulePreload: {
@@ -107,7 +112,7 @@ export default defineConfig({
     },
     // Fonts and scripts as data: URLs would be refused by the policy.
     assetsInlineLimit: 0,
-    rolldownOptions: oneFirstChunk,
+    rolldownOptions: oneFirstChunk('first'),
     chunkSizeWarningLimit: 800,
     // Of the packages that are part of the build.
     license: { fileName: 'licenses.md' },

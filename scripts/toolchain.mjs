@@ -120,6 +120,7 @@ const sources = [
   'public',
   'scripts/stubs',
   'scripts/list-files.ts',
+  'scripts/worker-entry.ts',
   'index.html',
   'vite.config.ts',
   'package-lock.json',

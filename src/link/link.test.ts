@@ -315,7 +315,7 @@ describe('time in the background', () => {
 
 describe('standing', () => {
   it('given another writer, when a window comes, then it sees the datacenter, is told why it only reads, and orders are refused', async () => {
-    const held = { request: () => new Promise<never>(() => {}) };
+    const held = { request: () => new Promise<never>(() => {}), query: async () => ({}) };
     const writer = await createConsole();
     await writer.link.send('pauseVm', { vm: SQL01 });
     const lab = await createLab({ disk: writer.lab.disk, locks: held });

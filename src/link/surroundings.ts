@@ -18,7 +18,7 @@ export type Surroundings = {
   onHide: (run: () => void) => void;
   /**
    * Calls `run` when the page was frozen or in the back-forward cache and is active again. The worker may have removed
-   * it meanwhile.
+   * it meanwhile. A page from that cache is also reloaded, as it is in browsers that do not keep it there.
    */
   onThaw: (run: () => void) => void;
   onVisibility: (run: (isVisible: boolean) => void) => void;
@@ -38,7 +38,14 @@ export const browserSurroundings = (): Surroundings => {
       document.addEventListener('freeze', run);
     },
     onThaw: (run) => {
-      window.addEventListener('pageshow', (event) => event.persisted && run());
+      window.addEventListener('pageshow', ({ persisted }) => {
+        if (!persisted) return;
+        // WebKit has released the lock. The page needs another one if the user declines the reload to keep some input.
+        lock = null;
+        run();
+        // Later pages may have stored progress and drafts that this one has not heard of, or have been a newer version.
+        location.reload();
+      });
       document.addEventListener('resume', run);
     },
     onVisibility: (run) =>

@@ -1,10 +1,12 @@
+import { WINDOW_LOCK } from '../protocol/messages.ts';
+
 /**
  * Holds a Web Lock while this window is open. The worker waits for the same lock, so it notices when the window closes.
  * Resolves to null if there are no locks (plain HTTP); then the worker sends pings.
  */
 export const holdWindowLock = (locks: Pick<LockManager, 'request'> | null): Promise<string | null> => {
   if (!locks) return Promise.resolve(null);
-  const name = `failover-lab window ${crypto.randomUUID()}`;
+  const name = WINDOW_LOCK + crypto.randomUUID();
   return new Promise((resolve) => {
     const held = () => {
       resolve(name);

@@ -11,6 +11,9 @@ import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 /** Grows with every change of these messages. What is stored has a version of its own. */
 export const PROTOCOL_VERSION = 6;
 
+/** The name of the Web Lock of each open window begins with this, in every version. */
+export const WINDOW_LOCK = 'failover-lab window ';
+
 export type CommandMessage = {
   [N in CommandName]: {
     type: 'command';

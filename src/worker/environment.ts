@@ -18,7 +18,14 @@ export type Port = {
 };
 
 /** The part of `navigator.locks` that is used; null where the browser has none (plain http). */
-export type Locks = { request: (name: string, held: () => Promise<void> | void) => Promise<unknown> };
+export type Locks = {
+  request: (
+    name: string,
+    options: { mode?: 'shared'; steal?: boolean },
+    held: () => Promise<void> | void,
+  ) => Promise<unknown>;
+  query: () => Promise<{ held?: { name?: string; mode?: 'exclusive' | 'shared' }[] }>;
+};
 
 export type EngineParts = {
   /** Resolves once actions and queries can be answered; rejects if the code for them could not be loaded. */

@@ -46,6 +46,7 @@ describe('frames', () => {
   it('given a frozen window, when it does not answer, then time stands still, no frames pile up, and it goes on with a full one', async () => {
     const { console, clock } = await createRunningLab();
     console.say({ type: 'hello', version: PROTOCOL_VERSION, lock: 'mine', isVisible: true });
+    await settled();
     console.freeze();
     clock.turn(60_000);
     const asleep = console.frames().length;

@@ -55,6 +55,8 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   /** The past and the branches; null until a window asks about them, because the first view does not need their code. */
   let travel: Travel | null = null;
   let epoch = 0;
+  /** Noted at once, because `windows` hears of a window only when the owner is known. */
+  const windowLocks = new Set<string>();
 
   const windows = createWindows(clock, locks, () => lookAround());
   const health = createHealthCheck(clock, parts.checkInvariants);
@@ -182,12 +184,13 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   };
   // A takeover may come while the reader still loads: one after the other.
   let settling = Promise.resolve();
-  claimOwnership({
+  const ownership = claimOwnership({
     locks,
     name: writerLock,
     clock,
     journal,
     isWanted: () => windows.awake().length > 0,
+    windowLocks,
     settled: (mine) => {
       settling = settling.then(() => settle(mine));
     },
@@ -322,12 +325,24 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   return {
     attach: (raw) => {
       const port = veiledPort(raw, () => drills?.veilOf(session.current()?.record));
+      /** A new window waits for this, so that it is not shown what this worker knew before it was suspended. */
+      let confirming: Promise<void> | null = null;
+      const confirm = async () => {
+        await ownership.confirm();
+        await settling;
+        confirming = null;
+      };
       port.onmessage = ({ data }) => {
+        if (data.type === 'hello' && data.lock !== null && !windowLocks.has(data.lock)) {
+          windowLocks.add(data.lock);
+          if (owner) confirming ??= confirm();
+        }
         const run = () => {
           windows.heard(port);
           void handle(port, data);
         };
         if (owner === null) early = [...early, run];
+        else if (confirming) void confirming.then(run);
         else run();
       };
     },

@@ -117,6 +117,20 @@ describe('the journal in IndexedDB', () => {
     await second.mark({ ...MARK, at: 99 });
     expect(await loaded()).toMatchObject({ mark: { at: 99 } });
   });
+
+  it.each([false, true])(
+    'given an owner whose lock another worker has taken, when it keeps writing (after asking: %s), then it never replaces the newer work',
+    async (asks) => {
+      const { first, journal, loaded } = await written();
+      const second = journal();
+      await second.claim(true);
+      await second.mark({ ...MARK, at: 99 });
+      expect(asks && (await first.claim(false))).toBe(false);
+      await expect(first.mark(MARK)).rejects.toThrow(NotTheOwner);
+      await expect(first.mark(MARK)).rejects.toThrow(NotTheOwner);
+      expect(await loaded()).toMatchObject({ mark: { at: 99 } });
+    },
+  );
 });
 
 describe('damaged storage', () => {

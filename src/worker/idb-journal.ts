@@ -109,6 +109,7 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
       const isOver = owner === undefined || now() - owner.at > leaseMs;
       // Once replaced, this worker is told so even if the other one is gone: it has to read what that one stored.
       const isReplaced = isOwner && owner !== undefined && owner.id !== id;
+      if (isReplaced && !force) hasLock = false;
       return force || owner?.id === id || (isOver && !isReplaced) ? now() : null;
     });
     return isOwner;
@@ -122,6 +123,8 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
     // The disk was full when it was claimed, or the database has been deleted since.
     if (hasLock && !isOwner) await claim(true);
     const isMine = await transact(durability, (owner, stores) => {
+      // Another worker has taken the lock away. What it has stored since is newer than anything that this one has.
+      if (isOwner && owner !== undefined && owner.id !== id) hasLock = false;
       if (owner?.id !== id) return null;
       change(stores);
       return heardAt;

@@ -1,30 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Locks } from './environment.ts';
+import { WINDOW_LOCK } from '../protocol/messages.ts';
 import { createHandClock, settled, type HandClock } from './testing/hand-clock.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
+import { createLocks } from './testing/locks.ts';
 import { createMemoryDisk } from './testing/memory-journal.ts';
+import { twoNodes } from './testing/two-nodes.ts';
 
 const SQL01 = 'vm:1';
 const WEB01 = 'vm:2';
-
-/** Locks as a browser grants them: one holder after another. */
-const createLocks = (): Locks & { release: (name: string) => void } => {
-  const held = new Map<string, Promise<void>>();
-  const releases = new Map<string, () => void>();
-  return {
-    release: (name) => releases.get(name)?.(),
-    request: (name, run) => {
-      const before = held.get(name) ?? Promise.resolve();
-      const mine = before.then(() => {
-        const { promise, resolve } = Promise.withResolvers<void>();
-        releases.set(name, resolve);
-        return Promise.race([promise, Promise.resolve(run())]);
-      });
-      held.set(name, mine as Promise<void>);
-      return mine;
-    },
-  };
-};
 
 describe('one writer', () => {
   it('given another version that holds the journal, when this one starts, then it only reads, until the other is gone', async () => {
@@ -59,7 +42,7 @@ describe('one writer', () => {
 
   it('given a window that holds a lock, when it is closed without a word, then simulated time stops', async () => {
     const locks = createLocks();
-    void locks.request('window 1', () => new Promise<void>(() => {}));
+    void locks.request('window 1', {}, () => new Promise<void>(() => {}));
     await settled();
     const { host: _, console, clock, window } = await createRunningLab({ locks });
     const second = window('window 1');
@@ -73,6 +56,78 @@ describe('one writer', () => {
     clock.turn(16);
     expect((await third.hash()).at - at).toBeLessThan(100);
   });
+});
+
+describe('a writer that the browser has suspended with its page', () => {
+  /** Two versions, each with one window. Only the clock of the second one is turned. */
+  const versions = async (reportsTheft = true) => {
+    const [locks, disk] = [createLocks({ reportsTheft }), createMemoryDisk()];
+    const start = async (version: string) => {
+      const lab = await createLab({ disk, locks });
+      void locks.request(WINDOW_LOCK + version, {}, () => new Promise<void>(() => {}));
+      return { ...lab, console: lab.window(WINDOW_LOCK + version) };
+    };
+    const first = await start('old');
+    await first.console.open(twoNodes);
+    await first.console.order('pauseVm', { vm: SQL01 });
+    const second = await start('new');
+    const turn = async (ms: number) => {
+      second.clock.turn(ms);
+      await settled();
+      await settled();
+    };
+    return { locks, disk, first, second: second.console, turn };
+  };
+
+  it('given no other open window, when the next version starts, then it takes over without ever being read-only', async () => {
+    const { locks, second, turn } = await versions();
+    locks.release(`${WINDOW_LOCK}old`);
+    await settled();
+    // The suspended worker was waiting for the lock of its window, and keeps it.
+    void locks.request(`${WINDOW_LOCK}old`, { mode: 'shared' }, () => new Promise<void>(() => {}));
+    await turn(2_000);
+    expect(second.got).not.toContainEqual(expect.objectContaining({ readOnly: expect.any(String) }));
+    expect(await second.order('resumeVm', { vm: SQL01 })).toMatchObject({ ok: true });
+  });
+
+  it('given a window that is still open, when the next version starts, then it only reads until that page is left', async () => {
+    const { locks, second, turn } = await versions();
+    for (let round = 0; round < 3; round += 1) await turn(2_000);
+    expect(second.last('welcome')).toMatchObject({ readOnly: expect.stringMatching(/Another tab/) });
+    locks.release(`${WINDOW_LOCK}old`);
+    await turn(2_000);
+    await turn(2_000);
+    expect(second.last('welcome')).toMatchObject({ readOnly: null });
+  });
+
+  it.each([true, false])(
+    'given newer work of the next version, when the old one wakes (told of its loss: %s), then it stores nothing until it has read that work',
+    async (isTold) => {
+      const { locks, disk, first, second, turn } = await versions(isTold);
+      locks.release(`${WINDOW_LOCK}old`);
+      await settled();
+      await turn(2_000);
+      await second.order('pauseVm', { vm: WEB01 });
+      void locks.request(`${WINDOW_LOCK}back`, {}, () => new Promise<void>(() => {}));
+      const back = first.window(`${WINDOW_LOCK}back`);
+      await settled();
+      await settled();
+      first.clock.turn(1_000);
+      expect(await back.order('resumeVm', { vm: SQL01 })).toMatchObject({ ok: false, error: 'read-only' });
+
+      // The next version ends: with the request that stole the lock, and with the one that was waiting.
+      locks.release('writer');
+      locks.release('writer');
+      await settled();
+      await settled();
+      expect(await back.order('resumeVm', { vm: WEB01 })).toMatchObject({ ok: true });
+      expect(disk.stored().entries.map(({ entry }) => entry.name)).toEqual([
+        'pauseVm',
+        'pauseVm',
+        'resumeVm',
+      ]);
+    },
+  );
 });
 
 describe('one writer without locks, as on plain http', () => {

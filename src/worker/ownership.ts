@@ -1,3 +1,4 @@
+import { WINDOW_LOCK } from '../protocol/messages.ts';
 import type { Clock, Locks } from './environment.ts';
 import { LEASE_MS, type Journal } from './journal.ts';
 
@@ -16,7 +17,17 @@ type Options = {
   journal: Claim;
   /** Whether an open window uses this worker. If not, another worker can take over. */
   isWanted: () => boolean;
+  /** Names of the locks of all windows that have connected to this worker. */
+  windowLocks: ReadonlySet<string>;
   settled: (owner: boolean) => void;
+};
+
+type Ownership = {
+  /**
+   * Asks the database whether the owner has been replaced, and calls `settled(false)` if so. WebKit does not tell a worker
+   * that its lock was taken while it was suspended.
+   */
+  confirm: () => Promise<void>;
 };
 
 /**
@@ -25,21 +36,62 @@ type Options = {
  */
 const claimed = ({ claim }: Claim, force: boolean): Promise<boolean> => claim(force).catch(() => true);
 
-const withLock = (locks: Locks, { name, clock, journal, settled }: Options): void => {
-  const giveUp = clock.schedule(() => settled(false), GRACE_MS);
-  const own = async () => {
-    giveUp();
-    settled(await claimed(journal, true));
+/** Whether windows are open, and all of them use this worker. Each holds its own lock, and holds it exclusively. */
+const hasAllWindows = async (locks: Locks, own: ReadonlySet<string>): Promise<boolean> => {
+  const { held = [] } = await locks.query();
+  const open = held.filter(({ name, mode }) => mode === 'exclusive' && name?.startsWith(WINDOW_LOCK));
+  return open.length > 0 && open.every(({ name }) => own.has(name!));
+};
+
+/**
+ * Waits for the lock, and takes it away from a worker that has no open window. WebKit suspends the worker of a page in
+ * its back-forward cache, lock and all, which would lock out the next version of the app for as long as it stays there.
+ */
+const withLock = (locks: Locks, { name, clock, journal, windowLocks, settled }: Options): Ownership => {
+  /** Requests that were granted and not taken away. There are two for a moment if this worker takes the lock from itself. */
+  const granted = new Set<object>();
+  let isReading = false;
+
+  const own = async (ticket: object) => {
+    granted.add(ticket);
+    isReading = false;
+    const isMine = await claimed(journal, true);
+    if (granted.has(ticket)) settled(isMine);
   };
-  const held = async () => {
-    await own();
-    return new Promise<void>(() => {});
+  const read = () => {
+    if (!isReading) settled(false);
+    isReading = true;
+    clock.schedule(() => void look(), GRACE_MS);
   };
-  void locks.request(name, held).catch(own);
+  const look = async () => {
+    const isAbandoned = granted.size === 0 && (await hasAllWindows(locks, windowLocks).catch(() => false));
+    if (granted.size > 0) return;
+    if (isAbandoned) request({ steal: true });
+    else read();
+  };
+  const lose = (ticket: object) => {
+    if (!granted.delete(ticket) || granted.size > 0) return;
+    read();
+    request({});
+  };
+  const request = (ticket: { steal?: boolean }): void =>
+    void locks
+      .request(name, ticket, () => own(ticket).then(() => new Promise<void>(() => {})))
+      // Any other error means that the browser refuses locks to this page, and so to every other one.
+      .catch((error: Error) => (error.name === 'AbortError' ? lose(ticket) : own(ticket)));
+
+  request({});
+  clock.schedule(() => void look(), GRACE_MS);
+  return {
+    confirm: async () => {
+      const tickets = [...granted];
+      if (!(await claimed(journal, false))) tickets.forEach(lose);
+    },
+  };
 };
 
 /** Decides ownership through the database, because browsers have no locks on plain HTTP. */
-const withLease = ({ clock, journal, isWanted, settled }: Options): void => {
+const withLease = ({ clock, journal, isWanted, settled }: Options): Ownership => {
   const from = clock.now();
   let owner: boolean | null = null;
   const ask = async () => {
@@ -54,11 +106,13 @@ const withLease = ({ clock, journal, isWanted, settled }: Options): void => {
     }
   };
   void ask();
+  // Each renewal confirms it.
+  return { confirm: async () => {} };
 };
 
 /**
  * One writer. Calls `settled(true)` when this worker owns the journal, `settled(false)` when another one does after a
  * moment, and again whenever that changes.
  */
-export const claimOwnership = (options: Options): void =>
+export const claimOwnership = (options: Options): Ownership =>
   options.locks ? withLock(options.locks, options) : withLease(options);

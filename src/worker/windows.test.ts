@@ -24,7 +24,8 @@ const setUp = (locks: Locks | null = null) => {
 const heldLocks = () => {
   const waiting = new Map<string, () => void>();
   const locks: Locks = {
-    request: (name, held) =>
+    query: async () => ({}),
+    request: (name, _, held) =>
       new Promise<void>((resolve) => waiting.set(name, resolve)).then(() => held() ?? undefined),
   };
   return { locks, release: (name: string) => waiting.get(name)?.() };

@@ -55,7 +55,8 @@ export const createWindows = (clock: Clock, locks: Locks | null, changed: () => 
       watched.delete(name);
       for (const window of windows.values()) if (window.lock === name) remove(window);
     };
-    void locks.request(name, gone).catch(() => watched.delete(name));
+    // Shared, because a suspended worker keeps what it is granted, and must not pass for an open window.
+    void locks.request(name, { mode: 'shared' }, gone).catch(() => watched.delete(name));
   };
 
   const ping = () => {

@@ -37,7 +37,10 @@ it('given a second window that acts while the datacenter is being kept, when ano
 
 it('given a window that cannot write and shows an old state, when it tries to open another one, then the entry stays', async () => {
   const { profile, tab, id } = await withEntry();
-  const reader = await createLab({ disk: profile.disk, locks: { request: () => new Promise(() => {}) } });
+  const reader = await createLab({
+    disk: profile.disk,
+    locks: { query: async () => ({}), request: () => new Promise(() => {}) },
+  });
   reader.clock.turn(2_000);
   await settled();
   const stale = await openTab(reader);

@@ -26,7 +26,8 @@ type Options = {
 
 /** A worker that died has let go of its lock; windows keep theirs. */
 const FREE: Locks = {
-  request: async (name, held) => (name === 'writer' ? held() : new Promise(() => {})),
+  request: async (name, _, held) => (name === 'writer' ? held() : new Promise(() => {})),
+  query: async () => ({}),
 };
 
 /** A worker on the clock's hand, with as many windows as the test opens. */

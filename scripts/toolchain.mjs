@@ -149,7 +149,15 @@ export function findChromium({ needsProfile = false } = {}) {
   if (wanted) return wanted;
   // The shell needs a quarter less processor time for a visit, but ignores the settings of a profile.
   const shell = needsProfile ? [] : ['chromium-headless-shell'];
-  const names = [...shell, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+  return findProgram(...shell, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable');
+}
+
+export function findFirefox() {
+  return findProgram('firefox-esr', 'firefox');
+}
+
+/** The path of the first of these programs that is installed, or undefined. */
+export function findProgram(...names) {
   const folders = (process.env.PATH ?? '').split(delimiter);
   const places = names.flatMap((name) => folders.map((folder) => join(folder, name)));
   return places.find(isProgram);
@@ -167,21 +175,22 @@ function isProgram(path) {
 /** Makes sure that there is a browser for the tests: the machine's, else the distribution's, else Playwright's. */
 export async function ensureBrowser() {
   if (findChromium() || playwrightHasItsOwn()) return;
-  if (process.platform === 'linux' && process.getuid?.() === 0 && hasApt()) {
-    console.log('Chromium not found: installing the package of the distribution ...');
-    const env = labEnvironment({ DEBIAN_FRONTEND: 'noninteractive' });
-    const options = ['-qq', '-o', 'DPkg::Lock::Timeout=120', '-o', 'Acquire::Retries=3'];
-    await run('apt-get', [...options, 'update'], { env, minutes: 5 });
-    await run('apt-get', [...options, 'install', '-y', 'chromium', 'chromium-headless-shell'], {
-      env,
-      minutes: 10,
-    });
-    if (findChromium()) return;
-  }
+  await installWithApt(['chromium', 'chromium-headless-shell']);
+  if (findChromium()) return;
   console.log('Chromium not found: downloading the version that Playwright uses ...');
   await run(labNode(), [at('node_modules', 'playwright', 'cli.js'), 'install', 'chromium'], { minutes: 10 });
   if (!playwrightHasItsOwn())
     console.error('No browser found. Set CHROMIUM_PATH to the path of Chromium or Chrome.');
+}
+
+/** Installs packages of the distribution, if this is root on a Linux with apt. The caller checks what is there afterwards. */
+export async function installWithApt(packages) {
+  if (process.platform !== 'linux' || process.getuid?.() !== 0 || !hasApt()) return;
+  console.log(`Installing packages of the distribution: ${packages.join(', ')} ...`);
+  const env = labEnvironment({ DEBIAN_FRONTEND: 'noninteractive' });
+  const options = ['-qq', '-o', 'DPkg::Lock::Timeout=120', '-o', 'Acquire::Retries=3'];
+  await run('apt-get', [...options, 'update'], { env, minutes: 5 });
+  await run('apt-get', [...options, 'install', '-y', ...packages], { env, minutes: 10 });
 }
 
 function hasApt() {

@@ -9,6 +9,6 @@ export default defineConfig({
   forbidOnly: Boolean(process.env.CI),
   // Limits for what never ends or appears, not for how fast it is: the machine may have other things to do.
   timeout: 540_000,
-  expect: { timeout: 60_000 },
+  expect: { timeout: 180_000 },
   reporter: 'list',
 });

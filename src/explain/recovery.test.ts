@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { VmId } from '../domain/ids.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../engine/testing/run.ts';
+import { eachNth } from '../testing/sample-size.ts';
 import { recoveryOf, type Recovery } from './recovery.ts';
 import { DATACENTERS, openDatacenter, type Opened } from './testing/datacenter.ts';
 import { faultIn } from './testing/faults.ts';
@@ -51,7 +52,8 @@ const wordsOf = (samples: Sample[] = []) => [...new Set(samples.map(({ word }) =
 
 describe('the bar from down to available', () => {
   const faults = ['nodePowerLoss', 'partition', 'vmWorkerCrash', 'guestBugcheck'] as const;
-  it.each(DATACENTERS.flatMap((name) => faults.map((kind) => [kind, name] as const)))(
+  const cases = DATACENTERS.flatMap((name) => faults.map((kind) => [kind, name] as const));
+  it.each(eachNth(3, cases))(
     'given %s in %s, then it never goes back and the time left comes true',
     (kind, name) => {
       const lab = openDatacenter(name);

@@ -327,7 +327,7 @@ describe('random histories', () => {
   const cases = function* (): Generator<Case & { seed: string }> {
     // A second cluster that stops, a move after the outage, and a crash during a planned outage.
     const rare = [345, 631, 779, 1_284];
-    for (const number of new Set([...Array(sampleSize(60, 1_500)).keys(), ...rare])) {
+    for (const number of new Set([...Array(sampleSize(30, 1_500)).keys(), ...rare])) {
       const seed = `advice/${number}`;
       const { engine, file } = randomHistory(seed);
       const { world } = engine;

@@ -7,7 +7,7 @@ import { runCase } from '../runs/conditions/run-case.ts';
 import { fileOf, named, scenarioIn } from './case-file.ts';
 import { sampleSize } from './sample-size.ts';
 
-const SEEDS = Array.from({ length: sampleSize(20, 60) }, (_, i) => `file-${i}`);
+const SEEDS = Array.from({ length: sampleSize(10, 60) }, (_, i) => `file-${i}`);
 
 describe.each(SEEDS)('the random run of seed %s', (seed) => {
   it('given its datacenter as a file, when it is read, then nothing is missing or different', () => {

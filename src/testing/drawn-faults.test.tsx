@@ -91,9 +91,10 @@ const MARKED = ['failed', 'atRisk', 'halted'];
 const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck', 'guestShutdown']);
 
 describe.each([
-  ['reference', ['small', 'full'], FAULT_KINDS],
+  ['reference', ['full'], FAULT_KINDS],
+  ['reference', ['small'], eachNth(4, FAULT_KINDS)],
   ['twelve-nodes', ['full'], eachNth(12, FAULT_KINDS)],
-] as const)('in %s', (datacenter, maps, kinds) => {
+] as const)('in %s, on the Map %j', (datacenter, maps, kinds) => {
   it.each(kinds)('given %s, then what it hit is drawn and marked', (kind) => {
     const lab = injected(
       kind in SITE_FAULTS ? 'two-sites' : kind === 'cloudKeyChanged' ? 'cloud-witness' : datacenter,

@@ -1,5 +1,5 @@
 /** Whatever the headline or the answer of a question names is drawn on the Map, in the state that they claim. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../domain/units.ts';
 import { restoreEngine } from '../engine/engine.ts';
 import type { PartState } from '../explain/picture/part-state.ts';
@@ -170,18 +170,22 @@ const seen = (plan: Plan, map: MapName, claim: Claim): Claim => {
 
 describe.each(QUESTIONS)('$id', (question) => {
   const { asked, tried } = CLAIMS[question.id];
+  let plans: ReturnType<typeof plansFor>;
+  beforeAll(() => {
+    plans = plansFor(question);
+  });
 
   it.each(['full', 'small'] as const)('given the %s Map, then it shows what the answer claims', (map) => {
-    expect(asked.map((claim) => seen(plansFor(question)[0], map, claim))).toEqual(asked);
+    expect(asked.map((claim) => seen(plans[0], map, claim))).toEqual(asked);
   });
 
   it('given Try, then the Map of the comparison shows what the change has added', () => {
-    expect(seen(plansFor(question)[1], 'compared', tried)).toEqual(tried);
+    expect(seen(plans[1], 'compared', tried)).toEqual(tried);
   });
 
   it('given each of its headlines, then the small Map names every host, machine, LUN and network in it', () => {
     for (const ms of [...question.sentencesAt, question.resultAt]) {
-      const lab = at(plansFor(question)[0], ms + 100);
+      const lab = at(plans[0], ms + 100);
       const { sentence, detail } = lab.headline();
       const { hosts, vms, luns, networks } = lab.engine.world;
       const named = [hosts, vms, luns, networks]

@@ -11,7 +11,7 @@ describe('a rule broken on purpose', () => {
     expect(hunt(seen, wires)?.wrong ?? 'nothing was noticed').toMatch(noticed(seen));
   });
 
-  it.each(eachNth(4, PLANTED))(
+  it.each(eachNth(5, PLANTED))(
     '%s: %s: shrinks to a case that a person reads in a minute',
     (_, __, wires, seen) => {
       expect(hunt(seen, wires)?.fewestCommands()).toBeLessThanOrEqual(MOST_COMMANDS);

@@ -9,6 +9,7 @@ import { accepted, hostNamed, vmNamed } from '../engine/testing/run.ts';
 import type { Changed, Frame } from '../protocol/frames.ts';
 import { applyFrame, createDatacenterStore } from '../store/datacenter-store.ts';
 import { frame } from '../store/testing/frame.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 import { createPatcher } from './patches.ts';
 
 /** A window that gets the changes of an engine as patches, and what it holds. */
@@ -50,7 +51,7 @@ describe('patches of records', () => {
             expect(records()[kind]).toEqual([...whole.getState().tables[kind].values()]);
         }
       }),
-      { numRuns: 12 },
+      { numRuns: sampleSize(5, 12) },
     );
   });
 

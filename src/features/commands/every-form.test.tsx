@@ -109,7 +109,7 @@ const VARIATIONS = orderForms().flatMap((form) => [
   ),
 ]);
 
-it.each(eachNth(5, VARIATIONS))(
+it.each(eachNth(7, VARIATIONS))(
   'given $id with $filled filled in, then its script can be shown for $os',
   async ({ form, os, wanted }) => {
     opened(form, os);

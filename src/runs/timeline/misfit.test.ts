@@ -13,7 +13,7 @@ const { shape } = kept as { shape: Record<string, string> };
 
 describe('values and the types that they are stored as', () => {
   it('given what random datacenters have become, when it is looked at, then all of it fits', () => {
-    for (let i = 0; i < sampleSize(6, 25); i += 1) {
+    for (let i = 0; i < sampleSize(3, 25); i += 1) {
       const seed = `fits-${i}`;
       const engine = createEngine(randomScenario(seed), { seed });
       for (const { at, name, args } of randomRun(seed).journal) {

@@ -1,13 +1,14 @@
 /** A fixed sample of `npm run what-if`. */
 import { describe, expect, it } from 'vitest';
 import { CHANGE_KINDS } from '../../domain/runs/changes.ts';
+import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { comparisonTrial, incidentTrials, type Trial } from './testing/trials.ts';
 
 const SAMPLES: Record<string, () => Trial[]> = {
   'a random history for each change': () =>
-    CHANGE_KINDS.map((_, number) => comparisonTrial('what-if', number)),
+    eachNth(3, [...CHANGE_KINDS.keys()]).map((number) => comparisonTrial('what-if', number)),
   'the advice for random incidents': () =>
-    Array.from({ length: 12 }, (_, number) => incidentTrials('what-if', number)).flat(),
+    Array.from({ length: sampleSize(6, 12) }, (_, number) => incidentTrials('what-if', number)).flat(),
 };
 
 describe('Compare and Why?', () => {
@@ -17,7 +18,7 @@ describe('Compare and Why?', () => {
       const trials = SAMPLES[sample]();
       for (const { seed, change, got, expected } of trials)
         expect(got, `${seed} ${change.kind}`).toEqual(expected);
-      expect(trials.filter(({ differs }) => differs).length).toBeGreaterThan(3);
+      expect(trials.filter(({ differs }) => differs).length).toBeGreaterThan(sampleSize(1, 3));
     },
   );
 });

@@ -199,10 +199,14 @@ describe('with chance, 85 to 95 % of all outcomes lie in the range that was name
     const moves = movesFrom(engine, from, 'quick', () => to).slice(0, count);
     expect(moves).toHaveLength(count);
     const { all, machines } = answer(engine, 'migrationForecast', { way: 'quick', moves });
+    const runs = new Map<string, ReturnType<typeof arrivals>>();
     const last = (seed: string, of: readonly Move[]): number => {
-      const after = migrate(seeded(engine, seed), 'quick', moves);
-      after.runUntil(HOUR + 600_000);
-      const took = arrivals(after, HOUR).filter(({ vm }) => of.some((move) => move.vm === vm));
+      if (!runs.has(seed)) {
+        const after = migrate(seeded(engine, seed), 'quick', moves);
+        after.runUntil(HOUR + 600_000);
+        runs.set(seed, arrivals(after, HOUR));
+      }
+      const took = runs.get(seed)!.filter(({ vm }) => of.some((move) => move.vm === vm));
       return Math.max(...took.map((one) => one.after));
     };
     const shares = [

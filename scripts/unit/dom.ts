@@ -3,6 +3,7 @@ import { cleanup, configure, getConfig, renderHook } from '@testing-library/reac
 import { afterAll, afterEach } from 'vitest';
 
 const usual = { ...getConfig() };
+const realSetImmediate = setImmediate;
 
 /** React runs the effects that are still due before it starts another render. */
 const runPendingEffects = () => renderHook(() => {}, { container: document.createElement('div') }).unmount();
@@ -18,6 +19,8 @@ configure({
   },
 });
 
+// What a WeakRef of happy-dom points to lives until the event loop turns, so tests that never wait would keep all their pages.
+afterEach(() => new Promise((turned) => realSetImmediate(turned)));
 afterEach(cleanup);
 
 afterAll(() => {

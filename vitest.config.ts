@@ -49,7 +49,7 @@ export default defineConfig({
           name: 'dom',
           environment: 'happy-dom',
           // The search makes large regular expressions of what is typed, and each would be compiled twice.
-          execArgv: [...everywhere.execArgv, '--no-regexp-tier-up'],
+          execArgv: ['--no-regexp-tier-up'],
           // Wide enough for panes to start unfolded.
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           setupFiles: [

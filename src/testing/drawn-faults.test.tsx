@@ -90,11 +90,12 @@ const MARKED = ['failed', 'atRisk', 'halted'];
 /** The Map shows these by what follows at once: a boot or a shutdown. */
 const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck', 'guestShutdown']);
 
+const ON_SMALL_MAP = eachNth(3, FAULT_KINDS);
+
 describe.each([
-  ['reference', ['full'], FAULT_KINDS],
-  ['reference', ['small'], eachNth(4, FAULT_KINDS)],
+  ['reference', ['small', 'full'], FAULT_KINDS],
   ['twelve-nodes', ['full'], eachNth(12, FAULT_KINDS)],
-] as const)('in %s, on the Map %j', (datacenter, maps, kinds) => {
+] as const)('in %s', (datacenter, maps, kinds) => {
   it.each(kinds)('given %s, then what it hit is drawn and marked', (kind) => {
     const lab = injected(
       kind in SITE_FAULTS ? 'two-sites' : kind === 'cloudKeyChanged' ? 'cloud-witness' : datacenter,
@@ -109,7 +110,9 @@ describe.each([
       return hit.filter((id) => !parts.some((part) => part.id === id && marks.includes(part.state)));
     };
     expect(hit).not.toEqual([]);
-    expect(maps.flatMap(missingOn)).toEqual([]);
+    expect(maps.filter((map) => map === 'full' || ON_SMALL_MAP.includes(kind)).flatMap(missingOn)).toEqual(
+      [],
+    );
   });
 
   it('given no fault, then nothing is marked', () => {

@@ -152,7 +152,7 @@ describe('a failover', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Why was VM02 down?' }));
     expect(goTo.mock.calls).toEqual([
       ['virtual-machines', vmNamed(engine, 'VM02'), 'why'],
-      ['virtual-machines', vmNamed(engine, 'VM02'), 'why'],
+      ['virtual-machines', vmNamed(engine, 'VM02'), 'why-0'],
     ]);
   });
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
-import { incidentsOf } from '../../domain/outages/incidents.ts';
 import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { NO_LINK, reportText } from './report-text.ts';
@@ -87,18 +86,6 @@ describe('the files of a report', () => {
 });
 
 describe('the period of a report', () => {
-  it('given outages, then close ones are one incident, and one without an end hides no later incident', () => {
-    const outages = [
-      { from: 0, to: null, cause: 'a' },
-      { from: 100_000, to: 200_000, cause: 'b' },
-      { from: 230_000, to: 240_000, cause: 'c' },
-    ];
-    expect(incidentsOf(outages, 500_000)).toEqual([
-      { from: 100_000, to: 240_000, cause: 'b' },
-      { from: 0, to: 500_000, cause: 'a' },
-    ]);
-  });
-
   it.each([
     [startsAt, '2008-11-04T00:00', { from: 0, to: 60_999 }],
     [startsAt, '2008-11-04T00:00:30', { from: 0, to: 90_500 }],

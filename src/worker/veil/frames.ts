@@ -73,6 +73,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   removed: (removed) => ({ ...removed, faults: [] }),
   facts: veiledEvents,
   diagnosis: symptomsOf,
+  incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
   planned: () => [],
   veiled: 'shown',
   exercise: 'shown',

@@ -121,7 +121,7 @@ const availability = (state: DatacenterState): string => {
 
 /** The worst problem, with all hosts that have the same one. What follows a colon in its text goes to the second line. */
 const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
-  const [{ text, severity }] = problems;
+  const [{ text, severity, reason }] = problems;
   const [what, why] = text.split(': ');
   const isShared = why === undefined && /^(has no power|is off|is shut down|is starting)$/.test(what);
   const names = (isShared ? problems.filter((one) => one.text === text) : problems.slice(0, 1)).map(
@@ -133,6 +133,7 @@ const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
     sentence: `${listed(names)} ${names.length === 1 ? what : what.replace(/^has /, 'have ').replace(/^is /, 'are ')}.`,
     detail: sentences(
       why && `${why[0].toUpperCase()}${why.slice(1)}.`,
+      names.length === 1 && reason,
       others > 0 && `There ${others === 1 ? 'is' : 'are'} ${formatQuantity(others, 'more problem')}.`,
       rest,
     ),

@@ -1,4 +1,5 @@
 import type { Diagnosis } from '../domain/diagnosis.ts';
+import type { ToldWarning } from '../domain/diagnosis/told-warnings.ts';
 import type { Problem } from '../domain/diagnosis/problems.ts';
 import type { ActionForecast, PlannedAction } from '../domain/action-forecast.ts';
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
@@ -171,7 +172,13 @@ type BasicQueries = {
   /** What is down and why, and the way back. `orders` are the steps of the plan as a datacenter file has them. */
   diagnosis: {
     args: Record<string, never>;
-    answer: { diagnosis: Diagnosis; problems: Problem[]; plan: ToldPlan; orders: ScenarioOrder[] };
+    answer: {
+      diagnosis: Diagnosis;
+      problems: Problem[];
+      warnings: ToldWarning[];
+      plan: ToldPlan;
+      orders: ScenarioOrder[];
+    };
   };
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   /** If the action were started now. */

@@ -1,6 +1,6 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
 import type { Exercise, ShownExercise } from '../domain/learn/exercise.ts';
-import type { PlanStep } from '../domain/outages/recovery-plan.ts';
+import { canWait, type AnyStep, type PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
@@ -75,7 +75,7 @@ export type Session = {
   startAgain: () => Promise<Opened>;
   command: (message: CommandMessage) => Promise<Reply<CommandName> | LinkError>;
   /** Replaces the steps that are to come, and takes those that are due now. */
-  plan: (steps: PlanStep[]) => Promise<void>;
+  plan: (steps: AnyStep[]) => Promise<void>;
   /** Stores other snapshots. */
   setTree: (tree: Tree) => Promise<void>;
   /** Stores another name of the datacenter, or other branches. The current branch stays the same. */
@@ -116,7 +116,8 @@ const text = (cause: unknown) => (cause instanceof Error ? cause.message : Strin
 
 /** Whether the first frame has something to diagnose. */
 const beginsDown = ({ vms, hosts }: Scenario): boolean =>
-  vms.some(({ state }) => state !== 'running') || hosts.some(({ power }) => power === 'off');
+  vms.some(({ state }) => state !== 'running') ||
+  hosts.some(({ power, paused }) => power === 'off' || paused);
 
 const keysOf = (entries: readonly StoredEntry[]): Set<string> =>
   new Set(entries.flatMap(({ key }) => (key === null ? [] : [key])));
@@ -217,11 +218,11 @@ export const createSession = ({
     return plan.engine;
   };
 
-  const setPlan = async (planned: PlanStep[]) => {
+  const setPlan = async (planned: AnyStep[]) => {
     const plan = current?.plan;
     if (!plan || planned.length + plan.left().length === 0) return;
     plan.set(planned);
-    const stored = setRecord(() => ({ planned }));
+    const stored = setRecord(() => ({ planned: planned.filter(canWait) }));
     plan.engine.runUntil(plan.engine.world.now);
     await Promise.all([stored, lastStep]);
   };

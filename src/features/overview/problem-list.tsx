@@ -1,7 +1,8 @@
 import { useRef, useState } from 'react';
 import { actionsOf } from '../../explain/remedy.ts';
-import type { Remedy, Severity, Trouble } from '../../explain/trouble.ts';
+import type { Remedy, Trouble } from '../../explain/trouble.ts';
 import { troubles } from '../../explain/troubles.ts';
+import type { Severity } from '../../domain/diagnosis/warning-text.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useClockText } from '../../store/clock.ts';

@@ -1,4 +1,4 @@
-/** The way back from an outage that does not end by failing over: its steps, what they achieve, and the button for all of them. */
+/** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
 import { useRef, type ReactNode } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
@@ -131,7 +131,12 @@ function Proposal({ keepFocus }: Focusing) {
 
 type StageLineProps = Focusing & { stage: Stage; plan: ToldPlan; isCurrent: boolean };
 
-function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent, keepFocus }: StageLineProps) {
+function StageLine({
+  stage: { text, risk, isReady, isForProtection, steps },
+  plan,
+  isCurrent,
+  keepFocus,
+}: StageLineProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
@@ -143,6 +148,7 @@ function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent, kee
     <li className="overview-row">
       <span className="overview-text">
         {text}
+        {isForProtection && <span className="ui-quiet"> (restores protection)</span>}
         {risk !== null && (
           <span className="overview-reason">
             <StatusShape status="warning" title="Warning" /> {risk}

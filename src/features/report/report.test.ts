@@ -31,6 +31,7 @@ const report: Report = {
   moreMoments: 0,
   machines: [sql, web],
   reasons: [],
+  warnings: ['NODE2 has no power.'],
   longest: [],
   beganAt: 1_000,
   isFaithful: true,
@@ -57,6 +58,7 @@ describe('the files of a report', () => {
     expect(text).toContain(
       '- With Server Core: 20 s less downtime in total (1 min 40 s instead of 2 min).\n\nTested, but saved at most 2 %: A second storage path.',
     );
+    expect(text).toContain('Warnings at the end of the period\n\n- NODE2 has no power.');
     expect(text).toContain(NO_LINK['too-large']);
   });
 

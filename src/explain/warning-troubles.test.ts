@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE } from '../domain/units.ts';
+import { MINUTE, SECOND } from '../domain/units.ts';
 import { accepted, inject, kill } from '../engine/testing/run.ts';
 import { hasPlan } from './down.ts';
 import { openDatacenter } from './testing/datacenter.ts';
@@ -40,4 +40,15 @@ it('given a witness that stays failed after its fault, then the headline says so
     ),
   });
   expect(troubles()).toMatchObject([{ remedy: { name: 'bringWitnessOnline' } }]);
+});
+
+it('given virtual machines that stay failed, then the list tells them from one that was turned off', () => {
+  const { engine, after, vms } = openDatacenter('two-node');
+  accepted(engine, 'turnOffVm', { vm: 'vm:1' });
+  after(MINUTE);
+  const fault = inject(engine, { kind: 'arrayDown', array: 'array:1' });
+  after(200 * SECOND);
+  accepted(engine, 'healFault', { fault });
+  after(25 * MINUTE);
+  expect(vms().map(({ status }) => status)).toEqual(['Stopped', 'Failed', 'Failed', 'Failed']);
 });

@@ -296,6 +296,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   stopPlan: { path: '/recovery-plan/stop', ...empty },
   exercise: { path: '/exercise' },
   orderExercise: { path: '/exercise', body: { kind: 'place', place } },
+  markGesture: { path: '/gestures/first', body: { isRunning: false } },
   undo: { path: '/timeline/undo', ...empty },
   startAgain: { path: '/datacenter/start-again', ...empty },
 };

@@ -16,6 +16,7 @@ export const recovery = {
     const found = await link.ask('recoveryPlan', {}, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);
   },
-  carryOutPlan: ({ link, body }) => answered(link.timeline('carryOutPlan', body)),
+  carryOutPlan: ({ link, body, gesture }) =>
+    answered(link.timeline('carryOutPlan', { ...body, gesture: gesture ?? undefined })),
   stopPlan: ({ link }) => answered(link.timeline('stopPlan', {})),
 } satisfies Partial<Handlers>;

@@ -2,6 +2,7 @@
 import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../src/api/contract/query.ts';
+import { GESTURE } from '../src/api/contract/timeline-operations.ts';
 import { isNestedDeeper } from '../src/domain/json/depth.ts';
 import { jsonMistake } from '../src/domain/json/mistake.ts';
 import { shortened, shown } from '../src/domain/text/shown.ts';
@@ -232,6 +233,7 @@ export type Conditions = {
   ifMatch: string | null;
   ifNoneMatch: string | null;
   idempotencyKey: string | null;
+  gesture: string | null;
 };
 
 const ETAGS = '* or the ETag of an earlier response, including its quotation marks';
@@ -256,5 +258,8 @@ export const readHeaders = ({ operation }: Found, request: Request): Checked<Con
     return bad('invalid-header', [
       faultOf('Idempotency-Key', idempotencyKey, 'text of 1 to 100 visible characters without spaces'),
     ]);
-  return { ok: true, value: { ifMatch, ifNoneMatch, idempotencyKey } };
+  const gesture = request.headers.get('Gesture');
+  if (gesture !== null && !GESTURE.pattern.test(gesture))
+    return bad('invalid-header', [faultOf('Gesture', gesture, GESTURE.rule)]);
+  return { ok: true, value: { ifMatch, ifNoneMatch, idempotencyKey, gesture } };
 };

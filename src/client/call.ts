@@ -17,6 +17,7 @@ export type CallOptions<N extends OperationName> = {
   /** In place of `params` and `body`: those that the path names go there, and the others into the body. */
   fields?: Record<string, unknown>;
   idempotencyKey?: string;
+  gesture?: string;
   /** The ETag of the data that the user saw. If the data have changed since, the request is refused. */
   ifMatch?: string;
   /** Takes the response without comparing it with the contract, which takes long for thousands of items. */
@@ -62,12 +63,13 @@ export type Tagged<T> = { value: T; tag: string | null };
 const ask = async <N extends OperationName>(
   transporter: Transporter,
   name: N,
-  { fields, query = {}, view, idempotencyKey, ifMatch, unchecked, signal, ...given }: CallOptions<N>,
+  { fields, query = {}, view, idempotencyKey, gesture, ifMatch, unchecked, signal, ...given }: CallOptions<N>,
 ): Promise<Tagged<AnswerOf<N>>> => {
   const operation = await operationOf(name);
   const { params, body } = fields ? partsOf(operation, fields) : given;
   const headers = new Headers({ Accept: 'application/json, application/problem+json' });
   if (idempotencyKey !== undefined) headers.set('Idempotency-Key', idempotencyKey);
+  if (gesture !== undefined) headers.set('Gesture', gesture);
   if (ifMatch !== undefined) headers.set('If-Match', ifMatch);
   if (operation.body) headers.set('Content-Type', 'application/json');
   const response = await transporter(`${pathOf(operation, params ?? {})}${queryOf(query, view)}`, {

@@ -59,3 +59,7 @@ export const contentOf = async (response: Response, schema: z.ZodType): Promise<
   if (!read.success) throw notOfTheLab(response.status);
   return read.data;
 };
+
+/** Whether a request was refused because Undo had taken back its gesture, which the user need not be told again. */
+export const isUndone = (error: unknown): boolean =>
+  (error as ApiProblem).type === '/problems/gesture-undone';

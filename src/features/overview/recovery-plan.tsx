@@ -1,5 +1,6 @@
 /** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
 import { useRef, type ReactNode } from 'react';
+import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
@@ -141,7 +142,7 @@ function StageLine({
   const readOnly = useReadOnly();
   const take = async () => {
     keepFocus();
-    for (const { name, args } of steps) if (!(await order(name, args))) return;
+    await orderInTurn(order, steps);
   };
   const waitMs = steps[0].at - plan.at;
   return (

@@ -56,6 +56,8 @@ export type DatacenterInfo = {
   startsAt: string;
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
+  /** Left out unless it holds the user's own data. */
+  realNames?: true;
   /** Grows each time the datacenter is started again or another is opened: nothing of the old one is kept. */
   run: number;
 };

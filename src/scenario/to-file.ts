@@ -8,7 +8,7 @@ import { usualMonitoring, usualThresholds } from './version-defaults.ts';
 type Plain = Record<string, unknown>;
 
 /** Converts times: in a scenario, names end in the unit; in a file, the value is text with a unit. */
-const withTimes = (settings: object): Plain =>
+export const withTimes = (settings: object): Plain =>
   Object.fromEntries(
     Object.entries(settings)
       .filter(([, value]) => value !== undefined)
@@ -43,7 +43,7 @@ export const orderIn = (order: ScenarioOrder): Plain => {
   return hasTimes ? withTimes(timed(order)) : timed(order);
 };
 
-const expectationIn = (expectation: ScenarioExpectation): Plain => withTimes(timed(expectation));
+export const expectationIn = (expectation: ScenarioExpectation): Plain => withTimes(timed(expectation));
 
 type Beat = Scenario['clusters'][number]['heartbeat'];
 

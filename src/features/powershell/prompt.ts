@@ -2,10 +2,10 @@
 import { createStore } from 'zustand';
 import { NO_COMPLETION, type Completion } from '../../shell/help/completed.ts';
 import type { FromShell, ToShell } from '../../shell/worker/messages.ts';
-import { download } from '../../ui/download.ts';
 import type { Forward } from './forward.ts';
 import type { BeginGesture, Gesture } from './gesture.ts';
 import { remember } from './history.ts';
+import { NOT_SAVED, saveFile } from './save-file.ts';
 import { appended, EMPTY, type Scrollback, type Shown } from './scrollback.ts';
 
 export type ShellEnd = { post: (message: ToShell) => void; end: () => void };
@@ -202,10 +202,8 @@ export class Prompt {
         return this.state.setState({ waiting: message.what });
       case 'question':
         return this.state.setState({ question: message.prompt, waiting: null });
-      case 'file': {
-        const [, title, extension = 'txt'] = /^(.*?)(?:\.(csv|txt))?$/is.exec(message.name)!;
-        return download(title, new Blob([message.text], { type: 'text/plain' }), extension);
-      }
+      case 'file':
+        return void saveFile(message).catch(() => this.#print([{ stream: 'error', text: NOT_SAVED }]));
       case 'request': {
         const [shell, { id, request }] = [this.#shell, message];
         if (request.method !== 'GET') this.state.setState({ waiting: null });

@@ -135,7 +135,7 @@ describe('the report', () => {
     opened().look();
     await report();
     act('Print the report…');
-    expect(print).toHaveBeenCalledOnce();
+    await expect.poll(() => print).toHaveBeenCalledOnce();
     vi.unstubAllGlobals();
   });
 });

@@ -7,6 +7,7 @@ import { LIMITS } from '../../scenario/limits.ts';
 import { readBook } from '../tables/read-book.ts';
 import { readRecords } from '../tables/records.ts';
 import type { Answer, Question, Some } from './question.ts';
+import { SAMPLE_TABLE } from './sample.ts';
 import { SERVER_FIELDS } from './server-fields.ts';
 import { serversIn } from './servers.ts';
 
@@ -22,12 +23,17 @@ const datacenterOf = (clusters: readonly Cluster[], { hosts: choice }: Question)
   return new Blob([JSON.stringify(datacenterFileOf(clusters, choice, name))]);
 };
 
+const isSample = async (source: Blob): Promise<boolean> =>
+  source.size === new Blob([SAMPLE_TABLE]).size &&
+  (await source.text()) === (await new Blob([SAMPLE_TABLE]).text());
+
 export const answer = async (question: Question): Promise<Answer> => {
   const book = await readBook(question.source);
   if ('problem' in book) return book;
   const read = readRecords(book, SERVER_FIELDS, question.choices);
   const { servers, problems, empty } = serversIn(read);
   const findings = {
+    isOwn: !(await isSample(question.source)),
     reading: read.reading,
     missing: read.missing,
     problems: some(problems),

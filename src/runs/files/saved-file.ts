@@ -20,7 +20,7 @@ export type ReadFile =
   /** `is`: the file is of this other kind. */
   | { ok: false; problems: ScenarioProblem[]; is?: 'drill' | 'result' };
 
-type SavedFile = { format: string; datacenter: object } & Saved;
+export type SavedFile = { format: string; datacenter: object } & Saved;
 
 export const savedFile = (scenario: Scenario, past: Saved): SavedFile => ({
   format: SAVED_FORMAT,

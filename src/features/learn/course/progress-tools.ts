@@ -9,7 +9,7 @@ import {
   type ReadProgress,
 } from '../../../domain/learn/progress.ts';
 import type { Action } from '../../../ui/action.ts';
-import { download } from '../../../ui/download.ts';
+import { download } from '../../../ui/door/download.ts';
 import { setProgress } from '../progress-store.ts';
 
 /** A real file has about one kilobyte. */

@@ -160,9 +160,14 @@ export const createSession = ({
     const { record, entries, tree } = current;
     return { record, entries, tree, checkpoint: checkpoint(), mark: mark() };
   };
-  const startsAt = () => current?.record.scenario.startsAt ?? null;
 
-  const recorder = createRecorder({ clock, journal, whole, startsAt, changed: noticed });
+  const recorder = createRecorder({
+    clock,
+    journal,
+    whole,
+    open: () => current?.record ?? null,
+    changed: noticed,
+  });
 
   const fail = (cause: unknown) => {
     if (!current || current.crash) return;

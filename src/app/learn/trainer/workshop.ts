@@ -62,7 +62,7 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop =
     begin: (file, keep) => beginDrill(exercises, file, keep),
     keep: async (file, draft) => {
       const read = await askTrainer('readDrill', jsonBlob(file));
-      if (read.ok) await keepDrill(read, draft);
+      return read.ok && keepDrill(read, draft);
     },
   };
 };

@@ -7,9 +7,9 @@ import { workerLine } from '../../shell/testing/worker-line.ts';
 import { KEPT } from '../../shell/worker/messages.ts';
 import { serveShell } from '../../shell/worker/serve.ts';
 import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
+import { readHistory } from '../../ui/input-history.ts';
 import { forwardThrough } from './forward.ts';
 import { gesturesOf } from './gesture.ts';
-import { readHistory } from './history.ts';
 import { Prompt, type StartShell } from './prompt.ts';
 import { appended, EMPTY, type Scrollback } from './scrollback.ts';
 
@@ -51,6 +51,8 @@ it('given Read-Host, when it is answered, then the script gets the answer and th
   const { prompt, state, shown } = await open();
   prompt.enter("(Read-Host 'Node').ToUpper()");
   await expect.poll(() => state().question, { interval: 5 }).toBe('Node: ');
+  // The page may be reloaded while a line waits.
+  expect(readHistory().at(-1)).toBe("(Read-Host 'Node').ToUpper()");
   prompt.enter('one');
   expect(await shown()).toContain('Node: one\nONE\n');
   expect(readHistory()).not.toContain('one');

@@ -2,9 +2,9 @@
 import { createStore } from 'zustand';
 import { NO_COMPLETION, type Completion } from '../../shell/help/completed.ts';
 import type { FromShell, ToShell } from '../../shell/worker/messages.ts';
+import { remember } from '../../ui/input-history.ts';
 import type { Forward } from './forward.ts';
 import type { BeginGesture, Gesture } from './gesture.ts';
-import { remember } from './history.ts';
 import { NOT_SAVED, saveFile } from './save-file.ts';
 import { appended, EMPTY, type Scrollback, type Shown } from './scrollback.ts';
 
@@ -196,6 +196,8 @@ export class Prompt {
         this.#print(message.pieces);
         return void setTimeout(() => shell?.post({ type: 'shown' }));
       }
+      case 'started':
+        return remember(this.#running.text);
       case 'clear':
         return this.clear();
       case 'waiting':

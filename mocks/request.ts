@@ -3,7 +3,7 @@ import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../src/api/contract/query.ts';
 import { GESTURE } from '../src/api/contract/timeline-operations.ts';
-import { isNestedDeeper } from '../src/domain/json/depth.ts';
+import { excessIn, MOST_OUTER_FIELDS } from '../src/domain/json/depth.ts';
 import { jsonMistake } from '../src/domain/json/mistake.ts';
 import { shortened, shown } from '../src/domain/text/shown.ts';
 import { isTagList } from './etag.ts';
@@ -164,9 +164,13 @@ const refused = (...args: Parameters<typeof problem>): Refused => ({ ok: false, 
 
 const parsed = (text: string): Checked<unknown> => {
   if (text === '') return { ok: true, value: {} };
-  if (isNestedDeeper(text, MOST_LEVELS))
+  const excess = excessIn(text, MOST_LEVELS);
+  if (excess !== null)
     return refused('invalid-body', {
-      detail: `The body is nested more than ${MOST_LEVELS} levels deep.`,
+      detail:
+        excess === 'levels'
+          ? `The body is nested more than ${MOST_LEVELS} levels deep.`
+          : `The body has more than ${MOST_OUTER_FIELDS} fields in its outer two levels.`,
       field: 'body',
       next: 'Send a body that matches openapi.json for this operation.',
     });

@@ -144,6 +144,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.customers && { customers: file.customers }),
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),
+  ...(file.realNames !== undefined && { realNames: file.realNames }),
   orders: file.orders.map(toOrder),
   randomFaults: file.randomFaults.map(
     ({ fault, on = null, perYear, repair = 0, spread, from, ...fields }) => ({

@@ -93,6 +93,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.customers && { customers: scenario.customers }),
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
+  ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),
   orders: scenario.orders.map(orderIn),
   randomFaults: scenario.randomFaults.map(({ fields, on, repairMs, from, ...fault }) => ({
     ...fields,

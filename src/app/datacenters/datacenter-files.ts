@@ -8,6 +8,7 @@ import { MyDatacenters, valueOf } from './my-datacenters.ts';
 import { nextVersion } from './version-name.ts';
 import type { Leg } from '../../domain/runs/leg.ts';
 import type { NoLink, Period } from '../../domain/outages/report.ts';
+import { hasRealNames } from '../../domain/real-names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { FileQuestion } from '../../runs/files/answer.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
@@ -130,7 +131,9 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
         scenario.name,
         kept.map((one) => one.name),
       );
-      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name });
+      // The mark must outlast another name, and assumptions that the user deletes.
+      const marked = hasRealNames(scenario) && { realNames: true };
+      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name, ...marked });
     },
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
     link: async (replay) => {

@@ -14,13 +14,17 @@ import { serversIn } from './servers.ts';
 const LISTED = 100;
 const some = <T>(all: readonly T[]): Some<T> => ({ first: all.slice(0, LISTED), count: all.length });
 
-const datacenterOf = (clusters: readonly Cluster[], { hosts: choice }: Question): Blob | string => {
+const datacenterOf = (
+  clusters: readonly Cluster[],
+  { hosts: choice }: Question,
+  realNames: boolean,
+): Blob | string => {
   const [hosts, vms] = [clusters.flat().length, clusters.flat(2).length];
   if (vms === 0) return 'There are no candidates.';
   if (hosts > LIMITS.hosts || clusters.length > LIMITS.clusters || vms > LIMITS.vms)
     return `A datacenter has at most ${formatCount(LIMITS.hosts)} hosts, ${LIMITS.clusters} clusters and ${formatCount(LIMITS.vms)} virtual machines. Choose larger hosts, or assess a part of the table.`;
   const name = `${formatQuantity(vms, 'converted server')} on ${formatCount(hosts)} hosts`;
-  return new Blob([JSON.stringify(datacenterFileOf(clusters, choice, name))]);
+  return new Blob([JSON.stringify({ ...datacenterFileOf(clusters, choice, name), realNames })]);
 };
 
 const isSample = async (source: Blob): Promise<boolean> =>
@@ -44,5 +48,5 @@ export const answer = async (question: Question): Promise<Answer> => {
   if (servers.length === 0 || (problems.length > 0 && !question.leaveOut))
     return { ...findings, assessment: null, datacenter: 'The table has not been assessed.' };
   const { clusters, ...assessment } = assess(servers, question.hosts);
-  return { ...findings, assessment, datacenter: datacenterOf(clusters, question) };
+  return { ...findings, assessment, datacenter: datacenterOf(clusters, question, findings.isOwn) };
 };

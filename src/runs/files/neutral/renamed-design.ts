@@ -1,4 +1,5 @@
 /** Gives a datacenter its neutral names. All exports begin here, so that an object has the same name in each. */
+import { hasRealNames } from '../../../domain/real-names.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { ordersOf } from '../../../engine/random-faults.ts';
 import type { Saved, SavedAction, SavedBranch } from '../../../protocol/saved.ts';
@@ -28,7 +29,11 @@ export const renamedDesign = (file: Scenario, { actions, branches = [] }: Histor
   const { name, ...design } = file;
   // The times of random faults are drawn from the names of their targets, so they become timed actions.
   const timed = { ...design, orders: ordersOf(file), randomFaults: [] };
-  const scenario = checked({ ...replaced(timed), name: TITLE });
+  const scenario = checked({
+    ...replaced(timed),
+    name: TITLE,
+    ...(hasRealNames(file) && { realNames: false }),
+  });
   const renamedAction = <A extends Pick<SavedAction, 'at'> & { args: object }>(action: A): A => ({
     ...action,
     args: replaced(action.args),

@@ -36,7 +36,6 @@ export type Call<N extends OperationName> = Surroundings & {
   view: View;
   ifMatch: string | null;
   idempotencyKey: string | null;
-  gesture: string | null;
 };
 
 export type Handler<N extends OperationName> = (call: Call<N>) => Promise<Answer<AnswerOf<N>>>;

@@ -4,8 +4,6 @@ import type { Operation } from '../../src/api/contract/operation.ts';
 import { OPERATIONS } from '../../src/api/contract/operations.ts';
 import { PROBLEM_MEDIA_TYPE, problemSchema } from '../../src/api/contract/problem.ts';
 import { z } from '../../src/api/contract/schema.ts';
-import { GESTURE } from '../../src/api/contract/timeline-operations.ts';
-import { ACTIONS } from '../../src/domain/actions.ts';
 
 const view = {
   branch: z
@@ -22,11 +20,6 @@ const HEADERS = {
   key: z.string().max(100).optional().meta({
     description: 'If a request is repeated with the same key, it gets the first response and changes nothing',
   }),
-  gesture: z
-    .string()
-    .regex(GESTURE.pattern)
-    .optional()
-    .meta({ description: 'Actions with the same value are one Undo' }),
   match: (what: string) =>
     z
       .string()
@@ -39,10 +32,9 @@ const problemResponse = (description: string) => ({
   content: { [PROBLEM_MEDIA_TYPE]: { schema: problemSchema } },
 });
 
-const headersOf = (name: string, { method, ifMatch }: Operation) =>
+const headersOf = ({ method, ifMatch }: Operation) =>
   z.object({
     ...(method !== 'GET' && { 'Idempotency-Key': HEADERS.key }),
-    ...((name in ACTIONS || name === 'carryOutPlan') && { Gesture: HEADERS.gesture }),
     ...(ifMatch !== null && { 'If-Match': HEADERS.match(ifMatch) }),
   });
 
@@ -55,7 +47,7 @@ const described = (name: string, operation: Operation): ZodOpenApiOperationObjec
     requestParams: {
       path: params,
       query: z.object({ ...(query as z.ZodObject).shape, ...view }),
-      header: headersOf(name, operation),
+      header: headersOf(operation),
     },
     ...(body && { requestBody: { content: { 'application/json': { schema: body } } } }),
     responses: {

@@ -243,12 +243,7 @@ type BasicCommands = {
   };
   /** Of the manager: what runs on the host leaves it, then no virtual machine is placed there any more. */
   startMaintenanceMode: {
-    args: {
-      host: HostId;
-      machines: MaintenanceChoice;
-      forecast?: Forecast | undefined;
-      byFreeMemory?: true | undefined;
-    };
+    args: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
     ok: { job: JobId };
     no:
       | 'unknown-host'
@@ -262,7 +257,7 @@ type BasicCommands = {
   };
   /** Pause the node, and move its virtual machines to other nodes one after another: live in R2, else by quick migration. */
   evacuateNode: {
-    args: { host: HostId; forecast?: Forecast | undefined; byFreeMemory?: true | undefined };
+    args: { host: HostId; forecast?: Forecast | undefined };
     ok: { job: JobId };
     no:
       | 'unknown-host'

@@ -1,12 +1,8 @@
 import type { SimMs } from '../domain/units.ts';
 import type { JournalEntry } from './commands.ts';
 
-export type SavedAction = JournalEntry & {
-  /** Its place among the timed orders of the datacenter file, which gives it no second time then. */
-  order?: number;
-  /** Actions with the same number are one Undo. */
-  gesture?: number;
-};
+/** `order`: its place among the timed orders of the datacenter file, which gives it no second time then. */
+export type SavedAction = JournalEntry & { order?: number };
 
 /**
  * What happened to a datacenter that left the browser: in a file, in a link, or on its way to the headless runner. The

@@ -71,11 +71,6 @@ import { storageArgs, type StorageArgs } from './storage-actions.ts';
 import { vmwareArgs } from './vmware-actions.ts';
 import type { VmwareArgs } from '../../domain/vmware/actions.ts';
 
-const byFreeMemory = z
-  .literal(true)
-  .optional()
-  .meta({ description: 'Only in histories from before hosts had ratings' });
-
 /** The arguments of the commands that take more than their object. */
 type BasicArgs = {
   quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
@@ -100,13 +95,8 @@ type BasicArgs = {
     dynamicMemory?: MemorySettings | null | undefined;
   };
   addNode: { cluster: ClusterId; host: HostId };
-  startMaintenanceMode: {
-    host: HostId;
-    machines: MaintenanceChoice;
-    forecast?: Forecast | undefined;
-    byFreeMemory?: true | undefined;
-  };
-  evacuateNode: { host: HostId; forecast?: Forecast | undefined; byFreeMemory?: true | undefined };
+  startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
+  evacuateNode: { host: HostId; forecast?: Forecast | undefined };
   updateCluster: UpdateArgs;
   resumeNode: { host: HostId; failback?: boolean | undefined };
   configureRoles: { cluster: ClusterId } & Some<ClusterRoles>;
@@ -181,9 +171,8 @@ const ownSchemas = {
     host: hostId,
     machines: z.enum(MAINTENANCE_CHOICES),
     forecast: shownForecast,
-    byFreeMemory,
   }),
-  evacuateNode: z.object({ host: hostId, forecast: shownForecast, byFreeMemory }),
+  evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
   updateCluster: z.object({ cluster: clusterId, ...updateSettings, forecast: shownForecast }),
   ...proArgs,
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),

@@ -8,7 +8,6 @@ import {
   departureSchema,
   downtimeSchema,
   drawSchema,
-  incidentSchema,
   listedOutageSchema,
   memorySchema,
   migrationTargetSchema,
@@ -84,13 +83,6 @@ const reads = {
         }),
       }),
     },
-  }),
-  incidents: operation({
-    method: 'GET',
-    path: '/incidents',
-    tag: 'Events',
-    summary: 'The last 1,000 incidents, newest first: outages that belong together',
-    answer: { status: 200, schema: z.object({ items: z.array(incidentSchema) }) },
   }),
   why: operation({
     method: 'GET',

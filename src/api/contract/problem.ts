@@ -19,7 +19,6 @@ export type RequestProblemCode =
   | 'unknown-view'
   | 'branch-refused'
   | 'plan-refused'
-  | 'gesture-undone'
   | 'exercise-refused'
   | 'no-datacenter'
   | 'read-only'

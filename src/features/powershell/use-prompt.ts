@@ -6,7 +6,6 @@ import type { FromShell } from '../../shell/worker/messages.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { forwardThrough } from './forward.ts';
-import { gesturesOf } from './gesture.ts';
 import { Prompt, type StartShell } from './prompt.ts';
 
 const startWorker: StartShell = (hear, fail) => {
@@ -39,9 +38,11 @@ export const usePrompt = (): Prompt => {
   const queries = useQueryClient();
   const [prompt] = useState(() => {
     const afterAction = () => void queries.invalidateQueries();
-    const forward = forwardThrough({ transporter, beforeAction, store, afterAction });
     if (!prompts.has(store))
-      prompts.set(store, new Prompt(startWorker, forward, gesturesOf({ transporter, store, forward })));
+      prompts.set(
+        store,
+        new Prompt(startWorker, forwardThrough({ transporter, beforeAction, store, afterAction })),
+      );
     return prompts.get(store)!;
   });
   return prompt;

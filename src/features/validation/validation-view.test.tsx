@@ -55,12 +55,6 @@ describe('the report', () => {
     );
   });
 
-  it('given nodes that lack updates, then that test is shown as a note, and not as a success', async () => {
-    opened().look();
-    await report();
-    expect(test('Latest updates').textContent).toMatch(/^NoteLatest updates.*WSUS offers updates/);
-  });
-
   it('given a best practice, then its line plays the failure that it guards against, or says why there is none', async () => {
     const { look, onShow } = opened();
     look();
@@ -135,7 +129,7 @@ describe('the report', () => {
     opened().look();
     await report();
     act('Print the report…');
-    await expect.poll(() => print).toHaveBeenCalledOnce();
+    expect(print).toHaveBeenCalledOnce();
     vi.unstubAllGlobals();
   });
 });

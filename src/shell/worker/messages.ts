@@ -22,8 +22,6 @@ export type ToShell =
   | { type: 'line'; text: string };
 
 export type FromShell =
-  /** The input is complete, and begins to run. */
-  | { type: 'started' }
   | { type: 'print'; pieces: Piece[] }
   | { type: 'clear' }
   | { type: 'waiting'; what: string }

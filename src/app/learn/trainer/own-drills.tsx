@@ -1,11 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { LOOK_AGAIN_MS } from '../../../features/learn/trainer/not-stored.ts';
 import { OwnDrillList } from '../../../features/learn/trainer/own-drill-list.tsx';
 import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import type { Exercises } from '../exercises.ts';
 import { beginDrill } from './begin-drill.ts';
 import { keptDrills } from './kept-drills.ts';
-import { isUnstored } from './kept-list.ts';
 import { SendDrill } from './send.tsx';
 
 type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () => void };
@@ -15,12 +13,11 @@ export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
   const { data = [], refetch } = useQuery({
     queryKey: ['kept drills'],
     queryFn: keptDrills.list,
-    refetchInterval: ({ state }) => state.data?.some(isUnstored) === true && LOOK_AGAIN_MS,
     ...OWN_QUERY,
   });
   return (
     <OwnDrillList
-      drills={data.map((drill) => ({ ...drill, isStored: !isUnstored(drill) }))}
+      drills={data}
       begin={(file, keep) => beginDrill(exercises, file, keep)}
       remove={(id) => void keptDrills.remove(id).finally(() => void refetch())}
       Send={SendDrill}

@@ -30,12 +30,7 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop =
   const history = async (): Promise<History> => {
     const { scenario, past } = valueOf(await link.ask('saved', { withState: false, testsActions: true }));
     if (!past.exact) throw new Error(NOT_REPEATABLE);
-    // An action gets its gesture with the second one of it, which must not change the checksum of a takeover.
-    const actions = past.actions.flatMap((saved) => {
-      const { gesture: _, ...action } = saved;
-      return action.order === undefined ? [action] : [];
-    });
-    return { scenario, at: past.at, actions };
+    return { scenario, at: past.at, actions: past.actions.filter(({ order }) => order === undefined) };
   };
   const pause = async () => void valueOf(await link.transport({ kind: 'pause' }));
   const returnTo = async ({ scenario, takeoverMs }: Recording): Promise<Takeover> => {
@@ -62,7 +57,7 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop =
     begin: (file, keep) => beginDrill(exercises, file, keep),
     keep: async (file, draft) => {
       const read = await askTrainer('readDrill', jsonBlob(file));
-      return read.ok && keepDrill(read, draft);
+      if (read.ok) await keepDrill(read, draft);
     },
   };
 };

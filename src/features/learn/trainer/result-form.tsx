@@ -8,17 +8,13 @@ import { TextField } from './fields.tsx';
 import './trainer.css';
 
 /** Asks for the learner's name, and saves the result. The name is not kept, because classrooms share computers. */
-export function ResultForm({ save }: { save: (learner: string) => Promise<boolean> }) {
+export function ResultForm({ save }: { save: (learner: string) => Promise<void> }) {
   const [name, setName] = useState('');
-  const {
-    mutate,
-    error,
-    data: isSaved,
-  } = useMutation({
+  const { mutate, error, isSuccess } = useMutation({
     mutationFn: async () => {
       if (!isReadable(cleanLine(name)))
         throw new Error('Enter your name, so that your trainer knows whose result it is.');
-      return save(name);
+      await save(name);
     },
   });
   return (
@@ -34,7 +30,7 @@ export function ResultForm({ save }: { save: (learner: string) => Promise<boolea
         <Button submit>Save result</Button>
       </div>
       {error && <FormProblem>{error.message}</FormProblem>}
-      {isSaved && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}
+      {isSuccess && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}
     </form>
   );
 }

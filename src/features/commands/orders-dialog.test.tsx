@@ -214,6 +214,8 @@ describe('an order', () => {
 
   it('given a refusal, then it stands at the field that it names, and the form stays as it was', async () => {
     const { engine, onClose } = opened();
+    // A dialog takes the focus in the frame after it has opened, which no user is quicker than.
+    for (let frame = 0; frame < 2; frame += 1) await act(() => new Promise(requestAnimationFrame));
     choose('quick migration');
     pick('Virtual machine', 'VM01');
     pick('To', 'NODE1');

@@ -72,11 +72,21 @@ const chunksOfPage = new Set<string>();
  * lists for them: the browser finds their imports when they arrive.
  */
 const SELDOM_FIRST =
-  /^assets\/(assessment|compare|continue-dialog|cost|migrate-dialog|parse|present|replication-part|script-view|shell|sites-view|weak-points|why-pane)-/;
+  /^assets\/(assessment|broken-pages|broken-part|compare|continue-dialog|cost|migrate-dialog|parse|present|replication-part|script-view|shell|sites-view|weak-points|why-pane)-/;
+
+/** Many parts export something, and each small file of the door would be an entry in their lists. */
+const DOOR = /src[\\/]ui[\\/]door[\\/](let-out|use-let-out|copy-out)/;
 
 /** What the page or a worker needs at once is one file: twenty small ones compress worse and need more requests. */
 const oneFirstChunk = (name: string): BuildOptions['rolldownOptions'] => ({
-  output: { codeSplitting: { groups: [{ name, tags: ['$initial'] }] } },
+  output: {
+    codeSplitting: {
+      groups: [
+        { name, tags: ['$initial'] },
+        { name: 'door', test: DOOR },
+      ],
+    },
+  },
 });
 
 export default defineConfig({

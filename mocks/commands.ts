@@ -1,7 +1,9 @@
 /** Handles the operation of each action: sends its command to the simulation, and converts the reply. */
 import { commandOperations } from '../src/api/contract/command-operations.ts';
+import { newKey } from '../src/api/new-key.ts';
 import { ACTION_NAMES } from '../src/domain/actions.ts';
 import type { Args, CommandName, Commands } from '../src/protocol/commands.ts';
+import { keyInGesture } from '../src/protocol/gesture.ts';
 import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
 import type { Answer, Call } from './handling.ts';
@@ -22,11 +24,12 @@ const locationOf = (result: Result): string | undefined => {
 
 /** Sends a command. The answer is its result, a refusal, or the reason why the simulation cannot take it. */
 const order = async <N extends CommandName>(
-  { link, idempotencyKey, view }: Pick<Call<N>, 'link' | 'idempotencyKey' | 'view'>,
+  { link, idempotencyKey, gesture, view }: Pick<Call<N>, 'link' | 'idempotencyKey' | 'gesture' | 'view'>,
   name: N,
   args: Args<N>,
 ): Promise<Answer<Result>> => {
-  const reply = await link.send(name, args, keyFor(idempotencyKey, name, args));
+  const key = keyFor(idempotencyKey, name, args);
+  const reply = await link.send(name, args, gesture === null ? key : keyInGesture(key ?? newKey(), gesture));
   if (!reply.ok) return 'error' in reply ? linkProblem(reply, view) : refused(reply);
   return { body: reply.value, location: locationOf(reply.value) };
 };

@@ -255,6 +255,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     ],
   },
   events: { path: '/events?level=warning&limit=10' },
+  incidents: { path: '/incidents' },
   outages: { path: '/outages?vm=vm:1&sort=-ms' },
   why: { path: '/virtual-machines/vm:1/why' },
   migrationTargets: { path: '/virtual-machines/vm:2/migration-targets' },
@@ -295,6 +296,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   stopPlan: { path: '/recovery-plan/stop', ...empty },
   exercise: { path: '/exercise' },
   orderExercise: { path: '/exercise', body: { kind: 'place', place } },
+  markGesture: { path: '/gestures/first', body: { isRunning: false } },
   undo: { path: '/timeline/undo', ...empty },
   startAgain: { path: '/datacenter/start-again', ...empty },
 };

@@ -158,6 +158,10 @@ const reads = {
     const page = pageOf(outages, { ...query, sort: query.sort ?? '-from' }, OUTAGE_FIELDS);
     return 'problem' in page ? page : { body: { ...page, downtime } };
   },
+  incidents: async ({ link, view }) => {
+    const found = await link.ask('incidents', {}, view);
+    return found.ok ? { body: { items: found.value } } : linkProblem(found, view);
+  },
   why: async ({ link, params: { vm }, query: { from }, view }) => {
     const found = await link.ask('why', { vm, from }, view);
     if (!found.ok) return linkProblem(found, view);

@@ -36,6 +36,7 @@ export type Call<N extends OperationName> = Surroundings & {
   view: View;
   ifMatch: string | null;
   idempotencyKey: string | null;
+  gesture: string | null;
 };
 
 export type Handler<N extends OperationName> = (call: Call<N>) => Promise<Answer<AnswerOf<N>>>;

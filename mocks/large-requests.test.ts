@@ -23,6 +23,15 @@ it.each([
   expect((await response.text()).length).toBeLessThan(10_000);
 });
 
+it('given more outer fields than any request has, then it is refused for their number', async () => {
+  const many = Object.fromEntries(Array.from({ length: 20_000 }, (_, i) => [`field${i}`, 0]));
+  const response = await (await openLab()).send('PUT /datacenter', { body: { scenario: many } });
+  expect(await response.json()).toMatchObject({
+    status: 422,
+    detail: expect.stringContaining('10000 fields'),
+  });
+});
+
 it('given a field twice, then the last one counts, as the description of the API says', async () => {
   const lab = await openLab();
   expect(await lab.json('PUT /transport', { text: '{"kind":"play","kind":"pause"}' })).toMatchObject({

@@ -2,6 +2,7 @@
  * Calls the API from a page: through a service worker if there is one that answers, otherwise directly. No request ever
  * reaches a server, and every action is carried out only once.
  */
+import { newKey } from '../src/api/new-key.ts';
 import { answerRequest, API_ROOT, OURS } from './answer.ts';
 import type { Surroundings } from './handling.ts';
 
@@ -37,10 +38,6 @@ const PATIENCE_MS = 8_000;
 
 const over = (signal: AbortSignal): Promise<void> =>
   new Promise((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
-
-/** Returns a new idempotency key. `crypto.randomUUID` is not available on plain HTTP. */
-const newKey = (): string =>
-  [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /**
  * Lets the browser answer only from its cache, which never contains responses of the API. So either the service worker

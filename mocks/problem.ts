@@ -55,6 +55,7 @@ const OTHERS: Record<RequestProblemCode, { status: number; title: string; next: 
   },
   'branch-refused': { status: 409, title: 'The history was not changed', next: 'Try again.' },
   'plan-refused': { status: 409, title: 'The plan was not carried out', next: 'Check the new plan.' },
+  'gesture-undone': { status: 409, title: 'Undone', next: 'To act again, use a new gesture.' },
   'exercise-refused': {
     status: 409,
     title: 'Not possible now',

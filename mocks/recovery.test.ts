@@ -44,6 +44,26 @@ describe('the diagnosis', () => {
 });
 
 describe('carrying out the plan', () => {
+  it('given a failed witness, then it is a warning, also in the past and after a reload, until the plan has mended it', async () => {
+    const lab = await openLab();
+    const kindsIn = async (api: Api, query = '') =>
+      (await api.json<AnswerOf<'diagnosis'>>(`GET /diagnosis${query}`)).warnings.flatMap(
+        ({ kind, isIntended }) => (isIntended ? [] : kind),
+      );
+    await lab.send('POST /faults', { body: { kind: 'witnessDiskFail', cluster: 'cluster:1' } });
+    await lab.advance(5 * MINUTE);
+    expect([await problemsIn(lab), await kindsIn(lab)]).toEqual([
+      [],
+      expect.arrayContaining(['witnessFailed']),
+    ]);
+    const { at, mendedAt } = await lab.json<AnswerOf<'carryOutPlan'>>(CARRY_OUT, { body: {} });
+    await lab.advance(mendedAt - at);
+    const again = await lab.reload();
+    expect(await actionsIn(again)).toEqual(['injectFault', 'healFault', 'bringWitnessOnline']);
+    expect(await kindsIn(again)).toEqual([]);
+    expect(await kindsIn(again, `?asOf=${4 * MINUTE}`)).toContain('witnessFailed');
+  });
+
   it('given steps for later, then each is an action at its time, and the promise is kept', async () => {
     const lab = await withHostDown();
     const { backAt, at } = await lab.json<AnswerOf<'carryOutPlan'>>(CARRY_OUT, { body: {} });

@@ -7,15 +7,16 @@ export const recovery = {
   diagnosis: async ({ link, view }) => {
     const found = await link.ask('diagnosis', {}, view);
     if (!found.ok) return linkProblem(found, view);
-    const { problems, orders, plan, diagnosis } = found.value;
+    const { problems, warnings, orders, plan, diagnosis } = found.value;
     const timed = orders.map((order) => ({ ...order, at: `${order.at}ms` }));
     const { clusters, machines } = diagnosis;
-    return { body: { problems, plan: timed, outlook: plan.outlook, clusters, machines } };
+    return { body: { problems, warnings, plan: timed, outlook: plan.outlook, clusters, machines } };
   },
   recoveryPlan: async ({ link, view }) => {
     const found = await link.ask('recoveryPlan', {}, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);
   },
-  carryOutPlan: ({ link, body }) => answered(link.timeline('carryOutPlan', body)),
+  carryOutPlan: ({ link, body, gesture }) =>
+    answered(link.timeline('carryOutPlan', { ...body, gesture: gesture ?? undefined })),
   stopPlan: ({ link }) => answered(link.timeline('stopPlan', {})),
 } satisfies Partial<Handlers>;

@@ -2,7 +2,8 @@
 import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../src/api/contract/query.ts';
-import { isNestedDeeper } from '../src/domain/json/depth.ts';
+import { GESTURE } from '../src/api/contract/timeline-operations.ts';
+import { excessIn, MOST_OUTER_FIELDS } from '../src/domain/json/depth.ts';
 import { jsonMistake } from '../src/domain/json/mistake.ts';
 import { shortened, shown } from '../src/domain/text/shown.ts';
 import { isTagList } from './etag.ts';
@@ -163,9 +164,13 @@ const refused = (...args: Parameters<typeof problem>): Refused => ({ ok: false, 
 
 const parsed = (text: string): Checked<unknown> => {
   if (text === '') return { ok: true, value: {} };
-  if (isNestedDeeper(text, MOST_LEVELS))
+  const excess = excessIn(text, MOST_LEVELS);
+  if (excess !== null)
     return refused('invalid-body', {
-      detail: `The body is nested more than ${MOST_LEVELS} levels deep.`,
+      detail:
+        excess === 'levels'
+          ? `The body is nested more than ${MOST_LEVELS} levels deep.`
+          : `The body has more than ${MOST_OUTER_FIELDS} fields in its outer two levels.`,
       field: 'body',
       next: 'Send a body that matches openapi.json for this operation.',
     });
@@ -232,6 +237,7 @@ export type Conditions = {
   ifMatch: string | null;
   ifNoneMatch: string | null;
   idempotencyKey: string | null;
+  gesture: string | null;
 };
 
 const ETAGS = '* or the ETag of an earlier response, including its quotation marks';
@@ -256,5 +262,8 @@ export const readHeaders = ({ operation }: Found, request: Request): Checked<Con
     return bad('invalid-header', [
       faultOf('Idempotency-Key', idempotencyKey, 'text of 1 to 100 visible characters without spaces'),
     ]);
-  return { ok: true, value: { ifMatch, ifNoneMatch, idempotencyKey } };
+  const gesture = request.headers.get('Gesture');
+  if (gesture !== null && !GESTURE.pattern.test(gesture))
+    return bad('invalid-header', [faultOf('Gesture', gesture, GESTURE.rule)]);
+  return { ok: true, value: { ifMatch, ifNoneMatch, idempotencyKey, gesture } };
 };

@@ -29,4 +29,5 @@ export const timeline = {
   renameBranch: ({ link, params, body }) => answered(link.timeline('rename', { ...params, ...body })),
   deleteBranch: ({ link, params }) => answered(link.timeline('delete', params)),
   undo: ({ link }) => answered(link.timeline('undo', {})),
+  markGesture: ({ link, params, body }) => answered(link.timeline('gesture', { ...params, ...body })),
 } satisfies Partial<Handlers>;

@@ -10,6 +10,8 @@ test('given a page over plain http, when the reproduction is copied, then it can
 }) => {
   await Lab.open(page);
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
+  // Some browsers also refuse the Copy command.
+  await page.evaluate(() => Object.assign(document, { execCommand: () => false }) && null);
   await page.getByRole('menuitem', { name: 'Help' }).click();
   await page.getByRole('menuitem', { name: 'About Failover Lab' }).click();
   const dialog = page.getByRole('dialog');

@@ -10,6 +10,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
   const cluster = page.getByRole('region', { name: 'Quorum' });
+  const plan = page.getByRole('region', { name: 'Recovery plan' });
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
   const expectSurvived = async (votes: string, sentence: string) => {
     await expect(page.getByText(/available again after/)).toBeVisible();
@@ -67,24 +68,33 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
       'only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power',
     );
-    const plan = page.getByRole('region', { name: 'Recovery plan' });
-    await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE02/]);
+    await expect(plan.getByRole('listitem')).toHaveText([
+      /^Restore power to HVNODE02(?! \()/,
+      /^Restore power to HVNODE01 \(restores protection\)/,
+      /^Restore power to HVNODE03 \(restores protection\)/,
+    ]);
     const promise = plan.getByText(
-      /^One node is enough\. All 16 virtual machines will be back in about \d+\smin\.$/,
+      /^One node is enough\. All 16 virtual machines will be back in about \d+\smin\. Protection will be restored/,
     );
     const minutes = Number(/(\d+)\smin/.exec(await promise.innerText())![1]);
-    await plan.getByRole('button', { name: 'Carry out the plan' }).click();
-    await expect(plan).toContainText('will be back automatically');
+    await lab.ordered(() =>
+      plan.getByRole('button', { name: 'Only this step: Restore power to HVNODE02' }).click(),
+    );
+    await expect(plan).toContainText('will be back');
     await lab.advance(minutes * 60_000);
     await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
-    await expect(plan).toBeHidden();
+    await expect(plan).toContainText(
+      'No virtual machine is waiting for a repair. Protection will be restored',
+    );
   });
 
-  await test.step('the Overview and the dialog restore power', async () => {
-    await lab.restorePower('HVNODE01');
+  await test.step('the dialog and the plan restore power', async () => {
     await lab.choose('Faults', /Kill a node/);
     await lab.ordered(() => dialog.getByRole('button', { name: 'Restore power: HVNODE03' }).click());
     await dialog.getByRole('button', { name: 'Close' }).click();
+    await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE01/]);
+    await plan.getByRole('button', { name: 'Carry out the plan' }).click();
+    await expect(plan).toBeHidden();
     await lab.advance(1_200_000);
     await expect(lab.healthyHosts).toHaveCount(4);
     await expect(

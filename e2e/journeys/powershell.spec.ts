@@ -55,9 +55,21 @@ test('given the drawer, when commands are typed and a script is run, then they a
       .toMatchObject([{ state: 'completed' }, { kind: 'quickMigrate', state: 'completed' }]);
   });
 
+  await test.step('one Undo takes back a script, and stops it', async () => {
+    const before = await lab.hash();
+    await field.fill("'VM-WEB01', 'VM-WEB02' | % { $null = Stop-VM $_ -TurnOff -AsJob }; Start-Sleep 60");
+    await field.press('Enter');
+    await expect(drawer).toContainText('Start-Sleep. The simulation is paused.');
+    await lab.choose('Actions', /^Undo/);
+    await expect(page.getByText(/^The script was stopped\..* these 2\sactions/)).toBeVisible();
+    await expect(output).toContainText('Undo stopped the command.');
+    expect(await lab.hash()).toBe(before);
+  });
+
   await test.step('the history outlives a reload, and Tab leaves an empty line', async () => {
     await page.reload();
     await page.getByRole('button', { name: 'PowerShell' }).click();
+    await field.press('ArrowUp');
     await field.press('ArrowUp');
     await field.press('ArrowUp');
     await expect(field).toHaveValue('$kept.ToUpper()');

@@ -35,6 +35,17 @@ test('given an imported datacenter, when its weak points are watched and it is s
     await page.keyboard.press('Escape');
   });
 
+  await test.step('the question about names lies above the report, and Escape closes it alone', async () => {
+    await lab.choose('File', /^Report/);
+    const save = page.getByRole('dialog', { name: 'Report' }).getByRole('button', { name: 'Save as CSV' });
+    await dialog.getByText('The report is ready.').waitFor({ state: 'attached' });
+    await save.click();
+    await expect(page.getByLabel('Replace all names with neutral ones')).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(save).toBeFocused();
+    await dialog.getByRole('button', { name: 'Close' }).click();
+  });
+
   await test.step('Save asks, and the file has no names', async () => {
     await lab.choose('File', /^Save…/);
     const download = page.waitForEvent('download');

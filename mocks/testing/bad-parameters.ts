@@ -208,6 +208,12 @@ export const BAD_HEADERS: BadRequest[] = [
     says: '400 invalid-header If-None-Match: "If-None-Match" is "abc"; it must be * or the ETag of an earlier response, including its quotation marks.',
   },
   {
+    given: 'a gesture with a colon',
+    request: 'POST /virtual-machines/vm:1/save',
+    headers: { Gesture: 'saved:1' },
+    says: '400 invalid-header Gesture: "Gesture" is "saved:1"; it must be text of 1 to 64 letters, digits, hyphens or underscores.',
+  },
+  {
     given: 'an idempotency key with a space',
     request: 'POST /virtual-machines/vm:1/save',
     headers: { 'Idempotency-Key': 'a b' },

@@ -4,6 +4,8 @@ import type { Operation } from '../../src/api/contract/operation.ts';
 import { OPERATIONS } from '../../src/api/contract/operations.ts';
 import { PROBLEM_MEDIA_TYPE, problemSchema } from '../../src/api/contract/problem.ts';
 import { z } from '../../src/api/contract/schema.ts';
+import { GESTURE } from '../../src/api/contract/timeline-operations.ts';
+import { ACTIONS } from '../../src/domain/actions.ts';
 
 const view = {
   branch: z
@@ -20,6 +22,11 @@ const HEADERS = {
   key: z.string().max(100).optional().meta({
     description: 'If a request is repeated with the same key, it gets the first response and changes nothing',
   }),
+  gesture: z
+    .string()
+    .regex(GESTURE.pattern)
+    .optional()
+    .meta({ description: 'Actions with the same value are one Undo' }),
   match: (what: string) =>
     z
       .string()
@@ -32,9 +39,10 @@ const problemResponse = (description: string) => ({
   content: { [PROBLEM_MEDIA_TYPE]: { schema: problemSchema } },
 });
 
-const headersOf = ({ method, ifMatch }: Operation) =>
+const headersOf = (name: string, { method, ifMatch }: Operation) =>
   z.object({
     ...(method !== 'GET' && { 'Idempotency-Key': HEADERS.key }),
+    ...((name in ACTIONS || name === 'carryOutPlan') && { Gesture: HEADERS.gesture }),
     ...(ifMatch !== null && { 'If-Match': HEADERS.match(ifMatch) }),
   });
 
@@ -47,7 +55,7 @@ const described = (name: string, operation: Operation): ZodOpenApiOperationObjec
     requestParams: {
       path: params,
       query: z.object({ ...(query as z.ZodObject).shape, ...view }),
-      header: headersOf(operation),
+      header: headersOf(name, operation),
     },
     ...(body && { requestBody: { content: { 'application/json': { schema: body } } } }),
     responses: {

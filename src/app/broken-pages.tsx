@@ -1,16 +1,17 @@
 /** What is shown in place of the whole window: when the console broke, and when the simulation stopped. */
 import { useEffect, useState } from 'react';
+import { hasRealNames } from '../domain/real-names.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { LinkStatus, Reproduction } from '../protocol/messages.ts';
 import { useClockText } from '../store/clock.ts';
 import { Button } from '../ui/button.tsx';
-import { CopyButton } from '../ui/copy-button.tsx';
+import { CopyReport } from '../ui/copy-report.tsx';
 import { ReloadButton } from '../ui/reload-button.tsx';
-import { errorText, useReport } from '../ui/report.ts';
+import { errorText } from '../ui/report.ts';
+import { CopySteps } from './copy-steps.tsx';
 import { StartAgainDialog } from './start-again-dialog.tsx';
 
 export function BrokenConsole({ error }: { error: unknown }) {
-  const report = useReport(error);
   return (
     <main className="app-broken">
       <div role="alert">
@@ -19,7 +20,7 @@ export function BrokenConsole({ error }: { error: unknown }) {
         <pre>{errorText(error).message}</pre>
         <div className="app-broken-buttons">
           <ReloadButton look="primary" />
-          <CopyButton text={report}>Copy report</CopyButton>
+          <CopyReport error={error} />
         </div>
       </div>
     </main>
@@ -60,9 +61,5 @@ function CopyReproduction({ reproduction: { scenario, commands }, at }: CopyRepr
       () => setText(JSON.stringify({ scenario, commands })),
     );
   }, [scenario, commands, at]);
-  return (
-    <CopyButton disabled={text === null} text={text ?? ''}>
-      Copy steps to reproduce
-    </CopyButton>
-  );
+  return <CopySteps text={text} isReal={hasRealNames(scenario)} />;
 }

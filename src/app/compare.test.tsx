@@ -89,7 +89,7 @@ describe('Compare', () => {
     const refused = await screen.findByRole('table', { name: 'Actions refused on the right: 1' });
     expect(refused.textContent).toMatch(/08:03:20.*VM01.*no quorum/);
     expect(screen.getByRole('status').textContent).toMatch(
-      /more downtime.*1 action of the history was refused/,
+      /1 virtual machine is still down at the end; otherwise it is back after .*1 action of the history was refused/,
     );
 
     fireEvent.change(screen.getByLabelText('Compare with'), { target: { value: 'separateLun' } });

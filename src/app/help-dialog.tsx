@@ -1,11 +1,10 @@
 import { useReproduction, useSavedActions } from '../client/queries.ts';
 import { HIDDEN } from '../domain/hidden.ts';
 import { Button } from '../ui/button.tsx';
-import { CopyButton } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { PropertyList } from '../ui/property-list.tsx';
+import { CopySteps } from './copy-steps.tsx';
 import { SHORTCUTS } from './shortcut-list.ts';
-import './datacenters/datacenters.css';
 import './help-dialog.css';
 
 type HelpDialogProps = { open: 'keys' | 'about' | null; apiMode: () => string; onClose: () => void };
@@ -56,10 +55,8 @@ function AboutDialog({ apiMode, onClose }: Omit<HelpDialogProps, 'open'>) {
       buttons={
         <>
           <Button onClick={onClose}>Close</Button>
-          <span className="app-copy">
-            <CopyButton disabled={saved === undefined} text={JSON.stringify(saved) ?? ''}>
-              Copy steps to reproduce
-            </CopyButton>
+          <span className="ui-copy-last">
+            <CopySteps text={saved === undefined ? null : JSON.stringify(saved)} />
           </span>
         </>
       }

@@ -3,11 +3,14 @@ import type { PlayedStory, StoryAmounts } from '../domain/runs/story.ts';
 import type { OpenedStory } from '../features/stage/use-story.ts';
 import { isStory, openStory } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';
+import { STORY_FORMAT } from '../scenario/file-kind.ts';
 import { readJsonFile } from '../scenario/json-file.ts';
 import { formatQuantity } from '../format/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
 const LARGEST_BYTES = 1_000_000;
+
+const BOTH_FILES = `Select a story, a JSON file whose "format" is "${STORY_FORMAT}", together with its datacenter.`;
 
 const fetched = async (path: string): Promise<unknown> => {
   try {
@@ -27,7 +30,8 @@ const jsonOf = async (file: File): Promise<unknown> => {
   const read = readJsonFile(new Uint8Array(await file.arrayBuffer()));
   if (read.ok) return read.file;
   const [{ reason, next }] = read.problems;
-  throw new Error(`${file.name}: ${reason} ${next}`);
+  // The reader's own advice for a file of another kind is to open a datacenter.
+  throw new Error(`${file.name}: ${reason} ${next.includes('datacenter file') ? BOTH_FILES : next}`);
 };
 
 const played = (story: unknown, datacenter: unknown, money?: StoryAmounts): PlayedStory => {

@@ -59,7 +59,7 @@ export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
         </Button>
       )}
       {!isColumn && (
-        <Button icon="book" onClick={onLearn}>
+        <Button icon="book" data-learn onClick={onLearn}>
           Learn
         </Button>
       )}

@@ -15,11 +15,11 @@ export const useHistoryActions = () => {
   const { report } = useClient();
   const { mutateAsync } = useBranchOrder('undo');
   const undo = async () => {
-    const { action, keptAs } = await mutateAsync({});
+    const { text, keptAs } = await mutateAsync({});
     notify({
       kind: 'info',
       title: 'The last action was undone',
-      text: `The simulation is paused just before “${action}”.`,
+      text,
       action: { label: `Switch to ${keptAs.name}`, run: () => switchTo(keptAs.id) },
     });
   };

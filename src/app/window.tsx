@@ -73,7 +73,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
 
   const save = () =>
     void files()
-      .then((its) => its.save(() => open({ kind: 'save' })))
+      .then((its) => its.save())
       .catch((error: Error) =>
         notify({ kind: 'error', title: 'The datacenter could not be saved', text: error.message }),
       );

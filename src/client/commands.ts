@@ -3,6 +3,7 @@ import { useMutation, useQueryClient, type QueryClient } from '@tanstack/react-q
 import type { CommandArgs, CommandName } from '../api/contract/commands.ts';
 import type { AnswerOf, BodyInput, OperationName, ParamsOf } from '../api/contract/operations.ts';
 import type { TransportOrder } from '../api/contract/time.ts';
+import { newKey } from '../api/new-key.ts';
 import { call } from './call.ts';
 import { useClient, type Client } from './client.tsx';
 import type { ApiProblem } from './problem.ts';
@@ -17,23 +18,21 @@ const fieldsOf = ({ name, args }: Paired): Record<string, unknown> => {
 
 const flat = ({ policies, ...rest }: CommandArgs['configureResource']) => ({ ...rest, ...policies });
 
-/** Returns a new idempotency key. `crypto.randomUUID` is not available on plain HTTP. */
-export const newKey = (): string =>
-  [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+export { newKey };
 
-/** The name of a command and its arguments. */
-type Ordered = { name: CommandName; args: CommandArgs[CommandName] };
+/** The name of a command and its arguments. Commands with the same `gesture` are one Undo. */
+type Ordered = { name: CommandName; args: CommandArgs[CommandName]; gesture?: string };
 
 /** Sends a command with its own idempotency key, so that it is carried out only once, even if it is sent again. */
 export const useCommand = () => {
   const { transporter, beforeAction } = useClient();
   const queries = useQueryClient();
   return useMutation<AnswerOf<CommandName>, ApiProblem, Ordered>({
-    mutationFn: async ({ name, args }) => {
+    mutationFn: async ({ name, args, gesture }) => {
       await beforeAction?.();
       // The arguments are those of this command, which the compiler cannot follow through the name.
       const fields = fieldsOf({ name, args } as Paired);
-      return call(transporter, name, { fields, idempotencyKey: newKey() });
+      return call(transporter, name, { fields, gesture, idempotencyKey: newKey() });
     },
     onSettled: () => queries.invalidateQueries(),
   });

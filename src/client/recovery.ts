@@ -11,8 +11,13 @@ const SETTLE_MS = 150;
 const AGAIN_MS = 2_000;
 /** The simulation waits while a plan is made, so a slow one is repeated only after this many times its own duration. */
 const REST = 10;
+/** A plan that only restores protection hardly ages, and can be shown for hours. */
+const CALM_REST = 100;
 
 type Known = { plan: ToldPlan; tookMs: number };
+
+const restAfter = ({ plan: { back, spared, lost }, tookMs }: Known): number =>
+  tookMs * (back.length + spared.length + lost.length > 0 ? REST : CALM_REST);
 
 /**
  * Loaded again when `fresh` changes, and from time to time while `isRunning`. `isCurrent` is false while the plan that is
@@ -30,7 +35,7 @@ export const useRecoveryPlan = (fresh: string, isRunning: boolean) => {
       return { plan, tookMs: performance.now() - from };
     },
     placeholderData: (previous, query) => (query?.queryKey[0] === scope ? previous : undefined),
-    refetchInterval: ({ state }) => isRunning && Math.max(AGAIN_MS, REST * (state.data?.tookMs ?? 0)),
+    refetchInterval: ({ state }) => isRunning && Math.max(AGAIN_MS, state.data ? restAfter(state.data) : 0),
     gcTime: 0,
   });
   return { plan: data?.plan, error, isCurrent: !isPlaceholderData, retry: () => void refetch() };

@@ -2,6 +2,7 @@
  * What keeps clusters and virtual machines down at one instant, whatever took them down. The engine finds it with the checks
  * of its rules; `diagnosis/` puts it into words.
  */
+import type { Warning } from './diagnosis/warnings.ts';
 import type { Fault } from './faults.ts';
 import type { ArrayId, ClusterId, HostId, LunId, NetworkId, NodeId, ServerId, SiteId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
@@ -248,9 +249,14 @@ export type Stalled = {
 };
 
 /** `clusters` has those that are stopped, or miss a node or the vote of their witness. */
-export type Diagnosis = { clusters: ClusterDiagnosis[]; machines: Blocked[]; stalled: Stalled[] };
+export type Diagnosis = {
+  clusters: ClusterDiagnosis[];
+  machines: Blocked[];
+  stalled: Stalled[];
+  warnings: Warning[];
+};
 
-export const HEALTHY: Diagnosis = { clusters: [], machines: [], stalled: [] };
+export const HEALTHY: Diagnosis = { clusters: [], machines: [], stalled: [], warnings: [] };
 
 /** Blockers that are part of what an administrator asked for, or of a recovery that is going well. */
 const ORDERLY: ReadonlySet<Blocker['kind']> = new Set([

@@ -398,6 +398,8 @@ export type Scenario = {
   library?: ScenarioLibraryItem[];
   /** Of an imported datacenter. */
   assumptions?: Assumption[];
+  /** Whether it holds the user's own data. Read it with `hasRealNames`. */
+  realNames?: boolean;
   orders: ScenarioOrder[];
   randomFaults: ScenarioRandomFault[];
   expect: ScenarioExpectation[];

@@ -3,6 +3,7 @@ import { isStopped, isTrouble, type Blocked, type Diagnosis } from '../domain/di
 import { aboutToStopText, explainCluster } from '../domain/diagnosis/cluster-text.ts';
 import { explainMachines, type Told } from '../domain/diagnosis/machine-text.ts';
 import { EVERYWHERE } from '../domain/diagnosis/obstacle-text.ts';
+import { needsHelp } from '../domain/diagnosis/warnings.ts';
 import type { Explanation } from '../domain/diagnosis/wording.ts';
 import type { ClusterId } from '../domain/ids.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
@@ -37,6 +38,10 @@ export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
   stalled.length > 0 ||
   clusters.some(isStopped) ||
   machines.some((it) => isLasting(it) && it.blocker.kind !== 'hidden');
+
+/** Whether a recovery plan has virtual machines to bring back, or protection to restore. A drill hides its plan. */
+export const hasPlan = ({ diagnosis, veiled }: DatacenterState): boolean =>
+  isStuck(diagnosis) || (!veiled && diagnosis.warnings.some(needsHelp));
 
 /** The seconds in which a cluster decides count only if nothing lasts. */
 export const shownIn = ({ machines }: Diagnosis): Blocked[] =>

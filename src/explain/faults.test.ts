@@ -62,6 +62,11 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
   const sentence = `${band.sentence} ${band.detail}`;
   const { phase } = lab.engine.world.vms[other.id];
   const isOtherHung = isBusy && phase.kind === 'running' && phase.guest.kind === 'hung';
+  const { vms, groups, resources } = lab.engine.world;
+  const { group } = vms[vm];
+  // Between two attempts to restart it, a stopped machine is in a group that has failed.
+  const hasFailed = group !== null && groups[group].resources.some((id) => resources[id].state === 'Failed');
+  const expected = told.machine === 'Stopped' && hasFailed ? 'Failed' : told.machine;
   // Many machines are counted instead of named.
   const affected = new RegExp(`${words('{vm}')}|virtual machines are (unavailable|running, but)`);
   // By then the cluster has tried every node.
@@ -85,7 +90,7 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
     'the other fault is not in the list':
       !isOtherHung || lines.some((line) => line.startsWith(`${other.name} does not respond`)),
     [`host: ${status}`]: status === told.host,
-    [`machine: ${machine?.status}`]: machine?.status === told.machine,
+    [`machine: ${machine?.status}`]: machine?.status === expected,
     [`available: ${machine?.serving}`]: machine?.serving === told.available,
     [`advice: ${advice}`]: advice.includes(words(told.advice ?? '')),
     [`next step: ${next}`]: next.includes(words(told.next ?? '')),

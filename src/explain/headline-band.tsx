@@ -1,13 +1,13 @@
 /** The band on top of Overview and Map: what happened, what the cluster does about it, and how long it takes. */
+import { shownIncident, type Incident } from '../domain/outages/incidents.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
-import { formatDuration } from '../format/format.ts';
 import { Button } from '../ui/button.tsx';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { isStuck } from './down.ts';
 import { headlineOf, type Headline } from './headline.ts';
 import { currentOutage } from './outage.ts';
-import { elapsedText } from './recovery.ts';
+import { waitText } from './recovery.ts';
 import { troubles } from './troubles.ts';
 import './headline-band.css';
 
@@ -79,21 +79,20 @@ export function HeadlineBand({ clock, onPlan }: HeadlineBandProps) {
   );
 }
 
-/** Returns how long users have been waiting, or waited in the outage that is still news; null without one. */
-export const useOutageTime = (): { text: string; since: number; isOver: boolean } | null => {
-  const outage = useDerived(currentOutage);
-  const running = useDatacenter(({ at }) => (outage?.overAt === null ? elapsedText(at - outage.since) : ''));
-  if (!outage?.hit.length) return null;
-  const { since, overAt } = outage;
-  return { since, isOver: overAt !== null, text: overAt === null ? running : formatDuration(overAt - since) };
+/** Returns the incident that all figures tell, with the time that users have been waiting or waited; null without one. */
+export const useIncident = (): (Incident & { text: string }) | null => {
+  const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
+  const text = useDatacenter(({ at }) => (incident ? waitText(incident, at) : ''));
+  return incident && { ...incident, text };
 };
 
 function OutageClock() {
-  const time = useOutageTime();
-  if (time === null || time.isOver) return null;
+  const incident = useIncident();
+  const isOpen = useDerived(currentOutage)?.overAt === null;
+  if (!isOpen || incident?.to !== null || incident.planned) return null;
   return (
     <p className="headline-clock">
-      <b>{time.text}</b> outage
+      <b>{incident.text}</b> outage
     </p>
   );
 }

@@ -1,6 +1,7 @@
 /** What happens now, in one sentence and a second line: an outage first, then migrations, then risks, then calm. */
 import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
+import type { HostId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import { isVmotion } from '../domain/vmware/esx.ts';
@@ -11,6 +12,7 @@ import { missingIn, neverStartedIn } from '../store/never-started.ts';
 import { allVmsIn } from '../store/vm-rows.ts';
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { downIn, reasonsIn } from './down.ts';
+import { esxPeersOf } from './esx-kill.ts';
 import { stallOf } from './headline-parts.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
@@ -121,7 +123,7 @@ const availability = (state: DatacenterState): string => {
 
 /** The worst problem, with all hosts that have the same one. What follows a colon in its text goes to the second line. */
 const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
-  const [{ text, severity }] = problems;
+  const [{ text, severity, reason }] = problems;
   const [what, why] = text.split(': ');
   const isShared = why === undefined && /^(has no power|is off|is shut down|is starting)$/.test(what);
   const names = (isShared ? problems.filter((one) => one.text === text) : problems.slice(0, 1)).map(
@@ -133,6 +135,7 @@ const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
     sentence: `${listed(names)} ${names.length === 1 ? what : what.replace(/^has /, 'have ').replace(/^is /, 'are ')}.`,
     detail: sentences(
       why && `${why[0].toUpperCase()}${why.slice(1)}.`,
+      names.length === 1 && reason,
       others > 0 && `There ${others === 1 ? 'is' : 'are'} ${formatQuantity(others, 'more problem')}.`,
       rest,
     ),
@@ -149,13 +152,25 @@ const usersText = (state: DatacenterState, outage: Outage | null, problems: read
     : availability(state);
 };
 
+/** What is left of the VMware cluster of a host that is not running; null for any other problem. */
+const esxText = ({ tables }: DatacenterState, worst: Trouble | undefined): string | null => {
+  const host = worst && tables.hosts.get(worst.on as HostId);
+  if (!host?.esx || host.power.kind === 'on') return null;
+  const { cluster } = host.esx;
+  const left = esxPeersOf(tables, host).length;
+  if (cluster === null) return '';
+  if (left === 0) return `No host of ${cluster} is running.`;
+  return left === 1 ? `${cluster} has no spare host left.` : `${cluster} has ${left} running hosts left.`;
+};
+
 const atRest = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): Headline => {
   const weakest = weakestOf(clusterHealthIn(state));
   const missing = missingIn(state);
   const users = usersText(state, outage, problems);
   const quorum = weakest ? `${weakest.sentence}.` : '';
-  const detail = `${users} ${quorum}`.trim();
   const isAtRisk = weakest !== undefined && (weakest.survives === 0 || weakest.forced);
+  const ofEsx = esxText(state, problems.at(0));
+  const detail = sentences(users, ofEsx, (ofEsx === null || isAtRisk) && quorum);
   if (problems.length > 0) return { ...ofProblems(problems, detail), ...(isAtRisk && { tone: 'warning' }) };
   if (isAtRisk) return { tone: 'warning', sentence: quorum, detail: users };
   // Stopped and failed machines are listed as problems, so these are on their way.

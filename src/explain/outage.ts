@@ -1,18 +1,14 @@
-/**
- * The outage that is under way, or the last one while it is news: what failed, who is affected, what happens next. It
- * spans all unplanned outages that overlap, so that there is one count for everything that is down.
- */
+/** The failure that the engine reports, while it is under way or news: what failed, who is affected, what happens next. */
 import type { Cause } from '../domain/outages/causes.ts';
 import { heartbeatsText } from '../domain/diagnosis/machine-text.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';
-import type { Outage as VmOutage, Vm } from '../domain/records/virtual-machines.ts';
+import type { Incident } from '../domain/outages/incidents.ts';
 import type { SimMs } from '../domain/units.ts';
 import { blockedIn } from '../store/blocked.ts';
 import { clusterHealthIn } from '../store/cluster-health.ts';
 import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { recordsWhere } from '../store/records-where.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { causesSentence } from './causes-text.ts';
 import { causesAt, lastBlows, LOSSES } from './trigger.ts';
@@ -27,8 +23,6 @@ export type Outage = {
   /** Virtual machines that went down, and how many of them are available again. */
   hit: VmId[];
   back: number;
-  /** The one that was down the longest. */
-  longest: VmId | null;
   /** `stopped`: a cluster is without quorum, and nothing comes back until it has it again. */
   state: 'deciding' | 'recovering' | 'stopped' | 'over';
   /** The host that failed first, if it was one. */
@@ -43,35 +37,21 @@ export type Outage = {
   memoryLost: boolean;
 };
 
-type Hit = { vm: Vm; outage: VmOutage };
+/** The virtual machines of a failure that users are waiting for, and those that are back. */
+const machinesOf = ({ vms, unavailable, deleted }: Incident, state: DatacenterState) => {
+  // One that was stopped on purpose after it failed is no news, and one that was deleted has not come back.
+  const isStopped = (id: VmId) => blockedIn(state, id)?.blocker.kind === 'stopped';
+  const left = new Set([...unavailable.filter(isStopped), ...deleted]);
+  return { hit: vms.filter((id) => !left.has(id)), open: unavailable.filter((id) => !left.has(id)) };
+};
 
-export const lastUnplanned = ({ outage, pastOutages }: Vm): VmOutage | undefined =>
-  outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
-
-const everHit = recordsWhere('vms', (vm) => lastUnplanned(vm) !== undefined);
-
-/** Those that overlap with one that is open or news; `begins`: of the whole chain of them. */
-const overlapping = (
-  vms: readonly Vm[],
-  now: SimMs,
-  first: SimMs | null,
-): { hits: Hit[]; begins: SimMs | null } => {
-  const all: Hit[] = [];
-  for (const vm of vms) {
-    const outage = lastUnplanned(vm);
-    if (outage && (outage.to ?? now) >= now - NEWS_MS) all.push({ vm, outage });
-  }
-  all.sort((a, b) => (b.outage.to ?? now) - (a.outage.to ?? now));
-  // A loss that is older than the newest outage belongs to it only if the chain reaches back to it.
-  let begins = first !== null && all.every(({ outage }) => (outage.to ?? now) < first) ? first : null;
-  const hits: Hit[] = [];
-  for (const hit of all) {
-    const to = hit.outage.to ?? now;
-    if (to < (begins ?? now - NEWS_MS)) break;
-    begins = Math.min(begins ?? to, hit.outage.from);
-    hits.push(hit);
-  }
-  return { hits, begins };
+/** Returns null if it ended long ago, or before a loss that has taken nothing down yet. */
+const newsOf = (state: DatacenterState, loss: Fact | undefined) => {
+  const { failure } = state.incidents;
+  if (failure === null) return null;
+  const machines = machinesOf(failure, state);
+  const end = machines.open.length > 0 ? state.at : (failure.backAt ?? -Infinity);
+  return end < (loss?.at ?? state.at - NEWS_MS) ? null : { ...failure, ...machines, end };
 };
 
 const latestLoss = ({ facts, at }: DatacenterState): Fact | undefined => {
@@ -112,44 +92,34 @@ const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
 };
 
 const outageOf = (state: DatacenterState): Outage | null => {
-  const { tables, facts, at } = state;
+  const { tables, facts } = state;
   const latest = latestLoss(state);
-  const { hits, begins } = overlapping(
-    // A virtual machine that was stopped on purpose after it failed keeps no outage open.
-    everHit(state).filter(
-      ({ id, outage }) => outage?.planned !== false || blockedIn(state, id)?.blocker.kind !== 'stopped',
-    ),
-    at,
-    latest?.at ?? null,
-  );
-  if (begins === null) return null;
+  const news = newsOf(state, latest);
+  const begins = news?.from ?? latest?.at;
+  if (begins === undefined) return null;
+  const { hit = [], open = [], because = [], end = begins } = news ?? {};
   const loss = latest && latest.at >= begins ? latest : undefined;
-  const back = hits.filter(({ outage }) => outage.to !== null).length;
   const decision = decisionOf(facts, begins);
   const lostNode = (loss?.ids.host && tables.hosts.get(loss.ids.host)?.node) ?? null;
   const isDeciding = lostNode !== null && isUndecided(lostNode, tables);
   // While some are down, the causes of those that are back are no news.
-  const open = hits.filter(({ outage }) => outage.to === null);
   const blows =
     open.length > 0
       ? lastBlows(
-          open.map(({ vm }) => vm),
+          open.flatMap((id) => tables.vms.get(id) ?? []),
           facts,
         )
-      : hits.map(({ outage }) => outage.because);
+      : because;
   const causes = causesAt(loss && (isDeciding || open.length === 0) ? [...blows, loss.id] : blows, state);
   const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
   const isStopped = clusterHealthIn(state).some(({ up }) => !up);
-  const isOver = back === hits.length && !isDeciding && !isStopped;
-  const ends = hits.map(({ outage }) => outage.to ?? at);
-  const lengthOf = ({ outage }: Hit) => (outage.to ?? at) - outage.from;
+  const isOver = open.length === 0 && !isDeciding && !isStopped;
   const progress = isStopped ? 'stopped' : isDeciding ? 'deciding' : 'recovering';
   return {
     since: begins,
-    overAt: isOver ? Math.max(begins, ...ends) : null,
-    hit: hits.map(({ vm }) => vm.id).toSorted((a, b) => Number(a.slice(3)) - Number(b.slice(3))),
-    back,
-    longest: hits.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)?.vm.id ?? null,
+    overAt: isOver ? end : null,
+    hit,
+    back: hit.length - open.length,
     state: isOver ? 'over' : progress,
     host,
     cause: causesSentence(causes, nameOfIn(tables)),
@@ -160,7 +130,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
         : '',
     causes,
     wasStopped: facts.some((fact) => fact.at >= begins && fact.kind === 'clusterFormed'),
-    memoryLost: hits.every(({ outage }) => outage.memory === 'lost'),
+    memoryLost: news?.memoryLost ?? true,
   };
 };
 

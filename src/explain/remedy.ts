@@ -1,5 +1,5 @@
 /** The actions behind the button of a problem. */
-import type { GroupId, VmId } from '../domain/ids.ts';
+import type { VmId } from '../domain/ids.ts';
 import { setsNeededBy } from '../domain/roles/sets.ts';
 import { roleOf } from '../domain/roles/settings.ts';
 import type { Tables } from '../store/datacenter-store.ts';
@@ -7,8 +7,7 @@ import type { Remedy } from './trouble.ts';
 
 export type RemedyAction =
   | Extract<Remedy, { args: unknown }>
-  | { name: Extract<Remedy, { vms: unknown }>['name']; args: { vm: VmId } }
-  | { name: 'onlineGroup'; args: { group: GroupId } };
+  | { name: Extract<Remedy, { vms: unknown }>['name']; args: { vm: VmId } };
 
 /** Starting a group also starts the sets that it needs, which would then refuse their own start. So those go first. */
 const neededFirst = (ids: readonly VmId[], { vms, groups }: Tables): VmId[] => {

@@ -5,8 +5,11 @@ import type { DatacenterState } from '../store/datacenter-store.ts';
 import { formatDuration } from '../format/format.ts';
 import type { Phase } from '../ui/phase-bar.tsx';
 import { outagePhases } from './outage-phases.ts';
-import { lastUnplanned, type Outage } from './outage.ts';
+import type { Outage } from './outage.ts';
 import { elapsedText, leftText, recoveryOf } from './recovery.ts';
+
+const lastUnplanned = ({ outage, pastOutages }: Vm) =>
+  outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
 
 export type TimeRow = {
   id: VmId;

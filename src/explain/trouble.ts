@@ -1,19 +1,17 @@
 /** What is wrong, or not as usual, at this moment. */
+import type { Severity } from '../domain/diagnosis/warning-text.ts';
+import type { WarningAction } from '../domain/diagnosis/warnings.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import type { FaultKind, FaultOf } from '../domain/faults.ts';
-import type { AnyId, ClusterId, FaultId, HostId, VmId } from '../domain/ids.ts';
+import type { AnyId, FaultId, VmId } from '../domain/ids.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Tables } from '../store/datacenter-store.ts';
-
-/** Serious: users have lost something. Warning: they may with the next failure. Note: an administrator wanted it so. */
-export type Severity = 'serious' | 'warning' | 'note';
 
 /** The command that ends it. */
 export type Remedy =
   | { name: 'healFault'; args: { fault: FaultId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm'; vms: VmId[] }
-  | { name: 'startHost' | 'startClusterService' | 'resumeNode'; args: { host: HostId } }
-  | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } };
+  | WarningAction;
 
 export type Trouble = {
   id: string;

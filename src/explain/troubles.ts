@@ -1,9 +1,9 @@
 /**
- * Everything that is wrong or not as usual at this moment, the worst first: faults in effect, and what has become of
- * nodes, disks and virtual machines. What a fault explains is not listed a second time.
+ * Everything that is wrong or not as usual at this moment, the worst first: faults in effect, and what the diagnosis
+ * says of nodes, disks and virtual machines. What a fault explains is not listed a second time.
  */
+import { worstFirst } from '../domain/diagnosis/warning-text.ts';
 import type { Fault } from '../domain/faults.ts';
-import { takesPower } from '../domain/faults/power.ts';
 import type { AnyId } from '../domain/ids.ts';
 import type { ActiveFault } from '../domain/records/management.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
@@ -11,14 +11,14 @@ import { nameOfIn } from '../store/name-of.ts';
 import { stableRows } from '../store/stable-rows.ts';
 import { clusterTroubles } from './cluster-troubles.ts';
 import { networkEffects, nodeEffects } from './host-effects.ts';
-import { hostTroubles } from './host-troubles.ts';
-import { lunTroubles, memoryTroubles } from './lun-troubles.ts';
 import { directoryEffects, hyperVEffects } from './machine-effects.ts';
 import { machineTroubles } from './machine-troubles.ts';
 import { reserveTroubles } from './reserve-troubles.ts';
 import { siteEffects } from './site-effects.ts';
+import { memoryTroubles, spaceTroubles } from './space-troubles.ts';
 import { storageEffects } from './storage-effects.ts';
-import type { Around, Effect, Effects, Severity, Trouble } from './trouble.ts';
+import type { Around, Effect, Effects, Trouble } from './trouble.ts';
+import { warningTroubles } from './warning-troubles.ts';
 
 const EFFECTS: Effects<Record<Fault['kind'], unknown>> = {
   ...nodeEffects,
@@ -46,8 +46,6 @@ const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | n
   return { id, severity, since, on, name, text, remedy: { name: 'healFault', args: { fault: id } } };
 };
 
-const RANK: Record<Severity, number> = { serious: 0, warning: 1, note: 2 };
-
 const troublesOf = (state: DatacenterState): Trouble[] => {
   const { tables, at } = state;
   const around: Around = { tables, nameOf: nameOfIn(tables), now: at };
@@ -58,19 +56,16 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
     if (trouble === null) continue;
     ofFaults.push(trouble);
     for (const id of namedBy(active.fault)) explained.add(id);
-    if (active.fault.kind === 'sitePowerLoss' || active.fault.kind === 'siteLoss')
-      for (const { id, site } of [...tables.hosts.values(), ...tables.arrays.values()])
-        if (takesPower(active.fault, undefined, site)) explained.add(id);
   }
   return [
-    ...clusterTroubles(state, explained),
+    ...clusterTroubles(state),
     ...ofFaults,
-    ...hostTroubles(around, explained, state.veiled),
-    ...lunTroubles(state, explained),
+    ...warningTroubles(state),
+    ...spaceTroubles(state, explained),
     ...memoryTroubles(state),
     ...machineTroubles(state, explained),
     ...reserveTroubles(state),
-  ].toSorted((a, b) => RANK[a.severity] - RANK[b.severity]);
+  ].toSorted(worstFirst);
 };
 
 export const troubles = stableRows(troublesOf);

@@ -1,4 +1,5 @@
 /** The headline while a cluster is being updated. */
+import { UPDATE_STAGES } from '../domain/hosts/update-stages.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { updateStageOf } from '../store/updating.ts';
 
@@ -15,7 +16,7 @@ export const updateLines = ({ tables }: DatacenterState): { sentence: string; do
       tables.jobs.get(run.job)?.state === 'running'
         ? `${name} is being updated as planned: node ${run.turn + 1} of ${run.nodes.length}.`
         : `The update of ${name} was canceled, and ends after this node.`;
-    return { sentence, doing: `${host.name} ${stage.text}.` };
+    return { sentence, doing: `${host.name} ${UPDATE_STAGES[stage].text}.` };
   }
   return null;
 };

@@ -8,6 +8,7 @@ import { recoveryOf } from './recovery.ts';
 const SHAPES: Partial<Record<VmRow['status'], Status>> = {
   Running: 'running',
   Stopped: 'stopped',
+  Failed: 'error',
   'Saved State': 'saved',
   Paused: 'paused',
   'Paused-Critical': 'error',

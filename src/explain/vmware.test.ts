@@ -53,6 +53,15 @@ describe('the console on ESX', () => {
     ]);
   });
 
+  it('given a dead ESX host after its restarts, then the headline tells what is left of its own cluster', () => {
+    const lab = consoleOf(createEngine(sample));
+    kill(lab.engine, 'ESX01');
+    lab.after(5 * MINUTE);
+    const { sentence, detail } = lab.headline();
+    expect(sentence).toBe('ESX01 has no power.');
+    expect(detail).toMatch(/ESXCLUSTER has no spare host left\.$/);
+  });
+
   it('given a host without storage, when its machines are down, then the recovery plan starts them on the other host', () => {
     const engine = createEngine(sample);
     inject(engine, { kind: 'hostStorageLoss', host: hostNamed(engine, 'ESX01') });

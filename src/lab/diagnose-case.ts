@@ -1,5 +1,6 @@
-/** `diagnose FILE`: says what is down at the end of a run and why, and gives the recovery plan. */
+/** `diagnose FILE`: says what is down or at risk at the end of a run and why, and gives the recovery plan. */
 import { traceTime } from '../domain/outages/fact-text.ts';
+import { nameIn } from '../engine/checks/names.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
 import type { Line } from '../runs/conditions/run-case.ts';
@@ -7,7 +8,7 @@ import { formatDuration } from '../scenario/duration.ts';
 
 /** Returns the outlook of the plan, and last the problems with its steps. As text, the steps come first. */
 export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => {
-  const { problems, plan, orders } = toldDiagnosis(world);
+  const { problems, warnings, plan, orders } = toldDiagnosis(world);
   const names = (vms: readonly string[]) => vms.map((vm) => world.vms[vm].name);
   const steps = plan.stages.map(
     ({ text, risk, steps: [{ at }] }) => `  ${traceTime(at)}  ${text}${risk === null ? '' : `. ${risk}`}`,
@@ -20,6 +21,8 @@ export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => 
       back: names(plan.back),
       backAt: plan.backAt,
       lost: names(plan.lost),
+      mended: plan.mended,
+      mendedAt: plan.mendedAt,
       risks: plan.stages.flatMap(({ risk }) => risk ?? []),
     },
   };
@@ -27,11 +30,22 @@ export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => 
     text: [
       `Problems at ${traceTime(world.now)}:${problems.length === 0 ? ' none' : ''}`,
       ...problems.map(({ text }) => `  ${text}`),
+      ...(warnings.length === 0 ? [] : ['Warnings:']),
+      ...warnings.map(({ text, remedy }) => `  ${text} ${remedy}`.trimEnd()),
       `Recovery plan:${steps.length === 0 ? ' no steps' : ''}`,
       ...steps,
     ].join('\n'),
     data: {
       problems: problems.map(({ text, kind, vms }) => ({ text, kind, vms: names(vms) })),
+      warnings: warnings.map(({ id, kind, severity, on, isIntended, text, remedy }) => ({
+        id,
+        kind,
+        severity,
+        on: nameIn(world)(on),
+        isIntended,
+        text,
+        remedy,
+      })),
       plan: orders.map((order) => ({ ...order, at: formatDuration(order.at) })),
     },
   };

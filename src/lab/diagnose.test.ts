@@ -16,7 +16,7 @@ const linesOf = (orders: object[], until: string) =>
 
 describe('diagnose', () => {
   it('given a healthy datacenter, then there are no problems and no steps', () => {
-    expect(linesOf([], '1m').at(-1)).toEqual({ problems: [], plan: [] });
+    expect(linesOf([], '1m').at(-1)).toEqual({ problems: [], warnings: [], plan: [] });
   });
 
   it('given two faults, then it prints the reason, the steps and what they achieve', () => {
@@ -27,9 +27,27 @@ describe('diagnose', () => {
       expect.stringMatching(
         /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. ARRAY1 is off, .* The witness disk is one of them/,
       ),
+      'Warnings:',
+      '  NODE2 has no power. Restore power to NODE2.',
+      '  ARRAY1 is off: no host can reach its LUNs. Turn on ARRAY1.',
+      '  NODE1 is waiting for its cluster to start.',
       'Recovery plan:',
       '  05:00.000  Turn on ARRAY1',
-      expect.stringMatching(/^SQL01 and WEB01 will be back in about \d min.* The other fault can wait\.$/),
+      '  05:00.000  Restore power to NODE2',
+      expect.stringMatching(
+        /^SQL01 and WEB01 will be back in about \d min.* Protection will be restored in about/,
+      ),
+    ]);
+  });
+
+  it('given a dead node after its failover, then it is a warning and no problem, and the plan mends it', () => {
+    expect(linesOf([powerLoss], '5m')).toMatchObject([
+      { mended: ['host:2/state'] },
+      {
+        problems: [],
+        warnings: [{ id: 'host:2/state', kind: 'noPower', on: 'NODE2', remedy: 'Restore power to NODE2.' }],
+        plan: [{ do: 'healFault', host: 'NODE2' }],
+      },
     ]);
   });
 
@@ -38,9 +56,10 @@ describe('diagnose', () => {
     expect(plan).toEqual([
       { at: '5m', do: 'healFault', fault: 'arrayDown', array: 'ARRAY1' },
       ...['SQL01', 'WEB01'].map((vm) => ({ at: '5m', do: 'startVm', vm })),
+      { at: '5m', do: 'bringWitnessOnline', cluster: 'CLUSTER1' },
     ]);
     const orders = [arrayDown, ...(plan as object[])];
-    expect(linesOf(orders, `${Number(backAt)}ms`).at(-1)).toEqual({ problems: [], plan: [] });
+    expect(linesOf(orders, `${Number(backAt)}ms`).at(-1)).toEqual({ problems: [], warnings: [], plan: [] });
     expect(linesOf(orders, `${Number(backAt) - 1}ms`).at(-1)?.problems).not.toEqual([]);
   });
 });

@@ -13,7 +13,7 @@ type Naming<N extends CommandName> = {
   [F in keyof Args<N> as [KindOf<Args<N>[F]>] extends [never] ? never : F]-?: KindOf<Args<N>[F]>;
 };
 type Others<N extends CommandName> = Omit<Naming<N>, NonNullable<(typeof ACTIONS)[N]['on']>>;
-type Values<N extends CommandName> = Exclude<keyof Args<N>, keyof Naming<N> | 'forecast'>;
+type Values<N extends CommandName> = Exclude<keyof Args<N>, keyof Naming<N> | 'forecast' | 'byFreeMemory'>;
 
 type Row<N extends CommandName> = { on: keyof Naming<N> | null } & ([keyof Others<N>] extends [never]
   ? { names?: never }

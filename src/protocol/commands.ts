@@ -243,7 +243,12 @@ type BasicCommands = {
   };
   /** Of the manager: what runs on the host leaves it, then no virtual machine is placed there any more. */
   startMaintenanceMode: {
-    args: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
+    args: {
+      host: HostId;
+      machines: MaintenanceChoice;
+      forecast?: Forecast | undefined;
+      byFreeMemory?: true | undefined;
+    };
     ok: { job: JobId };
     no:
       | 'unknown-host'
@@ -257,7 +262,7 @@ type BasicCommands = {
   };
   /** Pause the node, and move its virtual machines to other nodes one after another: live in R2, else by quick migration. */
   evacuateNode: {
-    args: { host: HostId; forecast?: Forecast | undefined };
+    args: { host: HostId; forecast?: Forecast | undefined; byFreeMemory?: true | undefined };
     ok: { job: JobId };
     no:
       | 'unknown-host'

@@ -3,6 +3,7 @@ import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
+import type { Incidents } from '../domain/outages/incidents.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { NodeAndHost } from '../domain/outages/removed.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
@@ -55,6 +56,8 @@ export type DatacenterInfo = {
   startsAt: string;
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
+  /** Left out unless it holds the user's own data. */
+  realNames?: true;
   /** Grows each time the datacenter is started again or another is opened: nothing of the old one is kept. */
   run: number;
 };
@@ -87,6 +90,8 @@ export type Frame = Partial<Viewpoint> & {
   names?: [id: string, name: string][];
   /** Without the virtual machines that are merely under way. If left out: as before, or healthy in a full frame. */
   diagnosis?: Diagnosis;
+  /** If left out: as before, or none in a full frame. */
+  incidents?: Incidents;
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
   planned?: PlanStep[];
   /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */

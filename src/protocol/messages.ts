@@ -9,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 6;
+export const PROTOCOL_VERSION = 7;
 
 /** The name of the Web Lock of each open window begins with this, in every version. */
 export const WINDOW_LOCK = 'failover-lab window ';
@@ -20,7 +20,7 @@ export type CommandMessage = {
     call: number;
     name: N;
     args: Args<N>;
-    /** A retried request with the same key gets the first one's reply and changes nothing. */
+    /** A retried request with the same key gets the first one's reply and changes nothing. It can name a gesture. */
     idempotencyKey: string | null;
   };
 }[CommandName];
@@ -73,6 +73,7 @@ export type LinkError = {
     | 'hidden'
     | 'branch-refused'
     | 'plan-refused'
+    | 'gesture-undone'
     | 'exercise-refused';
   message: string;
   /** The part of the request that is wrong, and what to do, where the kind of error does not say so. */

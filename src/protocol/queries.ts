@@ -1,4 +1,5 @@
 import type { Diagnosis } from '../domain/diagnosis.ts';
+import type { ToldWarning } from '../domain/diagnosis/told-warnings.ts';
 import type { Problem } from '../domain/diagnosis/problems.ts';
 import type { ActionForecast, PlannedAction } from '../domain/action-forecast.ts';
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
@@ -12,6 +13,7 @@ import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { HostDraw } from '../domain/hosts/power.ts';
 import type { EntityOf, Kind } from '../domain/records.ts';
 import type { Downtime, ExplainedOutage, ListedOutage } from '../domain/records/outages.ts';
+import type { ListedIncident } from '../domain/outages/incidents.ts';
 import type { ToldPlan } from '../domain/outages/recovery-plan.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
@@ -159,6 +161,8 @@ type BasicQueries = {
     /** `downtime` adds up all that there ever were. */
     answer: { outages: ListedOutage[]; downtime: Downtime };
   };
+  /** The newest first. */
+  incidents: { args: Record<string, never>; answer: ListedIncident[] };
   /** Of the outage that began at `from`, or else of the last one. */
   why: { args: { vm: VmId; from?: SimMs }; answer: Why | null };
   series: { args: { keys: MeasuredKey[]; fromMs: SimMs; toMs: SimMs }; answer: Series[] };
@@ -168,7 +172,13 @@ type BasicQueries = {
   /** What is down and why, and the way back. `orders` are the steps of the plan as a datacenter file has them. */
   diagnosis: {
     args: Record<string, never>;
-    answer: { diagnosis: Diagnosis; problems: Problem[]; plan: ToldPlan; orders: ScenarioOrder[] };
+    answer: {
+      diagnosis: Diagnosis;
+      problems: Problem[];
+      warnings: ToldWarning[];
+      plan: ToldPlan;
+      orders: ScenarioOrder[];
+    };
   };
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   /** If the action were started now. */

@@ -1,8 +1,12 @@
 import type { SimMs } from '../domain/units.ts';
 import type { JournalEntry } from './commands.ts';
 
-/** `order`: its place among the timed orders of the datacenter file, which gives it no second time then. */
-export type SavedAction = JournalEntry & { order?: number };
+export type SavedAction = JournalEntry & {
+  /** Its place among the timed orders of the datacenter file, which gives it no second time then. */
+  order?: number;
+  /** Actions with the same number are one Undo. */
+  gesture?: number;
+};
 
 /**
  * What happened to a datacenter that left the browser: in a file, in a link, or on its way to the headless runner. The

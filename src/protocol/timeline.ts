@@ -17,9 +17,14 @@ export type TimelineOrders = {
   switch: { args: { id: string }; value: BranchInfo };
   rename: { args: { id: string; name: string }; value: BranchInfo };
   delete: { args: { id: string }; value: BranchInfo };
-  undo: { args: Record<string, never>; value: { at: SimMs; action: string; keptAs: BranchInfo } };
+  undo: {
+    args: Record<string, never>;
+    value: { at: SimMs; action: string; text: string; keptAs: BranchInfo };
+  };
+  /** Tells that a script runs as this gesture, or has ended. Refused if it claims to run after it was undone. */
+  gesture: { args: { id: string; isRunning: boolean }; value: { isRunning: boolean } };
   /** Makes the recovery plan for this instant, takes its first steps, and schedules the others. */
-  carryOutPlan: { args: { mayRiskData: boolean }; value: ToldPlan };
+  carryOutPlan: { args: { mayRiskData: boolean; gesture?: string }; value: ToldPlan };
   stopPlan: { args: Record<string, never>; value: { dropped: number } };
   /** A request to the open lesson or drill. `show` changes nothing. */
   exercise: { args: ExerciseOrder | { kind: 'show' }; value: { exercise: ShownExercise | null } };

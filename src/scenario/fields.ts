@@ -14,6 +14,7 @@ import {
 import { grouped, rangeWords, type Range } from '../domain/text/ranges.ts';
 import { SHARE_PATTERN, SHARE_RULE } from '../domain/clusters/witness-share.ts';
 import { DURATION_PATTERN, parseDuration } from './duration.ts';
+import { MOST_PROBLEMS } from './limits.ts';
 
 z.config({ jitless: true });
 
@@ -102,7 +103,12 @@ export const place = z
     description: 'Bus, controller and position, such as SCSI 0:1; default: the next free SCSI channel',
   });
 
+/** Zod passes the issues of a list on as the arguments of one call, and 200,000 of them overflow the stack. */
+const FIRST_PROBLEMS = z.superRefine((_, { issues }) => void issues.splice(MOST_PROBLEMS), {
+  when: () => true,
+});
+
 export const list = <T extends z.ZodType>(item: T, most: number, least = 0) => {
   const error = `a list of ${least > 0 ? `${least} to` : 'at most'} ${grouped(most)} entries is needed`;
-  return z.array(item, { error }).min(least, { error }).max(most, { error });
+  return z.array(item, { error }).min(least, { error }).max(most, { error }).check(FIRST_PROBLEMS);
 };

@@ -457,6 +457,10 @@ export const datacenterFile = z.strictObject({
   money: money.optional(),
   customers: customers.optional(),
   assumptions: assumptions.optional(),
+  realNames: z.boolean().optional().meta({
+    description:
+      'Whether it holds your own data, so that the console offers neutral names for every export; default: true if it has "assumptions"',
+  }),
   library: list(libraryItem, LIMITS.library).optional().meta({
     description:
       'Templates, profiles, disks, ISO images and stored virtual machines, besides those that every datacenter has',

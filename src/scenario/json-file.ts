@@ -1,7 +1,8 @@
 /** Reads the JSON of a datacenter file; `parse.ts` checks its values. */
-import { isNestedDeeper } from '../domain/json/depth.ts';
+import { excessIn, MOST_OUTER_FIELDS } from '../domain/json/depth.ts';
 import { jsonMistake } from '../domain/json/mistake.ts';
 import { plainJson } from '../domain/json/plain.ts';
+import { formatCount } from '../format/format.ts';
 import { readText } from './encoding.ts';
 import { kindProblem, textKind } from './file-kind.ts';
 import { LIMITS } from './limits.ts';
@@ -19,9 +20,16 @@ const TOO_DEEP = refused({
   next: ONE_OBJECT,
 });
 
+const TOO_WIDE = refused({
+  field: '',
+  reason: `The file has more than ${formatCount(MOST_OUTER_FIELDS)} fields in its outer two levels.`,
+  next: ONE_OBJECT,
+});
+
 /** Returns null if the text is not JSON. */
 const parsed = (text: string): JsonFile | null => {
-  if (isNestedDeeper(text, LIMITS.levels)) return TOO_DEEP;
+  const excess = excessIn(text, LIMITS.levels);
+  if (excess !== null) return excess === 'levels' ? TOO_DEEP : TOO_WIDE;
   try {
     return { ok: true, file: JSON.parse(text) as unknown };
   } catch {

@@ -2,6 +2,8 @@
 import { USUAL_CROSS_SITE } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/runs/condition.ts';
 import { DRILL_FORMAT } from '../domain/learn/drill.ts';
+import { PROGRESS_FORMAT } from '../domain/learn/progress.ts';
+import { RESULT_FORMAT } from '../domain/learn/result.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
 import { asMeant } from './as-meant.ts';
@@ -41,6 +43,16 @@ const otherFile = (file: object): ScenarioProblem | null => {
     return kindProblem({
       is: 'a drill, not a datacenter',
       next: 'Open it with Learn, or try it out with the command "drill".',
+    });
+  if (format === PROGRESS_FORMAT)
+    return kindProblem({
+      is: 'the progress of a learner, not a datacenter',
+      next: 'Load it in Learn, under Progress.',
+    });
+  if (format === RESULT_FORMAT)
+    return kindProblem({
+      is: 'the result of a drill, not a datacenter',
+      next: 'In the console, open it with File, Open.',
     });
   if (typeof format !== 'string' || !/^failover-lab\/([2-9]|[1-9]\d+)$/.test(format)) return null;
   return {
@@ -132,6 +144,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.customers && { customers: file.customers }),
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),
+  ...(file.realNames !== undefined && { realNames: file.realNames }),
   orders: file.orders.map(toOrder),
   randomFaults: file.randomFaults.map(
     ({ fault, on = null, perYear, repair = 0, spread, from, ...fields }) => ({

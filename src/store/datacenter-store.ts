@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Customers } from '../domain/customers/customers.ts';
 import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
+import { NO_INCIDENTS, type Incidents } from '../domain/outages/incidents.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
@@ -31,6 +32,7 @@ export type DatacenterState = Viewpoint & {
   customers: Customers | null;
   /** What blocks clusters and virtual machines at this instant. */
   diagnosis: Diagnosis;
+  incidents: Incidents;
   /** The steps of a recovery plan that are still to come. */
   planned: readonly PlanStep[];
   /** The lesson or drill that is open, as it is in the present. */
@@ -69,6 +71,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     datacenter: null,
     customers: null,
     diagnosis: HEALTHY,
+    incidents: NO_INCIDENTS,
     planned: [],
     exercise: null,
     facts: [],
@@ -164,6 +167,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     datacenter: frame.full ? frame.datacenter : state.datacenter,
     customers: latest(state.customers, frame.full ? (frame.customers ?? null) : frame.customers),
     diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
+    incidents: latest(state.incidents, frame.incidents ?? (frame.full ? NO_INCIDENTS : undefined)),
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),

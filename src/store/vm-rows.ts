@@ -19,7 +19,8 @@ import { same } from '../domain/same.ts';
 export type VmRow = {
   id: VmId;
   name: string;
-  status: ShownVmStatus;
+  /** `Failed`: it is off, because its cluster group has failed. The API and PowerShell say Stopped, as VMM does. */
+  status: ShownVmStatus | 'Failed';
   serving: boolean;
   jobStatus: string;
   /** The host whose memory it uses. */
@@ -80,18 +81,28 @@ type Given = {
 type Kept = { given: Given; row: VmRow; moves: boolean };
 type Parts = { tables: Tables; at: SimMs; nameOf: NameOf };
 
+/** Whether its own resource has failed, or one that it depends on, such as its disk. */
+const hasFailed = (vm: Vm, { resources }: Group, tables: Tables): boolean =>
+  resources.some((id) => {
+    const resource = tables.resources.get(id);
+    return resource?.state === 'Failed' && (resource.vm ?? vm.id) === vm.id;
+  });
+
 /** The cells that can change while the records of a machine stay the same. */
 const passing = ({ vm, group, job }: Given, { tables, at }: Parts) => {
   const activity = activityOf(vm, tables, at);
   const isLeft = isLeftBehind(vm, group?.owner ? tables.nodes.get(group.owner)?.host : undefined);
-  const status = shownVmStatus(vm, group, isLeft ? tables.hosts.get(vm.lastHost) : undefined);
+  const shown = shownVmStatus(vm, group, isLeft ? tables.hosts.get(vm.lastHost) : undefined);
+  const isWanted =
+    shown === 'Stopped' && group !== undefined && tables.resources.get(vm.resource!)?.wanted === true;
+  const status: VmRow['status'] = isWanted && hasFailed(vm, group, tables) ? 'Failed' : shown;
   const mark = coldBootText(vm, at);
   return {
     status,
     mark,
     activity: activityText(activity) || (vm.queued || waitsItsTurn(job) ? 'Waiting for live migration' : ''),
     progress: activityProgress(activity),
-    moves: activity.kind !== 'none' || mark !== '' || isLeft,
+    moves: activity.kind !== 'none' || mark !== '' || isLeft || isWanted,
   };
 };
 

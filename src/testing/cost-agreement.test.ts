@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { incidentsOf } from '../domain/outages/incidents.ts';
 import { amountText } from '../domain/money/amount-text.ts';
 import type { Period } from '../domain/outages/report.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
@@ -8,7 +7,7 @@ import { answer } from '../engine/answers/queries.ts';
 import { stretchesIn } from '../engine/business/services/states.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { costText } from '../features/report/cost-text.ts';
-import { enteredOf, readPeriod } from '../features/report/periods.ts';
+import { enteredOf, periodOf, readPeriod } from '../features/report/periods.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
 import { reelOf } from '../runs/story/reel.ts';
 import { costByHand } from './cost-by-hand.ts';
@@ -54,7 +53,7 @@ it('given random incidents, then Overview, stage and report have the same amount
     const file = incidentOf(`cost/${number}`);
     const { engine } = runCase(file);
     const { now } = engine.world;
-    const incidents = incidentsOf(answer(engine, 'outages', {}).outages, now);
+    const incidents = answer(engine, 'incidents', {}).map((incident) => periodOf(incident, now));
     if (incidents.length !== 1) continue;
     const overview = answer(engine, 'cost', {});
     const shown = amountText(overview.total, overview.currency);

@@ -1,12 +1,15 @@
 /** For every fault of the catalogue: a drill hides it, and hides nothing that Windows would show. */
 import { describe, expect, it } from 'vitest';
 import { OPERATIONS } from '../api/contract/operations.ts';
+import { objectOf, type Warning } from '../domain/diagnosis/warnings.ts';
 import { eventsOf } from '../domain/facts.ts';
 import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../domain/faults.ts';
+import type { HostId } from '../domain/ids.ts';
 import { KINDS, type Kind } from '../domain/records.ts';
 import { same } from '../domain/same.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
+import { diagnose } from '../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { headlineOf } from '../explain/headline.ts';
 import { currentOutage } from '../explain/outage.ts';
@@ -20,6 +23,7 @@ import { lunRowsIn } from '../store/lun-rows.ts';
 import { vmRowIn } from '../store/vm-rows.ts';
 import { veiledRecords } from '../worker/veil/records.ts';
 import { VEIL } from '../worker/veil/veil.ts';
+import { veiledWarnings } from '../worker/veil/warnings.ts';
 import { openVeiledLab, scenarioWith, stateOf } from './veiled-lab.ts';
 
 /** What an administrator reads in Windows and Virtual Machine Manager. */
@@ -124,6 +128,17 @@ const servicesIn = (reply: unknown) =>
 
 const ORDERLY = ['hidden', 'deciding', 'stopped', 'sharedLun'];
 
+/** States of nodes, resources and disks that Windows shows. */
+const SYMPTOMS =
+  'off booting serviceRestarting joining isolated witnessFailed nameFailed array lunAccess'.split(' ');
+
+const tellsCause = (warning: Warning): boolean =>
+  !SYMPTOMS.includes(warning.kind) ||
+  warning.causes.length + warning.repairs.length > 0 ||
+  /"obstacle":"|"lacksDirectory":true|"why":"(?!unreachable)|stolen|notPresented/.test(
+    JSON.stringify(warning),
+  );
+
 describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
   it('when it happens, then only what Windows can observe changes in the records', () => {
     // A cluster that loses all of its nodes stops in the same instant, which anyone can see.
@@ -146,6 +161,7 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
       expect(seen.diagnosis.machines.filter(({ blocker }) => !ORDERLY.includes(blocker.kind))).toEqual([]);
 
       expect(seen.diagnosis.clusters.filter(({ stop, absent }) => stop || absent.length > 0)).toEqual([]);
+      expect(seen.diagnosis.warnings.filter(tellsCause)).toEqual([]);
 
       const store = createDatacenterStore();
       applyFrames(store, veiled.frames());
@@ -204,6 +220,17 @@ describe('given a host that lost power in a drill', () => {
       type: '/problems/hidden',
       detail: expect.stringContaining('hidden until the drill is finished'),
     });
+  });
+
+  it('when its warning is shown, then it is that of a host that was shut down', async () => {
+    const { veiled } = await opened();
+    const [warning] = stateOf(veiled).diagnosis.warnings;
+    const { engine, order } = scenarioWith('nodePowerLoss');
+    const host = objectOf(warning) as HostId;
+    engine.order('shutDownHost', { host });
+    engine.runUntil(order.at + 30 * MINUTE);
+    const shutDown = veiledWarnings(diagnose(engine.world).warnings);
+    expect(shutDown).toEqual([{ ...warning, since: engine.world.hosts[host].power.since }]);
   });
 
   it('when the learner starts the host, then the refusal does not name the fault', async () => {

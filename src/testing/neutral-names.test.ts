@@ -11,12 +11,14 @@ import { storedForm } from '../engine/stored/form.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
+import { renamedTexts, renamer } from '../format/renamer.ts';
 import type { CommandName } from '../protocol/commands.ts';
 import type { Saved, SavedAction } from '../protocol/saved.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
 import { answer } from '../runs/files/answer.ts';
 import { replacerWith } from '../runs/files/neutral/fields.ts';
 import { NeutralNames } from '../runs/files/neutral/names.ts';
+import { renamedDesign } from '../runs/files/neutral/renamed-design.ts';
 import { sendable } from '../runs/files/neutral/sendable.ts';
 import { withoutNames } from '../runs/files/neutral/without-names.ts';
 import { entriesOf, save } from '../runs/timeline/saved.ts';
@@ -124,6 +126,10 @@ describe('a datacenter with neutral names', () => {
         .soft(new RegExp(`.{0,60}(${MARK.source})`, 'i').exec(MARK.test(sent) ? sent : '')?.[0], seed)
         .toBeUndefined();
       expect.soft(isSame, seed).toBe(true);
+      // Lists, reports and scripts show the texts of the state, including the names that the engine has derived.
+      const { names, others } = renamedDesign(scenario, past).table();
+      const shown = JSON.stringify(renamedTexts(past.state, renamer([...names, ...others])));
+      expect.soft(shown.match(new RegExp(`(${MARK.source})[^"]*`, 'gi')), seed).toBeNull();
 
       const read = await answer({ type: 'read', bytes: file });
       if (!('past' in read)) throw new Error(`${seed}: ${JSON.stringify(read)}`);

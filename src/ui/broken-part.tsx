@@ -2,10 +2,10 @@
 import { useId, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Broken } from './boundary.tsx';
 import { Button } from './button.tsx';
-import { CopyButton } from './copy-button.tsx';
+import { CopyReport } from './copy-report.tsx';
 import { NotLoaded } from './later.tsx';
 import { ReloadButton } from './reload-button.tsx';
-import { errorText, useReport } from './report.ts';
+import { errorText } from './report.ts';
 import { StatusBadge } from './status-badge.tsx';
 import { missingTitle, NO_SERVER, type Why } from './use-missing.ts';
 import './broken-part.css';
@@ -45,7 +45,6 @@ export function BrokenPart({ look, onClose, ...props }: BrokenPartProps) {
 type MessageProps = Omit<BrokenPartProps, 'look' | 'onClose'> & { look: 'pane' | 'line' };
 
 function Message({ name, look, broken: { error, tries }, why, onTryAgain }: MessageProps) {
-  const report = useReport(error);
   const isMissing = error instanceof NotLoaded;
   const title = missingTitle(name, error);
   const text = isMissing ? WHY[why] : `${tries > 0 ? 'This part failed again. ' : ''}${CRASHED}`;
@@ -59,7 +58,7 @@ function Message({ name, look, broken: { error, tries }, why, onTryAgain }: Mess
       <div className="ui-broken-buttons">
         <Button onClick={onTryAgain}>Try again</Button>
         {isMissing && why === 'replaced' && <ReloadButton />}
-        <CopyButton text={report}>Copy report</CopyButton>
+        <CopyReport error={error} />
       </div>
     </div>
   );

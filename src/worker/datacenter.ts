@@ -1,4 +1,5 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
+import { hasRealNames } from '../domain/real-names.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import type { DatacenterInfo, Transport } from '../protocol/frames.ts';
@@ -27,7 +28,8 @@ export type Datacenter = {
 
 export const infoOf = ({ record }: Datacenter): DatacenterInfo => {
   const { name, description, startsAt, seed, timing } = record.scenario;
-  return { name, description, startsAt, seed, timing, run: record.run };
+  const marked = hasRealNames(record.scenario) && { realNames: true as const };
+  return { name, description, startsAt, seed, timing, ...marked, run: record.run };
 };
 
 const commandsOf = ({ entries }: Datacenter): JournalEntry[] => entries.map(({ entry }) => entry);

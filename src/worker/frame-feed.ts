@@ -4,7 +4,7 @@ import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
-import { fullContent, removedNames } from '../runs/play/frames.ts';
+import { followIncidents, fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import { createPatcher } from './patches.ts';
@@ -51,6 +51,7 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
   let waiting = false;
   let patch = createPatcher();
   let diagnose = parts.createDiagnoser();
+  let newIncidents = followIncidents();
   let sent: Pick<Required<Frame>, 'diagnosis' | 'planned' | 'exercise'> = {
     diagnosis: HEALTHY,
     planned: [],
@@ -71,6 +72,7 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
     const diagnosis = diagnose(engine.world, changed);
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
+      ...newIncidents(engine.world, facts),
       ...(!same(planned, sent.planned) && { planned }),
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
@@ -148,6 +150,7 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
       posted = null;
       patch = createPatcher();
       diagnose = parts.createDiagnoser();
+      newIncidents = followIncidents();
       for (const window of windows.awake()) window.needsFull = true;
     },
   };

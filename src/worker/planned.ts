@@ -2,7 +2,7 @@
  * The steps of a recovery plan that is being carried out. Each is started at its time, and recorded like any other
  * action. So the journal, links and Compare know nothing of plans. A refused step ends the plan.
  */
-import type { PlanStep } from '../domain/outages/recovery-plan.ts';
+import { canWait, type AnyStep, type PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/wiring/core.ts';
@@ -16,7 +16,7 @@ export type Planned = {
   /** The steps that are still to come. */
   left: () => PlanStep[];
   /** Replaces them. */
-  set: (steps: readonly PlanStep[]) => void;
+  set: (steps: readonly AnyStep[]) => void;
 };
 
 type Options = {
@@ -26,9 +26,9 @@ type Options = {
 };
 
 export const withPlan = (engine: Engine, { accepted, ended }: Options): Planned => {
-  const steps: (Step & { step: PlanStep })[] = [];
+  const steps: (Step & { step: AnyStep })[] = [];
   const player = createPlayer(engine, steps);
-  const take = ({ at, name, args }: PlanStep): void => {
+  const take = ({ at, name, args }: AnyStep): void => {
     const reply = engine.order(name, args);
     // Name and arguments came as a pair, which the compiler cannot follow.
     if (reply.ok) accepted({ at, name, args } as JournalEntry, reply);
@@ -38,7 +38,11 @@ export const withPlan = (engine: Engine, { accepted, ended }: Options): Planned 
   const { nextAt, runUntil, step } = player;
   return {
     engine: { ...engine, nextAt, runUntil, step },
-    left: () => steps.slice(player.taken).map((one) => one.step),
+    left: () =>
+      steps
+        .slice(player.taken)
+        .map((one) => one.step)
+        .filter(canWait),
     set: (next) => {
       steps.length = player.taken;
       for (const one of next) steps.push({ at: one.at, step: one, take: () => take(one) });

@@ -41,6 +41,16 @@ describe('storage that fails', () => {
     );
   });
 
+  it('given a full disk, when another datacenter is opened, then the one is named that a reload goes back to', async () => {
+    const { console, disk } = await createRunningLab();
+    disk.break(Object.assign(new Error('full'), { name: 'QuotaExceededError' }));
+    await console.open({ ...twoNodes, name: 'Later', startsAt: '2008-11-03T14:00:00' });
+    await settled();
+    expect(console.last('welcome')?.notice).toBe(
+      `There is no disk space left for this page. Reloading the page ends this run and returns to "${twoNodes.name}" at 08:00:00.`,
+    );
+  });
+
   it('given a disk that has room again, when some time has passed, then everything is stored, what came meanwhile too', async () => {
     const { console, clock, disk } = await createRunningLab();
     await console.order('pauseVm', { vm: SQL01 });

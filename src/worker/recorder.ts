@@ -37,8 +37,8 @@ type Options = {
   journal: Journal;
   /** Returns everything that should be stored, for another attempt; null if no datacenter is open. */
   whole: () => Whole | null;
-  /** Local date and time at the start of the datacenter. */
-  startsAt: () => string | null;
+  /** The record of the datacenter that is open. */
+  open: () => RunRecord | null;
   changed: () => void;
 };
 
@@ -50,11 +50,11 @@ const reasonOf = (error: unknown): string =>
 const wholeAt = ({ entries, checkpoint, mark }: Whole): SimMs =>
   Math.max(0, mark?.at ?? 0, checkpoint?.state.now ?? 0, entries.at(-1)?.entry.at ?? 0);
 
-export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Options): Recorder => {
+export const createRecorder = ({ clock, journal, whole, open, changed }: Options): Recorder => {
   /** Why storing has stopped; null while it works. */
   let stopped: { why: string | null; willRetry: boolean } | null = null;
-  /** The simulated time to which a reload would return. */
-  let storedAt: SimMs | null = null;
+  /** The datacenter and the simulated time to which a reload would return. */
+  let stored: { record: RunRecord | null; at: SimMs } | null = null;
   let pause = FIRST_RETRY_MS;
 
   const fail = (error: unknown) => {
@@ -66,9 +66,10 @@ export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Opt
 
   const store = async (at: SimMs | null, write: () => Promise<void>): Promise<void> => {
     if (stopped) return;
+    const record = open();
     try {
       await write();
-      if (at !== null) storedAt = at;
+      if (at !== null) stored = { record, at };
     } catch (error) {
       fail(error);
     }
@@ -82,7 +83,7 @@ export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Opt
     if (!all) return;
     const { length } = all.entries;
     await journal.replace(all);
-    storedAt = wholeAt(all);
+    stored = { record: all.record, at: wholeAt(all) };
     if (all.entries.length > length) await storeAll();
   };
 
@@ -100,10 +101,12 @@ export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Opt
   };
 
   const backTo = (): string => {
-    const from = startsAt();
-    return storedAt === null || from === null
-      ? 'If you reload the page, the datacenter restarts from the beginning.'
-      : `Reloading the page returns the datacenter to ${timeText(from, storedAt)}.`;
+    if (!stored?.record) return 'If you reload the page, the datacenter restarts from the beginning.';
+    const { run, scenario } = stored.record;
+    const time = timeText(scenario.startsAt, stored.at);
+    const now = open();
+    if (now?.run === run) return `Reloading the page returns the datacenter to ${time}.`;
+    return `Reloading the page ends this ${now?.exercise?.kind ?? 'run'} and returns to "${scenario.name}" at ${time}.`;
   };
 
   return {
@@ -119,11 +122,11 @@ export const createRecorder = ({ clock, journal, whole, startsAt, changed }: Opt
     },
     start: () => {
       stopped = null;
-      storedAt = null;
+      stored = null;
       pause = FIRST_RETRY_MS;
     },
     found: (at) => {
-      storedAt = at;
+      stored = { record: open(), at };
     },
   };
 };

@@ -4,6 +4,7 @@
  */
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { Saved } from '../protocol/saved.ts';
+import { storedWithChoices } from '../runs/timeline/earlier-choices.ts';
 import { isQuickToReplay, openSaved } from '../runs/timeline/open-saved.ts';
 import { DAMAGED, openTimeline } from '../runs/timeline/open-timeline.ts';
 import { inherited, resumedTree, treeOfFile } from '../runs/timeline/open-tree.ts';
@@ -53,9 +54,10 @@ const presentOf = ({ mark, entries, checkpoints, tree }: Stored): Position => {
  * Opens the datacenter that is stored in the browser. `build` is the current build. Throws if even the start of the
  * datacenter cannot be created.
  */
-export const resume = async (parts: EngineParts, stored: Stored, build: string): Promise<Resumed> => {
+export const resume = async (parts: EngineParts, found: Stored, build: string): Promise<Resumed> => {
   // What was stored may need orders to be given again: nothing is done before they can be.
   await parts.ready();
+  const stored = storedWithChoices(found);
   const tree = inherited(parts, stored, build);
   const opened = openTimeline(parts, stored, presentOf(stored), build);
   const { length } = opened.entries;

@@ -1,14 +1,15 @@
 /** The datacenter that is open: its engine, the commands it was given, and where they are stored. */
 import type { Exercise, ShownExercise } from '../domain/learn/exercise.ts';
-import type { PlanStep } from '../domain/outages/recovery-plan.ts';
+import { canWait, type AnyStep, type PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
+import { gestureIn, keyInGesture } from '../protocol/gesture.ts';
 import type { CommandMessage, Keeping, LinkError } from '../protocol/messages.ts';
 import type { Saved } from '../protocol/saved.ts';
-import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
+import type { Begun, Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { can } from '../domain/versions.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
 import { anew, drills, loadDrills, resumeLater, type Running } from './begin.ts';
@@ -75,7 +76,9 @@ export type Session = {
   startAgain: () => Promise<Opened>;
   command: (message: CommandMessage) => Promise<Reply<CommandName> | LinkError>;
   /** Replaces the steps that are to come, and takes those that are due now. */
-  plan: (steps: PlanStep[]) => Promise<void>;
+  plan: (steps: AnyStep[], by?: Begun) => Promise<void>;
+  /** The gestures of this datacenter that Undo has ended. Their further actions are refused. */
+  undone: Set<string>;
   /** Stores other snapshots. */
   setTree: (tree: Tree) => Promise<void>;
   /** Stores another name of the datacenter, or other branches. The current branch stays the same. */
@@ -112,11 +115,17 @@ const linkError = (code: LinkError['error'], message: string): LinkError => ({
   error: code,
   message,
 });
+export const UNDONE = linkError(
+  'gesture-undone',
+  'Undo has taken back the gesture that this request belongs to.',
+);
+
 const text = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
 
 /** Whether the first frame has something to diagnose. */
 const beginsDown = ({ vms, hosts }: Scenario): boolean =>
-  vms.some(({ state }) => state !== 'running') || hosts.some(({ power }) => power === 'off');
+  vms.some(({ state }) => state !== 'running') ||
+  hosts.some(({ power, paused }) => power === 'off' || paused);
 
 const keysOf = (entries: readonly StoredEntry[]): Set<string> =>
   new Set(entries.flatMap(({ key }) => (key === null ? [] : [key])));
@@ -133,6 +142,7 @@ export const createSession = ({
   noticed,
 }: Options): Session => {
   const replies = createReplies();
+  const undone = new Set<string>();
   let current: Datacenter | null = null;
   let notices: string[] = [];
   let revision = 0;
@@ -150,9 +160,14 @@ export const createSession = ({
     const { record, entries, tree } = current;
     return { record, entries, tree, checkpoint: checkpoint(), mark: mark() };
   };
-  const startsAt = () => current?.record.scenario.startsAt ?? null;
 
-  const recorder = createRecorder({ clock, journal, whole, startsAt, changed: noticed });
+  const recorder = createRecorder({
+    clock,
+    journal,
+    whole,
+    open: () => current?.record ?? null,
+    changed: noticed,
+  });
 
   const fail = (cause: unknown) => {
     if (!current || current.crash) return;
@@ -206,7 +221,10 @@ export const createSession = ({
     const plan = withPlan(proctor?.engine ?? scripted(engine, record, keysOf(entries)), {
       accepted: (entry, reply) => {
         revision += 1;
-        if (current) lastStep = journalled(current, entry, null, reply);
+        if (!current) return;
+        const by = current.record.plannedBy;
+        const key = by ? keyInGesture(String(nextIndex(current)), by.gesture) : null;
+        lastStep = journalled(current, entry, key, reply);
       },
       ended: () => void setRecord(() => ({ planned: [] })),
     });
@@ -217,11 +235,11 @@ export const createSession = ({
     return plan.engine;
   };
 
-  const setPlan = async (planned: PlanStep[]) => {
+  const setPlan = async (planned: AnyStep[], plannedBy?: Begun) => {
     const plan = current?.plan;
     if (!plan || planned.length + plan.left().length === 0) return;
     plan.set(planned);
-    const stored = setRecord(() => ({ planned }));
+    const stored = setRecord(() => ({ planned: planned.filter(canWait), plannedBy }));
     plan.engine.runUntil(plan.engine.world.now);
     await Promise.all([stored, lastStep]);
   };
@@ -295,6 +313,7 @@ export const createSession = ({
       };
       const found = resume ? resume.reopened(parts, record, past) : anew(parts, record);
       drills?.catchUp(parts, found);
+      undone.clear();
       // What it was begun with is said once.
       notices = current === null ? notices : [];
       opened(adopt(found), {
@@ -322,6 +341,7 @@ export const createSession = ({
         'storage-failed',
         `This datacenter has reached the limit of ${MOST_COMMANDS.toLocaleString('en')} actions.`,
       );
+    if (undone.has(gestureIn(key) ?? '')) return UNDONE;
     const no = run.proctor?.refusesAction(name);
     if (no) return no;
     const at = run.engine.world.now;
@@ -381,7 +401,8 @@ export const createSession = ({
       );
     },
     command: (message) => replies.once(message.idempotencyKey, () => carryOut(message)),
-    plan: (steps) => gate.during(() => setPlan(steps)),
+    plan: (steps, by) => gate.during(() => setPlan(steps, by)),
+    undone,
     setTree,
     revise: (change) => {
       revision += 1;

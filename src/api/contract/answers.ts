@@ -1,5 +1,6 @@
 /** Answers that are computed on request: causes, charts, migration targets, validation, the reproduction. */
 import type { MemoryState } from '../../domain/machines/dynamic-memory.ts';
+import type { ListedIncident } from '../../domain/outages/incidents.ts';
 import type { Downtime } from '../../domain/records/outages.ts';
 import { REFUSALS } from '../../domain/refusals.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
@@ -51,6 +52,18 @@ export const listedOutageSchema = z
   })
   .meta({ id: 'ListedOutage' });
 export const OUTAGE_FIELDS = ['vm', 'name', 'from', 'to', 'ms', 'planned', 'memory', 'cause'] as const;
+
+export const incidentSchema = z
+  .object({
+    from: simMs,
+    to: simMs.nullable().meta({ description: 'null while one of its virtual machines is unavailable' }),
+    planned: z.boolean(),
+    vms: z.array(vmId),
+    cause: z.string(),
+    longestMs: z.int().meta({ description: 'The longest wait for one virtual machine, so far' }),
+    outagesFrom: z.array(simMs).meta({ description: 'The times at which its outages began' }),
+  })
+  .meta({ id: 'Incident' }) satisfies z.ZodType<ListedIncident>;
 
 export const downtimeSchema = z
   .object({

@@ -71,6 +71,11 @@ import { storageArgs, type StorageArgs } from './storage-actions.ts';
 import { vmwareArgs } from './vmware-actions.ts';
 import type { VmwareArgs } from '../../domain/vmware/actions.ts';
 
+const byFreeMemory = z
+  .literal(true)
+  .optional()
+  .meta({ description: 'Only in histories from before hosts had ratings' });
+
 /** The arguments of the commands that take more than their object. */
 type BasicArgs = {
   quickMigrate: { vm: VmId; to: HostId; forecast?: Forecast | undefined };
@@ -95,8 +100,13 @@ type BasicArgs = {
     dynamicMemory?: MemorySettings | null | undefined;
   };
   addNode: { cluster: ClusterId; host: HostId };
-  startMaintenanceMode: { host: HostId; machines: MaintenanceChoice; forecast?: Forecast | undefined };
-  evacuateNode: { host: HostId; forecast?: Forecast | undefined };
+  startMaintenanceMode: {
+    host: HostId;
+    machines: MaintenanceChoice;
+    forecast?: Forecast | undefined;
+    byFreeMemory?: true | undefined;
+  };
+  evacuateNode: { host: HostId; forecast?: Forecast | undefined; byFreeMemory?: true | undefined };
   updateCluster: UpdateArgs;
   resumeNode: { host: HostId; failback?: boolean | undefined };
   configureRoles: { cluster: ClusterId } & Some<ClusterRoles>;
@@ -171,8 +181,9 @@ const ownSchemas = {
     host: hostId,
     machines: z.enum(MAINTENANCE_CHOICES),
     forecast: shownForecast,
+    byFreeMemory,
   }),
-  evacuateNode: z.object({ host: hostId, forecast: shownForecast }),
+  evacuateNode: z.object({ host: hostId, forecast: shownForecast, byFreeMemory }),
   updateCluster: z.object({ cluster: clusterId, ...updateSettings, forecast: shownForecast }),
   ...proArgs,
   changePowerPlan: z.object({ host: hostId, plan: z.enum(POWER_PLANS) }),

@@ -174,6 +174,10 @@ export const datacenterSchema = z
     startsAt: z.string().meta({ description: 'Local date and time at the start, YYYY-MM-DDTHH:MM:SS' }),
     seed: z.string(),
     timing: z.object({ profile: z.enum(['reference', 'calibrated']), jitter: z.boolean() }),
+    realNames: z
+      .literal(true)
+      .optional()
+      .meta({ description: "Present if it holds the user's own data. The API never replaces names" }),
     run: z
       .int()
       .meta({ description: 'Increases each time the datacenter is started again or another one is opened' }),

@@ -8,6 +8,7 @@ import {
   departureSchema,
   downtimeSchema,
   drawSchema,
+  incidentSchema,
   listedOutageSchema,
   memorySchema,
   migrationTargetSchema,
@@ -83,6 +84,13 @@ const reads = {
         }),
       }),
     },
+  }),
+  incidents: operation({
+    method: 'GET',
+    path: '/incidents',
+    tag: 'Events',
+    summary: 'The last 1,000 incidents, newest first: outages that belong together',
+    answer: { status: 200, schema: z.object({ items: z.array(incidentSchema) }) },
   }),
   why: operation({
     method: 'GET',

@@ -19,6 +19,7 @@ export type RequestProblemCode =
   | 'unknown-view'
   | 'branch-refused'
   | 'plan-refused'
+  | 'gesture-undone'
   | 'exercise-refused'
   | 'no-datacenter'
   | 'read-only'

@@ -1,6 +1,6 @@
 /** The diagnosis, and the recovery plan. Carrying out a plan starts ordinary actions, each at its time. */
 import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
-import type { PlanStep, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import type { AnyStep, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { clusterId, hostId, nodeId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
@@ -76,10 +76,28 @@ const blocked = z.object({
   remedy: described(z.enum(REMEDIES).nullable(), 'The action that would bring each of them back now'),
 });
 
+const warning = z.object({
+  id: described(z.string(), 'Unique among the warnings of an instant'),
+  kind: described(
+    z.string(),
+    'Such as noPower, quarantined, drainFailed or witnessFailed. New kinds may be added',
+  ),
+  severity: z.enum(['serious', 'warning', 'note']),
+  on: described(z.string(), 'The id of its host, cluster, array, network or first LUN'),
+  since: time('When it began').nullable(),
+  isIntended: described(z.boolean(), 'An administrator asked for it, such as a paused node'),
+  text: described(z.string(), 'What is so, and its cause'),
+  remedy: described(z.string(), 'What ends it; empty if there is nothing to do now'),
+});
+
 const diagnosis = z
   .object({
     problems: z.array(
       z.object({ text: z.string(), kind: z.string(), cluster: clusterId.nullable(), vms: z.array(vmId) }),
+    ),
+    warnings: described(
+      z.array(warning),
+      'Trouble that need not have stopped a virtual machine, but leaves less protection',
     ),
     plan: described(
       z.array(z.looseObject({ at: z.string(), do: z.string() })),
@@ -97,7 +115,7 @@ const step = z.object({
   name: described(z.string(), 'The operation of the action'),
   args: z.record(z.string(), z.union([z.string(), z.number()])),
   fault: described(ofKind.optional(), 'The fault that a repair heals'),
-}) as unknown as z.ZodType<PlanStep>;
+}) as unknown as z.ZodType<AnyStep>;
 
 const plan = z
   .object({
@@ -109,6 +127,7 @@ const plan = z
         text: z.string(),
         risk: described(z.string().nullable(), 'What it can cost, if it risks data'),
         isReady: described(z.boolean(), 'Whether it can be taken alone now'),
+        isForProtection: described(z.boolean(), 'It ends a warning, and no virtual machine waits for it'),
       }),
     ),
     back: z.array(vmId),
@@ -116,6 +135,12 @@ const plan = z
     spared: described(z.array(vmId), 'The virtual machines that would go down without the plan'),
     keptDown: described(z.array(vmId), 'The virtual machines that were stopped on purpose, and stay so'),
     lost: described(z.array(vmId), 'The virtual machines that no repair brings back'),
+    mended: described(z.array(z.string()), 'The ids of the warnings of the diagnosis that end with the plan'),
+    mendedAt: time('When all warnings in `mended` have ended'),
+    disturbed: described(
+      z.array(vmId),
+      'The virtual machines that are unavailable for a while apart from the recovery, as in a failback',
+    ),
     outlook: z.string(),
   })
   .meta({ id: 'RecoveryPlan' }) satisfies z.ZodType<ToldPlan>;

@@ -35,6 +35,12 @@ const onBranch = z.strictObject({
   id: z.string().regex(/^[\w-]{1,64}$/, { error: 'the id of a branch, such as main' }),
 });
 
+/** It has no colon, which the gestures that the worker names itself have. */
+export const GESTURE = {
+  pattern: /^[\w-]{1,64}$/,
+  rule: 'text of 1 to 64 letters, digits, hyphens or underscores',
+};
+
 const branch = z
   .object({
     id: z.string(),
@@ -149,11 +155,25 @@ export const timelineOperations = {
     method: 'POST',
     path: '/timeline/undo',
     tag,
-    summary: 'Undo: the current branch returns to the moment before the last action, and pauses',
+    summary: 'Undo: the current branch returns to the moment before the last action or gesture, and pauses',
     body: z.strictObject({}),
     answer: {
       status: 200,
-      schema: z.object({ at: time('The new present'), action: z.string(), keptAs: branch }),
+      schema: z.object({
+        at: time('The new present'),
+        action: z.string().meta({ description: 'The first action that was taken back' }),
+        text: z.string().meta({ description: 'What was taken back and stopped, in sentences' }),
+        keptAs: branch,
+      }),
     },
+  }),
+  markGesture: operation({
+    method: 'PUT',
+    path: '/gestures/{id}',
+    tag,
+    summary: 'Mark a script as running or ended: Undo stops a running one, even before its first action',
+    params: z.strictObject({ id: z.string().regex(GESTURE.pattern, { error: GESTURE.rule }) }),
+    body: z.strictObject({ isRunning: z.boolean() }),
+    answer: { status: 200, schema: z.object({ isRunning: z.boolean() }) },
   }),
 };

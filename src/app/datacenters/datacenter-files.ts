@@ -1,11 +1,14 @@
 /** Opens and saves datacenters: files, links, and those that are kept in this browser. */
-import { download } from '../../ui/download.ts';
+import { letOut, type Outcome } from '../../ui/door/let-out.ts';
+import type { NameTable } from '../../ui/door/open-source.ts';
+import type { Parcel } from '../../ui/door/parcel.ts';
 import { createExercises, type Exercises } from '../learn/exercises.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
 import { nextVersion } from './version-name.ts';
 import type { Leg } from '../../domain/runs/leg.ts';
 import type { NoLink, Period } from '../../domain/outages/report.ts';
+import { hasRealNames } from '../../domain/real-names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { FileQuestion } from '../../runs/files/answer.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
@@ -23,14 +26,23 @@ import type { DatacenterStore } from '../../store/datacenter-store.ts';
 export type Incoming = Extract<FileQuestion, { type: 'read' | 'link' }>;
 export type Found = Extract<ReadFile, { ok: true }>;
 
+type NeutralCopy = Pick<Sendable, 'title' | 'file' | 'names'> & {
+  link: string | NoLink;
+  warning: string | undefined;
+};
+
+const NOT_THE_SAME =
+  'The copy does not end in the same state. To replace the names in events, all actions were repeated, and they led to a different result. Open the copy and check it before you send it.';
+
 export type DatacenterFiles = {
-  /** Downloads the open datacenter as a file. */
-  download: () => Promise<void>;
-  /** The same at once, unless it was imported: that has the names of a real company, so `ask` is called instead. */
-  save: (ask: () => void) => Promise<void>;
-  isImported: () => Promise<boolean>;
-  /** A copy of the open datacenter with neutral names, as a file and as a whole link. */
-  withoutNames: () => Promise<Sendable & { link: string | NoLink }>;
+  /** The open datacenter as a file, for the door. */
+  fileParcel: () => Parcel;
+  /** Downloads that file through the door. */
+  save: () => Promise<Outcome>;
+  /** A copy of the open datacenter with neutral names, as a file and as a link, which may replay a period. */
+  withoutNames: (replay?: Period) => Promise<NeutralCopy>;
+  /** What that copy replaces. */
+  nameTable: () => Promise<NameTable>;
   /** The datacenter file that the open datacenter started with, under a name that tells a changed version from it. */
   changedFile: () => Promise<object>;
   /** A link that opens the datacenter in any browser or replays a period of it, or the reason why none can. */
@@ -88,20 +100,30 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
 
   const openScenario = async () => (await savedOf({ withState: false })).scenario;
 
-  const isImported = async () => (await openScenario()).assumptions !== undefined;
-  const downloadOpen = async () => {
-    const saved = await savedOf({ withState: true });
-    download(saved.scenario.name, await write(saved));
-  };
+  const endOf = (replay?: Period) => replay && { branch: store.getState().branch, asOf: replay.to };
+  const linkWith = (hash: string | null, replay?: Period): string | NoLink =>
+    hash === null ? { because: 'too-large' } : base.href + hash + (replay ? REPLAY_MARK + replay.from : '');
 
-  return {
-    download: downloadOpen,
-    save: async (ask) => ((await isImported()) ? ask() : downloadOpen()),
-    isImported,
-    withoutNames: async () => {
+  const files: DatacenterFiles = {
+    fileParcel: () => ({
+      kind: 'datacenter',
+      isReal: store.getState().datacenter?.realNames === true,
+      real: async () => {
+        const saved = await savedOf({ withState: true });
+        return { title: saved.scenario.name, file: await write(saved) };
+      },
+      neutral: () => files.withoutNames(),
+    }),
+    save: () => letOut(files.fileParcel()),
+    withoutNames: async (replay) => {
+      const { scenario, past } = await savedOf({ withState: true }, endOf(replay));
+      const whole = replay && (await savedOf({ withState: true })).past;
+      const { hash, isSame, ...copy } = await askFiles({ type: 'rename', scenario, past, whole });
+      return { ...copy, link: linkWith(hash, replay), warning: isSame ? undefined : NOT_THE_SAME };
+    },
+    nameTable: async () => {
       const { scenario, past } = await savedOf({ withState: true });
-      const copy = await askFiles({ type: 'rename', scenario, past });
-      return { ...copy, link: copy.hash === null ? { because: 'too-large' } : base.href + copy.hash };
+      return askFiles({ type: 'names', scenario, past });
     },
     changedFile: async () => {
       const [scenario, kept] = await Promise.all([openScenario(), mine.list().catch(() => [])]);
@@ -109,18 +131,16 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
         scenario.name,
         kept.map((one) => one.name),
       );
-      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name });
+      // The mark must outlast another name, and assumptions that the user deletes.
+      const marked = hasRealNames(scenario) && { realNames: true };
+      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name, ...marked });
     },
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
     link: async (replay) => {
-      const view = replay && { branch: store.getState().branch, asOf: replay.to };
-      const saved = await savedOf({ withState: false, testsActions: true }, view);
+      const saved = await savedOf({ withState: false, testsActions: true }, endOf(replay));
       if (!saved.past.exact) return { because: 'not-repeatable' };
       const { linkText } = await import('../../runs/files/link-text.ts');
-      const hash = await linkText(await write(saved));
-      return hash === null
-        ? { because: 'too-large' }
-        : base.href + hash + (replay ? REPLAY_MARK + replay.from : '');
+      return linkWith(await linkText(await write(saved)), replay);
     },
     read: askFiles,
     open,
@@ -144,4 +164,5 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     mine,
     exercises: createExercises({ link, store, base, mine }),
   };
+  return files;
 };

@@ -111,7 +111,7 @@ const startUser = async () => {
       Object.assign(model.open, untouched(model.open.name));
     },
     save: async () => {
-      await tab.files.download();
+      await tab.files.save();
       const { name, bytes } = profile.downloads.at(-1)!;
       expect(name).toBe(`${model.open.name}.failover-lab`);
       model.sent.push({ work: structuredClone(model.open), from: { type: 'read', bytes } });

@@ -56,7 +56,7 @@ describe.each(samples)('given %s', (path) => {
     const { files, profile, sent } = await afterTheUpdate(path);
     const { at, actions, shown, branches } = sent.past;
     const period = { from: 1_000, to: at };
-    await files.download();
+    await files.save();
     const file: Incoming = { type: 'read', bytes: profile.downloads[0].bytes };
     const [link, replay] = [await files.link(), await files.link(period)];
 

@@ -1,8 +1,10 @@
 /** What the panel of a lesson asks about the open datacenter, and does in it. */
+import { newKey } from '../../client/commands.ts';
 import type { LessonId } from '../../domain/learn/course.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Guide } from '../../features/learn/lesson/guide.ts';
+import { keyInGesture } from '../../protocol/gesture.ts';
 import { afterSteps, playHalf, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
 import type { History } from '../../runs/lesson/run.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
@@ -38,9 +40,12 @@ export const createGuide = (id: LessonId, { link, begin }: Exercises, store: Dat
     stateOf: async (step, since) => stateOf(step, await history(), since),
     solve: async (step) => {
       await toPresent();
+      const gesture = newKey();
       for (const { name, args } of solutionOf(step, await history())) {
-        const reply = await link.send(name, args);
-        if ('error' in reply) throw new Error(reply.message);
+        const reply = await link.send(name, args, keyInGesture(newKey(), gesture));
+        if (!('error' in reply)) continue;
+        if (reply.error === 'gesture-undone') return;
+        throw new Error(reply.message);
       }
     },
     playTo: async (to) => {

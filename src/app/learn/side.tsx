@@ -1,4 +1,5 @@
 /** The panel beside the console, while a lesson, a drill or the editor of a drill is open. */
+import { useEffect, useRef } from 'react';
 import { useReplacement } from '../../client/commands.ts';
 import { useDraft } from '../../features/learn/trainer/draft-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -19,9 +20,21 @@ export type SideProps = {
   onOpen: (dialog: Opened) => void;
 };
 
+/** The button that closed the panel is gone with it. In one column, Learn is in the main menu. */
+const useFocusReturned = (isShown: boolean) => {
+  const wasShown = useRef(isShown);
+  useEffect(() => {
+    const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+    if (wasShown.current && !isShown && document.activeElement === document.body)
+      (find('[data-learn]') ?? find('.app-top button'))?.focus();
+    wasShown.current = isShown;
+  }, [isShown]);
+};
+
 export function Side(props: SideProps) {
   const kind = useDatacenter(({ exercise }) => exercise?.kind);
   const isEditing = useDraft().isOpen;
+  useFocusReturned(kind !== undefined || isEditing);
   const notify = useNotify();
   const leaving = useReplacement(async () => (await props.files()).exercises.leave());
   const leave = async () => {

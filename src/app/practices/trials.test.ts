@@ -4,6 +4,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { BEST_PRACTICES, showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
+import { resultSentence } from '../../features/compare/result-text.ts';
 import { compare, type Compared } from '../../runs/what-if/compare.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { reportOf, testIn } from '../../testing/validated.ts';
@@ -20,7 +21,7 @@ const read = (file: object): Scenario => {
   return parsed.scenario;
 };
 
-const played = (practice: ShownPractice): Comparison => {
+const played = (practice: ShownPractice, moreMs = 0): Comparison => {
   const { files, until } = trialOf(practice);
   const [left, right] = [files.left, files.right].map((file) => ({
     scenario: read(file),
@@ -28,7 +29,7 @@ const played = (practice: ShownPractice): Comparison => {
     at: 0,
     shown: '',
   }));
-  const work = compare(left, right, until);
+  const work = compare(left, right, until + moreMs);
   for (;;) {
     const next = work.next();
     if (next.done) return (next.value as Compared).comparison;
@@ -50,11 +51,20 @@ describe('the failure that a best practice guards against', () => {
   it.each(PRACTICES.filter((it) => !OF_SPEED.includes(it)))(
     '%s: when it is broken, then users are without their virtual machines for at least 10 s more',
     (practice) => {
-      const { left, right } = played(practice);
+      const comparison = played(practice);
+      const { left, right } = comparison;
+      // No figure depends on the length of the run.
+      expect(resultSentence(played(practice, 1_000), 'Then')).toBe(resultSentence(comparison, 'Then'));
       expect(right.downtimeMs).toBeGreaterThanOrEqual(left.downtimeMs + 10_000);
       expect(right.stillDown).toBeGreaterThanOrEqual(left.stillDown);
     },
   );
+
+  it('given too few nodes, then the sentence counts what stays down, and has the wait of the other side', () => {
+    expect(resultSentence(played('Number of nodes'), 'With the practice broken')).toMatch(
+      /^With the practice broken, 4 virtual machines are still down at the end; otherwise they are back after at most 2 min 9 s of downtime\.$/,
+    );
+  });
 
   it.each(OF_SPEED)(
     '%s: when it is broken, then virtual machines are too slow, and only then',

@@ -5,9 +5,11 @@ import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { volumeName } from '../storage/lun-sharing.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
-import type { PlanStep, RecoveryPlan, Stage } from '../outages/recovery-plan.ts';
+import type { AnyStep, RecoveryPlan, Stage, WholePlan } from '../outages/recovery-plan.ts';
 import { explainMachines } from './machine-text.ts';
-import { aboutText, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
+import { warningLine } from './warning-text.ts';
+import type { Warning, WarningAction } from './warnings.ts';
+import { aboutText, clauses, machinesText, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 
 /** The repair of each fault that lasts. Words in braces are the things that the fault names. */
 const REPAIRS: Record<FaultKind, string | null> = {
@@ -67,7 +69,7 @@ const REPAIRS: Record<FaultKind, string | null> = {
 
 type Names = Pick<Words, 'nameOf'>;
 
-const repairText = (fault: Fault, words: Names): string =>
+export const repairText = (fault: Fault, words: Names): string =>
   REPAIRS[fault.kind]!.replace(/\{(\w+)\}/g, (_, field: string) => {
     // The table names only fields that the fault has.
     const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
@@ -87,33 +89,50 @@ const ON_MACHINES = {
 
 const MOST_NAMED = 4;
 
-const idsIn = (steps: readonly PlanStep[], field: 'vm' | 'group'): AnyId[] =>
+const idsIn = (steps: readonly AnyStep[], field: 'vm' | 'group'): AnyId[] =>
   steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
 
 /** The same action, at the same time, on another virtual machine or group. */
-const isAlike = (a: PlanStep, b: PlanStep): boolean =>
+const isAlike = (a: AnyStep, b: AnyStep): boolean =>
   a.name === b.name &&
   a.at === b.at &&
   ('vm' in a.args || ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
 
-const textOf = (steps: readonly PlanStep[], words: Names): string => {
-  const [step] = steps;
-  const { nameOf } = words;
+export const actionText = (step: WarningAction, { nameOf }: Names): string => {
   switch (step.name) {
-    case 'healFault':
-      return repairText(step.fault!, words);
     case 'startHost':
       return `Start ${nameOf(step.args.host)}`;
     case 'startClusterService':
       return `Start the cluster service on ${nameOf(step.args.host)}`;
     case 'resumeNode':
       return `Resume ${nameOf(step.args.host)}`;
-    case 'forceQuorum':
-      return `Force quorum on ${nameOf(step.args.host)}`;
+    case 'stopMaintenanceMode':
+      return `Stop maintenance mode on ${nameOf(step.args.host)}`;
+    case 'bringWitnessOnline':
+      return `Bring the witness of ${nameOf(step.args.cluster)} online`;
     case 'onlineGroup':
       return `Bring ${nameOf(step.args.group).replace(volumeName(''), 'the shared volume ')} online`;
     case 'stopVolumeMaintenance':
       return `Turn off maintenance for ${nameOf(step.args.lun)}`;
+  }
+};
+
+const textOf = (steps: readonly AnyStep[], words: Names): string => {
+  const [step] = steps;
+  const { nameOf } = words;
+  switch (step.name) {
+    case 'healFault':
+      return repairText(step.fault!, words);
+    case 'forceQuorum':
+      return `Force quorum on ${nameOf(step.args.host)}`;
+    case 'startHost':
+    case 'startClusterService':
+    case 'resumeNode':
+      return actionText({ name: step.name, args: step.args }, words);
+    case 'bringWitnessOnline':
+    case 'onlineGroup':
+    case 'stopVolumeMaintenance':
+      return actionText(step, words);
     case 'updateSiteAddresses':
       return `Update addresses and DNS in ${nameOf(step.args.site)}`;
     case 'extendLun':
@@ -127,15 +146,18 @@ const textOf = (steps: readonly PlanStep[], words: Names): string => {
   }
 };
 
-const RISKS: Partial<Record<PlanStep['name'], string>> = {
+const RISKS: Partial<Record<AnyStep['name'], string>> = {
   forceQuorum:
     'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
   restoreVm: 'This loses the work since the last backup.',
   discardSavedState: 'This loses all data that was in memory, but nothing else works.',
 };
 
-export const stagesOf = (steps: readonly PlanStep[], words: Names): Omit<Stage, 'isReady'>[] => {
-  const runs: PlanStep[][] = [];
+export const stagesOf = (
+  steps: readonly AnyStep[],
+  words: Names,
+): Pick<Stage, 'steps' | 'text' | 'risk'>[] => {
+  const runs: AnyStep[][] = [];
   for (const step of steps) {
     const last = runs.at(-1);
     if (last && isAlike(last[0], step)) last.push(step);
@@ -152,9 +174,9 @@ export const stagesOf = (steps: readonly PlanStep[], words: Names): Omit<Stage, 
 export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
   lost.machines.flatMap(({ vms }) => vms);
 
-const backText = (plan: RecoveryPlan, words: Words): string => {
+const backText = (plan: WholePlan, words: Words): string => {
   const { awaited, interrupted, back, steps, at, backAt } = plan;
-  const when = `${steps.length === 0 ? 'automatically ' : ''}in about ${aboutText(backAt - at)}`;
+  const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}in about ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
     if (interrupted.length > 0) return `${later} will go down for a while and be back ${when}.`;
@@ -172,21 +194,23 @@ const backText = (plan: RecoveryPlan, words: Words): string => {
 const isPower = (fault?: Fault) => fault?.kind === 'nodePowerLoss';
 
 /** "One node is enough." is said where fewer hosts get their power back than have lost it. */
-const enoughText = ({ steps, leftAlone, lacksCluster }: RecoveryPlan): string => {
+const enoughText = ({ steps, leftAlone, lacksCluster, protection }: WholePlan): string => {
+  const others = [...leftAlone, ...protection.steps.map(({ fault }) => fault)];
   const restored = steps.filter(({ fault }) => isPower(fault)).length;
   const isOnlyPower = steps.every(({ name }) => name !== 'startHost' && name !== 'startClusterService');
-  if (!lacksCluster || !isOnlyPower || restored === 0 || !leftAlone.some(isPower)) return '';
+  if (!lacksCluster || !isOnlyPower || restored === 0 || !others.some(isPower)) return '';
   if (steps.length === 1) return 'One node is enough.';
   return `Restoring power to ${restored === 1 ? 'one node' : `${restored} nodes`} is enough.`;
 };
 
-const leftAloneText = (plan: RecoveryPlan): string => {
-  const { steps, leftAlone, keptDown } = plan;
-  if (steps.length === 0) return '';
-  const isTold = leftAlone.length > 0 && steps.some(({ fault }) => fault) && enoughText(plan) === '';
+const leftAloneText = (plan: WholePlan): string => {
+  const { steps, leftAlone, keptDown, protection } = plan;
+  const isTold = leftAlone.length > 0 && [...steps, ...protection.steps].some(({ fault }) => fault);
   return sentences(
     isTold && `The other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`} can wait.`,
-    keptDown.length > 0 && 'Other virtual machines that were stopped on purpose stay down.',
+    steps.length > 0 &&
+      keptDown.length > 0 &&
+      'Other virtual machines that were stopped on purpose stay down.',
   );
 };
 
@@ -206,8 +230,38 @@ const lostText = (plan: RecoveryPlan, words: Words): string => {
   );
 };
 
+const MOST_LEFT = 2;
+
+const leftText = (lead: string, left: readonly Warning[], words: Words): string => {
+  const lines = left.slice(0, MOST_LEFT).map((warning) => warningLine(warning, words));
+  const told = lines.map(({ name, text }) => `${name.replace(/^The /, 'the ')} ${text.split(': ')[0]}`);
+  const more = left.length - told.length;
+  if (more > 0) told.push(`there ${more === 1 ? 'is one' : `are ${more}`} more`);
+  return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
+};
+
+const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: Words): string => {
+  const { mended, mendedAt, left, disturbed } = protection;
+  const hasSteps = steps.length + protection.steps.length > 0;
+  const how = `${left.length + leftAlone.length > 0 ? 'partly ' : ''}restored${hasSteps ? '' : ' automatically'}`;
+  const { true: intended = [], false: stuck = [] } = Object.groupBy(
+    left,
+    ({ isIntended }) => `${isIntended}`,
+  );
+  const restores =
+    mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
+  return sentences(
+    restores &&
+      `Protection will be ${how} ${mendedAt === at ? 'at once' : `in about ${aboutText(mendedAt - at)}`}.`,
+    disturbed.length > 0 &&
+      `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
+    leftText('The plan does not mend this', stuck, words),
+    (hasSteps || restores) && leftText('The plan leaves what an administrator chose', intended, words),
+  );
+};
+
 /** What the plan achieves, and what it cannot. */
-export const outlookText = (plan: RecoveryPlan, words: Words): string => {
+export const outlookText = (plan: WholePlan, words: Words): string => {
   if (!plan.isTried)
     return 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
   const { spared } = plan;
@@ -215,14 +269,13 @@ export const outlookText = (plan: RecoveryPlan, words: Words): string => {
   const staying =
     spared.length > 0 &&
     `The plan keeps ${machinesText(spared, words).replace(/^\d+/, plan.back.length > 0 ? '$& other' : '$&')} from going down.`;
-  return (
+  const ofMachines =
     sentences(
       enoughText(plan),
       ...(plan.awaited.length > 0 ? [back, staying, lost] : [lost, back, staying]),
-      leftAloneText(plan),
     ) ||
     (plan.keptDown.length > 0
       ? 'No virtual machine is waiting for a repair: those that are down were stopped on purpose.'
-      : 'No virtual machine is waiting for a repair.')
-  );
+      : 'No virtual machine is waiting for a repair.');
+  return sentences(ofMachines, protectionText(plan, words), leftAloneText(plan));
 };

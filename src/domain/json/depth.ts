@@ -1,4 +1,5 @@
 const QUOTE = 0x22;
+const COLON = 0x3a;
 const BACKSLASH = 0x5c;
 
 /** Returns the position of the quote that ends the text which begins at `from`. */
@@ -8,18 +9,25 @@ export const endOfText = (text: string, from: number): number => {
   return at;
 };
 
+/** No file or request has so many fields in its outer two levels. Deeper ones can: a saved state has tables by id. */
+export const MOST_OUTER_FIELDS = 10_000;
+
 /**
- * Whether a text has more levels of nested brackets than `levels`. Check this before `JSON.parse`, which takes seconds
- * for ten million levels and fails in some browsers for far fewer.
+ * Returns what a text has too many of: levels of nested brackets, or outer fields. Check this before `JSON.parse`, which
+ * takes seconds for ten million levels and fails in some browsers for far fewer. 200,000 unknown fields take a second
+ * to parse and check.
  */
-export const isNestedDeeper = (text: string, levels: number): boolean => {
+export const excessIn = (text: string, levels: number): 'levels' | 'fields' | null => {
   let open = 0;
+  let fields = 0;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
     if (code === QUOTE) at = endOfText(text, at);
     else if (code === 0x7b || code === 0x5b) open += 1;
     else if (code === 0x7d || code === 0x5d) open -= 1;
-    if (open > levels) return true;
+    // Outside of brackets, a colon belongs to text that is not JSON.
+    else if (code === COLON && (open === 1 || open === 2) && ++fields > MOST_OUTER_FIELDS) return 'fields';
+    if (open > levels) return 'levels';
   }
-  return false;
+  return null;
 };

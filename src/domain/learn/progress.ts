@@ -1,7 +1,7 @@
 /** What a learner has achieved, as the browser stores it and as it is saved to a file. */
 import { FULL_SCORE } from './drill.ts';
 
-const FORMAT = 'failover-lab-progress/1';
+export const PROGRESS_FORMAT = 'failover-lab-progress/1';
 
 /** Ids that this version does not know are kept, because a newer one may have written them. */
 export type Progress = {
@@ -30,7 +30,7 @@ export const withScore = (progress: Progress, id: string, score: number): Progre
 });
 
 export const progressText = ({ lessons, drills }: Progress): string =>
-  `${JSON.stringify({ format: FORMAT, lessons, drills }, null, 2)}\n`;
+  `${JSON.stringify({ format: PROGRESS_FORMAT, lessons, drills }, null, 2)}\n`;
 
 export type ReadProgress = { ok: true; progress: Progress } | { ok: false; reason: string };
 
@@ -46,7 +46,7 @@ const progressIn = (file: unknown): ReadProgress => {
   const { format, lessons, drills } = isObject(file) ? file : ({} as Record<string, unknown>);
   if (typeof format !== 'string' || !format.startsWith('failover-lab-progress/'))
     return refused('The file does not contain the progress of a learner.');
-  if (format !== FORMAT) return refused('The file was saved by a newer version of Failover Lab.');
+  if (format !== PROGRESS_FORMAT) return refused('The file was saved by a newer version of Failover Lab.');
   if (!Array.isArray(lessons) || !lessons.every(isId))
     return refused('The file is damaged: "lessons" must be a list of lessons.');
   if (!isObject(drills) || !Object.keys(drills).every(isId))

@@ -1,24 +1,77 @@
-/** Groups outages into incidents, for reports and for the cost of downtime. */
-import type { Period } from './report.ts';
+/**
+ * What an incident is: outages of virtual machines that belong together. Failures and planned downtime are never mixed.
+ * Whether an outage joins an incident is decided by what is known when it begins, so nothing later changes an incident that
+ * has ended.
+ */
+import type { FactId, VmId } from '../ids.ts';
+import type { Turns } from '../records/outages.ts';
+import type { Outage } from '../records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 
-/**
- * Joins outages that are less than a minute apart, and returns the newest incident first, each with the fields of its first
- * outage. An outage without an end attracts no later ones, or one stopped virtual machine would make a single incident of
- * everything.
- */
-export const incidentsOf = <Outage extends { from: SimMs; to: SimMs | null }>(
-  outages: readonly Outage[],
-  now: SimMs,
-): (Omit<Outage, 'to'> & Period)[] => {
-  const incidents: (Omit<Outage, 'to'> & Period)[] = [];
-  let quietFrom = -Infinity;
-  for (const outage of outages.toSorted((a, b) => a.from - b.from)) {
-    const { from, to } = outage;
-    if (from >= quietFrom + MINUTE) incidents.push({ ...outage, from, to: from });
-    const incident: Period = incidents.at(-1)!;
-    incident.to = Math.max(incident.to, to ?? now);
-    quietFrom = Math.max(quietFrom, to ?? from);
+export type Incident = {
+  from: SimMs;
+  /** null while one of its virtual machines is unavailable, also if an administrator has stopped it since. */
+  to: SimMs | null;
+  planned: boolean;
+  /** In the order of their ids. */
+  vms: VmId[];
+  /** Those that are still unavailable, and those that were deleted before they came back. */
+  unavailable: VmId[];
+  deleted: VmId[];
+  /** When the last of the others was available again; null if none was. */
+  backAt: SimMs | null;
+  /** The longest of its outages. */
+  longest: { vm: VmId; from: SimMs };
+  /** The events that began its outages. */
+  because: FactId[];
+  /** All of its virtual machines went down, as opposed to users only losing the way to them. */
+  memoryLost: boolean;
+};
+
+/** What every view tells: `planned` if there is one, and otherwise `failure`. */
+export type Incidents = {
+  /** The failure that users are waiting for, or else the last one. */
+  failure: Incident | null;
+  /** Planned downtime that began later and is in progress. Before the first failure, the last one stays. */
+  planned: Incident | null;
+};
+
+export const NO_INCIDENTS: Incidents = { failure: null, planned: null };
+
+export const shownIncident = ({ failure, planned }: Incidents): Incident | null => planned ?? failure;
+
+/** An incident in the list of the API. */
+export type ListedIncident = Pick<Incident, 'from' | 'to' | 'planned' | 'vms'> & {
+  cause: string;
+  /** The length of its longest outage, until now if that has not ended. */
+  longestMs: SimMs;
+  /** The instants at which its outages began. */
+  outagesFrom: SimMs[];
+};
+
+/** Planned downtime that turns into a failure belongs to an incident from that instant. */
+export const startOf = ({ from, failedAt }: Outage & Turns): SimMs => failedAt ?? from;
+
+/** The migrations of an evacuation follow each other with pauses. */
+export const PLANNED_PAUSE_MS = MINUTE;
+/** A virtual machine that is turned off would otherwise make one incident of all later downtime. */
+const PLANNED_REACH_MS = 15 * MINUTE;
+
+/** An outage that begins until this instant belongs to the same incident. */
+const reachOf = ({ from, to, planned, stoppedAt }: Outage & Turns): SimMs =>
+  planned
+    ? Math.min(to ?? Infinity, from + PLANNED_REACH_MS) + PLANNED_PAUSE_MS
+    : (stoppedAt ?? to ?? Infinity);
+
+/** Groups outages that are all planned, or all unplanned. Both the groups and their outages are in the order of their start. */
+export const groupOutages = <O extends Outage & Turns>(outages: readonly O[]): O[][] => {
+  const groups: O[][] = [];
+  let reach = -Infinity;
+  for (const outage of outages.toSorted((a, b) => startOf(a) - startOf(b))) {
+    // What begins in the instant in which the last machine is back would change an incident that has ended.
+    if (startOf(outage) >= reach) groups.push([]);
+    groups.at(-1)!.push(outage);
+    reach = Math.max(reach, reachOf(outage), startOf(outage) + 1);
   }
-  return incidents.toReversed();
+  return groups;
 };

@@ -1,7 +1,8 @@
 /** The repairs and actions that bring back what is down, as they were tried on a copy of the datacenter. */
 import type { Diagnosis } from '../diagnosis.ts';
+import type { Warning } from '../diagnosis/warnings.ts';
 import type { Fault } from '../faults.ts';
-import type { FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
+import type { ClusterId, FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
 export type PlanAction =
@@ -18,6 +19,18 @@ export type PlanAction =
 
 /** `at` counts from the beginning of the datacenter. `fault` is the fault that a repair heals. */
 export type PlanStep = PlanAction & { at: SimMs; fault?: Fault };
+
+/** A step that is taken at the instant of its plan or not at all, so it is never among the stored steps to come. */
+export type FirstStep = {
+  name: 'bringWitnessOnline';
+  args: { cluster: ClusterId };
+  at: SimMs;
+  fault?: never;
+};
+
+export type AnyStep = PlanStep | FirstStep;
+
+export const canWait = (step: AnyStep): step is PlanStep => step.name !== 'bringWitnessOnline';
 
 export type RecoveryPlan = {
   /** The instant for which it was made. */
@@ -43,23 +56,44 @@ export type RecoveryPlan = {
   leftAlone: Fault[];
 };
 
+/** The part of a plan that ends warnings. No virtual machine needs it to come back. */
+export type Protection = {
+  steps: AnyStep[];
+  /** The warnings that have ended by `mendedAt`, with a step or without, and those that remain or arise. */
+  mended: Warning[];
+  left: Warning[];
+  mendedAt: SimMs;
+  /** The virtual machines that are unavailable for a while although they are back by then, as in a failback. */
+  disturbed: VmId[];
+  /** Its steps also bring virtual machines back sooner, or keep them up. */
+  quickens: boolean;
+};
+
+export type WholePlan = RecoveryPlan & { protection: Protection };
+
 /** Whether a step can cost data: changes to the configuration of the cluster, saved memory, or work since a backup. */
-export const risksData = ({ name }: Pick<PlanAction, 'name'>): boolean =>
+export const risksData = ({ name }: Pick<AnyStep, 'name'>): boolean =>
   name === 'forceQuorum' || name === 'discardSavedState' || name === 'restoreVm';
 
 /** Steps that are shown, and taken, as one: the same action on several virtual machines at the same time. */
 export type Stage = {
-  steps: PlanStep[];
+  steps: AnyStep[];
   text: string;
   /** What it can cost, if it risks data. */
   risk: string | null;
   /** Whether it can be taken alone now, as opposed to after an earlier step. */
   isReady: boolean;
+  /** It only restores protection. */
+  isForProtection: boolean;
 };
 
 /** A plan as the API and the command line give it. `outlook` says what it achieves, and what it cannot. */
 export type ToldPlan = Pick<RecoveryPlan, 'at' | 'isTried' | 'back' | 'backAt' | 'spared' | 'keptDown'> & {
   stages: Stage[];
   lost: VmId[];
+  /** The ids of the warnings that have ended by `mendedAt`. */
+  mended: string[];
+  mendedAt: SimMs;
+  disturbed: VmId[];
   outlook: string;
 };

@@ -49,6 +49,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   machines: MachineDowntime[];
   /** Those of the machines with the longest downtime first. */
   reasons: SharedReason[];
+  /** The warnings of the diagnosis at the end of the period, the worst first. */
+  warnings: string[];
   /** The longest outages with their events and all reasons of their machines, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** Comes from the datacenter itself, so that figures that were changed after the period apply. */

@@ -72,7 +72,13 @@ export type Jitter = { network: NetworkId; percent: number; from: SimMs; until: 
 /** What becomes of a machine that runs on a host that is being emptied. */
 export type Leaving = { vm: VmId; how: 'live' | 'quick' | 'save' };
 /** The machines in the order of the steps of the job; when those that have to wait are looked at again. */
-export type Evacuation = { job: JobId; machines: Leaving[]; lookAt: SimMs | null };
+export type Evacuation = {
+  job: JobId;
+  machines: Leaving[];
+  lookAt: SimMs | null;
+  /** Only in histories from before hosts had ratings: each target is the node with the largest share of free memory. */
+  byFreeMemory?: true;
+};
 
 /**
  * The manager's, of VMM 2008 R2: it places no virtual machine on the host. The cluster knows nothing of it, and goes on

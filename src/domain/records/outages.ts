@@ -5,14 +5,23 @@ import type { SimMs } from '../units.ts';
 import type { ServerRole } from './hardware.ts';
 import type { Outage } from './virtual-machines.ts';
 
-export type PastOutage = Outage & {
-  vm: VmId;
-  to: SimMs;
-  /** Facts that name the cause, the root first. They are kept for as long as the outage is. */
-  reasons: FactId[];
-  /** It ended because the virtual machine was deleted. */
-  deleted?: true;
+/** The turns of an outage that decide to which incident it belongs. They change no run, so the state hash leaves them out. */
+export type Turns = {
+  /** If it began as planned: when it turned into a failure. */
+  failedAt?: SimMs;
+  /** Of a failure: when an administrator first stopped the virtual machine. Later failures are another incident. */
+  stoppedAt?: SimMs;
 };
+
+export type PastOutage = Outage &
+  Turns & {
+    vm: VmId;
+    to: SimMs;
+    /** Facts that name the cause, the root first. They are kept for as long as the outage is. */
+    reasons: FactId[];
+    /** It ended because the virtual machine was deleted. */
+    deleted?: true;
+  };
 
 export type ExplainedOutage = Outage & {
   /**
@@ -51,6 +60,8 @@ export type OutageLog = {
   dropped: Partial<Record<VmId, Downtime>>;
   /** Those of guest clusters once they are over, and those of servers from their start. */
   others?: OtherOutage[];
+  /** Of the outages in progress. */
+  turns?: Partial<Record<VmId, Turns>>;
   /** Of the virtual machines that were not available at the start. */
   firstAvailable?: Partial<Record<VmId, SimMs>>;
 };

@@ -89,8 +89,8 @@ export const hostRefusals = {
   },
   'no-directory': {
     title: 'No domain controller available',
-    reason: 'No domain controller responds, so the computer account of {host} cannot be verified.',
-    next: 'Start a domain controller, then try again.',
+    reason: 'No domain controller{used} responds, so the computer account of {host} cannot be verified.',
+    next: 'Start {controller}, then try again.',
   },
   'fault-in-the-way': {
     title: 'An active fault prevents this',

@@ -13,7 +13,9 @@ export type Outcome = {
   host: string | null;
   status: VmStatus | 'Does not exist';
   isAvailable: boolean;
+  /** If it is still down, this depends on the length of the run, and is not told. */
   downtimeMs: SimMs;
+  isStillDown?: true;
   memoryMB: number;
   /** The number of outages in which the guest lost what was in memory. */
   memoryLosses: number;
@@ -30,6 +32,8 @@ export type SideResult = {
   /** The end of its history. Afterwards, only timed actions of the datacenter file start. */
   endsAt: SimMs;
   downtimeMs: SimMs;
+  /** The part of it that belongs to virtual machines which are not down at the end. */
+  endedMs: SimMs;
   /** Virtual machines whose outage has not ended. */
   stillDown: number;
   /** For equal parts of the whole time, how many virtual machines were unavailable in each. */

@@ -51,6 +51,10 @@ const SUMMARIES: Record<ValidationResult, string> = {
 /** Returns the overall result in words similar to those on the last page of the wizard. */
 export const summaryText = ({ result }: Pick<ValidationReport, 'result'>): string => SUMMARIES[result];
 
+/** A test that has only notes passes, but Success beside what it found would deny the finding. */
+export const shownResult = ({ result, findings }: ValidationTest): ValidationResult | 'Note' =>
+  result === 'Success' && findings.length > 0 ? 'Note' : result;
+
 /** Groups tests that have the same result and message. A test with findings is always on its own. */
 export const alike = (tests: readonly ValidationTest[]): ValidationTest[][] => [
   ...Map.groupBy(tests, ({ result, says, name }) => `${result} ${says ?? name}`).values(),
@@ -65,7 +69,7 @@ const findingLines = ({ why, findings }: ValidationTest): string[] => [
 
 const linesOf = (tests: readonly ValidationTest[]): string[] =>
   alike(tests).flatMap((same) => [
-    `  ${same[0].result.padEnd(14)}  ${same.map(({ name }) => name).join(', ')}`,
+    `  ${shownResult(same[0]).padEnd(14)}  ${same.map(({ name }) => name).join(', ')}`,
     ...(same[0].says === null ? findingLines(same[0]) : [`${INDENT}${same[0].says}`]),
   ]);
 

@@ -28,7 +28,7 @@ import { backupOutlook } from '../manage/backup/outlook.ts';
 import { replicationAnswers } from '../manage/replication/report.ts';
 import { forecastMove } from './forecast/move.ts';
 import { numberOf, type World } from '../kernel/world.ts';
-import { outages, why } from './outage-list.ts';
+import { incidents, outages, why } from './outage-list.ts';
 import { placementAnswers } from '../manage/placement/settings.ts';
 import { roleSettings } from '../manage/roles/settings.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
@@ -77,6 +77,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   packedEntities: (world, args) => packed(answers.entities(world, args)),
   facts: events,
   outages,
+  incidents,
   why,
   diagnosis: toldDiagnosis,
   recoveryPlan: toldPlan,

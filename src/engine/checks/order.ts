@@ -6,6 +6,7 @@ import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { openJob, type JobOn } from '../vmm/job.ts';
+import { noteStop } from './stops.ts';
 
 export type Check = Refusal | null;
 export type CommandRule<N extends CommandName> = (ctx: Ctx, args: Args<N>) => Reply<N>;
@@ -71,5 +72,6 @@ export const accept = (
     },
     { data: { command: jobLabel(kind), subject: subject ?? subjectOf(ctx.world, on) } },
   );
+  noteStop(ctx, kind, on);
   return { cause, job: openJob(ctx, kind, on, cause) };
 };

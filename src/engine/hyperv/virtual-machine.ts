@@ -22,7 +22,7 @@ import { noteActivity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { takeOut } from '../kernel/list.ts';
-import { listOutage, memoryAfter } from '../kernel/outages.ts';
+import { listOutage, memoryAfter, unplan } from '../kernel/outages.ts';
 import { shift } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import { newOutage } from '../records/virtual-machines.ts';
@@ -299,7 +299,7 @@ const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned
     vm.outage = null;
   } else if (!served && serves) (ctx.world.outages.firstAvailable ??= {})[vm.id] = ctx.world.now;
   else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {
-    vm.outage = { ...vm.outage, planned: false, because: planned ? tellStranded(ctx, vm, because) : because };
+    unplan(ctx.world as World, vm, planned ? tellStranded(ctx, vm, because) : because);
   }
   const { outage, phase } = vm;
   if (outage && !outage.memory && (phase.kind === 'off' || guestIs(phase, 'booting')))

@@ -5,8 +5,8 @@
  */
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
-import type { Downtime, OtherOutage, PastOutage } from '../../domain/records/outages.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { Downtime, OtherOutage, PastOutage, Turns } from '../../domain/records/outages.ts';
+import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { chainOf, factOf, type History } from './history.ts';
 import type { World } from './world.ts';
 
@@ -40,6 +40,18 @@ export const addDowntime = (
 const namesCause = ({ kind }: Fact, place: number): boolean =>
   place < 2 || kind === 'quorumLost' || kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected';
 
+/** Notes that the outage of a virtual machine takes this turn now, unless it has taken it before. */
+export const noteTurn = (world: Pick<World, 'outages' | 'now'>, vm: VmId, turn: keyof Turns): void => {
+  ((world.outages.turns ??= {})[vm] ??= {})[turn] ??= world.now;
+};
+
+/** Makes a failure of planned downtime that is in progress. Any other outage stays as it is. */
+export const unplan = (world: Pick<World, 'outages' | 'now'>, vm: Vm, because: FactId): void => {
+  if (!vm.outage?.planned) return;
+  vm.outage = { ...vm.outage, planned: false, because };
+  noteTurn(world, vm.id, 'failedAt');
+};
+
 /** Adds an outage that is over. One that began and ended at the same instant was none. */
 export const listOutage = (
   world: Pick<World, 'history' | 'outages' | 'nextId'>,
@@ -47,10 +59,12 @@ export const listOutage = (
   outage: Outage & Pick<PastOutage, 'deleted'>,
   to: number,
 ): void => {
+  const { past, dropped, turns } = world.outages;
+  const turned = turns?.[vm];
+  delete turns?.[vm];
   if (to === outage.from) return;
-  const { past, dropped } = world.outages;
   const reasons = chainOf(world.history, outage.because).filter(namesCause);
-  past.push({ ...outage, to, vm, reasons: reasons.map(({ id }) => id) });
+  past.push({ ...outage, ...turned, to, vm, reasons: reasons.map(({ id }) => id) });
   if (past.length < Math.max(OUTAGES_LISTED, world.nextId.vm ?? 0) + AT_ONCE) return;
   for (const old of past.splice(0, AT_ONCE)) dropped[old.vm] = addDowntime(dropped[old.vm], old);
 };

@@ -79,17 +79,20 @@ const fromVersion15 = (state: StoredWorld): StoredWorld => {
   return { ...state, records: { ...records, vms } };
 };
 
-/** There was no library, and no file could name one. */
+/** There was no library, and no file could name one. An evacuation in progress goes on choosing without ratings. */
 const fromVersion17 = (state: StoredWorld): StoredWorld => {
   const library = libraryOf();
   const nextId = { ...state.nextId, libraryItem: library.length };
   // What ran where was not logged, so charts of load know it only from now on.
   const logs = state.records.hosts.map(({ id }) => ({ id: activityKey(id), steps: [state.now, FORGOTTEN] }));
+  const hosts = state.records.hosts.map((host) =>
+    host.evacuation ? { ...host, evacuation: { ...host.evacuation, byFreeMemory: true as const } } : host,
+  );
   return {
     ...state,
     nextId,
     series: [...state.series, ...logs],
-    records: { ...state.records, hostGroups: [], library },
+    records: { ...state.records, hosts, hostGroups: [], library },
   };
 };
 

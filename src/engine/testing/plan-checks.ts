@@ -1,4 +1,5 @@
-/** Checks a recovery plan in runs of their own, with its steps as a datacenter file has them. */
+/** Checks the steps that bring virtual machines back, in runs of their own and as a datacenter file has them. */
+import { lostIn } from '../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
@@ -6,7 +7,8 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../engine.ts';
 import { giveOrder } from '../wiring/by-name.ts';
-import { toldDiagnosis } from '../answers/recovery/told.ts';
+import { planRecovery } from '../answers/recovery/plan.ts';
+import { orderOf } from '../answers/recovery/told.ts';
 import { replayed, type History } from './random-history.ts';
 
 /** So long a virtual machine has to stay available. */
@@ -61,15 +63,15 @@ const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
 /** Returns what is wrong with the plan for a history, and the kinds of step that it has. */
 export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
   const { world } = history.engine;
-  const { plan, orders } = toldDiagnosis(world);
+  const plan = planRecovery(world);
+  const orders = plan.steps.map((step) => orderOf(world, step));
+  const lost = lostIn(plan);
   const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');
   const leftAlone = plan.keptDown;
   const counted = (down: ReadonlySet<VmId>) => [...down].filter((vm) => !leftAlone.includes(vm));
   const { refused, down } = carriedOut(history, orders, plan.backAt);
   const broken = [...plan.back, ...plan.spared].filter((vm) => down.has(vm));
-  const unnamed = downIn(history.engine).filter(
-    (vm) => ![...plan.back, ...plan.lost, ...leftAlone].includes(vm),
-  );
+  const unnamed = downIn(history.engine).filter((vm) => ![...plan.back, ...lost, ...leftAlone].includes(vm));
   const needless = orders.filter((order) => {
     const others = orders.filter((other) => other !== order);
     return counted(carriedOut(history, others, plan.backAt).down).length <= counted(down).length;
@@ -81,7 +83,7 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   untouched.runUntil(world.now + STAYS_MS);
   const stopped = [...stoppedByHand(history, history.engine), ...stoppedByHand(history, untouched)];
   const started = stopped.filter((vm) => !down.has(vm) && !isController(vm));
-  const isRisky = plan.stages.some(({ steps }) => steps.some(risksData));
+  const isRisky = plan.steps.some(risksData);
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,
     [`promised, but down: ${names(broken)}`]: broken.length === 0,
@@ -93,6 +95,6 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   };
   return {
     wrong: Object.keys(checks).filter((what) => !checks[what]),
-    kinds: [...orders.map((order) => order.do), ...(plan.lost.length > 0 ? ['lost'] : [])],
+    kinds: [...orders.map((order) => order.do), ...(lost.length > 0 ? ['lost'] : [])],
   };
 };

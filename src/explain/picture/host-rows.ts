@@ -8,6 +8,7 @@ import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/host-memory.ts';
 import { shownState } from '../../store/node-state.ts';
+import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import { updateStageOf } from '../../store/updating.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
@@ -115,7 +116,7 @@ export const hostLook = (host: Host, state: DatacenterState, now: number | null)
   const node = host.node === null ? undefined : tables.nodes.get(host.node);
   const progress = percent(now === null ? null : hostProgress(host, node, now));
   const updating = updateStageOf(host, tables);
-  if (updating) return { ...lookOf('planned', `${updating.word}${progress}`), tone: 'busy' };
+  if (updating) return { ...lookOf('planned', `${UPDATE_STAGES[updating].word}${progress}`), tone: 'busy' };
   if (host.power.kind === 'off' && node?.isolation)
     return { ...offLook(host, state, false), text: 'Isolated, no power' };
   if (host.power.kind === 'off')

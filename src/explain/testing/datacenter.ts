@@ -16,6 +16,7 @@ import { headlineOf } from '../headline.ts';
 import { nextStep } from '../next-step.ts';
 import { currentOutage } from '../outage.ts';
 import { troubles } from '../troubles.ts';
+import { incidentsIn } from '../../engine/business/incidents.ts';
 
 export const DATACENTERS = ['reference', 'two-node', 'r2-shared-volumes'] as const;
 export type DatacenterName = (typeof DATACENTERS)[number] | 'two-sites' | 'cloud-witness';
@@ -44,6 +45,7 @@ export const consoleOf = (engine: Engine) => {
       removed: {},
       facts: allFacts(world.history),
       diagnosis: forFrames(diagnose(world)),
+      incidents: incidentsIn(world),
       datacenter: {
         name: world.datacenter.name,
         description: '',

@@ -7,7 +7,7 @@ import { SERVER_FIELDS } from '../../import/assessment/server-fields.ts';
 import { LIMITS_TEXT } from '../../import/tables/sheet.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
-import { download } from '../../ui/download.ts';
+import { download } from '../../ui/door/download.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { FormProblem } from '../../ui/form-row.tsx';
 import { useNotify } from '../../ui/notices.tsx';
@@ -169,7 +169,7 @@ function Sheet(props: SheetProps) {
             <DayChart load={assessment.load} />
             {assessment.plan && <BeforeAndAfter assessment={assessment} plan={assessment.plan} />}
           </div>
-          <ServerList {...props} servers={assessment.servers} />
+          <ServerList {...props} servers={assessment.servers} isOwn={findings.isOwn} />
         </>
       )}
     </article>

@@ -2,6 +2,7 @@
 import type { AssessedServer } from '../../domain/assessment/assessment.ts';
 import { formatMB, formatPercent } from '../../format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
+import type { Source } from '../../ui/door/open-source.ts';
 import { ColumnsButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { SearchBox } from '../../ui/search-box.tsx';
@@ -74,8 +75,17 @@ const rowId = ({ name }: AssessedServer): string => name;
 
 export type ListProps = Pick<ViewProps, 'selected' | 'onSelect' | 'query' | 'onQuery'>;
 
-export function ServerList(props: ListProps & { servers: readonly AssessedServer[] }) {
-  const { servers, selected, onSelect, query, onQuery } = props;
+/** The servers are not those of the open datacenter, so they have their own neutral names. */
+const sourceOf = (servers: readonly AssessedServer[], isOwn: boolean): Source => ({
+  isReal: () => isOwn,
+  table: async () => ({
+    names: servers.map(({ name }, i) => ({ before: name, after: `SERVER${String(i + 1).padStart(2, '0')}` })),
+    others: [],
+  }),
+});
+
+export function ServerList(props: ListProps & { servers: readonly AssessedServer[]; isOwn: boolean }) {
+  const { servers, isOwn, selected, onSelect, query, onQuery } = props;
   const memory = useGridMemory('assessment', COLUMNS);
   const selection = useOneSelected(selected, onSelect);
   const server = servers.find(({ name }) => name === selected);
@@ -91,6 +101,7 @@ export function ServerList(props: ListProps & { servers: readonly AssessedServer
           label="Servers"
           memory={memory}
           rows={servers}
+          source={sourceOf(servers, isOwn)}
           getRowId={rowId}
           {...selection}
           filterText={query}

@@ -8,7 +8,7 @@ import { formatCount } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
-import { downtimeText, gapText, memoryText, stateText } from './result-text.ts';
+import { differenceOf, memoryText, outcomeDowntime, stateText } from './result-text.ts';
 
 function Both({ left, right }: { left: string; right: string }) {
   if (left === right) return <span className="ui-muted">{left}</span>;
@@ -33,18 +33,14 @@ const COLUMNS: TableColumn<Difference>[] = [
   column('Host', ({ host }) => host ?? 'none'),
   column('State', stateText),
   column('Memory', memoryText),
-  column('Downtime', ({ downtimeMs }) => downtimeText(downtimeMs)),
+  column('Downtime', outcomeDowntime),
   {
     title: 'Difference',
-    cell: (row) =>
-      row.left.downtimeMs === row.right.downtimeMs ? (
-        <span className="ui-muted">none</span>
-      ) : (
-        <StatusBadge
-          status={row.right.downtimeMs < row.left.downtimeMs ? 'good' : 'warning'}
-          text={gapText(row)}
-        />
-      ),
+    cell: (row) => {
+      const difference = differenceOf(row);
+      const none = row.left.isStillDown ? 'cannot tell yet' : 'none';
+      return difference ? <StatusBadge {...difference} /> : <span className="ui-muted">{none}</span>;
+    },
   },
 ];
 

@@ -1,14 +1,37 @@
 /** Comparisons and proofs in words. */
-import type { Comparison, Measured, Outcome, Pair, Saving } from '../../domain/runs/comparison.ts';
+import type {
+  Comparison,
+  Difference,
+  Measured,
+  Outcome,
+  Pair,
+  Saving,
+} from '../../domain/runs/comparison.ts';
 import { SIDES } from '../../domain/runs/comparison.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 
-export const downtimeText = (ms: number): string => (ms === 0 ? 'none' : formatDuration(ms));
+const downtimeText = (ms: number): string => (ms === 0 ? 'none' : formatDuration(ms));
 
-export const gapText = ({ left, right }: Pair<{ downtimeMs: number }>): string =>
-  `${formatDuration(Math.abs(left.downtimeMs - right.downtimeMs))} ${right.downtimeMs < left.downtimeMs ? 'less' : 'more'}`;
+export const outcomeDowntime = ({ downtimeMs, isStillDown }: Outcome): string =>
+  isStillDown ? 'still down' : downtimeText(downtimeMs);
+
+const gapText = ({ left, right }: Pair<number>): string =>
+  `${formatDuration(Math.abs(left - right))} ${right < left ? 'less' : 'more'}`;
+
+/** How the right side differs for one virtual machine; null if there is nothing to compare, or no difference. */
+export const differenceOf = ({
+  left,
+  right,
+}: Difference): { status: 'good' | 'warning'; text: string } | null => {
+  if (left.isStillDown && right.isStillDown) return null;
+  if (right.isStillDown) return { status: 'warning', text: 'still down' };
+  if (left.isStillDown) return { status: 'good', text: 'not down' };
+  if (left.downtimeMs === right.downtimeMs) return null;
+  const text = gapText({ left: left.downtimeMs, right: right.downtimeMs });
+  return { status: right.downtimeMs < left.downtimeMs ? 'good' : 'warning', text };
+};
 
 export const stateText = ({ status, isAvailable, slowdown }: Outcome): string => {
   if (slowdown !== undefined) return `${status}, ${slowdown} times slower`;
@@ -32,14 +55,44 @@ const slowedText = ({ differences }: Comparison): string | null => {
   return `${formatQuantity(factors.length, 'virtual machine')} ${factors.length === 1 ? 'responds' : 'respond up to'} ${most} times slower`;
 };
 
+const areText = (count: number): string =>
+  formatQuantity(count, 'virtual machine is', 'virtual machines are');
+
+/** What the same virtual machines do on the side where they are not down at the end. */
+const otherwiseText = (outcomes: readonly Outcome[]): string => {
+  const longest = outcomes.reduce((most, { downtimeMs }) => Math.max(most, downtimeMs), 0);
+  const they = outcomes.length === 1 ? 'it is' : 'they are';
+  if (longest === 0) return `${they} never down`;
+  return `${they} back after ${outcomes.length === 1 ? '' : 'at most '}${formatDuration(longest)} of downtime`;
+};
+
+/** Virtual machines that are still down have no duration, so they are counted. Null if they are the same on both sides. */
+const stayingText = (differences: readonly Difference[]): string | null => {
+  const only = (down: keyof Pair<Outcome>, up: keyof Pair<Outcome>) =>
+    differences.flatMap((row) => (row[down].isStillDown && !row[up].isStillDown ? row[up] : []));
+  const [lost, saved] = [only('right', 'left'), only('left', 'right')];
+  if (lost.length > 0 && saved.length > 0)
+    return `${areText(lost.length)} still down at the end, in place of ${formatQuantity(saved.length, 'other')}`;
+  if (lost.length > 0)
+    return `${areText(lost.length)} still down at the end; otherwise ${otherwiseText(lost)}`;
+  if (saved.length === 0) return null;
+  return `${areText(saved.length)} no longer down at the end: ${otherwiseText(saved)}`;
+};
+
 /** `opening` names the right side: "With one more node". */
 export const resultSentence = (comparison: Comparison, opening: string): string => {
   const { left, right, differences } = comparison;
   if (differences.length === 0) return `${opening}, the result is the same for every virtual machine.`;
   const slowed = slowedText(comparison);
-  if (left.downtimeMs === right.downtimeMs)
-    return `${opening}, total downtime is the same, but ${slowed ?? `the result differs for ${formatQuantity(differences.length, 'virtual machine')}`}.`;
-  return `${opening}, there is ${gapText(comparison)} downtime, summed over all virtual machines: ${downtimeText(right.downtimeMs)} instead of ${downtimeText(left.downtimeMs)}.${slowed ? ` Also, ${slowed}.` : ''}`;
+  const also = slowed ? ` Also, ${slowed}.` : '';
+  const staying = stayingText(differences);
+  if (staying !== null) return `${opening}, ${staying}.${also}`;
+  const sums = { left: left.endedMs, right: right.endedMs };
+  const isOpen = left.stillDown > 0;
+  if (sums.left === sums.right)
+    return `${opening}, ${isOpen ? `${areText(left.stillDown)} still down either way` : 'total downtime is the same'}, but ${slowed ?? `the result differs for ${formatQuantity(differences.length, 'virtual machine')}`}.`;
+  const over = isOpen ? 'the virtual machines that are back' : 'all virtual machines';
+  return `${opening}, there is ${gapText(sums)} downtime, summed over ${over}: ${downtimeText(sums.right)} instead of ${downtimeText(sums.left)}.${also}`;
 };
 
 const refusedText = (count: number): string =>

@@ -5,6 +5,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { usePrint } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { ViewLayout } from '../../ui/view-layout.tsx';
@@ -25,6 +26,7 @@ export function CostView({ goTo, years }: CostViewProps) {
   const [money, plan] = [figures.data, costs.data?.plan];
   const error = figures.error ?? costs.error;
   const readOnly = useReadOnly();
+  const printPage = usePrint();
   const [isEditing, setEditing] = useState(false);
   const missing = money && plan ? undefined : 'There is no comparison yet.';
   const edit: Action = {
@@ -39,7 +41,7 @@ export function CostView({ goTo, years }: CostViewProps) {
     label: 'Print…',
     icon: 'print',
     disabled: missing,
-    run: () => window.print(),
+    run: printPage,
   };
   const retry = () => void Promise.all([figures.refetch(), costs.refetch()]);
   const main = error ? (

@@ -1,5 +1,6 @@
 /** Every figure from which amounts are calculated, each with its source or marked as our own assumption. */
 import { useId, useState } from 'react';
+import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { FIGURE_GROUPS, FIGURES } from '../../domain/money/figures.ts';
 import type { Money } from '../../domain/money/money.ts';
@@ -65,8 +66,9 @@ export function FiguresDialog({ money, amounts, onClose }: FiguresDialogProps) {
     setTyping(null);
     if (changes === null) return focusProblem(form);
     setSending(true);
-    for (const change of changes) if (!(await order('configureMoney', change))) return setSending(false);
-    onClose();
+    const actions = changes.map((args) => ({ name: 'configureMoney', args }) as const);
+    if (await orderInTurn(order, actions)) onClose();
+    else setSending(false);
   };
   const buttons = (
     <>

@@ -9,7 +9,7 @@ import { formatQuantity } from '../../format/format.ts';
 import { dateText } from '../../store/clock.ts';
 import { useAll, useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { UPDATE_STAGES } from '../../store/updating.ts';
+import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';

@@ -1,18 +1,13 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { downIn } from '../../explain/down.ts';
-import { useOutageTime } from '../../explain/headline-band.tsx';
+import { useIncident } from '../../explain/headline-band.tsx';
 import { weakestOf } from '../../explain/headline.ts';
-import { currentOutage } from '../../explain/outage.ts';
-import { elapsedText } from '../../explain/recovery.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useNameOf } from '../../store/hooks.tsx';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { neverStartedIn } from '../../store/never-started.ts';
-import { recordsWhere } from '../../store/records-where.ts';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
@@ -101,48 +96,38 @@ function Available() {
   );
 }
 
-const plannedVms = recordsWhere('vms', ({ outage }) => outage?.planned === true);
-
-/** Users also wait during planned downtime: for how long in the oldest that has not ended. A live migration is too short. */
-const plannedWait = stableValue((state: DatacenterState) => {
-  const isLive = ({ migration }: Vm) =>
-    migration !== null && Boolean(state.tables.migrations.get(migration)?.live);
-  const vms = plannedVms(state).filter((vm) => !isLive(vm));
-  if (vms.length === 0) return null;
-  const first = vms.reduce((a, b) => (b.outage!.from < a.outage!.from ? b : a));
-  return { time: elapsedText(state.at - first.outage!.from), isMigration: first.migration !== null };
-});
-
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const time = useOutageTime();
-  const vm = useDerived(currentOutage)?.longest;
-  const nameOf = useNameOf();
+  const incident = useIncident();
+  const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
+  const isMigration = useDatacenter(({ tables }) => {
+    const migration = incident?.planned && tables.vms.get(incident.unavailable[0])?.migration;
+    return Boolean(migration && tables.migrations.get(migration)?.live === null);
+  });
   const clock = useClockText();
-  const planned = useDerived(plannedWait);
-  if (planned !== null && time?.isOver !== false)
-    return (
-      <Figure name="Users have been waiting" value={planned.time} tone="busy">
-        {planned.isMigration ? 'for a quick migration' : 'in planned downtime'}
-      </Figure>
-    );
-  if (!time || !vm)
+  if (incident === null)
     return (
       <Figure name="Users have been waiting" value="0 s">
         starts with the next failure
       </Figure>
     );
-  if (!time.isOver)
+  const { text, from, to, planned, longest } = incident;
+  if (to === null)
     return (
-      <Figure name="Users have been waiting" value={time.text} tone="error">
-        since {clock(time.since)}
+      <Figure name="Users have been waiting" value={text} tone={planned ? 'busy' : 'error'}>
+        {isMigration ? 'for a quick migration' : planned ? 'in planned downtime' : `since ${clock(from)}`}
       </Figure>
     );
   return (
-    <Figure name="Users waited" value={time.text}>
-      for virtual machines.{' '}
-      <LinkButton label={`Why was ${nameOf(vm)} down?`} onClick={() => goTo('virtual-machines', vm, 'why')}>
-        Why?
-      </LinkButton>
+    <Figure name="Users waited" value={text}>
+      {planned ? 'in planned downtime.' : 'for virtual machines.'}{' '}
+      {vm && (
+        <LinkButton
+          label={`Why was ${vm.name} down?`}
+          onClick={() => goTo('virtual-machines', vm.id, `why-${longest.from}`)}
+        >
+          Why?
+        </LinkButton>
+      )}
     </Figure>
   );
 }

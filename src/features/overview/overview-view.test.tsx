@@ -152,7 +152,7 @@ describe('a failover', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Why was VM02 down?' }));
     expect(goTo.mock.calls).toEqual([
       ['virtual-machines', vmNamed(engine, 'VM02'), 'why'],
-      ['virtual-machines', vmNamed(engine, 'VM02'), 'why'],
+      ['virtual-machines', vmNamed(engine, 'VM02'), 'why-0'],
     ]);
   });
 
@@ -196,16 +196,11 @@ describe('a failover', () => {
 });
 
 describe('the witness', () => {
-  it('given a lost witness owner, then the disk that gives no vote is a problem that leads to its LUN', () => {
-    const { engine, killNode, runUntil, goTo } = opened();
+  it('given a lost witness owner, then the disk gives no vote for a moment, but has not failed', () => {
+    const { killNode, runUntil } = opened();
     killNode('NODE1');
     runUntil(7_000);
-    const line = region('Current problems')
-      .getAllByRole('listitem')
-      .find((one) => one.textContent?.includes('has a witness disk that has no vote'));
-    fireEvent.click(within(line!).getByRole('button', { name: 'CLUSTER1' }));
-    const lun = Object.values(engine.world.luns).find(({ witness }) => witness);
-    expect(goTo).toHaveBeenCalledWith('storage', lun!.id);
+    expect(region('Current problems').queryByText(/witness/)).toBeNull();
     expect(voters().at(-1)).toBe('Witness diskComing online, no vote');
   });
 });

@@ -1,6 +1,6 @@
 /** The first thing a person sees: how everything stands, what is wrong, what happens now, and the way to a first failover. */
 import type { ReactNode } from 'react';
-import { isStuck } from '../../explain/down.ts';
+import { hasPlan, isStuck } from '../../explain/down.ts';
 import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -42,8 +42,10 @@ export function OverviewView(props: OverviewProps) {
   const isColumn = useIsColumn();
   const figures = <Figures goTo={goTo} />;
   const readOnly = useReadOnly();
-  const hasPlan = useDatacenter(({ diagnosis, planned }) => planned.length > 0 || isStuck(diagnosis));
-  const plan = hasPlan && (
+  const showsPlan = useDatacenter((state) => state.planned.length > 0 || hasPlan(state));
+  // In one column, a plan that no virtual machine waits for would push the failover out of sight.
+  const isPlanFirst = useDatacenter(({ diagnosis }) => isStuck(diagnosis)) && isColumn;
+  const plan = showsPlan && (
     <Part name="The recovery plan">
       <RecoveryPlan />
     </Part>
@@ -82,7 +84,7 @@ export function OverviewView(props: OverviewProps) {
           <div className={isLarge ? 'overview-grid overview-large' : 'overview-grid'}>
             {!isColumn && figures}
             <div className="overview-column">
-              {isColumn && plan}
+              {isPlanFirst && plan}
               <Section title="Map" link={{ label: 'Open the Map', run: () => goTo('map') }}>
                 <div className="overview-map">{map}</div>
               </Section>
@@ -90,7 +92,7 @@ export function OverviewView(props: OverviewProps) {
               {isLarge && lastHour}
             </div>
             <div className="overview-column">
-              {!isColumn && plan}
+              {!isPlanFirst && plan}
               <ProblemList goTo={goTo} onFaults={onFaults} onResume={onResume} readOnly={readOnly} />
               <Part name="The list of services" look="line" loading={null}>
                 <ServiceList goTo={goTo} />

@@ -1,8 +1,10 @@
 import { useRef, useState } from 'react';
 import { actionsOf } from '../../explain/remedy.ts';
-import type { Remedy, Severity, Trouble } from '../../explain/trouble.ts';
+import type { Remedy, Trouble } from '../../explain/trouble.ts';
 import { troubles } from '../../explain/troubles.ts';
+import type { Severity } from '../../domain/diagnosis/warning-text.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { useClockText } from '../../store/clock.ts';
 import { useAll, useDatacenter, useStore } from '../../store/hooks.tsx';
@@ -43,8 +45,7 @@ export function ProblemList({ goTo, onFaults, onResume, readOnly }: ProblemListP
     // The button goes with its problem, and would take the focus along.
     heading.current?.focus();
     if (remedy.name === 'resumeNode') return onResume(remedy.args.host);
-    for (const { name, args } of actionsOf(remedy, store.getState().tables))
-      if (!(await order(name, args))) return;
+    await orderInTurn(order, actionsOf(remedy, store.getState().tables));
   };
   return (
     <Section

@@ -1,5 +1,6 @@
-/** The way back from an outage that does not end by failing over: its steps, what they achieve, and the button for all of them. */
+/** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
 import { useRef, type ReactNode } from 'react';
+import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
@@ -131,18 +132,24 @@ function Proposal({ keepFocus }: Focusing) {
 
 type StageLineProps = Focusing & { stage: Stage; plan: ToldPlan; isCurrent: boolean };
 
-function StageLine({ stage: { text, risk, isReady, steps }, plan, isCurrent, keepFocus }: StageLineProps) {
+function StageLine({
+  stage: { text, risk, isReady, isForProtection, steps },
+  plan,
+  isCurrent,
+  keepFocus,
+}: StageLineProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
     keepFocus();
-    for (const { name, args } of steps) if (!(await order(name, args))) return;
+    await orderInTurn(order, steps);
   };
   const waitMs = steps[0].at - plan.at;
   return (
     <li className="overview-row">
       <span className="overview-text">
         {text}
+        {isForProtection && <span className="ui-quiet"> (restores protection)</span>}
         {risk !== null && (
           <span className="overview-reason">
             <StatusShape status="warning" title="Warning" /> {risk}

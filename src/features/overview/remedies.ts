@@ -14,6 +14,9 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   startClusterService: 'Start cluster service',
   resumeNode: 'Resume node',
   bringWitnessOnline: 'Bring witness online',
+  onlineGroup: 'Bring online',
+  stopMaintenanceMode: 'Stop maintenance mode',
+  stopVolumeMaintenance: 'Turn off maintenance',
 };
 
 export const remedyLabel = (remedy: Remedy, { faults }: Tables): string => {

@@ -6,9 +6,10 @@ import { ApiProblem } from '../../client/problem.ts';
 import { workerLine } from '../../shell/testing/worker-line.ts';
 import { KEPT } from '../../shell/worker/messages.ts';
 import { serveShell } from '../../shell/worker/serve.ts';
-import { createDatacenterStore } from '../../store/datacenter-store.ts';
+import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
+import { readHistory } from '../../ui/input-history.ts';
 import { forwardThrough } from './forward.ts';
-import { readHistory } from './history.ts';
+import { gesturesOf } from './gesture.ts';
 import { Prompt, type StartShell } from './prompt.ts';
 import { appended, EMPTY, type Scrollback } from './scrollback.ts';
 
@@ -25,20 +26,18 @@ const textOf = ({ blocks }: Scrollback) =>
 const open = async (beforeAction?: () => Promise<void>) => {
   const lab = await openLab();
   const { transporter } = workerLine(lab);
-  const forward = forwardThrough({
-    transporter,
-    beforeAction,
-    store: createDatacenterStore(),
-    afterAction: () => {},
-  });
-  const prompt = new Prompt(inThisThread, forward);
+  const store = createDatacenterStore();
+  const forward = forwardThrough({ transporter, beforeAction, store, afterAction: () => {} });
+  const prompt = new Prompt(inThisThread, forward, gesturesOf({ transporter, store, forward }));
   const state = () => prompt.state.getState();
   const shown = async () => {
     await expect.poll(() => state().isRunning, { interval: 5 }).toBe(false);
     return textOf(state().scrollback);
   };
   const jobs = async () => (await lab.json<{ items: { state: string }[] }>('GET /jobs')).items;
-  return { lab, prompt, state, shown, jobs };
+  const hearFrames = () => lab.link.onFrame((frame) => applyFrame(store, frame));
+  const undo = async () => (await lab.json<{ text: string }>('POST /timeline/undo', { body: {} })).text;
+  return { lab, prompt, state, shown, jobs, hearFrames, undo };
 };
 
 it('given lines that are entered at once, then they run in order, and an open block is one input', async () => {
@@ -52,6 +51,8 @@ it('given Read-Host, when it is answered, then the script gets the answer and th
   const { prompt, state, shown } = await open();
   prompt.enter("(Read-Host 'Node').ToUpper()");
   await expect.poll(() => state().question, { interval: 5 }).toBe('Node: ');
+  // The page may be reloaded while a line waits.
+  expect(readHistory().at(-1)).toBe("(Read-Host 'Node').ToUpper()");
   prompt.enter('one');
   expect(await shown()).toContain('Node: one\nONE\n');
   expect(readHistory()).not.toContain('one');
@@ -66,6 +67,40 @@ it('given a cmdlet that waits, when Ctrl+C is pressed, then its job continues an
   prompt.enter('$kept');
   expect(await shown()).toMatch(/SaveState-VM\n\^C\nPS> \$kept\n7\n$/);
   expect(await jobs()).toMatchObject([{ state: 'running' }]);
+});
+
+it('given two inputs, when Undo is used, then all of the second is taken back and nothing of the first', async () => {
+  const { prompt, shown, jobs, undo } = await open();
+  prompt.enter('@(Get-VM)[0] | SaveState-VM -RunAsynchronously');
+  prompt.enter('@(Get-VM)[1..3] | SaveState-VM -RunAsynchronously');
+  await shown();
+  expect(await undo()).toMatch(/^The simulation is paused just before these 3 actions/);
+  expect(await jobs()).toHaveLength(1);
+});
+
+it.each([
+  ['waits for its job', 'Get-VM | SaveState-VM', 'Job 1 (Save virtual machine state)'],
+  ['sleeps before its first action', 'Start-Sleep 60; Get-VM | SaveState-VM', 'Start-Sleep'],
+])('given a script that %s, when Undo is used, then it stops without an error', async (_, script, what) => {
+  const { prompt, state, shown, jobs, hearFrames, undo } = await open();
+  hearFrames();
+  prompt.enter(script);
+  prompt.enter("'dropped'");
+  await expect.poll(() => state().waiting, { interval: 5 }).toBe(what);
+  expect(await undo()).toMatch(/^The script was stopped\. /);
+  expect([await shown(), await jobs()]).toEqual([`PS> ${script}\nUndo stopped the command.\n`, []]);
+});
+
+it('given a window that has not heard of the Undo, when its script acts again, then it stops, even inside try', async () => {
+  const { prompt, state, shown, jobs, undo } = await open();
+  prompt.enter(
+    "$vms = Get-VM; foreach ($vm in $vms) { try { SaveState-VM $vm -RunAsynchronously; Read-Host 'Next' } catch { 'caught' } }",
+  );
+  await expect.poll(() => state().question, { interval: 5 }).toBe('Next: ');
+  await undo();
+  prompt.enter('');
+  expect(await shown()).toMatch(/Next: \n+Undo stopped the command\.\n+$/);
+  expect(await jobs()).toEqual([]);
 });
 
 it('given the past, when the user declines to continue from there, then the input ends after one question', async () => {
@@ -110,7 +145,11 @@ it('given a worker that ignores Ctrl+C, then it is ended, and the next input get
   vi.useFakeTimers();
   const end = vi.fn<() => void>();
   const start = vi.fn<StartShell>(() => ({ post: () => {}, end }));
-  const prompt = new Prompt(start, async () => null);
+  const prompt = new Prompt(
+    start,
+    async () => null,
+    () => ({ forward: async () => null, end: () => {} }),
+  );
   prompt.enter('1');
   prompt.cancel();
   vi.runAllTimers();

@@ -2,9 +2,10 @@
 import { createStore } from 'zustand';
 import { NO_COMPLETION, type Completion } from '../../shell/help/completed.ts';
 import type { FromShell, ToShell } from '../../shell/worker/messages.ts';
-import { download } from '../../ui/download.ts';
+import { remember } from '../../ui/input-history.ts';
 import type { Forward } from './forward.ts';
-import { remember } from './history.ts';
+import type { BeginGesture, Gesture } from './gesture.ts';
+import { NOT_SAVED, saveFile } from './save-file.ts';
 import { appended, EMPTY, type Scrollback, type Shown } from './scrollback.ts';
 
 export type ShellEnd = { post: (message: ToShell) => void; end: () => void };
@@ -31,6 +32,7 @@ const MOST_SPOKEN = 600;
 
 const RESTARTED =
   'The command did not respond, so the session was ended. Its variables and functions were removed.';
+const UNDONE = 'Undo stopped the command.';
 const FAILED =
   'PowerShell could not be loaded or has stopped. Check the connection to the web server, then try again.';
 
@@ -45,6 +47,9 @@ export class Prompt {
   #width = 80;
   readonly #start: StartShell;
   readonly #forward: Forward;
+  readonly #beginGesture: BeginGesture;
+  /** Of the input that is running. */
+  #gesture: Gesture | null = null;
   readonly #completions = new Map<number, (completion: Completion) => void>();
   #shell: ShellEnd | null = null;
   /** Inputs that were entered while another one ran. */
@@ -53,9 +58,10 @@ export class Prompt {
   #lastId = 0;
   #patience: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(start: StartShell, forward: Forward) {
+  constructor(start: StartShell, forward: Forward, beginGesture: BeginGesture) {
     this.#start = start;
     this.#forward = forward;
+    this.#beginGesture = beginGesture;
   }
 
   /** Starts the worker before it is needed. */
@@ -87,13 +93,9 @@ export class Prompt {
   /** Ctrl+C: stops the running input and drops those that wait. Jobs that were started continue. */
   cancel(typed = ''): void {
     const { isRunning, question } = this.state.getState();
-    this.#queue = [];
     if (isRunning && question === null) this.#show([{ stream: 'input', text: '^C\n' }]);
     else this.#echo(`${typed}^C`);
-    this.state.setState({ begun: null, question: null });
-    if (!isRunning) return;
-    this.open().post({ type: 'cancel' });
-    this.#patience ??= setTimeout(() => this.#end(RESTARTED), PATIENCE_MS);
+    this.#stop();
   }
 
   clear(): void {
@@ -111,6 +113,14 @@ export class Prompt {
     return start < before.length
       ? NO_COMPLETION
       : { start: start - before.length, end: end - before.length, choices };
+  }
+
+  #stop(): void {
+    this.#queue = [];
+    this.state.setState({ begun: null, question: null });
+    if (!this.state.getState().isRunning) return;
+    this.open().post({ type: 'cancel' });
+    this.#patience ??= setTimeout(() => this.#end(RESTARTED), PATIENCE_MS);
   }
 
   #show(pieces: readonly Shown[]): void {
@@ -139,12 +149,18 @@ export class Prompt {
     // The page may be reloaded before a script ends. A typed line may still turn out to be incomplete.
     if (next.isWhole) remember(text);
     this.state.setState({ isRunning: true, spoken: '' });
+    this.#gesture = this.#beginGesture(() => {
+      this.#print([{ stream: 'warning', text: `${UNDONE}\n` }]);
+      this.#stop();
+    });
     this.open().post({ type: 'run', text, width: this.#width, mayContinue: !next.isWhole });
   }
 
   #done(isIncomplete: boolean): void {
     const { text, printed } = this.#running;
     const continues = isIncomplete && this.#patience === undefined;
+    this.#gesture?.end();
+    this.#gesture = null;
     clearTimeout(this.#patience);
     this.#patience = undefined;
     if (!isIncomplete) remember(text);
@@ -180,20 +196,20 @@ export class Prompt {
         this.#print(message.pieces);
         return void setTimeout(() => shell?.post({ type: 'shown' }));
       }
+      case 'started':
+        return remember(this.#running.text);
       case 'clear':
         return this.clear();
       case 'waiting':
         return this.state.setState({ waiting: message.what });
       case 'question':
         return this.state.setState({ question: message.prompt, waiting: null });
-      case 'file': {
-        const [, title, extension = 'txt'] = /^(.*?)(?:\.(csv|txt))?$/is.exec(message.name)!;
-        return download(title, new Blob([message.text], { type: 'text/plain' }), extension);
-      }
+      case 'file':
+        return void saveFile(message).catch(() => this.#print([{ stream: 'error', text: NOT_SAVED }]));
       case 'request': {
         const [shell, { id, request }] = [this.#shell, message];
         if (request.method !== 'GET') this.state.setState({ waiting: null });
-        return void this.#forward(request).then((response) =>
+        return void (this.#gesture?.forward ?? this.#forward)(request).then((response) =>
           shell?.post({ type: 'response', id, response }),
         );
       }

@@ -6,6 +6,7 @@ import type { FromShell } from '../../shell/worker/messages.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { forwardThrough } from './forward.ts';
+import { gesturesOf } from './gesture.ts';
 import { Prompt, type StartShell } from './prompt.ts';
 
 const startWorker: StartShell = (hear, fail) => {
@@ -38,11 +39,9 @@ export const usePrompt = (): Prompt => {
   const queries = useQueryClient();
   const [prompt] = useState(() => {
     const afterAction = () => void queries.invalidateQueries();
+    const forward = forwardThrough({ transporter, beforeAction, store, afterAction });
     if (!prompts.has(store))
-      prompts.set(
-        store,
-        new Prompt(startWorker, forwardThrough({ transporter, beforeAction, store, afterAction })),
-      );
+      prompts.set(store, new Prompt(startWorker, forward, gesturesOf({ transporter, store, forward })));
     return prompts.get(store)!;
   });
   return prompt;

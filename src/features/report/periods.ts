@@ -1,10 +1,28 @@
 /** The periods that a report can cover: incidents, and any two times that the user enters. */
 import { timeText } from '../../domain/text/clock-text.ts';
+import type { Incident, ListedIncident } from '../../domain/outages/incidents.ts';
 import type { Period } from '../../domain/outages/report.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { dateText } from '../../store/clock.ts';
 
-export type IncidentPeriod = Period & { cause: string };
+export type IncidentPeriod = Period & Pick<ListedIncident, 'cause' | 'planned' | 'outagesFrom'>;
+
+export const periodOf = (incident: ListedIncident, now: SimMs): IncidentPeriod => ({
+  ...incident,
+  to: incident.to ?? now,
+});
+
+/** Returns the incident of the outage that began at `wanted`, and without one the incident that the window shows. */
+export const firstChoice = (
+  incidents: readonly IncidentPeriod[],
+  wanted: SimMs | undefined,
+  shown: Incident | null,
+): IncidentPeriod | undefined => {
+  const from = wanted ?? shown?.longest.from;
+  const having = incidents.filter(({ outagesFrom }) => from !== undefined && outagesFrom.includes(from));
+  // A failure and planned downtime can begin in the same instant.
+  return having.find(({ planned }) => planned === (wanted === undefined && shown?.planned)) ?? having[0];
+};
 
 /** The values of two `datetime-local` fields. */
 export type Entered = { from: string; to: string };

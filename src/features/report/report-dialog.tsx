@@ -1,11 +1,14 @@
 /** Report: choose a period, and get one page to print or send. */
+import { useState } from 'react';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CopyButton } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { CopyOut } from '../../ui/door/copy-out.tsx';
+import { useLetOut } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { PeriodFields } from './period-fields.tsx';
-import { csvOf, markdownOf } from './report-files.ts';
+import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';
 import { reportText } from './report-text.ts';
 import { Sheet } from './sheet.tsx';
 import { usePeriod } from './use-period.ts';
@@ -21,11 +24,16 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
   const { period, fields } = usePeriod(at);
   const { state, draft } = useReport(period, tools);
   const savings = 'value' in state ? state.value : null;
-  const page = draft && !('error' in state) ? { ...draft, text: reportText(draft.report, savings) } : null;
+  const letOut = useLetOut();
+  // A reader cannot see what a link contains, and the browser's own Print would keep it in a PDF.
+  const isReal = useDatacenter(({ datacenter }) => datacenter?.realNames === true);
+  const [wantsLink, setWantsLink] = useState(false);
+  const page =
+    draft && !('error' in state)
+      ? { ...draft, text: reportText(draft.report, savings), link: isReal && !wantsLink ? null : draft.link }
+      : null;
   const whole = savings && page;
-  const link = typeof page?.link === 'string' ? page.link : '';
-  const save = (extension: string, type: string, content: string) =>
-    tools.download(`${page?.report.name} report`, new Blob([content], { type }), extension);
+  const link = page && typeof draft?.link === 'string' ? draft.link : '';
   return (
     <Dialog
       title="Report"
@@ -34,27 +42,39 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
       onClose={onClose}
       buttons={
         <>
-          <CopyButton text={link} disabled={link === ''}>
+          <CopyOut
+            kind="replayLink"
+            text={link}
+            disabled={link === ''}
+            neutral={() => neutralReplayLink(page!, tools)}
+          >
             Copy replay link
-          </CopyButton>
+          </CopyOut>
           <span className="report-gap" />
           <Button onClick={onClose}>Close</Button>
-          <Button disabled={!page} onClick={() => page && save('csv', 'text/csv', csvOf(page.report))}>
+          <Button disabled={!page} onClick={() => page && letOut(csvParcel(page))}>
             Save as CSV
           </Button>
-          <Button
-            disabled={!whole}
-            onClick={() => whole && save('md', 'text/markdown', markdownOf(whole.text, whole.link))}
-          >
+          <Button disabled={!whole} onClick={() => whole && letOut(markdownParcel(whole, tools))}>
             Save as Markdown
           </Button>
-          <Button look="primary" disabled={!whole} onClick={() => print()}>
+          <Button look="primary" disabled={!whole} onClick={() => whole && letOut(printParcel(whole, tools))}>
             Print report
           </Button>
         </>
       }
     >
       <PeriodFields {...fields} />
+      {isReal && (
+        <label className="report-option">
+          <input
+            type="checkbox"
+            checked={wantsLink}
+            onChange={({ target }) => setWantsLink(target.checked)}
+          />
+          Include the replay link. It contains the whole datacenter, not only this incident.
+        </label>
+      )}
       <div className="report-page">
         {page && <Sheet {...page} isOnePage={page.report.machines.length <= MACHINES_ON_ONE_PAGE} />}
         {'error' in state ? (

@@ -21,9 +21,9 @@ const blocksOf = ({ title, table, items = [], note = '' }: Section): string[] =>
 
 export const markdownOf = (
   { title, period, summary, sections }: ReportText,
-  link: string | NoLink,
+  link: string | NoLink | null,
 ): string => {
-  const replay = typeof link === 'object' ? NO_LINK[link.because] : `[${LINK_LABEL}](<${link}>)`;
+  const replay = typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because];
   const blocks = [`# ${escaped(title)}`, period, `**${summary}**`, ...sections.flatMap(blocksOf), replay];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 };
@@ -47,7 +47,7 @@ const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) =
 };
 
 /** Excel reads a file as UTF-8 only if it begins with a byte order mark. */
-export const csvOf = ({ machines, startsAt }: Report): string => {
+export const csvOf = ({ machines, startsAt }: Pick<Report, 'machines' | 'startsAt'>): string => {
   const rows = machines.map((machine) => Object.values(CSV_COLUMNS).map((cell) => cell(machine, startsAt)));
   return `\uFEFF${[Object.keys(CSV_COLUMNS), ...rows].map((row) => `${row.map(csvCell).join(',')}\r\n`).join('')}`;
 };

@@ -96,6 +96,15 @@ const stayedDown = ({ reasons }: Report): Omit<Section, 'title'> => ({
       : undefined,
 });
 
+const atRisk = ({ warnings }: Report): Section => ({
+  title: 'Warnings at the end of the period',
+  items: warnings.slice(0, MOST_REASONS),
+  note:
+    warnings.length > MOST_REASONS
+      ? `Not listed: ${formatQuantity(warnings.length - MOST_REASONS, 'more warning')}.`
+      : undefined,
+});
+
 const saves = ({ left, right }: Pair<Measured>): boolean =>
   100 * right.downtimeMs < (100 - NEGLIGIBLE_PERCENT) * left.downtimeMs;
 
@@ -180,6 +189,7 @@ export const reportText = (report: Report, savings: readonly TotalSaving[] | nul
       { title: 'What happened', ...happened(report, clock) },
       ...(report.services?.total ? [servicesSection(report.services, clock)] : []),
       ...(machines.length > 0 ? ofOutages : []),
+      ...(report.warnings.length > 0 ? [atRisk(report)] : []),
       { title: 'What was assumed', items: assumed(report) },
     ],
   };

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { MachineDowntime, Report } from '../../domain/outages/report.ts';
-import { incidentsOf } from '../../domain/outages/incidents.ts';
 import { readPeriod } from './periods.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { NO_LINK, reportText } from './report-text.ts';
@@ -32,6 +31,7 @@ const report: Report = {
   moreMoments: 0,
   machines: [sql, web],
   reasons: [],
+  warnings: ['NODE2 has no power.'],
   longest: [],
   beganAt: 1_000,
   isFaithful: true,
@@ -58,6 +58,7 @@ describe('the files of a report', () => {
     expect(text).toContain(
       '- With Server Core: 20 s less downtime in total (1 min 40 s instead of 2 min).\n\nTested, but saved at most 2 %: A second storage path.',
     );
+    expect(text).toContain('Warnings at the end of the period\n\n- NODE2 has no power.');
     expect(text).toContain(NO_LINK['too-large']);
   });
 
@@ -87,18 +88,6 @@ describe('the files of a report', () => {
 });
 
 describe('the period of a report', () => {
-  it('given outages, then close ones are one incident, and one without an end hides no later incident', () => {
-    const outages = [
-      { from: 0, to: null, cause: 'a' },
-      { from: 100_000, to: 200_000, cause: 'b' },
-      { from: 230_000, to: 240_000, cause: 'c' },
-    ];
-    expect(incidentsOf(outages, 500_000)).toEqual([
-      { from: 100_000, to: 240_000, cause: 'b' },
-      { from: 0, to: 500_000, cause: 'a' },
-    ]);
-  });
-
   it.each([
     [startsAt, '2008-11-04T00:00', { from: 0, to: 60_999 }],
     [startsAt, '2008-11-04T00:00:30', { from: 0, to: 90_500 }],

@@ -31,7 +31,7 @@ const useOnePage = (isWanted: boolean) => {
   return sheet;
 };
 
-type SheetProps = { text: ReportText; link: string | NoLink; isOnePage: boolean };
+type SheetProps = { text: ReportText; link: string | NoLink | null; isOnePage: boolean };
 
 export function Sheet({ text, link, isOnePage }: SheetProps) {
   return (
@@ -53,9 +53,11 @@ export function Sheet({ text, link, isOnePage }: SheetProps) {
           {note && <p className="ui-muted">{note}</p>}
         </section>
       ))}
-      <p className="report-link">
-        {typeof link === 'object' ? NO_LINK[link.because] : <a href={link}>{LINK_LABEL}</a>}
-      </p>
+      {link !== null && (
+        <p className="report-link">
+          {typeof link === 'object' ? NO_LINK[link.because] : <a href={link}>{LINK_LABEL}</a>}
+        </p>
+      )}
     </article>
   );
 }

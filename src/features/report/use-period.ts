@@ -2,34 +2,28 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
-import { incidentsOf } from '../../domain/outages/incidents.ts';
+import { shownIncident } from '../../domain/outages/incidents.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { enteredOf, readPeriod, type Entered } from './periods.ts';
-
-const NEWEST_OUTAGES = 1_000;
+import { enteredOf, firstChoice, periodOf, readPeriod, type Entered } from './periods.ts';
 
 /** The chosen period, or null while there is none. The history ends where it was when the dialog was opened. */
 export const usePeriod = (wanted: SimMs | undefined) => {
   const { transporter } = useClient();
-  const [{ datacenter, branch, at, past }] = useState(useStore().getState);
+  const [{ datacenter, branch, at, past, incidents: told }] = useState(useStore().getState);
   const clock = { startsAt: datacenter!.startsAt, now: past?.now ?? at };
   // If the list cannot be loaded, times can still be entered.
   const { data: incidents = [], isPending } = useQuery({
     queryKey: ['incidents', datacenter!.run, branch, clock.now],
     queryFn: async ({ signal }) => {
       const view = { branch, asOf: clock.now };
-      const { items } = await call(transporter, 'outages', {
-        query: { limit: NEWEST_OUTAGES },
-        view,
-        signal,
-      });
-      return incidentsOf(items, clock.now);
+      const { items } = await call(transporter, 'incidents', { view, signal });
+      return items.map((incident) => periodOf(incident, clock.now));
     },
     gcTime: 0,
   });
   const [own, onChange] = useState<Entered | null>(null);
-  const first = incidents.find(({ from }) => from <= (wanted ?? at)) ?? { from: 0, to: clock.now };
+  const first = firstChoice(incidents, wanted, shownIncident(told)) ?? { from: 0, to: clock.now };
   const entered = own ?? enteredOf(first, clock.startsAt);
   const read = readPeriod(entered, clock);
   return {

@@ -4,15 +4,22 @@ import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import type { NoLink, Period, Report } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
+import type { Replacement } from '../../format/renamer.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
 import { changesFor } from './report-changes.ts';
+
+export type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
+
+/** `replay` is the period that `link` plays. */
+export type ReportDraft = { report: Report; replay: Period; link: string | NoLink };
 
 export type ReportTools = {
   start: StartWhatIf;
   /** A link that replays a period of the current branch, or the reason why none can. */
   linkTo: (period: Period) => Promise<string | NoLink>;
-  download: (title: string, bytes: Blob, extension: string) => void;
+  /** The same link with neutral names. */
+  neutralLinkTo: (period: Period) => Promise<NeutralLink>;
 };
 
 /** `draft` is the report while the changes are still being tested. */
@@ -21,9 +28,7 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
   const store = useStore();
   const key = JSON.stringify(period);
   // By period, because the link of a period that was left can arrive late.
-  const [drafts, setDrafts] = useState<Partial<Record<string, { report: Report; link: string | NoLink }>>>(
-    {},
-  );
+  const [drafts, setDrafts] = useState<Partial<Record<string, ReportDraft>>>({});
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     if (period === null) return null;
     const { branch, tables, past, at } = store.getState();
@@ -34,8 +39,9 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
     const services = await call(transporter, 'serviceOutages', { ...asked, query });
     const history = await fetchHistory(transporter, branch, period.to);
     const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost, services };
-    const link = await linkTo({ from: Math.max(0, report.beganAt - SECOND), to: period.to });
-    setDrafts((known) => ({ ...known, [key]: { report, link } }));
+    const replay = { from: Math.max(0, report.beganAt - SECOND), to: period.to };
+    const link = await linkTo(replay);
+    setDrafts((known) => ({ ...known, [key]: { report, replay, link } }));
     const changes = changesFor(report, tables);
     const withCauses = { ...period, beganAt: report.beganAt };
     const savings =

@@ -11,7 +11,7 @@ import { leavingFrom } from '../../store/leaving.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/button.tsx';
-import { CopyButton } from '../../ui/copy-button.tsx';
+import { CopyOut } from '../../ui/door/copy-out.tsx';
 import { RunButton } from './run-button.tsx';
 import type { Around, Part, Shell } from './script.ts';
 import { scriptOf } from './script-of.ts';
@@ -128,7 +128,7 @@ function OnePart({ part: { shell, on, lines }, children }: { part: Part; childre
     <section className="script-part" aria-label={title}>
       <header>
         <strong>{title}</strong>
-        <CopyButton text={text} shownIn={pre} />
+        <CopyOut kind="script" text={text} shownIn={pre} />
         {children}
       </header>
       <pre ref={pre}>{text}</pre>

@@ -1,7 +1,8 @@
 /** The sentence and the figures for a datacenter that follows no story. */
-import { useHeadline, useOutageTime } from '../../explain/headline-band.tsx';
+import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
 import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
+import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
@@ -13,17 +14,18 @@ export type ShownFigure = { label: string; value: string; isBad: boolean };
 /** A presenter talks about a result for longer than it is news in the console. */
 const RESULT_MS = MINUTE;
 
+const labelOf = ({ planned, to }: Incident): string =>
+  planned ? 'planned downtime' : to === null ? 'outage' : 'last outage';
+
 export const useCaption = (): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
   const headline = useHeadline();
   const outage = useDerived(currentOutage);
-  const time = useOutageTime();
+  const incident = useIncident();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const { vms, serving } = allVmsIn(state);
   const figures = [
-    ...(time
-      ? [{ label: time.isOver ? 'last outage' : 'outage', value: time.text, isBad: !time.isOver }]
-      : []),
+    ...(incident ? [{ label: labelOf(incident), value: incident.text, isBad: incident.to === null }] : []),
     { label: `of ${formatCount(vms)} available`, value: formatCount(serving), isBad: serving < vms },
   ];
   if (outage?.state === 'deciding')
@@ -34,7 +36,7 @@ export const useCaption = (): { sentence: string; detail: string; figures: Shown
     };
   const isResult =
     outage?.overAt &&
-    time &&
+    outage.hit.length > 0 &&
     state.at - outage.overAt < RESULT_MS &&
     ['calm', 'info', 'warning'].includes(headline.tone);
   return { ...(isResult ? endedHeadline(outage, state) : headline), figures };

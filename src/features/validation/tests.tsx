@@ -2,7 +2,7 @@
 import type { ClusterId } from '../../domain/ids.ts';
 import type { ValidationFinding, ValidationTest } from '../../domain/validation.ts';
 import { showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
-import { alike } from '../../domain/validation/report-text.ts';
+import { alike, shownResult } from '../../domain/validation/report-text.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -20,7 +20,7 @@ export function Tests({ tests, onShow, ...around }: Around & Showing & { tests: 
     <ul className="validation-tests">
       {alike(tests).map((same) => (
         <li key={same[0].name}>
-          <Result result={same[0].result} />
+          <Result result={shownResult(same[0])} />
           <div>
             <h5>{same.map(({ name }) => name).join(', ')}</h5>
             {same[0].says === null ? (

@@ -55,6 +55,12 @@ describe('the report', () => {
     );
   });
 
+  it('given nodes that lack updates, then that test is shown as a note, and not as a success', async () => {
+    opened().look();
+    await report();
+    expect(test('Latest updates').textContent).toMatch(/^NoteLatest updates.*WSUS offers updates/);
+  });
+
   it('given a best practice, then its line plays the failure that it guards against, or says why there is none', async () => {
     const { look, onShow } = opened();
     look();
@@ -129,7 +135,7 @@ describe('the report', () => {
     opened().look();
     await report();
     act('Print the report…');
-    expect(print).toHaveBeenCalledOnce();
+    await expect.poll(() => print).toHaveBeenCalledOnce();
     vi.unstubAllGlobals();
   });
 });

@@ -4,6 +4,7 @@ import { useValidation } from '../../client/queries.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { useAll } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
+import { usePrint } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -70,6 +71,7 @@ type ValidatedProps = Pick<ViewProps, 'goTo'> &
 
 function Validated({ cluster: { id, name }, tools, short, goTo, onShow }: ValidatedProps) {
   const { data, error, refetch } = useValidation(id);
+  const printPage = usePrint();
   // While the report of another cluster is loading, `data` still holds the previous report.
   const report = data?.cluster === id ? data : undefined;
   const actions: Action[] = [
@@ -79,7 +81,7 @@ function Validated({ cluster: { id, name }, tools, short, goTo, onShow }: Valida
       label: 'Print the report…',
       icon: 'print',
       disabled: report ? undefined : 'There is no report yet.',
-      run: () => window.print(),
+      run: printPage,
     },
     {
       id: 'cluster',

@@ -45,6 +45,9 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
   const downtime = longest(forecast);
   const failing = forecast.machines.filter(({ why }) => why !== null);
   const slowest = several ? forecast.machines.find((one) => one.downtime === downtime) : forecast.machines[0];
+  const isShared = useDatacenter(({ tables }) =>
+    (slowest && tables.vms.get(slowest.vm)?.luns)?.every((lun) => tables.luns.get(lun)?.kind !== 'plain'),
+  );
   const hasRange = downtime !== null && downtime.leastMs < downtime.mostMs;
   return (
     <>
@@ -61,7 +64,7 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
           <p className="ui-muted">
             {several
               ? `The bar shows ${nameOf(slowest!.vm)}, which has the longest downtime. ${TOGETHER[kind]}`
-              : METHOD[kind]}
+              : METHOD[kind === 'quick' && isShared ? 'shared' : kind]}
             {hasRange && ' Nine out of ten migrations fall within this range.'}
           </p>
         </>
@@ -75,7 +78,9 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
   );
 }
 
-const METHOD: Record<Kind, string> = {
+const METHOD: Record<Kind | 'shared', string> = {
+  shared:
+    'Memory is saved to the shared volume, which all nodes can use, and is restored on the other node. The guest does not restart.',
   live: 'Memory is copied while the guest keeps running. The guest then pauses briefly and resumes on the other node. Sessions stay connected.',
   quick:
     'Memory is saved to the LUN, the LUN moves to the other node, and the memory is restored there. The guest does not restart.',

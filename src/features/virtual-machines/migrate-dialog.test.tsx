@@ -62,6 +62,15 @@ describe('migrating one machine', () => {
     expect(dialog().getByRole('status').textContent).toMatch(/^VM01 will be unavailable for \d+\.\d s\./);
   });
 
+  it('given a cluster file system, then no LUN is said to move', async () => {
+    await opened(['VM01'], {
+      quorumModel: 'NM',
+      vm: () => ({ luns: ['Shared'] }),
+      array: { luns: [{ name: 'Shared', sizeMB: 1_024_000, letter: null, kind: 'cluster-file-system' }] },
+    });
+    expect(dialog().getByRole('status').textContent).toContain('Memory is saved to the shared volume');
+  });
+
   it('given a node with what it is to be kept apart from, then another one is preselected, and that one warns', async () => {
     await opened(['VM01'], { vm: (i) => ({ antiAffinity: i < 2 ? ['Pair'] : [] }) });
     expect(radio('NODE3').checked).toBe(true);

@@ -7,8 +7,9 @@ import { progressOf } from '../../domain/weak-points/text.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
+import { useLetOut, usePrint } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { saveList } from '../../ui/grid/grid-export.ts';
+import { csvParcel } from '../../ui/grid/grid-export.ts';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
@@ -35,7 +36,9 @@ type WeakPointsViewProps = Pick<ViewProps, 'goTo'> & {
 };
 type Run = ReturnType<typeof useAnalysis>;
 
-const actionsOf = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run, name: string): Action[] => {
+const useActions = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run, name: string): Action[] => {
+  const printPage = usePrint();
+  const letOut = useLetOut();
   const missing = result ? undefined : 'There is no result yet.';
   return [
     isRunning
@@ -47,13 +50,13 @@ const actionsOf = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run,
           disabled: isVeiled ? HIDDEN.anything : undefined,
           run: start,
         },
-    { id: 'print', label: 'Print…', icon: 'print', disabled: missing, run: () => window.print() },
+    { id: 'print', label: 'Print…', icon: 'print', disabled: missing, run: printPage },
     {
       id: 'csv',
       label: 'Save as CSV',
       icon: 'export',
       disabled: missing,
-      run: () => result && saveList(listOf(name, result.analysis)),
+      run: () => result && letOut(csvParcel(listOf(name, result.analysis))),
     },
   ];
 };
@@ -65,7 +68,7 @@ export function WeakPointsView({ find, dialog, goTo }: WeakPointsViewProps) {
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   const [chosen, choose] = useState<{ place: number; remedy: Remedy | null } | null>(null);
   const watch: Watch = useCallback((place, remedy = null) => choose({ place, remedy }), []);
-  const actions = actionsOf(run, name);
+  const actions = useActions(run, name);
   const main =
     result && hasMachines ? (
       <Sheet

@@ -20,6 +20,8 @@ export type Question = {
 export type Some<T> = { first: T[]; count: number };
 
 export type Findings = {
+  /** The table is the user's, not the sample. */
+  isOwn: boolean;
   reading: Reading;
   /** The labels of required fields without a column. */
   missing: string[];

@@ -1,11 +1,14 @@
 /** Reads, writes and checks files. This runs in a worker if the browser supports that, otherwise in the page. */
 import type { Scenario } from '../../domain/scenario.ts';
+import type { Replacement } from '../../format/renamer.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { JsonFile } from '../../scenario/json-file.ts';
 import { datacenterAsMeant } from '../../scenario/parse.ts';
 import { readBlob, writeBytes } from './file-bytes.ts';
 import { contentOfLink, replayIn } from './link-text.ts';
+import type { History } from './neutral/renamed-design.ts';
 import type { Sendable } from './neutral/sendable.ts';
+import type { NeutralSteps } from './neutral/steps.ts';
 import { readFile, savedFile, type ReadFile } from './saved-file.ts';
 
 export type FileQuestion =
@@ -15,9 +18,23 @@ export type FileQuestion =
   | { type: 'check'; file: unknown }
   /** Read a datacenter from the part of an address after `#`. */
   | { type: 'link'; hash: string }
-  | { type: 'write' | 'rename'; scenario: Scenario; past: Saved };
+  | { type: 'write'; scenario: Scenario; past: Saved }
+  /** Write a copy with neutral names. If `past` ends before now, `whole` is the entire history. */
+  | { type: 'rename'; scenario: Scenario; past: Saved; whole?: History | undefined }
+  /** List what a copy with neutral names replaces. */
+  | { type: 'names'; scenario: Scenario; past: History }
+  /** Give the steps to reproduce neutral names. */
+  | { type: 'steps'; text: string };
 
-export type FileAnswers = { read: ReadFile; check: ReadFile; link: ReadFile; write: Blob; rename: Sendable };
+export type FileAnswers = {
+  read: ReadFile;
+  check: ReadFile;
+  link: ReadFile;
+  write: Blob;
+  rename: Sendable;
+  names: { names: Replacement[]; others: Replacement[] };
+  steps: NeutralSteps;
+};
 
 /** Returns null unless the file is a drill or a learner's result, which have their own readers. */
 const otherKind = (file: unknown): ReadFile | null => {
@@ -60,6 +77,16 @@ export const answer = async (question: FileQuestion): Promise<FileAnswers[FileQu
     case 'write':
       return writeBytes(savedFile(question.scenario, question.past));
     case 'rename':
-      return (await import('./neutral/sendable.ts')).sendable(question.scenario, question.past);
+      return (await import('./neutral/sendable.ts')).sendable(
+        question.scenario,
+        question.past,
+        question.whole,
+      );
+    case 'names':
+      return (await import('./neutral/renamed-design.ts'))
+        .renamedDesign(question.scenario, question.past)
+        .table();
+    case 'steps':
+      return (await import('./neutral/steps.ts')).neutralSteps(question.text);
   }
 };

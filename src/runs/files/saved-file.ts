@@ -8,6 +8,7 @@ import type { Saved } from '../../protocol/saved.ts';
 import { parseNewScenario, parseScenario } from '../../scenario/parse.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { toFile } from '../../scenario/to-file.ts';
+import { savedWithChoices } from '../timeline/earlier-choices.ts';
 import { createMisfit, type Misfit } from '../timeline/misfit.ts';
 import { misfitIn } from '../timeline/saved.ts';
 
@@ -19,7 +20,7 @@ export type ReadFile =
   /** `is`: the file is of this other kind. */
   | { ok: false; problems: ScenarioProblem[]; is?: 'drill' | 'result' };
 
-type SavedFile = { format: string; datacenter: object } & Saved;
+export type SavedFile = { format: string; datacenter: object } & Saved;
 
 export const savedFile = (scenario: Scenario, past: Saved): SavedFile => ({
   format: SAVED_FORMAT,
@@ -79,7 +80,7 @@ const readFields = (file: SavedFile, looked: Misfit): ReadFile => {
       ok: false,
       problems: [{ field: wrong.replace(/^\./, ''), reason: DAMAGED, next: 'Save the datacenter again.' }],
     };
-  return { ok: true, scenario: read.scenario, past };
+  return { ok: true, scenario: read.scenario, past: savedWithChoices(past) };
 };
 
 /** A file from a newer version opens if this one understands all of it. What it does not understand is no damage. */

@@ -1,4 +1,8 @@
 /** The frames that show an engine: in the console, on one side of a comparison, and on the stage. */
+import type { Fact } from '../../domain/facts.ts';
+import type { Incidents } from '../../domain/outages/incidents.ts';
+import { same } from '../../domain/same.ts';
+import { incidentsIn } from '../../engine/business/incidents.ts';
 import { everything } from '../../engine/wiring/core.ts';
 import { factsSince, hasEvicted } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -18,14 +22,25 @@ export const removedNames = (world: World, removed?: Removed): Pick<Frame, 'name
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
 export const fullContent = (
   world: World,
-): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers'> => ({
+): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers' | 'incidents'> => ({
   changed: everything(world),
   removed: {},
   facts: factsSince(world.history, world.nextFact - FACTS_KEPT),
   ...(hasEvicted(world) && { evicted: evictedIn(world) }),
   ...removedNames(world),
+  incidents: incidentsIn(world),
   ...(world.customers && { customers: world.customers }),
 });
+
+/** Returns a function that gives the incidents for the next frame, unless they are as it gave them last. */
+export const followIncidents = () => {
+  let sent: Incidents | undefined;
+  return (world: World, facts: readonly Fact[]): Pick<Frame, 'incidents'> => {
+    // No outage begins, ends or changes without an event.
+    const incidents = facts.length > 0 ? incidentsIn(world) : sent;
+    return same(incidents, sent) ? {} : { incidents: (sent = incidents) };
+  };
+};
 
 /** Describes a datacenter that is only replayed. A new `run` makes the store forget what it derived from another instant. */
 export const replayedInfo = ({ datacenter, seed, timing }: World, run: number): DatacenterInfo => ({

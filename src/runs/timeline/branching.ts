@@ -1,10 +1,8 @@
 /** What becomes of the tree when the user continues from the past, switches to another branch, or undoes an action. */
 import { freeBranchName } from '../../domain/runs/timeline.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { placeIn } from './order-key.ts';
 import { positionOf, type Cursor, type Line } from './replay.ts';
 import { exactFromHere, snapshotOf, snapshotsUntil, withSnapshot } from './snapshots.ts';
-import type { StoredEntry } from './timeline.ts';
 import { mayDiffer, withBranch, type Branch, type Tree } from './tree.ts';
 
 /** The current branch at its end. */
@@ -45,10 +43,6 @@ export const without = (tree: Tree, id: string | undefined): Tree => ({
   ...tree,
   branches: tree.branches.filter((one) => one.id !== id),
 });
-
-/** Timed actions and random faults of the datacenter file would happen again at once, so Undo passes over them. */
-export const lastUserAction = (entries: readonly StoredEntry[]): StoredEntry | undefined =>
-  entries.findLast(({ key }) => placeIn(key) === null);
 
 const contains = ({ parked: other }: Branch, { entries, end }: Present): boolean =>
   other !== null &&

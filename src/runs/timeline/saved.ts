@@ -7,12 +7,27 @@ import { digest } from '../../engine/kernel/hash.ts';
 import { shownSum } from '../../engine/kernel/shown-sum.ts';
 import { WORLD_VERSION, type World } from '../../engine/kernel/world.ts';
 import type { StoredWorld } from '../../engine/stored/form.ts';
+import { gestureIn, keyInGesture } from '../../protocol/gesture.ts';
 import type { Saved, SavedAction } from '../../protocol/saved.ts';
 import type { Misfit } from './misfit.ts';
 import { orderKey, placeIn } from './order-key.ts';
 import type { Position, RunRecord, StoredEntry, Timeline } from './timeline.ts';
 
 type Running = { record: RunRecord; entries: readonly StoredEntry[]; engine: Engine };
+
+/** Only gestures of several actions are written, and as small numbers, because a link has little room. */
+const savedActions = (entries: readonly StoredEntry[]): SavedAction[] => {
+  const numbers = new Map<string | null, number>();
+  const seen = new Set<string>();
+  for (const gesture of entries.flatMap(({ key }) => gestureIn(key) ?? [])) {
+    if (seen.has(gesture) && !numbers.has(gesture)) numbers.set(gesture, numbers.size + 1);
+    seen.add(gesture);
+  }
+  return entries.map(({ entry, key }) => {
+    const [order, gesture] = [placeIn(key), numbers.get(gestureIn(key))];
+    return { ...entry, ...(order !== null && { order }), ...(gesture !== undefined && { gesture }) };
+  });
+};
 
 export const save = (
   { record, entries, engine }: Running,
@@ -22,10 +37,7 @@ export const save = (
   build: record.build,
   exact: record.exact,
   at: engine.world.now,
-  actions: entries.map(({ entry, key }) => {
-    const order = placeIn(key);
-    return order === null ? { ...entry } : { ...entry, order };
-  }),
+  actions: savedActions(entries),
   shown: shownSum(engine.world),
   state: storedForm && storedForm(engine.world),
 });
@@ -47,13 +59,10 @@ export const workSum = (scenario: RunRecord['scenario'], past: Saved): string =>
 };
 
 export const entriesOf = (actions: readonly SavedAction[], run: number): StoredEntry[] =>
-  actions.map(({ order, ...entry }, index) => ({
-    run,
-    index,
-    entry,
-    key: order === undefined ? null : orderKey(run, order),
-    reply: null,
-  }));
+  actions.map(({ order, gesture, ...entry }, index) => {
+    const ofUser = gesture === undefined ? null : keyInGesture(String(index), `saved:${gesture}`);
+    return { run, index, entry, key: order === undefined ? ofUser : orderKey(run, order), reply: null };
+  });
 
 /** Returns the timeline of a saved datacenter and the position at which to continue. `run` is its new number. */
 export const timelineOf = (

@@ -30,6 +30,8 @@ export type RunRecord = {
   keptAs?: number | null;
   /** The steps of the recovery plan that is being carried out, including those that were taken. Before version 17: none. */
   planned?: PlanStep[];
+  /** The gesture that those steps belong to. Before version 22, each step stands alone. */
+  plannedBy?: Begun;
   /** The lesson or drill that it was opened for. */
   exercise?: Exercise;
 };
@@ -38,6 +40,7 @@ export type StoredEntry = {
   run: number;
   index: number;
   entry: JournalEntry;
+  /** The idempotency key. It also names the gesture of the action, or its place in the datacenter file. */
   key: string | null;
   /**
    * The reply, stored so that a repeated request with the same key gets it from the next worker, too. It is not saved
@@ -64,6 +67,9 @@ export type Timeline = {
 
 /** A position has a time and a number of entries, because several actions can have the same time. */
 export type Position = { at: SimMs; entries: number };
+
+/** A gesture, and the position at which the user started it. */
+export type Begun = Position & { gesture: string };
 
 /** The parts of the engine that are needed to open a datacenter. */
 export type TimelineParts = {

@@ -3,6 +3,7 @@ import { nightFile } from '../drill/on-call/night.ts';
 import { readBlob } from '../files/file-bytes.ts';
 import { contentOfLink } from '../files/link-text.ts';
 import { checkResults } from './check-results.ts';
+import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, receive } from './received.ts';
 import { record } from './record.ts';
@@ -20,6 +21,8 @@ const JOBS = {
   receive: (files: readonly Blob[]) => Promise.all(files.map(receive)),
   checkResults,
   nightFile,
+  neutralDrill,
+  neutralResult,
 };
 
 export type Jobs = typeof JOBS;

@@ -2,6 +2,7 @@
 import type { Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import type { Result, ResultCheck } from '../../domain/learn/result.ts';
+import { drillHasRealNames } from '../../domain/real-names.ts';
 import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
@@ -11,6 +12,7 @@ import { readDrill } from '../drill/read.ts';
 import { shapes } from '../files/saved-file.ts';
 import type { Misfit } from '../timeline/misfit.ts';
 import { impossibleIn } from './impossible.ts';
+import { neutralDrill } from './neutral-drill.ts';
 import { nightNumber } from './result-file.ts';
 
 const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
@@ -28,6 +30,16 @@ const OTHER_VERSION = notPlayed(
 
 const drillsIn = (files: readonly unknown[]): Drill[] =>
   files.map(readDrill).flatMap((read) => (read.ok ? read.drill : []));
+
+/** A drill with real names may have been sent with neutral ones. */
+const asItWasSent = (file: unknown): object[] => {
+  try {
+    return drillHasRealNames(file) ? [neutralDrill(file).file] : [];
+  } catch {
+    // Then it could not be sent that way either.
+    return [];
+  }
+};
 
 const nightOf = ({ title, datacenter }: Result['drill']): Drill[] => {
   const number = nightNumber(title);
@@ -74,7 +86,7 @@ export const checkResults = async (
   files: readonly unknown[],
 ): Promise<ResultCheck[]> => {
   const misfit = await shapes();
-  const drills = drillsIn(files);
+  const drills = drillsIn([...files, ...files.flatMap(asItWasSent)]);
   const check = (result: Result): ResultCheck => {
     const { identity, title, datacenter } = result.drill;
     const find = () => drills.find((drill) => drill.identity === identity);

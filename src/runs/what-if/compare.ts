@@ -14,6 +14,7 @@ import { isServing, vmHost, vmStatus } from '../../domain/machines/vm-status.ts'
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import { contentionIn } from '../../engine/load/contention.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
 import { part, Replay, type Run, type Work } from './replay.ts';
 
@@ -49,6 +50,7 @@ const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
     const outcome = outcomes.get(nameOf(vm)) ?? { ...ABSENT };
     outcomes.set(nameOf(vm), outcome);
     outcome.downtimeMs += (to ?? world.now) - from;
+    if (to === null) outcome.isStillDown = true;
     if (memory === 'lost') outcome.memoryLosses += 1;
   }
   return outcomes;
@@ -98,13 +100,18 @@ export const downOf = ({ world, outages }: Run, start: SimMs): number[] => {
   return down;
 };
 
-const resultOf = (run: Run, start: SimMs, endsAt: SimMs): SideResult => ({
-  endsAt,
-  downtimeMs: run.outages.reduce((sum, { from, to }) => sum + (to ?? run.world.now) - from, 0),
-  stillDown: run.outages.filter(({ to }) => to === null).length,
-  down: downOf(run, start),
-  refused: run.refused,
-});
+const resultOf = (run: Run, start: SimMs, endsAt: SimMs): SideResult => {
+  const stillDown = new Set(run.outages.flatMap(({ vm, to }) => (to === null ? vm : [])));
+  const lengthOf = ({ from, to }: Run['outages'][number]) => (to ?? run.world.now) - from;
+  return {
+    endsAt,
+    downtimeMs: sumOf(run.outages, lengthOf),
+    endedMs: sumOf(run.outages, (outage) => (stillDown.has(outage.vm) ? 0 : lengthOf(outage))),
+    stillDown: stillDown.size,
+    down: downOf(run, start),
+    refused: run.refused,
+  };
+};
 
 /** Of two runs that end at the same time. `ends` are the ends of their histories. */
 export const comparisonOf = (

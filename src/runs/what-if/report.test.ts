@@ -35,6 +35,7 @@ it('given a period that begins after a node was lost, then the cause is named an
   expect(finished(report(caseOf('node-dies').history, { from: 2 * SECOND, to: 10 * MINUTE }))).toMatchObject({
     beganAt: 0,
     isFaithful: true,
+    warnings: ['NODE2 has no power.'],
     machines: [{ downtimeMs: 100_500, plannedMs: 0, lostMemory: true, causes: ['NODE2 lost power'] }],
     moments: [
       { at: 0, text: 'NODE2 lost power' },

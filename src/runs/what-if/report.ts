@@ -1,5 +1,6 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
 import type { Change } from '../../domain/runs/changes.ts';
+import { toldWarnings } from '../../domain/diagnosis/told-warnings.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { MachineDowntime, Period, Report, TotalSaving } from '../../domain/outages/report.ts';
@@ -7,6 +8,8 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS, measure } from './prove.ts';
@@ -91,6 +94,7 @@ export function* report(history: History, period: Period): Work<Report> {
     vms: Object.keys(world.vms).length + machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     machines,
     reasons: reasons.sharedBy(machines.map(({ vm }) => vm)),
+    warnings: toldWarnings(warningsIn(world), wordsIn(world)).map(({ text }) => text),
     ...momentsOf({ roots, notable, earlier, machines }, nameIn(world)),
     longest: counted.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);

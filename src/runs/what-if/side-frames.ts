@@ -3,7 +3,7 @@ import type { Engine } from '../../engine/wiring/core.ts';
 import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { Transport } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
-import { fullContent, removedNames, replayedInfo } from '../play/frames.ts';
+import { followIncidents, fullContent, removedNames, replayedInfo } from '../play/frames.ts';
 
 /**
  * Makes the frames of one side of a comparison. After a jump, only records that differ are sent: all of them stall the page
@@ -12,6 +12,7 @@ import { fullContent, removedNames, replayedInfo } from '../play/frames.ts';
 export const createFrames = () => {
   const diagnose = createDiagnoser();
   const sent = new Map<string, string>();
+  let newIncidents = followIncidents();
   let seq = 0;
 
   const isNew = (record: { id: string }): boolean => {
@@ -29,8 +30,15 @@ export const createFrames = () => {
     if (!full) {
       for (const { id } of Object.values(changes.changed).flat()) sent.delete(id);
       for (const id of Object.values(changes.removed).flat()) sent.delete(id);
-      return { ...head, ...changes, ...removedNames(world, changes.removed), datacenter: null };
+      return {
+        ...head,
+        ...changes,
+        ...newIncidents(world, changes.facts),
+        ...removedNames(world, changes.removed),
+        datacenter: null,
+      };
     }
+    newIncidents = followIncidents();
     const ids = Object.fromEntries(KINDS.map((kind) => [kind, Object.keys(world[kind])]));
     const present = new Set(Object.values(ids).flat());
     for (const id of sent.keys()) if (!present.has(id)) sent.delete(id);

@@ -205,6 +205,18 @@ export const BAD_ORDERS: BadFile[] = [
     says: 'The file is a story, not a datacenter. Open it with Present, or play it with the command "story".',
   },
   {
+    given: 'the progress of a learner',
+    changes: [['format', 'failover-lab-progress/1']],
+    field: '',
+    says: 'The file is the progress of a learner, not a datacenter. Load it in Learn, under Progress.',
+  },
+  {
+    given: 'the result of a drill',
+    changes: [['format', 'failover-lab-result/1']],
+    field: '',
+    says: 'The file is the result of a drill, not a datacenter. In the console, open it with File, Open.',
+  },
+  {
     given: 'an expectation of two things',
     changes: [['expect[0]', { at: '1m', vm: 'SQL01', host: 'NODE1' }]],
     field: 'expect[0]',

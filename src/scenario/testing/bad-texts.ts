@@ -12,6 +12,11 @@ const deep = (levels: number) => '['.repeat(levels) + ']'.repeat(levels);
 
 const OTHER_TEXTS: BadText[] = [
   { given: 'an empty file', text: '', says: `The file is empty. ${OBJECT}` },
+  {
+    given: 'very many fields',
+    text: `{${'"a":0,'.repeat(10_000)}"a":0}`,
+    says: `The file has more than 10,000 fields in its outer two levels. ${OBJECT}`,
+  },
   { given: 'blanks only', text: '   \n ', says: `The file is empty. ${OBJECT}` },
   { given: 'nothing but byte-order marks', text: '\uFEFF\uFEFF', says: `The file is empty. ${OBJECT}` },
   { given: 'a plain text', text: 'Small datacenter', says: `The file is text that is not JSON. ${OPEN}` },

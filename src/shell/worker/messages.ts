@@ -22,6 +22,8 @@ export type ToShell =
   | { type: 'line'; text: string };
 
 export type FromShell =
+  /** The input is complete, and begins to run. */
+  | { type: 'started' }
   | { type: 'print'; pieces: Piece[] }
   | { type: 'clear' }
   | { type: 'waiting'; what: string }

@@ -45,6 +45,7 @@ export const serveShell = (send: (message: FromShell) => void) => {
     input = { width, files: 0, canceling: new AbortController() };
     try {
       if (mayContinue && isIncomplete(text, COMMANDS)) return post({ type: 'done', isIncomplete: true });
+      post({ type: 'started' });
       await session.run(text, input.canceling.signal);
     } catch (error) {
       print('error', `The command stopped because of an internal error of Failover Lab: ${String(error)}\n`);

@@ -18,9 +18,13 @@ export const useListExport = () => {
   const failed = () => notify(NOT_LOADED);
   return {
     copy: <Row extends object>(list: GridList<Row>, only?: ReadonlySet<string>) =>
-      void load().then(async ({ copyList }) => notify(await copyList(list, only)), failed),
+      void load()
+        .then(({ copyList }) => copyList(list, only))
+        .then((notice) => notice && notify(notice), failed),
     save: <Row extends object>(list: GridList<Row>) =>
-      void load().then(({ saveList }) => saveList(list), failed),
+      void load()
+        .then(({ saveList }) => saveList(list))
+        .catch(failed),
   };
 };
 

@@ -1,44 +1,51 @@
-/** Copies a list, or saves it as a CSV file, and returns what to tell the user. */
+/** Copies a list, or saves it as a CSV file. */
 import { formatQuantity } from '../../format/format.ts';
-import { toClipboard } from '../clipboard.ts';
-import { download } from '../download.ts';
+import { letOut } from '../door/let-out.ts';
+import { textParcel, type Parcel } from '../door/parcel.ts';
 import type { Notice } from '../notices.tsx';
 import { clipboardTextOf, csvOf, tableOf } from './grid-table.ts';
 import type { GridList } from './grid-types.ts';
 
-export const saveList = <Row extends object>(list: GridList<Row>): void =>
-  download(list.label, new Blob([csvOf(tableOf(list))], { type: 'text/csv;charset=utf-8' }), 'csv');
+export const csvParcel = <Row extends object>(list: GridList<Row>): Parcel =>
+  textParcel(
+    'listCsv',
+    (rename) => ({
+      title: rename(list.label),
+      file: new Blob([csvOf(tableOf(list, undefined, rename))], { type: 'text/csv;charset=utf-8' }),
+      extension: 'csv',
+    }),
+    list.source,
+  );
 
-/** A page that was loaded over plain HTTP has no clipboard, but may still answer the Copy command. */
-const byCommand = (text: string): boolean => {
-  const write = (event: ClipboardEvent) => {
-    event.clipboardData?.setData('text/plain', text);
-    event.preventDefault();
-  };
-  document.addEventListener('copy', write);
-  // oxlint-disable-next-line typescript/no-deprecated
-  const isCopied = 'execCommand' in document && document.execCommand('copy');
-  document.removeEventListener('copy', write);
-  return isCopied;
-};
+export const saveList = <Row extends object>(list: GridList<Row>) => letOut(csvParcel(list));
 
-/** `only`: the ids of the rows to copy; without it, all of them. */
+/** Returns what to tell the user, if anything. `only`: the ids of the rows to copy; without it, all of them. */
 export const copyList = async <Row extends object>(
   list: GridList<Row>,
   only?: ReadonlySet<string>,
-): Promise<Notice> => {
-  const table = tableOf(list, only);
-  const text = clipboardTextOf(table);
-  if ((await toClipboard(text)) || byCommand(text))
+): Promise<Notice | null> => {
+  let rows = 0;
+  const parcel = textParcel(
+    'listCopy',
+    (rename) => {
+      const table = tableOf(list, only, rename);
+      rows = table.length - 1;
+      return { text: clipboardTextOf(table) };
+    },
+    list.source,
+  );
+  const outcome = await letOut(parcel);
+  if (outcome === 'canceled') return null;
+  if (outcome === 'sent')
     return {
       kind: 'info',
-      title: `Copied ${formatQuantity(table.length - 1, 'row')}`,
+      title: `Copied ${formatQuantity(rows, 'row')}`,
       text: 'The clipboard has a table that you can paste into a spreadsheet.',
     };
   return {
     kind: 'error',
     title: 'The list was not copied',
     text: 'The browser does not let this page use the clipboard.',
-    action: { label: 'Save as CSV', run: () => saveList(list) },
+    action: { label: 'Save as CSV', run: () => void saveList(list) },
   };
 };

@@ -1,5 +1,6 @@
 /** A list as text for a spreadsheet: the rows that pass its filter, in its order, with the columns that are not hidden. */
 import Papa from 'papaparse';
+import type { Rename } from '../../format/renamer.ts';
 import { createGridModel } from './grid-model.ts';
 import { filterBy, rowTextOf } from './grid-search.ts';
 import { columnText, type GridColumn, type GridList } from './grid-types.ts';
@@ -13,8 +14,9 @@ const CONVERTED =
   /^(?:[$(]?\.?\d[\d\s.,:/%)-]*(?:e[+-]?\d+|[ap]m?)?|true|false|(?=.*\d)\d*[ -]?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ -]?\d*)$/i;
 
 /** An apostrophe in front keeps a cell text. */
-const cellOf = <Row>(column: GridColumn<Row>, row: Row): string => {
-  const text = columnText(column, row);
+const cellOf = <Row>(column: GridColumn<Row>, row: Row, rename?: Rename): string => {
+  const shown = columnText(column, row);
+  const text = rename?.(shown) ?? shown;
   const isAtRisk = FORMULA.test(text)
     ? !(column.numeric && AMOUNT.test(text))
     : typeof column.value(row) === 'string' && CONVERTED.test(text);
@@ -22,7 +24,11 @@ const cellOf = <Row>(column: GridColumn<Row>, row: Row): string => {
 };
 
 /** Returns the titles, then a line for each row. `only`: the ids of the rows to take. */
-export const tableOf = <Row extends object>(list: GridList<Row>, only?: ReadonlySet<string>): string[][] => {
+export const tableOf = <Row extends object>(
+  list: GridList<Row>,
+  only?: ReadonlySet<string>,
+  rename?: Rename,
+): string[][] => {
   const { columns: all, getRowId, sort = null, groupBy = null, filterText = '', hiddenColumns = [] } = list;
   const passes = filterBy(filterText, rowTextOf(all));
   const arrangement = { columns: all, getRowId, passes, sort, groupBy };
@@ -30,7 +36,7 @@ export const tableOf = <Row extends object>(list: GridList<Row>, only?: Readonly
   const columns = all.filter(({ id }) => id === groupBy || !hiddenColumns.includes(id));
   const lines = entries.flatMap((entry) =>
     entry.kind === 'row' && (only?.has(entry.id) ?? true)
-      ? [columns.map((column) => cellOf(column, entry.row))]
+      ? [columns.map((column) => cellOf(column, entry.row, rename))]
       : [],
   );
   return [columns.map(({ title }) => title), ...lines];

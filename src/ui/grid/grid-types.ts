@@ -1,4 +1,5 @@
 import type { ReactNode, Ref } from 'react';
+import type { Source } from '../door/open-source.ts';
 import type { ExplainedWord } from '../explained.tsx';
 import type { MenuPoint } from '../menu.tsx';
 
@@ -84,6 +85,8 @@ export type DataGridProps<Row> = {
   /** What a row is, as in "No job matches". */
   noun?: string;
 
+  /** What the rows are made from, for exports; default: the open datacenter. */
+  source?: Source;
   /** Gets the list as it is arranged, for `ExportButton`. */
   listRef?: Ref<GridList<Row>>;
   /** Scrolled to and made current whenever it changes. */
@@ -96,7 +99,7 @@ export type DataGridProps<Row> = {
 /** What is copied or saved of a grid. */
 export type GridList<Row> = Pick<
   DataGridProps<Row>,
-  'label' | 'rows' | 'columns' | 'getRowId' | 'sort' | 'groupBy' | 'filterText' | 'hiddenColumns'
+  'label' | 'rows' | 'columns' | 'getRowId' | 'sort' | 'groupBy' | 'filterText' | 'hiddenColumns' | 'source'
 >;
 
 /** A line of the grid: a row, or the heading of a group. */

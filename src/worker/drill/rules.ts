@@ -87,6 +87,7 @@ export const HISTORY_REFUSALS: Record<TimelineOrder, LinkError | null> = {
   exercise: null,
   label: null,
   stopPlan: null,
+  gesture: null,
   carryOutPlan: NO_PLAN,
   fork: NO_WAY_BACK,
   switch: NO_WAY_BACK,

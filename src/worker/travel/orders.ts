@@ -3,23 +3,25 @@ import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/runs/timeline.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from '../../protocol/timeline.ts';
-import { forked, lastUserAction, switched, undone, without } from '../../runs/timeline/branching.ts';
-import { actionText, marksIn } from '../../runs/timeline/marks.ts';
+import { forked, switched, undone, without } from '../../runs/timeline/branching.ts';
+import { marksIn } from '../../runs/timeline/marks.ts';
 import { positionAt, positionOf, type Cursor, type Line } from '../../runs/timeline/replay.ts';
 import { thinned } from '../../runs/timeline/snapshots.ts';
 import { outagesIn } from '../../runs/timeline/stretches.ts';
 import type { Position } from '../../runs/timeline/timeline.ts';
 import { branchInfo, currentOf, withBranch, type Branch, type Tree } from '../../runs/timeline/tree.ts';
+import { lastGesture, undoingOf, undoingText, type InProgress } from '../../runs/timeline/undoing.ts';
 import { drills } from '../begin.ts';
 import type { Tempo } from '../datacenter.ts';
 import type { Port } from '../environment.ts';
-import type { Revision } from '../session.ts';
+import { UNDONE, type Revision } from '../session.ts';
 import { Refused, valueOf, type Context } from './context.ts';
+import type { Scripts } from './scripts.ts';
 import { lineOf, positionIn, presentOf, seek } from './seek.ts';
 import type { Visits } from './visits.ts';
 
 /** The worker, and the window that asks. */
-export type Asker = Context & { visits: Visits; port: Port };
+export type Asker = Context & { visits: Visits; scripts: Scripts; port: Port };
 
 const refused = (message: string, next: string, field?: string) =>
   new Refused({ error: 'branch-refused', message, next, field });
@@ -104,6 +106,43 @@ const publish = async ({ session, feed, visits }: Asker, change: Revision): Prom
   }
 };
 
+const inProgress = (asker: Asker): InProgress[] => {
+  const { planned, record, end } = presentOf(asker);
+  // A plan of an earlier version has no gesture, and no beginning that Undo could go back to.
+  const by = record.plannedBy ?? { gesture: 'plan:earlier', at: end.at, entries: -1 };
+  return [...(planned.length > 0 ? [{ ...by, kind: 'plan' } as const] : []), ...asker.scripts.all()];
+};
+
+const undo = async (asker: Asker): Promise<TimelineValue<'undo'>> => {
+  const line = presentOf(asker);
+  const last = lastGesture(line.entries, inProgress(asker));
+  if (!last)
+    throw refused(
+      'There is no action to undo on this branch.',
+      'Drag the time strip to look at an earlier time.',
+    );
+  checkRoom(line.tree.branches.filter(({ isUndone }) => !isUndone));
+  let told!: ReturnType<typeof undoingText>;
+  /** Requests that arrive during the replay are still accepted, so what is lost is known only after it. */
+  const treeAt = (cursor: Cursor) => {
+    const present = presentOf(asker);
+    const undoing = undoingOf(present.entries, inProgress(asker), last);
+    for (const gesture of undoing.ended) {
+      asker.session.undone.add(gesture);
+      asker.scripts.delete(gesture);
+    }
+    told = undoingText(undoing, nameIn(present.world));
+    return undone(present, cursor);
+  };
+  const tree = await moveTo(asker, {
+    line,
+    to: { at: last.at, entries: last.entries },
+    treeAt,
+    mode: 'paused',
+  });
+  return { at: last.at, ...told, keptAs: branchInfo(tree.branches.find(({ isUndone }) => isUndone)!) };
+};
+
 export const ORDERS: {
   [N in TimelineOrder]: (asker: Asker, args: TimelineArgs<N>) => Promise<TimelineValue<N>>;
 } = {
@@ -157,11 +196,18 @@ export const ORDERS: {
     if (name !== undefined) await publish(asker, { name });
     return null;
   },
-  carryOutPlan: async ({ parts, session, playback, feed }, { mayRiskData }) => {
+  carryOutPlan: async (asker, { mayRiskData, gesture }) => {
+    const { parts, session, playback, feed } = asker;
+    if (session.undone.has(gesture ?? '')) throw new Refused(UNDONE);
     playback.catchUp();
+    const { end } = presentOf(asker);
     const plan = parts.answer(session.current()!.engine!, 'recoveryPlan', {});
     checkPlan(plan, mayRiskData);
-    await session.plan(plan.stages.flatMap(({ steps }) => steps));
+    const by = { ...end, gesture: gesture ?? `plan:${end.at}:${end.entries}` };
+    await session.plan(
+      plan.stages.flatMap(({ steps }) => steps),
+      by,
+    );
     feed.flush();
     return plan;
   },
@@ -183,23 +229,11 @@ export const ORDERS: {
     for (const one of [feed, ...visits.feeds()]) one.flush();
     return { exercise: session.shown() };
   },
-  undo: async (asker) => {
-    const line = presentOf(asker);
-    const last = lastUserAction(line.entries);
-    if (!last)
-      throw refused(
-        'There is no action to undo on this branch.',
-        'Drag the time strip to look at an earlier time.',
-      );
-    checkRoom(line.tree.branches.filter(({ isUndone }) => !isUndone));
-    const to = { at: last.entry.at, entries: last.index };
-    const tree = await moveTo(asker, {
-      line,
-      to,
-      treeAt: (cursor) => undone(presentOf(asker), cursor),
-      mode: 'paused',
-    });
-    const keptAs = branchInfo(tree.branches.find(({ isUndone }) => isUndone)!);
-    return { at: to.at, action: actionText(last.entry, nameIn(line.world)), keptAs };
+  undo,
+  gesture: async ({ session, scripts, port }, { id, isRunning }) => {
+    if (isRunning && session.undone.has(id)) throw new Refused(UNDONE);
+    if (isRunning) scripts.add(id, port);
+    else scripts.delete(id);
+    return { isRunning };
   },
 };

@@ -5,6 +5,7 @@ import type { Port } from '../environment.ts';
 import { resultOf, type Context } from './context.ts';
 import { ORDERS } from './orders.ts';
 import { answer } from './queries.ts';
+import { Scripts } from './scripts.ts';
 import { keep, presentOf } from './seek.ts';
 import { Visits } from './visits.ts';
 
@@ -12,13 +13,14 @@ export type Travel = ReturnType<typeof createTravel>;
 
 export const createTravel = (context: Context) => {
   const visits = new Visits(context);
+  const scripts = new Scripts(context);
   /** Changes of the branches wait for each other, since each may include a replay. */
   let changing: Promise<unknown> = Promise.resolve();
 
   const carryOut = <N extends TimelineOrder>(port: Port, name: N, args: TimelineArgs<N>) => {
     // Opening a snapshot of a large datacenter takes so long that the worker could be taken for lost.
     port.postMessage({ type: 'busy' });
-    return resultOf(() => ORDERS[name]({ ...context, visits, port }, args));
+    return resultOf(() => ORDERS[name]({ ...context, visits, scripts, port }, args));
   };
 
   return {
@@ -34,7 +36,7 @@ export const createTravel = (context: Context) => {
       return done;
     },
     query: (port: Port, message: QueryMessage) =>
-      resultOf(() => answer({ ...context, visits, port }, message)),
+      resultOf(() => answer({ ...context, visits, scripts, port }, message)),
     isInPast: (port: Port) => visits.of(port) !== undefined,
     poke: () => visits.feeds().forEach((feed) => feed.poke()),
     lookAround: () => visits.lookAround(),

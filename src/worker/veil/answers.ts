@@ -39,6 +39,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   packedEntities: (items, { kind }) => packed(veiledRecords(kind, unpacked(items))),
   facts: (page) => ({ ...page, facts: veiledEvents(page.facts) }),
   outages: (all) => ({ ...all, outages: all.outages.map((one) => ({ ...one, cause: HIDDEN.short })) }),
+  incidents: (all) => all.map((one) => ({ ...one, cause: HIDDEN.short })),
   ...SERVICE_ANSWERS,
   outline: (all) => ({ ...all, marks: all.marks.filter(({ kind }) => kind !== 'fault') }),
   migrationTargets: (targets) =>

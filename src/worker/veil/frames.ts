@@ -10,6 +10,7 @@ import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import { veiledEvents } from './events.ts';
 import { isShownWhole, veiledRecords } from './records.ts';
+import { veiledWarnings } from './warnings.ts';
 
 /** The records of one window as they really are. A mask reads several fields, and a patch may have only one of them. */
 export type Known = Map<string, EntityOf<Kind>>;
@@ -49,7 +50,7 @@ const votesOf = ({ cluster, model, total, need, sides }: ClusterDiagnosis): Clus
 });
 
 /** Says which virtual machines are stuck, as one group: even their grouping would point to a cause. */
-const symptomsOf = ({ clusters, machines }: Diagnosis): Diagnosis => {
+const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
   const vms = machines.flatMap((blocked) => (isVisible(blocked) ? [] : blocked.vms));
   const stuck: Blocked = {
     vms: vms.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })),
@@ -62,6 +63,7 @@ const symptomsOf = ({ clusters, machines }: Diagnosis): Diagnosis => {
     clusters: clusters.filter(isStopped).map(votesOf),
     machines: vms.length > 0 ? [stuck, ...visible] : visible,
     stalled: [],
+    warnings: veiledWarnings(warnings),
   };
 };
 
@@ -73,6 +75,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   removed: (removed) => ({ ...removed, faults: [] }),
   facts: veiledEvents,
   diagnosis: symptomsOf,
+  incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
   planned: () => [],
   veiled: 'shown',
   exercise: 'shown',

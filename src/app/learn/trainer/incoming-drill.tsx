@@ -1,8 +1,9 @@
 /** Describes a drill from a file or a link, before it begins. */
-import { useCallback } from 'react';
+import { useCallback, useState } from 'react';
 import { useOpening } from '../../../client/opening.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { Prose } from '../../../features/learn/prose.tsx';
+import { DRILL_NOT_STORED } from '../../../features/learn/trainer/not-stored.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -33,6 +34,9 @@ function Confirm(props: Omit<IncomingDrillProps, 'from'> & { drill: Drill; file:
     await keepDrill(props);
     return beginDrill(exercises, file, keep);
   }, onClose);
+  const [isWaiting, setWaiting] = useState(false);
+  const keepForLater = async () =>
+    (await keepDrill(props).catch(() => false)) ? onClose() : setWaiting(true);
   return (
     <Dialog
       title={`Drill: ${drill.title}`}
@@ -41,8 +45,8 @@ function Confirm(props: Omit<IncomingDrillProps, 'from'> & { drill: Drill; file:
       description="The drill is added to Learn. Your datacenter is kept, and comes back when you leave."
       buttons={
         <>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button onClick={() => void keepDrill(props).finally(onClose)}>Keep for later</Button>
+          <Button onClick={onClose}>{isWaiting ? 'Close' : 'Cancel'}</Button>
+          <Button onClick={() => void keepForLater()}>Keep for later</Button>
           {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter opens the drill */}
           <Button
             look="primary"
@@ -56,6 +60,7 @@ function Confirm(props: Omit<IncomingDrillProps, 'from'> & { drill: Drill; file:
       }
     >
       <Prose text={drill.story} />
+      {isWaiting && <FormProblem>{DRILL_NOT_STORED} Keep its file or link.</FormProblem>}
       {problem !== null && <FormProblem>{problem}</FormProblem>}
     </Dialog>
   );

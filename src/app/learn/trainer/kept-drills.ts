@@ -1,21 +1,26 @@
 /** The drills that were made or received in this browser. Each version stays, because results refer to it. */
 import type { Draft } from '../../../domain/learn/draft.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
-import { createKeptList } from './kept-list.ts';
+import { createKeptList, isUnstored } from './kept-list.ts';
 
 /** `draft` is null for a drill that was received. */
 export type KeptDrill = { identity: string; file: object; draft: Draft | null };
 
 export const keptDrills = createKeptList<KeptDrill>('drills');
 
+/** Lists a drill once, and returns whether the browser has stored it with this draft. */
 export const keepDrill = async (
   { drill: { title, identity }, file }: { drill: Drill; file: object },
   draft: Draft | null = null,
-): Promise<void> => {
-  const earlier = (await keptDrills.list()).find((one) => one.identity === identity);
-  if (earlier && !draft) return;
-  await keptDrills.add(title, { identity, file, draft });
-  if (earlier) await keptDrills.remove(earlier.id);
+): Promise<boolean> => {
+  const copies = async () => (await keptDrills.list()).filter((one) => one.identity === identity);
+  const isThis = (one: KeptDrill) => !draft || JSON.stringify(one.draft) === JSON.stringify(draft);
+  if (!(await copies()).some(isThis)) await keptDrills.add(title, { identity, file, draft });
+  const all = await copies();
+  const stored = all.find((one) => isThis(one) && !isUnstored(one));
+  // An earlier copy is removed only for one that is stored.
+  if (stored) for (const one of all) if (one !== stored) await keptDrills.remove(one.id);
+  return stored !== undefined;
 };
 
 export const jsonBlob = (file: object): Blob =>

@@ -1,4 +1,4 @@
-/** A list in IndexedDB. Entries that the browser cannot store last as long as the page. */
+/** A list in IndexedDB. Entries that the browser cannot store wait in the page until it can. */
 import { createShelf, type Entry } from '../../../runs/files/shelf.ts';
 
 export type KeptList<T> = {
@@ -8,6 +8,8 @@ export type KeptList<T> = {
   remove: (id: number) => Promise<void>;
 };
 
+const RETRY_MS = 10_000;
+
 /** An entry that is not stored has a negative id. */
 export const isUnstored = ({ id }: Entry): boolean => id < 0;
 
@@ -16,20 +18,41 @@ export const createKeptList = <T extends object>(kind: string): KeptList<T> => {
     createShelf<T & Entry>(`failover-lab ${kind} ${new URL('.', document.baseURI).pathname}`);
   let unstored: (T & Entry)[] = [];
   let lastId = 0;
+  /** A list on screen may still have the id that an entry had while it waited. */
+  const storedAs = new Map<number, number>();
+  let storing = Promise.resolve();
+  let retry: ReturnType<typeof setTimeout> | undefined;
+
+  const storeNow = async () => {
+    clearTimeout(retry);
+    try {
+      for (const { id, ...about } of unstored.toReversed()) {
+        storedAs.set(id, await shelf().add(about as Omit<T & Entry, 'id'>, new Blob()));
+        unstored = unstored.filter((one) => one.id !== id);
+      }
+    } catch {
+      retry = setTimeout(() => void store(), RETRY_MS);
+    }
+  };
+  /** One attempt at a time, or an entry would be stored twice. */
+  const store = () => (storing = storing.then(storeNow));
+
   return {
-    list: async () => [
-      ...unstored,
-      ...(await shelf()
+    list: async () => {
+      await store();
+      const waiting = unstored;
+      const stored = await shelf()
         .list()
-        .catch(() => [])),
-    ],
-    add: async (name, content) => {
-      const about = { ...content, name, keptAt: new Date().toISOString() };
-      await shelf()
-        .add(about as Omit<T & Entry, 'id'>, new Blob())
-        .catch(() => unstored.unshift({ ...about, id: (lastId -= 1) }));
+        .catch(() => []);
+      return [...waiting.filter(({ id }) => !stored.some((one) => one.id === storedAs.get(id))), ...stored];
     },
-    remove: async (id) => {
+    add: (name, content) => {
+      unstored = [{ ...content, name, keptAt: new Date().toISOString(), id: (lastId -= 1) }, ...unstored];
+      return store();
+    },
+    remove: async (given) => {
+      await storing;
+      const id = storedAs.get(given) ?? given;
       unstored = unstored.filter((one) => one.id !== id);
       if (id >= 0) await shelf().remove(id);
     },

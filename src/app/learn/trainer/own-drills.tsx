@@ -1,9 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
+import { LOOK_AGAIN_MS } from '../../../features/learn/trainer/not-stored.ts';
 import { OwnDrillList } from '../../../features/learn/trainer/own-drill-list.tsx';
 import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import type { Exercises } from '../exercises.ts';
 import { beginDrill } from './begin-drill.ts';
 import { keptDrills } from './kept-drills.ts';
+import { isUnstored } from './kept-list.ts';
 import { SendDrill } from './send.tsx';
 
 type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () => void };
@@ -13,11 +15,12 @@ export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
   const { data = [], refetch } = useQuery({
     queryKey: ['kept drills'],
     queryFn: keptDrills.list,
+    refetchInterval: ({ state }) => state.data?.some(isUnstored) === true && LOOK_AGAIN_MS,
     ...OWN_QUERY,
   });
   return (
     <OwnDrillList
-      drills={data}
+      drills={data.map((drill) => ({ ...drill, isStored: !isUnstored(drill) }))}
       begin={(file, keep) => beginDrill(exercises, file, keep)}
       remove={(id) => void keptDrills.remove(id).finally(() => void refetch())}
       Send={SendDrill}

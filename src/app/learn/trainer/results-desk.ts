@@ -1,6 +1,7 @@
 /** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import { resultKey, rowsOf, type CheckedResult, type Intake } from '../../../domain/learn/result.ts';
+import { drillHasRealNames } from '../../../domain/real-names.ts';
 import type { ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { keepDrill, keptDrills } from './kept-drills.ts';
@@ -21,7 +22,8 @@ const bundledFile = async (id: string): Promise<unknown> => {
 const drillFilesFor = async (unchecked: readonly Unchecked[]): Promise<unknown[]> => {
   const named = new Set(unchecked.flatMap(({ result: { drill } }) => [drill.title, drill.identity]));
   const kept = (await keptDrills.list()).filter(
-    ({ name, identity }) => named.has(name) || named.has(identity),
+    // With neutral names, a drill has another identity, and maybe another title.
+    ({ name, identity, file }) => named.has(name) || named.has(identity) || drillHasRealNames(file),
   );
   const bundled = DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(id));
   return [...kept.map(({ file }) => file), ...(await Promise.all(bundled))];

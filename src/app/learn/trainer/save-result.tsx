@@ -1,12 +1,26 @@
 import { use } from 'react';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import type { Result } from '../../../domain/learn/result.ts';
+import { hasRealNames } from '../../../domain/real-names.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
-import { download } from '../../../ui/download.ts';
+import { letOut } from '../../../ui/door/let-out.ts';
 import type { FilesLater } from '../../datacenters/files-later.ts';
 import { valueOf } from '../../datacenters/my-datacenters.ts';
-import { jsonBlob } from './kept-drills.ts';
+import { jsonBlob, keptDrills } from './kept-drills.ts';
+
+const asFile = (result: Result) => ({
+  title: `${result.learner} - ${result.drill.title}`,
+  file: jsonBlob(result),
+  extension: 'result.json',
+});
+
+const neutralFile = async (original: Result) => {
+  const kept = (await keptDrills.list()).find(({ identity }) => identity === original.drill.identity);
+  const { result, names } = await askTrainer('neutralResult', original, kept?.file ?? null);
+  return { ...asFile(result), names };
+};
 
 /** Saves the result of the finished drill. An attempt that continues after its debrief has none. */
 export function SaveResult({ files }: { files: FilesLater }) {
@@ -22,7 +36,12 @@ export function SaveResult({ files }: { files: FilesLater }) {
       attempt: debrief!.attempt,
       scenario,
     });
-    download(`${result.learner} - ${title}`, jsonBlob(result), 'result.json');
+    const parcel = {
+      isReal: hasRealNames(scenario),
+      real: () => asFile(result),
+      neutral: () => neutralFile(result),
+    };
+    return (await letOut({ kind: 'result', ...parcel })) === 'sent';
   };
   return drill?.debrief && !drill.isRetry && <ResultForm save={(learner) => save(drill, learner)} />;
 }

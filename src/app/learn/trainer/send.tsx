@@ -1,13 +1,15 @@
 /** Sends a drill as a link or as a file. */
 import { useQuery } from '@tanstack/react-query';
+import { drillHasRealNames } from '../../../domain/real-names.ts';
 import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import { formatCount } from '../../../format/format.ts';
 import { writeBytes } from '../../../runs/files/file-bytes.ts';
 import { DRILL_START } from '../../../runs/files/link-start.ts';
 import { linkText, MOST_LETTERS } from '../../../runs/files/link-text.ts';
+import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { Button } from '../../../ui/button.tsx';
-import { CopyButton } from '../../../ui/copy-button.tsx';
-import { download } from '../../../ui/download.ts';
+import { CopyOut } from '../../../ui/door/copy-out.tsx';
+import { useLetOut } from '../../../ui/door/use-let-out.ts';
 import { jsonBlob } from './kept-drills.ts';
 import '../../../features/learn/trainer/trainer.css';
 
@@ -28,18 +30,42 @@ const aboutLink = (link: string | null): string => {
   return `The link contains the whole drill in ${formatCount(link.length)} characters. ${reach}`;
 };
 
+const asFile = (file: object) => ({
+  title: String(Reflect.get(file, 'title')),
+  file: jsonBlob(file),
+  extension: 'drill.json',
+});
+
+const neutralFile = async (original: object) => {
+  const { file, names } = await askTrainer('neutralDrill', original);
+  return { ...asFile(file), names };
+};
+
+const neutralLink = async (original: object) => {
+  const { file, names } = await askTrainer('neutralDrill', original);
+  const text = await linkOf(file);
+  return { ...(text === null ? { ...asFile(file), warning: aboutLink(null) } : { text }), names };
+};
+
 export function SendDrill({ file }: { file: object }) {
   const { data: link } = useQuery({
     queryKey: ['drill link', file],
     queryFn: () => linkOf(file),
     ...OWN_QUERY,
   });
-  const save = () => download(String(Reflect.get(file, 'title')), jsonBlob(file), 'drill.json');
+  const letOut = useLetOut();
+  const isReal = drillHasRealNames(file);
+  const save = () =>
+    letOut({ kind: 'drillFile', isReal, real: () => asFile(file), neutral: () => neutralFile(file) });
   return (
     <div className="trainer-stack">
       <div className="trainer-buttons">
         <Button onClick={save}>Save to a file</Button>
-        {link && <CopyButton text={link}>Copy link</CopyButton>}
+        {link && (
+          <CopyOut kind="drillLink" text={link} isReal={isReal} neutral={() => neutralLink(file)}>
+            Copy link
+          </CopyOut>
+        )}
       </div>
       {link !== undefined && <p className="ui-muted">{aboutLink(link)}</p>}
     </div>

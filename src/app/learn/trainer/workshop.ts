@@ -30,7 +30,12 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop =
   const history = async (): Promise<History> => {
     const { scenario, past } = valueOf(await link.ask('saved', { withState: false, testsActions: true }));
     if (!past.exact) throw new Error(NOT_REPEATABLE);
-    return { scenario, at: past.at, actions: past.actions.filter(({ order }) => order === undefined) };
+    // An action gets its gesture with the second one of it, which must not change the checksum of a takeover.
+    const actions = past.actions.flatMap((saved) => {
+      const { gesture: _, ...action } = saved;
+      return action.order === undefined ? [action] : [];
+    });
+    return { scenario, at: past.at, actions };
   };
   const pause = async () => void valueOf(await link.transport({ kind: 'pause' }));
   const returnTo = async ({ scenario, takeoverMs }: Recording): Promise<Takeover> => {
@@ -57,7 +62,7 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): Workshop =
     begin: (file, keep) => beginDrill(exercises, file, keep),
     keep: async (file, draft) => {
       const read = await askTrainer('readDrill', jsonBlob(file));
-      if (read.ok) await keepDrill(read, draft);
+      return read.ok && keepDrill(read, draft);
     },
   };
 };

@@ -1,8 +1,8 @@
 /**
- * What keeps clusters and virtual machines down now. Nothing here changes the datacenter.
+ * What keeps clusters and virtual machines down now, and what weakens their protection. Nothing here changes the datacenter.
  *
  * It calls the checks with which the rules form a cluster, join it, mount a LUN and start a virtual machine, and never
- * looks at what began an outage. The result is data, which frames carry whenever it changes. `domain/diagnosis/` puts it
+ * takes a blocker from what began an outage. The result is data, which frames carry whenever it changes. `domain/diagnosis/` puts it
  * into words for the console, the report, the API and the command line.
  */
 import { HEALTHY, type Diagnosis } from '../../../domain/diagnosis.ts';
@@ -12,29 +12,34 @@ import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
-import { numberOf } from '../../kernel/world.ts';
 import { diagnoseCluster, troubledClusters } from './clusters.ts';
 import { blockedAmong, isHeld, stalledOn } from './machines.ts';
+import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
+import { warningsAmong } from './warnings/warnings.ts';
 
-type Suspects = { clusters: readonly ClusterId[]; vms: Iterable<VmId>; luns: Iterable<LunId> };
+type Among = { clusters: readonly ClusterId[]; vms: Iterable<VmId>; luns: Iterable<LunId> };
 
-const inOrder = <Id extends string>(ids: Iterable<Id>): Id[] =>
-  [...ids].sort((a, b) => numberOf(a) - numberOf(b));
-
-export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Suspects): Diagnosis => ({
+/** Only what is down among these, without warnings. */
+export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among): Diagnosis => ({
   clusters: clusters.map((id) => diagnoseCluster(world, id)),
   machines: blockedAmong(world, inOrder(vms)),
-  stalled: stalledOn(world, inOrder(luns)),
+  stalled: stalledOn(
+    world,
+    inOrder(luns).filter((id) => isHeld(world.luns[id])),
+  ),
+  warnings: [],
 });
 
 export const unavailableIn = (world: ReadWorld): VmId[] =>
   allOf(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
 
-const heldIn = (world: ReadWorld): LunId[] =>
-  allOf(world.luns).flatMap((lun) => (isHeld(lun) ? [lun.id] : []));
+const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly ClusterId[]): Diagnosis => ({
+  ...diagnoseAmong(world, { ...suspects, clusters }),
+  warnings: warningsAmong(world, suspects, clusters),
+});
 
 export const diagnose = (world: ReadWorld): Diagnosis =>
-  diagnoseAmong(world, { clusters: troubledClusters(world), vms: unavailableIn(world), luns: heldIn(world) });
+  diagnoseAll(world, suspectsIn(world), troubledClusters(world));
 
 /** Frames leave out what is merely under way: windows see that in the records, and thousands may be migrating. */
 export const forFrames = (diagnosis: Diagnosis): Diagnosis => ({
@@ -45,14 +50,12 @@ export const forFrames = (diagnosis: Diagnosis): Diagnosis => ({
 /** `changed` has all records that changed since the last call; null: any may have. */
 export type Diagnoser = (world: ReadWorld, changed: Changed | null) => Diagnosis;
 
-const keepIf = <Id>(ids: Set<Id>, id: Id, is: boolean): void => void (is ? ids.add(id) : ids.delete(id));
-
 /**
  * Returns a function that gives the diagnosis for each frame, and the same object while nothing about it is different. It
- * follows the changes, so it never looks at a virtual machine or LUN that is healthy and stays so.
+ * follows the changes, so it never looks at a record that is healthy and stays so.
  */
 export const createDiagnoser = (): Diagnoser => {
-  let known: { vms: Set<VmId>; luns: Set<LunId> } | null = null;
+  let known: Suspects | null = null;
   let last = HEALTHY;
   let told = 0;
   let seenAt = 0;
@@ -63,21 +66,17 @@ export const createDiagnoser = (): Diagnoser => {
     const since = seenAt;
     seenAt = world.now;
     const isNew = changed === null || known === null;
-    if (changed === null || known === null)
-      known = { vms: new Set(unavailableIn(world)), luns: new Set(heldIn(world)) };
-    for (const vm of changed?.vms ?? []) keepIf(known.vms, vm.id, !isServing(vm));
-    for (const lun of changed?.luns ?? []) keepIf(known.luns, lun.id, isHeld(lun));
-    for (const id of known.vms) keepIf(known.vms, id, Object.hasOwn(world.vms, id));
-    for (const id of known.luns) keepIf(known.luns, id, Object.hasOwn(world.luns, id));
+    if (changed === null || known === null) known = suspectsIn(world);
+    else followChanges(known, world, changed);
     const clusters = troubledClusters(world);
-    if (clusters.length + known.vms.size + known.luns.size === 0) return (last = HEALTHY);
+    if (clusters.length === 0 && hasNone(known)) return (last = HEALTHY);
     const isStill = !isNew && !hasNews && Object.values(changed).every(({ length }) => length === 0);
     // Time alone moves the expected start of a stopped cluster, and lets a server outside begin to respond.
     const hasAged =
       last.clusters.some(({ stop }) => stop !== null) ||
       allOf(world.servers).some(({ reachableAt }) => since < reachableAt && reachableAt <= world.now);
     if (isStill && !hasAged) return last;
-    const next = forFrames(diagnoseAmong(world, { clusters, ...known }));
+    const next = forFrames(diagnoseAll(world, known, clusters));
     return (last = same(last, next) ? last : next);
   };
 };

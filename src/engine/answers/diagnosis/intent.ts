@@ -1,24 +1,14 @@
 /** Whether an administrator wants a virtual machine to stay as it is. */
 import type { LunId } from '../../../domain/ids.ts';
-import type { Job, JobKind } from '../../../domain/records/management.ts';
+import type { Job } from '../../../domain/records/management.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { chainOf } from '../../kernel/history.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { hostAbsence } from '../../checks/absence.ts';
+import { STOPS } from '../../checks/stops.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Asked = Pick<Job, 'kind' | 'startedAt' | 'because'>;
-
-/** For each kind of job that starts or stops a virtual machine, whether it stops it. */
-const STOPS: Partial<Record<JobKind, boolean>> = {
-  shutDownVm: true,
-  turnOffVm: true,
-  saveVm: true,
-  restoreCheckpoint: true,
-  offlineGroup: true,
-  startVm: false,
-  onlineGroup: false,
-};
 
 /** By the list of all jobs, which is replaced when one is added or removed. */
 const latestJobs = new WeakMap<object, Map<string, Asked>>();

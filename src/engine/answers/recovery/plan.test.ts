@@ -14,7 +14,9 @@ type Lab = ReturnType<typeof openDatacenter>;
 
 const planOf = ({ engine }: Lab) => {
   const { plan, orders } = toldDiagnosis(engine.world);
-  return { ...plan, orders, texts: plan.stages.map(({ text }) => text) };
+  const textsOf = (isFor: boolean) =>
+    plan.stages.flatMap(({ text, isForProtection }) => (isForProtection === isFor ? text : []));
+  return { ...plan, orders, texts: textsOf(false), protection: textsOf(true) };
 };
 
 const killInTurn = (lab: Lab, ...names: string[]) => {
@@ -32,10 +34,16 @@ describe('the recovery plan', () => {
     const before = stateHash(lab.engine.world);
     expect(planOf(lab)).toMatchObject({
       texts: ['Restore power to HVNODE02'],
+      protection: ['Restore power to HVNODE01', 'Restore power to HVNODE03'],
       outlook: expect.stringMatching(
-        /^One node is enough\. All 16 virtual machines will be back in about \d+ min\.$/,
+        /^One node is enough\. All 16 virtual machines will be back in about \d+ min\. .* The other fault can wait\.$/,
       ),
-      orders: [{ at: 9 * MINUTE, do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
+      orders: ['HVNODE02', 'HVNODE01', 'HVNODE03'].map((host) => ({
+        at: 9 * MINUTE,
+        do: 'healFault',
+        fault: 'nodePowerLoss',
+        host,
+      })),
     });
     expect(stateHash(lab.engine.world)).toBe(before);
   });
@@ -49,6 +57,7 @@ describe('the recovery plan', () => {
     expect(planOf(lab).stages).toMatchObject([
       { text: 'Turn on MD3000i', isReady: true },
       { text: 'Start 15 virtual machines', isReady: false },
+      { text: 'Bring the witness of HVCLUSTER01 online', isReady: false },
     ]);
   });
 
@@ -58,16 +67,18 @@ describe('the recovery plan', () => {
     lab.after(7 * SECOND);
     expect(planOf(lab)).toMatchObject({
       texts: ['Turn on MD3000i'],
-      outlook: 'The plan keeps 16 virtual machines from going down.',
+      outlook: 'The plan keeps 16 virtual machines from going down. Protection will be restored at once.',
     });
   });
 
-  it('given an ordinary failover, then there is nothing to do', () => {
+  it('given an ordinary failover, then only the protection needs a step', () => {
     const lab = openDatacenter('reference');
     kill(lab.engine, 'HVNODE02');
     expect(planOf(lab)).toMatchObject({
       texts: [],
-      outlook: 'All 4 virtual machines will be back automatically in about 2 min.',
+      protection: ['Restore power to HVNODE02'],
+      outlook:
+        'All 4 virtual machines will be back automatically in about 2 min. Protection will be restored in about 6 min.',
     });
   });
 

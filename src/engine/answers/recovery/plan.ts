@@ -15,8 +15,9 @@ import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { diagnose, diagnoseAmong } from '../diagnosis/diagnose.ts';
+import { inOrder } from '../diagnosis/suspects.ts';
 import { copy } from '../../kernel/copy.ts';
-import { numberOf, type World } from '../../kernel/world.ts';
+import type { World } from '../../kernel/world.ts';
 import { givesWayToBackup } from './from-backup.ts';
 import { repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
@@ -129,8 +130,6 @@ const withFewSteps = (planner: Planner, outcome: Outcome): Outcome => {
   }
   return outcome;
 };
-
-const inOrder = (vms: Iterable<VmId>): VmId[] => [...vms].sort((a, b) => numberOf(a) - numberOf(b));
 
 /** Why nothing brings these back: what still blocks them after every repair. */
 const lostIn = ({ world, down }: Outcome): Diagnosis => {

@@ -20,12 +20,12 @@ export type Limits = { until: SimMs; work: number };
 const goesOn = (play: Rehearsal, limits: Limits): boolean =>
   play.world.now < Math.min(play.endsAt, limits.until) && play.work < limits.work;
 
-/** Runs to the first look after `due`, which is the next event unless there is something to see already. */
-const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due = play.nextAt()): void => {
-  const next = Math.max(due ?? Infinity, play.world.now + 1);
-  const look = from + Math.ceil((next - from) / LOOK_MS) * LOOK_MS;
-  play.runUntil(Math.min(look, play.endsAt, limits.until));
-};
+/** The first look after `due`, which is the next event unless there is something to see already. */
+export const nextLook = (play: Rehearsal, from: SimMs, due = play.nextAt()): SimMs =>
+  from + Math.ceil((Math.max(due ?? Infinity, play.world.now + 1) - from) / LOOK_MS) * LOOK_MS;
+
+const runOn = (play: Rehearsal, from: SimMs, limits: Limits, due?: SimMs | null): void =>
+  play.runUntil(Math.min(nextLook(play, from, due), play.endsAt, limits.until));
 
 const restoresPower = (world: Rehearsal['world'], action: PlanAction): boolean =>
   action.name === 'healFault' &&

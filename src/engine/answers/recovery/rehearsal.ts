@@ -1,8 +1,9 @@
 /** Plays a copy of the datacenter, and notes which virtual machines are available when. */
 import type { VmId } from '../../../domain/ids.ts';
-import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import type { FirstStep, PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Changed } from '../../../protocol/frames.ts';
 import { later } from '../../wiring/later.ts';
 import { engineOn, type Engine } from '../../wiring/core.ts';
 import { unavailableIn } from '../diagnosis/diagnose.ts';
@@ -18,7 +19,8 @@ import { movesEndAt } from './more-space.ts';
  */
 export const CALM_MS = 6 * MINUTE;
 /** A play ends if nothing has come back for this long. A host may take 20 min to shut down, and 7 min to boot. */
-const PATIENCE_MS = 30 * MINUTE;
+export const PATIENCE_MS = 30 * MINUTE;
+const UNNOTICED_MS = 5 * SECOND;
 
 /** From `at` on, only the virtual machines in `down` are unavailable. `hit` were unavailable before that. */
 export type Outcome = { steps: PlanStep[]; at: SimMs; down: Set<VmId>; hit: Set<VmId>; world: World };
@@ -51,12 +53,15 @@ export class Rehearsal {
   readonly #engine: Engine;
   readonly #start: { at: SimMs; seq: number; down: VmId[] };
   readonly #leftAlone: ReadonlySet<VmId>;
+  readonly #watch: ((changed: Changed) => void) | undefined;
   readonly #steps: PlanStep[] = [];
   readonly #changes: Change[] = [];
   readonly #wasBack = new Set<VmId>();
   #progressAt: SimMs;
 
-  constructor(world: World, leftAlone: ReadonlySet<VmId>) {
+  /** `watch` is given the records that have changed, whenever something has happened. */
+  constructor(world: World, leftAlone: ReadonlySet<VmId>, watch?: (changed: Changed) => void) {
+    this.#watch = watch;
     this.#engine = engineOn(lazyCopy(world), wiring, () => later);
     this.world = this.#engine.world;
     this.#leftAlone = leftAlone;
@@ -91,6 +96,27 @@ export class Rehearsal {
     return true;
   }
 
+  /** For an action that only the first instant of a plan may have. The caller keeps its step. */
+  takeFirst({ name, args }: FirstStep): boolean {
+    const { ok } = this.#engine.order(name, args);
+    this.#note();
+    return ok;
+  }
+
+  downAt(time: SimMs): Set<VmId> {
+    const down = new Set(this.#start.down);
+    for (const { at, vm, isDown } of this.#changes)
+      if (at <= time) void (isDown ? down.add(vm) : down.delete(vm));
+    return down;
+  }
+
+  /** The virtual machines that went down at some time, and when. A live migration is too short to count. */
+  interruptions(): { vm: VmId; at: SimMs }[] {
+    return [...Map.groupBy(this.#changes, ({ vm }) => vm).values()].flatMap((own) =>
+      own.filter(({ isDown, at }, i) => isDown && (own[i + 1]?.at ?? Infinity) - at > UNNOTICED_MS),
+    );
+  }
+
   runUntil(end: SimMs): void {
     for (let at = this.nextAt(); at !== null && at <= end; at = this.nextAt()) {
       const told = this.world.nextFact;
@@ -108,7 +134,9 @@ export class Rehearsal {
 
   #note(): void {
     const at = this.world.now;
-    for (const vm of this.#engine.takeChanges().changed.vms ?? []) {
+    const { changed } = this.#engine.takeChanges();
+    this.#watch?.(changed);
+    for (const vm of changed.vms ?? []) {
       const isDown = !isServing(vm);
       if (isDown === this.down.has(vm.id) || this.#leftAlone.has(vm.id)) continue;
       this.#changes.push({ at, vm: vm.id, isDown });

@@ -1,43 +1,52 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
-import { timeText } from '../../../domain/text/clock-text.ts';
 import { lostIn, outlookText, stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
-import type { Words } from '../../../domain/diagnosis/wording.ts';
+import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
+import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
-import type { PlanStep, ToldPlan } from '../../../domain/outages/recovery-plan.ts';
+import type { AnyStep, ToldPlan } from '../../../domain/outages/recovery-plan.ts';
+import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import type { Answer } from '../../../protocol/queries.ts';
 import { accepts } from '../diagnosis/accepts.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
+import { warningsIn } from '../diagnosis/warnings/warnings.ts';
+import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { planRecovery } from './plan.ts';
+import { withProtection } from './protection.ts';
 
-const wordsIn = (world: World): Words => ({
-  nameOf: nameIn(world),
-  now: world.now,
-  clock: (at) => timeText(world.datacenter.startsAt, at),
-});
-
-/** A start would be accepted while storage is still down, but it would only fail. */
-const isReady = (world: World, step: PlanStep): boolean => {
+/** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
+const isReady = (world: World, step: AnyStep): boolean => {
   if (step.at > world.now || !accepts(world, step.name, step.args)) return false;
+  if (
+    step.name === 'bringWitnessOnline' ||
+    step.name === 'startClusterService' ||
+    step.name === 'onlineGroup'
+  )
+    return !warningsIn(world).some(
+      ({ action, repairs }) => repairs.length > 0 && same(action?.args, step.args),
+    );
   if (step.name !== 'startVm' && step.name !== 'moveGroup') return true;
   const vms = 'vm' in step.args ? [step.args.vm] : vmsOf(world, step.args.group);
   return vms.some((vm) => blockerOf(world, world.vms[vm]).kind !== 'obstacle');
 };
 
 export const toldPlan = (world: World): ToldPlan => {
-  const plan = planRecovery(world);
+  const plan = withProtection(world, planRecovery(world));
   const words = wordsIn(world);
-  const { at, isTried, back, backAt, spared, keptDown } = plan;
-  const stages = stagesOf(plan.steps, words).map((stage) => ({
+  const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
+  // At the same instant, the steps for virtual machines come first, as they did when they were played.
+  const steps = [...plan.steps, ...protection.steps].toSorted((a, b) => a.at - b.at);
+  const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step)),
+    isForProtection: protection.steps.includes(stage.steps[0]),
   }));
   return {
     at,
@@ -48,12 +57,15 @@ export const toldPlan = (world: World): ToldPlan => {
     spared,
     keptDown,
     lost: lostIn(plan),
+    mended: protection.mended.map(idOf),
+    mendedAt: protection.mendedAt,
+    disturbed: protection.disturbed,
     outlook: outlookText(plan, words),
   };
 };
 
 /** Returns a step as a datacenter file has it, with names for ids. A repair names its fault without the amounts. */
-const orderOf = (world: World, { at, name, args, fault }: PlanStep): ScenarioOrder => {
+export const orderOf = (world: World, { at, name, args, fault }: AnyStep): ScenarioOrder => {
   const nameOf = nameIn(world);
   const named = (ids: unknown) =>
     Array.isArray(ids) ? ids.map((id: AnyId) => nameOf(id)) : nameOf(ids as AnyId);
@@ -76,5 +88,12 @@ export const toldDiagnosis = (world: World): Answer<'diagnosis'> => {
   const diagnosis = diagnose(world);
   const plan = toldPlan(world);
   const orders = plan.stages.flatMap(({ steps }) => steps.map((step) => orderOf(world, step)));
-  return { diagnosis, problems: problemsOf(diagnosis, wordsIn(world)), plan, orders };
+  const words = wordsIn(world);
+  return {
+    diagnosis,
+    problems: problemsOf(diagnosis, words),
+    warnings: toldWarnings(diagnosis.warnings, words),
+    plan,
+    orders,
+  };
 };

@@ -1,10 +1,11 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import { incidentsOf } from '../../../domain/outages/incidents.ts';
+import { shownIncident } from '../../../domain/outages/incidents.ts';
 import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import type { Period } from '../../../domain/outages/report.ts';
-import { DAY, SECOND, type SimMs } from '../../../domain/units.ts';
+import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
+import { incidentsIn } from '../incidents.ts';
 import { moneyIn } from './figures.ts';
 import { lossesIn, lossesNow, machineOutages, type CausedLoss } from './losses.ts';
 
@@ -48,20 +49,26 @@ const withAftermath = (world: World, { from, to }: Period): Counted => {
   return { ...cutTo(losses, { from, to: end }), recoveryMs: end - to };
 };
 
-/** The incident that has been costing money longest, or else the last one. */
+/** Returns the losses up to now that no virtual machine causes, as when a service is slow or has lost its directory. */
+const otherTrouble = (world: World, from: SimMs): Counted | undefined => {
+  const later = lossesIn(world, { from, to: world.now }).filter(({ isAftermath }) => isAftermath);
+  let last: Period | undefined;
+  for (const loss of later.toSorted((a, b) => a.from - b.from))
+    last = last && loss.from < last.to + MINUTE ? { from: last.from, to: Math.max(last.to, loss.to) } : loss;
+  return last && cutTo(later, last);
+};
+
+/** The incident that all views tell. Other trouble takes its place only while it costs money, or if there is no incident. */
 const incidentIn = (world: World, present: readonly CausedLoss[]): Counted => {
   const { now } = world;
-  const incidents = incidentsOf(machineOutages(world), now);
+  const incident = shownIncident(incidentsIn(world));
+  const own = withAftermath(
+    world,
+    incident ? { from: incident.from, to: incident.to ?? now } : { from: 0, to: 0 },
+  );
+  if (own.to === now || (incident && !present.some(({ isAftermath }) => isAftermath))) return own;
   const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
-  const open =
-    present.length > 0 ? incidents.find(({ from, to }) => from <= oldest && to === now) : undefined;
-  const last = withAftermath(world, open ?? incidents.at(0) ?? { from: 0, to: 0 });
-  if (last.to === now) return last;
-  // A service can also be slow, or lose its directory, while no virtual machine is down.
-  const from = Math.max(last.to, Math.min(oldest, now - LONGEST_AFTERMATH_MS));
-  const later = lossesIn(world, { from, to: now }).filter(({ isAftermath }) => isAftermath);
-  const [other] = incidentsOf(later, now);
-  return other ? cutTo(later, other) : last;
+  return otherTrouble(world, Math.max(own.to, Math.min(oldest, now - LONGEST_AFTERMATH_MS))) ?? own;
 };
 
 export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): PeriodCost => {

@@ -2,6 +2,8 @@
 import { OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { canCluster } from '../../../domain/limits.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { listed } from '../../../domain/text/listed.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { deafTo, JOINS_MS } from '../../cluster/add-node.ts';
@@ -67,9 +69,26 @@ export const isAlike = (world: ReadWorld, cluster: ClusterId, id: HostId): Check
     : null;
 };
 
-/** Its computer is looked up like that of any node which joins (rule R-95). */
-export const isAuthenticated = (world: ReadWorld, host: HostId): Check =>
-  answers(world, 'directory') ? null : refuse('no-directory', 'host', { host: world.hosts[host].name });
+/**
+ * Its computer is looked up like that of any node which joins (rule R-95). Hosts ask only the servers of the datacenter, so
+ * these are named if another virtual machine serves as a domain controller.
+ */
+export const isAuthenticated = (world: ReadWorld, id: HostId): Check => {
+  if (answers(world, 'directory')) return null;
+  const host = world.hosts[id].name;
+  const asked = Object.values(world.servers).filter(({ roles }) => roles.includes('directory'));
+  const hasOther = Object.values(world.vms).some(
+    (vm) => vm.app === 'domain-controller' && isServing(vm) && !asked.some((it) => it.vm === vm.id),
+  );
+  const names = listed(asked.map(({ name }) => name));
+  return refuse(
+    'no-directory',
+    'host',
+    hasOther && asked.length > 0
+      ? { host, used: ` that the hosts use (${names})`, controller: `the directory service on ${names}` }
+      : { host, used: '', controller: 'a domain controller' },
+  );
+};
 
 export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
   const { world } = ctx;

@@ -19,7 +19,7 @@ import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { byPriority, canDrain, drainVm } from '../roles/drain.ts';
 import { endJob } from '../../vmm/job.ts';
 import type { Check } from '../../checks/order.ts';
-import { passes, placeVm } from '../placement/targets.ts';
+import { passes, placeByFreeMemory, placeVm } from '../placement/targets.ts';
 import { whyStays } from '../../checks/reasons.ts';
 import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
 import { stopAsAsked } from '../machines/stop.ts';
@@ -125,8 +125,9 @@ const drainLive = (ctx: Ctx, parts: readonly Part[], job: JobId): boolean => {
 const migrateNext = (ctx: Ctx, parts: readonly Part[], job: JobId): boolean => {
   if (parts.some((part) => isOpen(part) && movesFor(ctx.world, part.vm, job))) return true;
   for (const part of parts.filter(isOpen)) {
-    const { vm, how } = part;
-    const place = placeVm(ctx.world, vm, how === 'live');
+    const { vm, how, host } = part;
+    const choose = ctx.world.hosts[host].evacuation?.byFreeMemory ? placeByFreeMemory : placeVm;
+    const place = choose(ctx.world, vm, how === 'live');
     if ('to' in place) {
       run(ctx, part);
       (how === 'live' ? beginLive : beginMigration)(ctx, vm, place.to, job, ctx.cause);

@@ -36,7 +36,7 @@ const migratesLive = (world: ReadWorld, host: HostId): Check => {
 
 export const startMaintenanceMode: CommandRule<'startMaintenanceMode'> = (
   ctx,
-  { host, machines, forecast = null },
+  { host, machines, forecast = null, byFreeMemory },
 ) => {
   const { world } = ctx;
   const refusal = firstOf(
@@ -52,11 +52,12 @@ export const startMaintenanceMode: CommandRule<'startMaintenanceMode'> = (
   ctx.edit('jobs', job).forecast = forecast;
   ctx.edit('hosts', host).maintenance = { since: ctx.world.now, starting: true };
   beginEvacuation(ctx, host, machines, job, cause);
+  if (byFreeMemory) ctx.edit('hosts', host).evacuation!.byFreeMemory = true;
   return { ok: true, value: { job } };
 };
 
 /** Pauses the node, if nobody has, and moves its virtual machines away one after another. */
-export const evacuateNode: CommandRule<'evacuateNode'> = (ctx, { host, forecast = null }) => {
+export const evacuateNode: CommandRule<'evacuateNode'> = (ctx, { host, forecast = null, byFreeMemory }) => {
   const { world } = ctx;
   const refusal = firstOf(
     () => knownHost(world, host, 'host'),
@@ -72,6 +73,7 @@ export const evacuateNode: CommandRule<'evacuateNode'> = (ctx, { host, forecast 
   const node = world.hosts[host].node!;
   if (!world.nodes[node].paused) pauseNode(ctx, node, cause);
   beginEvacuation(ctx, host, 'move', job, cause);
+  if (byFreeMemory) ctx.edit('hosts', host).evacuation!.byFreeMemory = true;
   return { ok: true, value: { job } };
 };
 

@@ -12,6 +12,8 @@ import { startFailure } from '../../hyperv/start-checks.ts';
 import { canWork, keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { endFlow } from '../../kernel/flows.ts';
+import { unplan } from '../../kernel/outages.ts';
+import type { World } from '../../kernel/world.ts';
 import { checkOwner, userOfLun } from '../../checks/lun-checks.ts';
 import { endJob } from '../../vmm/job.ts';
 import { releaseSpace } from './files.ts';
@@ -47,10 +49,8 @@ const canResume = (world: ReadWorld, vm: Machine): boolean => {
 };
 
 /** From here on it is down although nobody wanted that. */
-export const unplanOutage = (ctx: Ctx, id: VmId, because: CauseId): void => {
-  const vm = ctx.edit('vms', id);
-  if (vm.outage?.planned) vm.outage = { ...vm.outage, planned: false, because };
-};
+export const unplanOutage = (ctx: Ctx, id: VmId, because: CauseId): void =>
+  unplan(ctx.world as World, ctx.edit('vms', id), because);
 
 /** Checkpoints that were removed are merged once it has stopped moving. */
 export const forgetMove = (ctx: Ctx, id: VmId, cause: CauseId): void => {

@@ -7,7 +7,7 @@ import { breaksRule } from '../../cluster/affinity.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { isActiveNode } from '../../cluster/resource.ts';
 import { hasSubnetOf, reachesGuest } from '../../hardware/network.ts';
-import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
+import { assignedMB, balloonedMB, freeMemoryMB } from '../../hyperv/memory.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
 import { hasProcessorsFor } from '../../hyperv/processors.ts';
 import { isFull } from '../../hyperv/virtual-machine.ts';
@@ -86,17 +86,16 @@ const rankOf = (world: ReadWorld, id: VmId, host: HostId, leftMB: number): numbe
   ];
 };
 
-/**
- * The node with the best score (R-881), of those that may have it and have the room: the manager looks at memory, other
- * than the cluster. One that has what it shall be kept apart from comes last (rule R-87), and a reserve is used only if
- * no other node has room. `takenMB`: memory that a plan has promised to other virtual machines.
- */
-export const placeVm = (
-  world: ReadWorld,
-  id: VmId,
-  live: boolean,
-  takenMB: (host: HostId) => number = () => 0,
-): Place => {
+const rankByFreeMemory: typeof rankOf = (world, id, host, leftMB) => {
+  const { node, ramMB } = world.hosts[host];
+  const hasRival = rivals(world, world.vms[id].group!, node!).length > 0;
+  return [Number(hasRival) - (leftMB - balloonedMB(world, host)) / ramMB];
+};
+
+type Search = { live: boolean; takenMB: (host: HostId) => number; rank: typeof rankOf };
+
+/** The first in rank of the nodes that may have it and have the room: the manager looks at memory, other than the cluster. */
+const place = (world: ReadWorld, id: VmId, { live, takenMB, rank }: Search): Place => {
   const { group, lastHost } = world.vms[id];
   const nodes = world.clusters[world.groups[group!].cluster].nodes.map((node) => world.nodes[node].host);
   const needMB = vmMemoryMB(assignedMB(world, id));
@@ -118,8 +117,23 @@ export const placeVm = (
     else if (leftMB < 0) reasons.push(`${world.hosts[host].name} does not have enough memory`);
     else if (isFull(world, world.hosts[host]))
       reasons.push(`${world.hosts[host].name} already runs its maximum number of virtual machines`);
-    else suitable.push({ to: host, rank: rankOf(world, id, host, leftMB) });
+    else suitable.push({ to: host, rank: rank(world, id, host, leftMB) });
   }
   if (suitable.length > 0) return { to: suitable.sort(byRank)[0].to };
   return waits ? { wait: true } : { why: reasons.join('; ') || 'its cluster has no other node' };
 };
+
+/**
+ * The node with the best score (R-881). One that has what it shall be kept apart from comes last (rule R-87), and a reserve
+ * is used only if no other node has room. `takenMB`: memory that a plan has promised to other virtual machines.
+ */
+export const placeVm = (
+  world: ReadWorld,
+  id: VmId,
+  live: boolean,
+  takenMB: Search['takenMB'] = () => 0,
+): Place => place(world, id, { live, takenMB, rank: rankOf });
+
+/** The choice of the versions before ratings, which their histories keep. */
+export const placeByFreeMemory = (world: ReadWorld, id: VmId, live: boolean): Place =>
+  place(world, id, { live, takenMB: () => 0, rank: rankByFreeMemory });

@@ -13,6 +13,8 @@ import { isActiveNode, isPending, resourcesOf, setState, vmsOf } from '../../clu
 import { obstacleOn } from '../../checks/obstacles.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { unplan } from '../../kernel/outages.ts';
+import type { World } from '../../kernel/world.ts';
 import { checkIn, whenDue } from './checks.ts';
 import { higherThan, type Group } from './waits.ts';
 
@@ -54,11 +56,11 @@ export const park = (ctx: Ctx, { id, owner }: Group, parked: Parked): void => {
   callOffStarts(ctx, id, told);
   settleGroup(ctx, id);
   Object.assign(ctx.edit('groups', id), { parked, because: told });
-  for (const { id: vm, outage } of missingOf(ctx.world, id))
-    Object.assign(ctx.edit('vms', vm), {
-      lastFact: told,
-      outage: outage?.planned ? { ...outage, planned: false, because: told } : outage,
-    });
+  for (const missing of missingOf(ctx.world, id)) {
+    const vm = ctx.edit('vms', missing.id);
+    vm.lastFact = told;
+    unplan(ctx.world as World, vm, told);
+  }
 };
 
 const isBusy = (world: ReadWorld, group: Group): boolean =>

@@ -6,6 +6,7 @@ import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
 import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
 import { OrderProvider } from '../../../client/order.tsx';
 import type { ApiProblem } from '../../../client/problem.ts';
+import { incidentsIn } from '../../../engine/business/incidents.ts';
 import { diagnose, forFrames } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything } from '../../../engine/engine.ts';
 import { allFacts } from '../../../engine/kernel/history.ts';
@@ -30,7 +31,8 @@ export const openConsole = (shape: Shape) => {
     const { now: at } = engine.world;
     const none = { changed: {}, removed: {}, facts: [], datacenter: null };
     const diagnosis = forFrames(diagnose(engine.world));
-    return { ...LIVE, ...none, diagnosis, seq, full: false, at, transport: TRANSPORT, ...more };
+    const incidents = incidentsIn(engine.world);
+    return { ...LIVE, ...none, diagnosis, incidents, seq, full: false, at, transport: TRANSPORT, ...more };
   };
   const show = (more: Partial<Frame> = {}) =>
     // Posted from a worker, as it is in the window, a frame is a copy.

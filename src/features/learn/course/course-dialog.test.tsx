@@ -1,8 +1,9 @@
-import { act, cleanup, screen } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { COURSE } from '../../../domain/learn/course.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import { NO_PROGRESS, progressText } from '../../../domain/learn/progress.ts';
+import { readHistory, remember } from '../../../ui/input-history.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { recordLesson, recordScore, setProgress } from '../progress-store.ts';
 import { CourseDialog } from './course-dialog.tsx';
@@ -35,6 +36,17 @@ it('given a lesson that another window completed, when a drill is scored here, t
   act(() => recordScore('empty-a-host', 80));
   await screen.findByRole('button', { name: /Empty a host.*Best: 80 of 100/ });
   expect(screen.getByRole('button', { name: 'Continue with lesson 4' })).toBeDefined();
+});
+
+it('given commands of a learner who completed nothing, when progress is reset, then they are gone until Undo', async () => {
+  remember('Get-VM');
+  show();
+  fireEvent.click(screen.getByRole('button', { name: 'Progress' }));
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'Reset' }));
+  const undo = await screen.findByRole('button', { name: 'Undo' });
+  expect(readHistory()).toEqual([]);
+  fireEvent.click(undo);
+  expect(readHistory()).toEqual(['Get-VM']);
 });
 
 it('given a browser that stores nothing, then Learn says so, and progress lasts as long as the page', async () => {

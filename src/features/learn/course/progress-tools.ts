@@ -9,7 +9,8 @@ import {
   type ReadProgress,
 } from '../../../domain/learn/progress.ts';
 import type { Action } from '../../../ui/action.ts';
-import { download } from '../../../ui/download.ts';
+import { download } from '../../../ui/door/download.ts';
+import { clearHistory, readHistory } from '../../../ui/input-history.ts';
 import { setProgress } from '../progress-store.ts';
 
 /** A real file has about one kilobyte. */
@@ -25,6 +26,7 @@ const readFile = async (file: File): Promise<ReadProgress> => {
 
 export const useProgressTools = (progress: Progress, chooseFile: (take: (file: File) => void) => void) => {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const [hasHistory, setHasHistory] = useState(() => readHistory().length > 0);
   const undo = () => {
     setProgress(progress);
     setOutcome({ text: 'The earlier progress was restored.' });
@@ -32,6 +34,17 @@ export const useProgressTools = (progress: Progress, chooseFile: (take: (file: F
   const replace = (next: Progress, text: string) => {
     setProgress(next);
     setOutcome({ text, undo: isBlank(progress) ? undefined : undo });
+  };
+  const reset = () => {
+    const restoreHistory = clearHistory();
+    setProgress(NO_PROGRESS);
+    const undoBoth = () => {
+      restoreHistory();
+      setHasHistory(hasHistory);
+      undo();
+    };
+    setHasHistory(false);
+    setOutcome({ text: 'Progress was reset, and the PowerShell history was cleared.', undo: undoBoth });
   };
   const load = async (file: File) => {
     const read = await readFile(file);
@@ -49,7 +62,7 @@ export const useProgressTools = (progress: Progress, chooseFile: (take: (file: F
   const actions: Action[] = [
     { id: 'save', label: 'Save to a file', disabled, run: save },
     { id: 'load', label: 'Load from a file…', run: () => chooseFile((file) => void load(file)) },
-    { id: 'reset', label: 'Reset', disabled, run: () => replace(NO_PROGRESS, 'Progress was reset.') },
+    { id: 'reset', label: 'Reset', disabled: hasHistory ? undefined : disabled, run: reset },
   ];
   return { actions, outcome };
 };

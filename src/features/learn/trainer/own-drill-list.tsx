@@ -8,6 +8,7 @@ import { FormProblem } from '../../../ui/form-row.tsx';
 import { useProgress } from '../progress-store.ts';
 import { openDraft, useDraft } from './draft-store.ts';
 import { localTime } from './local-time.ts';
+import { DRILL_NOT_STORED } from './not-stored.ts';
 import type { SendDrill } from './workshop.ts';
 import './trainer.css';
 
@@ -18,6 +19,7 @@ type OwnDrill = {
   identity: string;
   file: object;
   draft: Draft | null;
+  isStored: boolean;
 };
 
 type ListProps = {
@@ -38,7 +40,7 @@ function Item({
   onEdit,
   onClose,
 }: Omit<ListProps, 'drills'> & { drill: OwnDrill }) {
-  const { id, name, keptAt, identity, file, draft } = drill;
+  const { id, name, keptAt, identity, file, draft, isStored } = drill;
   const { start, problem, isLost, isPending } = useOpening(begin, onClose);
   const [asked, ask] = useState<'send' | 'edit' | 'delete' | null>(null);
   const best = bestScore(useProgress().progress, identity);
@@ -75,6 +77,7 @@ function Item({
           {asked === 'delete' ? 'Delete permanently' : 'Delete'}
         </Button>
       </div>
+      {!isStored && <FormProblem>{DRILL_NOT_STORED} Choose Send, then Save to a file.</FormProblem>}
       {asked === 'send' && <Send file={file} />}
       {problem !== null && <FormProblem>{problem}</FormProblem>}
     </li>

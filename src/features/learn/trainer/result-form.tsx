@@ -8,13 +8,17 @@ import { TextField } from './fields.tsx';
 import './trainer.css';
 
 /** Asks for the learner's name, and saves the result. The name is not kept, because classrooms share computers. */
-export function ResultForm({ save }: { save: (learner: string) => Promise<void> }) {
+export function ResultForm({ save }: { save: (learner: string) => Promise<boolean> }) {
   const [name, setName] = useState('');
-  const { mutate, error, isSuccess } = useMutation({
+  const {
+    mutate,
+    error,
+    data: isSaved,
+  } = useMutation({
     mutationFn: async () => {
       if (!isReadable(cleanLine(name)))
         throw new Error('Enter your name, so that your trainer knows whose result it is.');
-      await save(name);
+      return save(name);
     },
   });
   return (
@@ -30,7 +34,7 @@ export function ResultForm({ save }: { save: (learner: string) => Promise<void> 
         <Button submit>Save result</Button>
       </div>
       {error && <FormProblem>{error.message}</FormProblem>}
-      {isSuccess && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}
+      {isSaved && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}
     </form>
   );
 }

@@ -8,6 +8,7 @@ import { useIsColumn } from '../../../ui/column.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { FormProblem } from '../../../ui/form-row.tsx';
 import { DataGrid } from '../../../ui/grid/data-grid.tsx';
+import { NO_DATACENTER } from '../../../ui/door/open-source.ts';
 import { useListExport } from '../../../ui/grid/export-button.tsx';
 import type { GridSort } from '../../../ui/grid/grid-types.ts';
 import { localTime } from './local-time.ts';
@@ -109,7 +110,16 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
           </Button>
           <Button
             disabled={rows.length === 0}
-            onClick={() => save({ label: 'Results', rows, columns: EXPORTED_COLUMNS, getRowId: idOf, sort })}
+            onClick={() =>
+              save({
+                label: 'Results',
+                rows,
+                columns: EXPORTED_COLUMNS,
+                getRowId: idOf,
+                sort,
+                source: NO_DATACENTER,
+              })
+            }
           >
             Save as CSV
           </Button>
@@ -133,6 +143,7 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
       {!isStored && <FormProblem>{NOT_STORED}</FormProblem>}
       <div className="trainer-results">
         <DataGrid
+          source={NO_DATACENTER}
           label="Results"
           noun="result"
           rows={rows}

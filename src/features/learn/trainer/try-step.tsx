@@ -8,8 +8,9 @@ import { FormProblem } from '../../../ui/form-row.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { useSettled } from '../../../ui/use-settled.ts';
-import { changeDraft, discardDraft } from './draft-store.ts';
+import { changeDraft, closeDraft, discardDraft } from './draft-store.ts';
 import { Mistakes } from './mistakes.tsx';
+import { DRILL_NOT_STORED, LOOK_AGAIN_MS } from './not-stored.ts';
 import { OWN_QUERY } from './own-query.ts';
 import { STEP_TITLES, StepPanel } from './step-panel.tsx';
 import type { SendDrill, StepProps } from './workshop.ts';
@@ -102,13 +103,37 @@ export function TryStep({ draft, workshop }: StepProps) {
 
 export function SendStep({ draft, workshop, Send }: StepProps & { Send: SendDrill }) {
   const { data, error } = useTried({ draft, workshop });
+  // Asked again in this step, because the page may have been reloaded since the drill was finished.
+  const keep = async () => {
+    const file = data?.file ?? (await workshop.tryOut(draft)).file;
+    return file !== null && workshop.keep(file, { ...draft, step: 'try' });
+  };
+  const { data: isStored } = useQuery({
+    queryKey: ['drill is stored', data?.file],
+    queryFn: keep,
+    enabled: Boolean(data?.file),
+    refetchInterval: ({ state }) => state.data === false && LOOK_AGAIN_MS,
+    ...OWN_QUERY,
+  });
+  const done = async () => {
+    if (await keep()) return discardDraft();
+    // In this step, another draft would replace it without a question.
+    changeDraft({ step: 'try' });
+    closeDraft();
+  };
+  const isLost = isStored === false;
   return (
     <StepPanel
       step="send"
-      intro={`“${draft.title}” is listed in Learn, where you can edit and send it again.`}
-      next={{ label: 'Done', run: discardDraft }}
+      intro={
+        isLost
+          ? `“${draft.title}” is finished.`
+          : `“${draft.title}” is listed in Learn, where you can edit and send it again.`
+      }
+      next={{ label: 'Done', run: done }}
       error={error}
     >
+      {isLost && <FormProblem>{DRILL_NOT_STORED} Choose Save to a file. Done keeps your draft.</FormProblem>}
       {data?.file && <Send file={data.file} />}
       <p>
         Learners open the link, or drop the file on Failover Lab. After the drill, they choose Save result and

@@ -21,8 +21,8 @@ export type Workshop = {
   tryOut: (draft: RecordedDraft) => Promise<TriedDraft>;
   /** Begins a drill file as a learner. */
   begin: OpenOther<object>;
-  /** Lists a drill in Learn. */
-  keep: (file: object, draft: Draft) => Promise<void>;
+  /** Lists a drill in Learn, and returns whether the browser has stored it. It can be called again to find out. */
+  keep: (file: object, draft: Draft) => Promise<boolean>;
 };
 
 /** Offers a drill file as a link and as a download. */

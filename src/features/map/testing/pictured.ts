@@ -11,6 +11,7 @@ import { placesOf } from '../places.ts';
 import type { Framed } from '../scene.ts';
 import { partsOf } from '../../../explain/picture/parts.ts';
 import { topologyOf } from '../../../explain/picture/topology.ts';
+import { incidentsIn } from '../../../engine/business/incidents.ts';
 
 /** The mirror of a window that opens now. */
 export const mirrorOf = ({ world }: Engine) => {
@@ -25,6 +26,7 @@ export const mirrorOf = ({ world }: Engine) => {
     removed: {},
     facts: allFacts(world.history),
     diagnosis: forFrames(diagnose(world)),
+    incidents: incidentsIn(world),
     datacenter: null,
   });
   return store.getState();

@@ -49,6 +49,10 @@ const numbering = () => {
   return (text: string): number => numbers.get(text) ?? numbers.set(text, numbers.size + 1).size;
 };
 
+const LEFT_OUT = '(left out)';
+
+const networkOf = (subnet: string): string => subnet.split('.', 3).join('.');
+
 type Replace = (text: string) => string;
 
 /** Text that has a form to keep, or that rules read. */
@@ -76,10 +80,15 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
 /** Returns a function that copies a value with its text replaced. The same text always gets the same replacement. */
 export const replacerWith = (names: NeutralNames): (<T extends object>(value: T) => T) => {
   const forms = formsWith(names);
-  const text = (value: string, field: string, around: string): string =>
-    WITHOUT_NAMES.has(field) || CHOICES[field]?.test(value) || ID.test(value)
-      ? value
-      : (forms[field]?.(value) ?? names.of(value, STEMS[field === 'name' ? around : field] ?? 'Name'));
+  const text = (value: string, field: string, around: string): string => {
+    if (WITHOUT_NAMES.has(field) || CHOICES[field]?.test(value) || ID.test(value)) return value;
+    const formed = forms[field]?.(value);
+    if (formed === undefined) return names.of(value, STEMS[field === 'name' ? around : field] ?? 'Name');
+    names.note(value, formed || LEFT_OUT);
+    // The addresses of adapters and clusters begin like their subnet.
+    if (field === 'subnet') names.note(networkOf(value), networkOf(formed));
+    return formed;
+  };
   const copy = (value: unknown, field: string, around: string): unknown => {
     if (typeof value === 'string') return text(value, field, around);
     if (Array.isArray(value)) return value.map((one) => copy(one, field, around));

@@ -6,8 +6,7 @@ import { USUAL_LIBRARY } from '../../../domain/machines/library.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { CLOUD_ACCOUNT } from '../../../domain/clusters/quorum.ts';
 import { ROLE_SERVICES } from '../../../domain/services/roles.ts';
-
-export type Replacement = { before: string; after: string };
+import type { Replacement } from '../../../format/renamer.ts';
 
 /** The product gives these names itself, so they say nothing, and actions refer to them without a definition. */
 const BUILT_IN = new Set(
@@ -42,6 +41,7 @@ export class NeutralNames {
   /** Some rules ignore capitals and others do not, so names that differ only in capitals get such names again. */
   readonly #spellings = new Map<string, string[]>();
   readonly #counts = new Map<string, number>();
+  readonly #others = new Map<string, string>();
 
   /** Numbers names in the given order, with as many digits as keep that order when they are sorted as text. */
   define(stem: string, names: readonly string[]): void {
@@ -64,6 +64,20 @@ export class NeutralNames {
 
   list(): Replacement[] {
     return Array.from(this.#given, ([before, after]) => ({ before, after }));
+  }
+
+  /** Notes text that is no name of an object, but has to be replaced wherever a sentence or a list shows it. */
+  note(before: string, after: string): void {
+    // A file or a list may break the lines of a description in another way.
+    if (before !== after) for (const line of before.split(/[\r\n]+/)) this.#others.set(line.trim(), after);
+  }
+
+  /** The noted texts, and the names that the engine would give to LUNs without the "VM-" of their virtual machine. */
+  others(): Replacement[] {
+    const luns = this.list().flatMap(({ before, after }) =>
+      before.startsWith('VM-') ? { before: `LUN-${before.slice(3)}`, after: `LUN-${after}` } : [],
+    );
+    return [...Array.from(this.#others, ([before, after]) => ({ before, after })), ...luns];
   }
 
   #defined(name: string): string | undefined {

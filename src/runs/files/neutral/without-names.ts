@@ -7,16 +7,12 @@ import { createEngine, reopenEngine } from '../../../engine/engine.ts';
 import { checkInvariants } from '../../../engine/invariants.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
 import { WORLD_VERSION, type World } from '../../../engine/kernel/world.ts';
-import { ordersOf } from '../../../engine/random-faults.ts';
 import { storedForm, type StoredWorld } from '../../../engine/stored/form.ts';
-import type { Saved, SavedBranch } from '../../../protocol/saved.ts';
-import { parseScenario } from '../../../scenario/parse.ts';
-import { toFile } from '../../../scenario/to-file.ts';
+import type { Replacement } from '../../../format/renamer.ts';
+import type { Saved } from '../../../protocol/saved.ts';
 import { openSaved } from '../../timeline/open-saved.ts';
 import { save } from '../../timeline/saved.ts';
-import { definedNames } from './defined-names.ts';
-import { replacerWith } from './fields.ts';
-import type { Replacement } from './names.ts';
+import { branchName, renamedDesign, type History } from './renamed-design.ts';
 
 export type WithoutNames = {
   scenario: Scenario;
@@ -26,14 +22,7 @@ export type WithoutNames = {
   names: Replacement[];
 };
 
-const TITLE = 'Datacenter';
 const PARTS = { createEngine, reopenEngine, checkInvariants };
-
-const checked = (scenario: Scenario): Scenario => {
-  const read = parseScenario(toFile(scenario));
-  if (read.ok) return read.scenario;
-  throw new Error(`${read.problems[0].field}: ${read.problems[0].reason}`);
-};
 
 /** The checksum of what users saw contains names, so it is compared with the names of the original put back. */
 const showsTheSame = (world: World, { state, shown }: Saved): boolean => {
@@ -44,28 +33,14 @@ const showsTheSame = (world: World, { state, shown }: Saved): boolean => {
   return shownSum({ ...world, vms: namedBack(world.vms), hosts: namedBack(world.hosts) }) === shown;
 };
 
-const branchName = ({ name }: SavedBranch, place: number): string =>
-  name === 'Main' ? name : `Branch ${place + 1}`;
-
-/** `original` has its state, and so has each of its branches. */
-export const withoutNames = (file: Scenario, original: Saved): WithoutNames => {
-  const lines = [original, ...(original.branches ?? []).flatMap(({ past }) => past ?? [])];
-  const names = definedNames(
-    file,
-    lines.flatMap(({ actions }) => actions),
-  );
-  const replaced = replacerWith(names);
-  const { name: _, ...design } = file;
-  // The times of random faults are drawn from the names of their targets, so they become timed actions.
-  const timed = { ...design, orders: ordersOf(file), randomFaults: [] };
-  const scenario = checked({ ...replaced(timed), name: TITLE });
+/** `original` has its state, and so has each of its branches. If it ends in the past, `whole` is the entire history. */
+export const withoutNames = (file: Scenario, original: Saved, whole: History = original): WithoutNames => {
+  const { scenario, renamedAction, table } = renamedDesign(file, whole);
   const record = { scenario, run: 0, build: original.build, version: WORLD_VERSION, exact: true };
   let isSame = true;
 
   const repeated = (line: Saved): Saved => {
-    const actions = line.actions.map(
-      (action) => ({ ...action, args: replaced(action.args) }) as typeof action,
-    );
+    const actions = line.actions.map(renamedAction);
     const opening = { parts: PARTS, record, isToCheck: () => false };
     const { engine, entries } = openSaved(opening, { ...line, actions, state: null });
     if (engine.world.now !== line.at) throw new Error('The actions of its history cannot be repeated.');
@@ -80,5 +55,5 @@ export const withoutNames = (file: Scenario, original: Saved): WithoutNames => {
     forkedAt: branch.forkedAt,
     past: branch.past && repeated(branch.past),
   }));
-  return { scenario, past: { ...past, ...(branches && { branches }) }, isSame, names: names.list() };
+  return { scenario, past: { ...past, ...(branches && { branches }) }, isSame, names: table().names };
 };

@@ -68,6 +68,7 @@ export const outcomeIn = (world: World, name: string): Outcome => {
     downtimeMs: listed.reduce((sum, { ms }) => sum + ms, 0),
     memoryMB: host ? assignedMB(world, vm.id) : 0,
     memoryLosses: listed.filter(({ memory }) => memory === 'lost').length,
+    ...(listed.some(({ to }) => to === null) && { isStillDown: true }),
     ...(factor > DEGRADED_ABOVE && { slowdown: Math.round(factor) }),
   };
 };

@@ -1,0 +1,26 @@
+import { globSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { exitsIn } from './exits.ts';
+
+it('given the sources of the window, then nothing downloads, copies or prints except through the door', () => {
+  const files = globSync('src/{app,client,explain,features,link,store,ui}/**/*.{ts,tsx}')
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => !/\.test\.|\/testing\//.test(file));
+  expect(files.length).toBeGreaterThan(500);
+  expect(files.flatMap((file) => exitsIn(file, readFileSync(file, 'utf8')))).toEqual([]);
+});
+
+it.each([
+  "import { download } from '../../ui/door/download.ts';",
+  "import { CopyButton } from '../../ui/door/copy-button.tsx';",
+  "await import('../../ui/door/deliver.ts');",
+  'navigator.clipboard.writeText(text);',
+  "navigator['share']({ text });",
+  "event.clipboardData.setData('text/plain', text);",
+  'open(URL.createObjectURL(blob));',
+  'window.print();',
+  'print();',
+  '<a href={text} download />;',
+])('given a new export with %s, then it is found', (code) => {
+  expect(exitsIn('src/features/new/export.tsx', code)).toHaveLength(1);
+});

@@ -1,0 +1,54 @@
+/** Finds the places where data can leave the page without passing the door, `letOut` in `src/ui/door`. */
+import { posix } from 'node:path';
+import { parseSync, Visitor } from 'vite';
+
+const DOOR = 'src/ui/door/';
+
+/** What the door offers to the rest of the app. Its other files send without asking. */
+const OFFERED = /\/(let-out|use-let-out|copy-out|door-dialog|parcel|open-source)\.tsx?$/;
+
+/** Exports that are not made from a datacenter, with what they contain instead. */
+const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
+  'src/features/assessment/assessment-view.tsx': 'the sample table',
+  'src/features/import/collector.tsx': 'the collector script',
+  'src/features/learn/course/progress-tools.ts': 'the ids of lessons and drills, and scores',
+};
+
+/** Files that use one of the names below for something else. */
+const HARMLESS: Partial<Record<string, string[]>> = {
+  'src/ui/dragging.ts': ['setData'],
+  'src/ui/repeat-input.ts': ['execCommand', 'setData'],
+};
+
+const MEMBERS = /^(clipboard|createObjectURL|download|execCommand|setData|showSaveFilePicker|sendBeacon)$/;
+const OF_WINDOW = /^(print|share|showSaveFilePicker)$/;
+const WINDOWS = /^(window|globalThis|self|navigator)$/;
+/** Few files have any of these, and the others need not be parsed. */
+const SUSPECT =
+  /door\/|clipboard|ObjectURL|download|execCommand|setData|FilePicker|Beacon|\bprint\b|\bshare\b/;
+
+/** Returns a line for each exit in a source file. `file` is its path from the root of the project. */
+export const exitsIn = (file: string, code: string): string[] => {
+  if (file.startsWith(DOOR) || file in WITHOUT_DATACENTER || !SUSPECT.test(code)) return [];
+  const { program, module } = parseSync(file, code);
+  const found: string[] = [];
+  const imported = (wanted: string) => {
+    const target = posix.join(posix.dirname(file), wanted);
+    if (target.startsWith(DOOR) && !OFFERED.test(target)) found.push(`imports ${target}`);
+  };
+  for (const { moduleRequest } of module.staticImports) imported(moduleRequest.value);
+  for (const { moduleRequest: it } of module.dynamicImports) imported(code.slice(it.start + 1, it.end - 1));
+  new Visitor({
+    MemberExpression: ({ object, property }) => {
+      const name = property.type === 'Identifier' ? property.name : String(Reflect.get(property, 'value'));
+      const isOfWindow = object.type === 'Identifier' && WINDOWS.test(object.name) && OF_WINDOW.test(name);
+      if (isOfWindow || (MEMBERS.test(name) && !HARMLESS[file]?.includes(name))) found.push(`uses ${name}`);
+    },
+    CallExpression: ({ callee, arguments: given }) => {
+      if (callee.type === 'Identifier' && callee.name === 'print' && given.length === 0)
+        found.push('uses print');
+    },
+    JSXAttribute: ({ name }) => void (name.name === 'download' && found.push('uses download')),
+  }).visit(program);
+  return found.map((what) => `${file} ${what}`);
+};

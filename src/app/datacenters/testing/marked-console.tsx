@@ -1,0 +1,65 @@
+/** The real worker, API and door around a datacenter of the user whose names are all markers. */
+import { QueryClientProvider } from '@tanstack/react-query';
+import { render } from '@testing-library/react';
+import { readFileSync } from 'node:fs';
+import { Suspense, type ReactNode } from 'react';
+import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
+import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
+import { LIVE } from '../../../protocol/frames.ts';
+import { savedFile } from '../../../runs/files/saved-file.ts';
+import { DatacenterProvider } from '../../../store/hooks.tsx';
+import { NoticesProvider } from '../../../ui/notices.tsx';
+import { CircumstancesProvider } from '../../../ui/report.ts';
+import { createLab } from '../../../worker/testing/lab.ts';
+import { filesLater } from '../files-later.ts';
+import { openTab } from './browser.ts';
+
+export const MARK = /zqx|172\.29\./i;
+
+const BASE = new URL('http://lab.test/');
+const unused = () => Promise.reject(new Error('not part of these tests'));
+
+/** The sample with two nodes, as if it had been imported. */
+const markedFile = (): string => {
+  const text = readFileSync('public/datacenters/two-node.json', 'utf8');
+  const names = new Set(
+    Array.from(text.matchAll(/"(?:name|model|family|description|seed)": "(.*?)"/g), ([, it]) => it),
+  );
+  const file: unknown = JSON.parse(text.replaceAll('10.10.', '172.29.'), (_, value: unknown) =>
+    typeof value === 'string' && names.has(value) ? `zqx${value}` : value,
+  );
+  return JSON.stringify({ ...(file as object), assumptions: [{ topic: 'hardware' }] });
+};
+
+export const openMarkedConsole = async () => {
+  const tab = await openTab(await createLab());
+  const { link, store } = tab;
+  const files = filesLater(link, store, BASE);
+  const opened = await (await files()).openFile(new Blob([markedFile()]), false);
+  if (!opened.ok) throw new Error(opened.message);
+  const surroundings = {
+    link,
+    base: BASE,
+    readScenario: unused,
+    openOther: unused,
+    openApi: unused,
+    savedFile: async (...saved: Parameters<typeof savedFile>) => savedFile(...saved),
+  };
+  const transporter = (path: string, init?: RequestInit) =>
+    tab.until(answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), surroundings));
+  const show = (view: ReactNode) =>
+    render(
+      <CircumstancesProvider value={() => ({ datacenter: store.getState().datacenter })}>
+        <DatacenterProvider store={store}>
+          <QueryClientProvider client={createQueryClient()}>
+            <ClientProvider client={{ transporter, view: LIVE, run: store.getState().datacenter!.run }}>
+              <NoticesProvider>
+                <Suspense>{view}</Suspense>
+              </NoticesProvider>
+            </ClientProvider>
+          </QueryClientProvider>
+        </DatacenterProvider>
+      </CircumstancesProvider>,
+    );
+  return { ...tab, later: files, show };
+};

@@ -1,0 +1,243 @@
+/** Makes every export from a datacenter whose names are all markers, and looks into it. */
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { gunzipSync } from 'node:zlib';
+import type { ReactNode } from 'react';
+import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { USUAL_HOSTS } from '../domain/assessment/clusters.ts';
+import { NEW_DRAFT } from '../domain/learn/draft.ts';
+import type { Result } from '../domain/learn/result.ts';
+import { MINUTE } from '../domain/units.ts';
+import { ServerList } from '../features/assessment/server-list.tsx';
+import { EventsView } from '../features/events/events-view.tsx';
+import { saveFile } from '../features/powershell/save-file.ts';
+import { Script } from '../features/scripts/script-view.tsx';
+import { ValidationView } from '../features/validation/validation-view.tsx';
+import { answer as assess } from '../import/assessment/answer.ts';
+import type { Findings } from '../import/assessment/question.ts';
+import { askTrainer } from '../runs/trainer/ask.ts';
+import { CopyReport } from '../ui/copy-report.tsx';
+import { EXPORTS, type ExportKind } from '../ui/door/exports.ts';
+import { Crashed } from './broken-pages.tsx';
+import { LinkDialog } from './datacenters/link-dialog.tsx';
+import { MARK, openMarkedConsole } from './datacenters/testing/marked-console.tsx';
+import { HelpDialog } from './help-dialog.tsx';
+import { drawNight, OWN } from './learn/nights.ts';
+import { beginDrill } from './learn/trainer/begin-drill.ts';
+import { SaveResult } from './learn/trainer/save-result.tsx';
+import { SendDrill } from './learn/trainer/send.tsx';
+import { createWorkshop } from './learn/trainer/workshop.ts';
+import { Report } from './report.tsx';
+
+type Lab = Awaited<ReturnType<typeof openMarkedConsole>>;
+let lab: Lab;
+let drill: object;
+let night: object;
+/** The name and content of everything that left the page. */
+let sent: (string | Blob)[];
+
+beforeAll(async () => {
+  lab = await openMarkedConsole();
+  const workshop = createWorkshop(await lab.later());
+  await lab.link.send('createCheckpoint', { vm: 'vm:1', checkpoint: 'zqx before', description: 'For zqx' });
+  await lab.advance(MINUTE);
+  await lab.link.send('injectFault', { fault: { kind: 'appCrash', vm: 'vm:2' } });
+  await lab.advance(MINUTE);
+  const { takeover } = await workshop.record(null);
+  await lab.link.send('healEverything', {});
+  await lab.advance(5 * MINUTE);
+  const texts = { title: 'zqxSQL01 is down', story: 'It runs on zqxNODE1.', task: 'Start zqxSQL01.' };
+  const draft = { ...NEW_DRAFT, ...texts, ...(await workshop.record(takeover)) };
+  drill = (await workshop.tryOut({ ...draft, checks: await workshop.proposeChecks(draft) })).file!;
+  night = Reflect.get(await drawNight(lab.files.exercises, { datacenter: OWN, night: 1 }), 'file') as object;
+});
+
+beforeEach(() => {
+  sent = [];
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => String(sent.push(blob as Blob)));
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
+    sent.push(this.download);
+  });
+  vi.spyOn(navigator.clipboard, 'writeText').mockImplementation(async (text) => void sent.push(text));
+  vi.stubGlobal('print', () => {
+    dispatchEvent(new Event('beforeprint'));
+    sent.push(document.querySelector('.ui-printed')!.outerHTML);
+    dispatchEvent(new Event('afterprint'));
+  });
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+const unpacked = async (one: string | Blob): Promise<string> => {
+  const bytes = Buffer.from(typeof one === 'string' ? one : new Uint8Array(await one.arrayBuffer()));
+  const text = (bytes[0] === 0x1f ? gunzipSync(bytes) : bytes).toString();
+  return text.replaceAll(/(?<=#\w+=)H4sI[\w-]+/g, (letters) =>
+    gunzipSync(Buffer.from(letters, 'base64url')).toString(),
+  );
+};
+
+const press = async (name: string | RegExp, role = 'button') => {
+  await waitFor(() => expect(screen.getByRole(role, { name })).not.toHaveProperty('disabled', true));
+  fireEvent.click(screen.getByRole(role, { name }));
+};
+
+/** Answers the dialog of the door, and returns all that was sent, unpacked. */
+const through = async (kind: ExportKind, names: 'neutral' | 'real'): Promise<string> => {
+  const option = await screen.findByLabelText<HTMLInputElement>('Replace all names with neutral ones');
+  const dialog = option.closest<HTMLElement>('[role=dialog]')!;
+  expect([option.checked, sent]).toEqual([true, []]);
+  expect(dialog.textContent).toContain(EXPORTS[kind].contains);
+  if (names === 'real') fireEvent.click(option);
+  await within(dialog).findByText(names === 'real' ? /can read all real names/ : /^Neutral names stand for/);
+  fireEvent.click(dialog.querySelector('.ui-primary')!);
+  await waitFor(() => expect(sent).not.toEqual([]));
+  return (await Promise.all(sent.splice(0).map(unpacked))).join('\n');
+};
+
+const nothing = () => {};
+const VIEW = { selected: null, tab: null, within: null, query: '' };
+const CALLS = { goTo: nothing, onSelect: nothing, onTab: nothing, onQuery: nothing };
+
+/** Shows a part of the console once, and returns what starts the export there. */
+type Way = () => Promise<() => Promise<unknown>>;
+
+const show = (view: ReactNode) => act(async () => void lab.show(view));
+
+const button =
+  (view: () => ReactNode, name: string | RegExp): Way =>
+  async () => {
+    await show(view());
+    return () => press(name);
+  };
+
+const report =
+  (name: string): Way =>
+  async () => {
+    await show(<Report files={lab.later} onClose={nothing} />);
+    await screen.findByText('The report is ready.');
+    expect(document.querySelector('.report-sheet a')).toBeNull();
+    fireEvent.click(screen.getByLabelText(/^Include the replay link/));
+    return () => press(name);
+  };
+
+const list =
+  (view: () => Promise<ReactNode>, name: string): Way =>
+  async () => {
+    await show(await view());
+    await screen.findAllByText(MARK);
+    return async () => {
+      await press('Export');
+      await press(name, 'menuitem');
+    };
+  };
+
+const events = async () => <EventsView {...VIEW} {...CALLS} onKill={nothing} />;
+
+const assessed = async () => {
+  const source = new Blob(['Name,Cores,Memory (GB),CPU average (%)\nzqx-mail,2,4,10\nzqx-web,2,4,10\n']);
+  const { assessment, isOwn } = (await assess({
+    title: '',
+    source,
+    choices: {},
+    hosts: USUAL_HOSTS,
+    leaveOut: false,
+  })) as Findings;
+  return <ServerList {...VIEW} {...CALLS} servers={assessment!.servers} isOwn={isOwn} />;
+};
+
+const crashed: Way = async () => {
+  const { scenario, past } = await lab.saved();
+  const reproduction = { scenario, commands: past.actions };
+  await show(<Crashed status={{ kind: 'crashed', message: '', at: past.at, reproduction }} />);
+  return () => press('Copy steps to reproduce');
+};
+
+const finishedNight: Way = async () => {
+  await lab.until(beginDrill(lab.files.exercises, night, false));
+  for (const order of [{ kind: 'start' }, { kind: 'finish' }] as const)
+    await lab.until(lab.link.timeline('exercise', order));
+  await lab.advance(0);
+  await show(<SaveResult files={lab.later} />);
+  fireEvent.change(await screen.findByLabelText('Your name, for a trainer'), { target: { value: 'Kim' } });
+  return () => press('Save result');
+};
+
+/** A new kind of export does not compile without its row. The result comes last, because it opens a drill. */
+const WAYS: Record<ExportKind, Record<string, Way>> = {
+  datacenter: { Save: async () => async () => void lab.files.save() },
+  link: {
+    'Copy link': async () => {
+      let shown: ReturnType<Lab['show']> | undefined;
+      return () =>
+        act(async () => {
+          shown?.unmount();
+          shown = lab.show(<LinkDialog files={lab.later} onClose={nothing} />);
+        });
+    },
+  },
+  replayLink: { Report: report('Copy replay link') },
+  reportMarkdown: { Report: report('Save as Markdown') },
+  reportPrint: { Report: report('Print report') },
+  reportCsv: { Report: report('Save as CSV') },
+  print: {
+    Validation: async () => {
+      await show(<ValidationView {...VIEW} {...CALLS} onShow={nothing} />);
+      await screen.findByRole('article');
+      return () => press('Print the report…');
+    },
+  },
+  listCsv: { Events: list(events, 'Save as CSV'), Assessment: list(assessed, 'Save as CSV') },
+  listCopy: { Events: list(events, 'Copy list') },
+  script: {
+    'View Script': async () => {
+      await show(<Script orders={() => [{ name: 'pauseVm', args: { vm: 'vm:1' } }]} />);
+      await press('View Script');
+      return () => press('Copy');
+    },
+  },
+  shellFile: {
+    'Export-Csv': async () => async () =>
+      void saveFile({ name: 'zqxNODE1.csv', text: '"zqxSQL01","For zqx"' }),
+  },
+  drillFile: {
+    'a trainer': button(() => <SendDrill file={drill} />, 'Save to a file'),
+    'On call': button(() => <SendDrill file={night} />, 'Save to a file'),
+  },
+  drillLink: { 'a trainer': button(() => <SendDrill file={drill} />, 'Copy link') },
+  steps: {
+    About: button(() => <HelpDialog open="about" apiMode={() => 'page'} onClose={nothing} />, /^Copy steps/),
+    'an internal error': crashed,
+  },
+  errorReport: {
+    'a broken part': button(() => <CopyReport error={new Error('Not found:\nzqxNODE1')} />, 'Copy report'),
+  },
+  result: { 'On call': finishedNight },
+};
+
+const CASES = Object.entries(WAYS).flatMap(([kind, ways]) =>
+  Object.entries(ways).map(([from, way]) => ({ kind: kind as ExportKind, from, way })),
+);
+
+it.each(CASES)(
+  'given $kind from $from, then it asks first, and has a real name only if real names were chosen',
+  async ({ kind, way }) => {
+    const start = await way();
+    await start();
+    const neutral = await through(kind, 'neutral');
+    expect(neutral).toMatch(/(HOST|VM|SERVER)0\d/);
+    expect(neutral.match(new RegExp(`.{0,40}(${MARK.source}).{0,20}`, 'gi'))).toBeNull();
+    await start();
+    expect(await through(kind, 'real')).toMatch(MARK);
+  },
+);
+
+it('given a result with neutral names, then a trainer who has nothing else can verify it', async () => {
+  await show(<SaveResult files={lab.later} />);
+  fireEvent.change(await screen.findByLabelText('Your name, for a trainer'), { target: { value: 'Kim' } });
+  await press('Save result');
+  const text = await through('result', 'neutral');
+  const result = JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as Result;
+  expect(await askTrainer('checkResults', [result], [])).toMatchObject([{ outcome: 'verified' }]);
+});

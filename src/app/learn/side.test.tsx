@@ -1,0 +1,35 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import type { OpenLesson } from '../../domain/learn/exercise.ts';
+import { openConsole } from '../../features/faults/testing/console.tsx';
+import type { DatacenterFiles } from '../datacenters/datacenter-files.ts';
+import type { Place } from '../routing.ts';
+import { TopBar } from '../top-bar.tsx';
+import { Side } from './side.tsx';
+
+const nothing = () => {};
+
+it('given a lesson, when it is left with the keyboard, then the focus is on Learn', async () => {
+  const { store, render } = openConsole({ nodes: 2, vmsPerNode: 1 });
+  store.setState({ exercise: { kind: 'lesson', id: 'any' } as OpenLesson });
+  const leave = async () => {
+    store.setState({ exercise: null });
+    return { ok: true };
+  };
+  const files = async () => ({ exercises: { leave } }) as DatacenterFiles;
+  render(
+    <>
+      <TopBar
+        menus={[{ id: 'file', label: 'File', actions: [] }]}
+        onSearch={nothing}
+        onLearn={nothing}
+        present={{ checked: false, run: nothing }}
+      />
+      <Side place={{} as Place} go={nothing} files={files} onOpen={nothing} />
+    </>,
+  );
+  const button = await screen.findByRole('button', { name: 'Leave the lesson' });
+  button.focus();
+  fireEvent.click(button);
+  await waitFor(() => expect(document.activeElement?.textContent).toBe('Learn'));
+});

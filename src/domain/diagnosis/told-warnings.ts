@@ -1,0 +1,48 @@
+/** Warnings with their remedies, for the API and the command line. */
+import type { AnyId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+import { actionText, repairText } from './plan-text.ts';
+import { warningLine, warningText, worstFirst, type Severity } from './warning-text.ts';
+import { idOf, lacksDirectory, objectOf, type Warning } from './warnings.ts';
+import { sentences, type Words } from './wording.ts';
+
+/** `text` says what is so and why. `remedy` is empty where it ends automatically. */
+export type ToldWarning = {
+  id: string;
+  kind: string;
+  severity: Severity;
+  on: AnyId;
+  since: SimMs | null;
+  isIntended: boolean;
+  text: string;
+  remedy: string;
+};
+
+const remedyOf = (warning: Warning, words: Words): string => {
+  const { kind, repairs, action } = warning;
+  const step = action && actionText(action, words);
+  return sentences(
+    ...new Set(repairs.map(({ fault }) => `${repairText(fault, words)}.`)),
+    repairs.length === 0 && lacksDirectory(warning) && 'Start a domain controller.',
+    kind === 'drainFailed' && 'Check the failed job, remove the obstacle, and evacuate the node again.',
+    step &&
+      (kind === 'drainFailed'
+        ? `Or ${step.replace('R', 'r')}.`
+        : `${step}${kind === 'quarantined' ? ' to clear the quarantine' : ''}.`),
+  );
+};
+
+/** The worst come first. */
+export const toldWarnings = (warnings: readonly Warning[], words: Words): ToldWarning[] =>
+  warnings
+    .map((warning) => ({
+      id: idOf(warning),
+      kind: warning.kind,
+      severity: warningLine(warning, words).severity,
+      on: objectOf(warning),
+      since: warning.since,
+      isIntended: warning.isIntended,
+      text: warningText(warning, words),
+      remedy: remedyOf(warning, words),
+    }))
+    .toSorted(worstFirst);

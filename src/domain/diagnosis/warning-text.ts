@@ -1,0 +1,152 @@
+/** Warnings in words. */
+import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { networkPhrase } from '../clusters/network-phrase.ts';
+import { witnessName } from '../clusters/quorum.ts';
+import type { FaultKind } from '../faults.ts';
+import { UPDATE_STAGES } from '../hosts/update-stages.ts';
+import { causeOf } from '../outages/causes.ts';
+import type { Finding, Warning } from './warnings.ts';
+import { absentText, capitalized, clauses, namesOf, sentences, verbsFor, type Words } from './wording.ts';
+
+/** Serious: users have lost something. Warning: they may with the next failure. Note: an administrator wanted it so. */
+export type Severity = 'serious' | 'warning' | 'note';
+
+const RANK: Record<Severity, number> = { serious: 0, warning: 1, note: 2 };
+
+export const worstFirst = (a: { severity: Severity }, b: { severity: Severity }): number =>
+  RANK[a.severity] - RANK[b.severity];
+
+/** `name` and `text` together are a sentence. What follows a colon in the text can stand alone. */
+type WarningLine = { severity: Severity; name: string; text: string };
+
+type Of<Kind> = Finding & { kind: Kind };
+type Said = [Severity, string];
+
+const ARRAYS: Record<Of<'array'>['why'], Said> = {
+  off: ['serious', 'is off: no host can reach its LUNs'],
+  dataLost: ['serious', 'has lost its LUNs: two disks failed'],
+  noController: ['serious', 'has no working controller: no host can reach its LUNs'],
+  oneController: ['warning', 'has only one working controller left'],
+  unreachable: ['serious', 'has LUNs that no host can reach'],
+};
+
+const ofLuns = ({ luns, how, hosts }: Of<'lunAccess'>, words: Words): Said => {
+  const [where, { is }] = [namesOf(hosts, words), verbsFor(luns.length, {})];
+  const { is: was } = verbsFor(luns.length, { isPast: true });
+  const all: Record<typeof how, Said> = {
+    lost: ['serious', 'cannot be reached from any host'],
+    stolen: ['serious', `${was} reserved by a host outside the cluster`],
+    maintenance: ['warning', `${is} in maintenance mode: no virtual machine can use the volume`],
+    disconnected: ['serious', `${is} disconnected from ${where}`],
+    waiting: ['serious', `cannot be reached from ${where}: I/O is paused`],
+    redirected: ['warning', `can be reached from ${where} only over the network: I/O is redirected`],
+    notPresented: ['warning', `${is} not presented to ${where}`],
+  };
+  return all[how];
+};
+
+const ofFinding = (it: Finding, words: Words): Said => {
+  const left = ({ until }: { until: number }) => formatDuration(until - words.now);
+  switch (it.kind) {
+    case 'noPower':
+      return ['serious', 'has no power'];
+    case 'off':
+      return ['warning', 'is off'];
+    case 'shutDown':
+      return ['note', 'is shut down'];
+    case 'shuttingDown':
+      return ['note', 'is shutting down'];
+    case 'restarting':
+      return ['note', 'is restarting'];
+    case 'booting':
+      return it.after === null
+        ? ['warning', 'is starting']
+        : ['warning', `is restarting after a ${it.after === 'esxCrash' ? 'crash' : 'stop error'}`];
+    case 'serviceHung':
+      return ['serious', `has a hung cluster service and will restart in ${left(it)}`];
+    case 'quarantined':
+      return [
+        'serious',
+        `is Quarantined: the node was lost too often within an hour, and may join again in ${left(it)}`,
+      ];
+    case 'isolated':
+      return ['serious', `is Isolated: its virtual machines are Unmonitored for another ${left(it)} at most`];
+    case 'serviceRestarting':
+      return ['serious', `has no running cluster service: the service restarts in ${left(it)}`];
+    case 'serviceStopped':
+      return ['serious', 'is Down: its cluster service is stopped'];
+    case 'cutOff':
+      return ['serious', 'is no longer a member of its cluster'];
+    case 'joining':
+      return ['warning', it.isClusterUp ? 'is joining its cluster' : 'is waiting for its cluster to start'];
+    case 'paused':
+      return ['note', 'is paused: no virtual machine can move to it'];
+    case 'drainFailed':
+      return ['warning', `is paused, but was not emptied: the node still has ${namesOf(it.vms, words)}`];
+    case 'maintenance':
+      return ['note', it.isStarting ? 'is being evacuated for maintenance mode' : 'is in maintenance mode'];
+    case 'updating':
+      return ['note', UPDATE_STAGES[it.stage].text];
+    case 'storagePaths':
+      return it.up === 0
+        ? ['serious', 'cannot reach any storage']
+        : ['warning', `has ${it.up} of ${formatQuantity(it.of, 'storage path')} left`];
+    case 'noLink':
+      return [
+        'warning',
+        `${verbsFor(it.hosts.length, {}).has} an adapter without a link on ${networkPhrase(words.nameOf(it.network))}`,
+      ];
+    case 'array':
+      return ARRAYS[it.why];
+    case 'lunAccess':
+      return ofLuns(it, words);
+    case 'witnessFailed':
+      return ['warning', 'has failed'];
+    case 'nameFailed':
+      return ['warning', 'has failed: the Cluster Group is not online, so tools cannot connect by that name'];
+    case 'nameOffline':
+      return ['note', 'is offline: tools cannot connect by that name'];
+  }
+};
+
+const nameOf = (it: Finding, words: Words): string => {
+  if (it.kind === 'witnessFailed') return `The ${witnessName(it.model)} of ${words.nameOf(it.cluster)}`;
+  if ('cluster' in it) return `The cluster name ${words.nameOf(it.cluster)}`;
+  if ('luns' in it) return namesOf(it.luns, words);
+  return namesOf('hosts' in it ? it.hosts : ['array' in it ? it.array : it.host], words);
+};
+
+export const warningLine = (finding: Finding, words: Words): WarningLine => {
+  const [severity, text] = ofFinding(finding, words);
+  return { severity, name: nameOf(finding, words), text };
+};
+
+/** Causes that would only repeat the line. */
+const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
+  noPower: ['nodePowerLoss'],
+  array: ['arrayDown', 'controllerFailover', 'secondDiskFailure'],
+  storagePaths: ['storagePathLoss', 'hostStorageLoss'],
+};
+
+/** What led to it and what is in its way, as sentences; empty if its line says it all. */
+export const warningReason = (warning: Warning, words: Words): string => {
+  const causes = warning.causes
+    .map((fact) => causeOf([fact], words.nameOf)!)
+    .filter(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!))
+    .map(({ text }) => text);
+  const obstacle = 'obstacle' in warning && warning.obstacle && { host: warning.host, why: warning.obstacle };
+  return sentences(
+    obstacle && capitalized(`${absentText([obstacle], words)}.`),
+    'lacksDirectory' in warning && warning.lacksDirectory && 'No domain controller responds.',
+    causes.length > 0 && `Cause: ${clauses([...new Set(causes)])}.`,
+    warning.kind === 'witnessFailed' &&
+      warning.retryAt !== null &&
+      `The cluster tries the witness again in ${formatDuration(warning.retryAt - words.now)}.`,
+  );
+};
+
+/** A warning and its reason as whole sentences. */
+export const warningText = (warning: Warning, words: Words): string => {
+  const { name, text } = warningLine(warning, words);
+  return sentences(`${name} ${text}.`, warningReason(warning, words));
+};

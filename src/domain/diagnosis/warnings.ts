@@ -1,0 +1,114 @@
+/** Trouble that need not have stopped a virtual machine yet, but leaves it with less protection. */
+import type { Absent } from '../diagnosis.ts';
+import type { Fact } from '../facts.ts';
+import type { Fault } from '../faults.ts';
+import type { UpdateStage } from '../hosts/updates.ts';
+import type { AnyId, ArrayId, ClusterId, FaultId, GroupId, HostId, LunId, NetworkId, VmId } from '../ids.ts';
+import type { QuorumModel } from '../records/failover-cluster.ts';
+import type { SimMs } from '../units.ts';
+
+/** Why a node whose cluster service runs, or keeps restarting, is not let in. */
+export type JoinObstacle = Extract<Absent['why'], 'cutOff' | 'otherOs' | 'noDirectory' | 'noWitnessDisk'>;
+
+/** A host has at most one of these at a time. `off` stands for `noPower` and `shutDown` while a drill is unfinished. */
+export type HostState =
+  | { kind: 'noPower' | 'shutDown' | 'off' | 'shuttingDown' | 'restarting' | 'serviceStopped' | 'cutOff' }
+  | { kind: 'booting'; after: 'stopError' | 'esxCrash' | null }
+  | { kind: 'serviceHung' | 'quarantined' | 'isolated'; until: SimMs }
+  | { kind: 'serviceRestarting'; until: SimMs; obstacle: JoinObstacle | null }
+  | { kind: 'joining'; isClusterUp: boolean; obstacle: JoinObstacle | null };
+
+/**
+ * How hosts are kept from LUNs. `waiting`: their I/O is paused. `disconnected`: they have given up. `notPresented`: they would
+ * notice only when they need the LUNs. `lost`, `stolen` and `maintenance` concern all hosts.
+ */
+export type LunTrouble =
+  | 'lost'
+  | 'stolen'
+  | 'maintenance'
+  | 'disconnected'
+  | 'waiting'
+  | 'redirected'
+  | 'notPresented';
+
+export type Finding =
+  | (HostState & { host: HostId })
+  | { kind: 'paused'; host: HostId }
+  /** The node is paused, and `vms` did not leave it. */
+  | { kind: 'drainFailed'; host: HostId; vms: VmId[] }
+  | { kind: 'maintenance'; host: HostId; isStarting: boolean }
+  | { kind: 'updating'; host: HostId; stage: Exclude<UpdateStage, 'returning'> }
+  | { kind: 'storagePaths'; host: HostId; up: number; of: number }
+  | { kind: 'noLink'; network: NetworkId; hosts: HostId[] }
+  /** `unreachable` stands for the first three while a drill is unfinished. */
+  | {
+      kind: 'array';
+      array: ArrayId;
+      why: 'off' | 'dataLost' | 'noController' | 'oneController' | 'unreachable';
+    }
+  | { kind: 'lunAccess'; luns: LunId[]; how: LunTrouble; hosts: HostId[] }
+  /** `retryAt`: when the cluster tries it again, once it has given up. `lacksDirectory`: it needs a domain controller, and none responds. */
+  | {
+      kind: 'witnessFailed';
+      cluster: ClusterId;
+      model: QuorumModel;
+      retryAt: SimMs | null;
+      lacksDirectory: boolean;
+    }
+  | { kind: 'nameFailed'; cluster: ClusterId; lacksDirectory: boolean }
+  | { kind: 'nameOffline'; cluster: ClusterId };
+
+export type WarningAction =
+  | {
+      name: 'startHost' | 'startClusterService' | 'resumeNode' | 'stopMaintenanceMode';
+      args: { host: HostId };
+    }
+  | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } }
+  | { name: 'onlineGroup'; args: { group: GroupId } }
+  | { name: 'stopVolumeMaintenance'; args: { lun: LunId } };
+
+export type Warning = Finding & {
+  /** null: no record has the instant. */
+  since: SimMs | null;
+  /** An administrator asked for it, so a recovery plan leaves it unless virtual machines depend on it. */
+  isIntended: boolean;
+  /** The events of the faults that led to it, whether they have ended or not. */
+  causes: Fact[];
+  /** The faults that must be repaired first. */
+  repairs: { id: FaultId; fault: Fault }[];
+  /** The action that ends it after the repairs, if one is needed and would be accepted now. */
+  action: WarningAction | null;
+};
+
+/** The object to which a warning leads. */
+export const objectOf = (finding: Finding): AnyId => {
+  if ('host' in finding) return finding.host;
+  if ('cluster' in finding) return finding.cluster;
+  return 'luns' in finding ? finding.luns[0] : 'array' in finding ? finding.array : finding.network;
+};
+
+const OWN_TOPICS: Partial<Record<Finding['kind'], string>> = {
+  paused: 'pause',
+  drainFailed: 'pause',
+  maintenance: 'maintenance',
+  updating: 'update',
+  storagePaths: 'paths',
+  witnessFailed: 'witness',
+};
+
+/** What a warning is about, in keys that outlast its changes: a host without power boots and joins before it is back. */
+export const topicsOf = (finding: Finding): string[] =>
+  'luns' in finding ? finding.luns : [`${objectOf(finding)}/${OWN_TOPICS[finding.kind] ?? 'state'}`];
+
+/** Unique among the warnings of an instant. */
+export const idOf = (finding: Finding): string =>
+  'how' in finding ? `${finding.luns[0]}/${finding.how}` : topicsOf(finding)[0];
+
+export const lacksDirectory = (finding: Finding): boolean =>
+  'lacksDirectory' in finding
+    ? finding.lacksDirectory
+    : 'obstacle' in finding && finding.obstacle === 'noDirectory';
+
+/** Whether a recovery plan has something to try. */
+export const needsHelp = ({ isIntended, repairs, action }: Warning): boolean =>
+  !isIntended && (repairs.length > 0 || action !== null);

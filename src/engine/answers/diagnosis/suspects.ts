@@ -1,0 +1,63 @@
+/** The records that a diagnosis has to look at. Each test reads one record, so the changes of a frame keep them up to date. */
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { EntityOf } from '../../../domain/records.ts';
+import type { Changed } from '../../../protocol/frames.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { numberOf } from '../../kernel/world.ts';
+import { isImpaired } from './warnings/paths.ts';
+
+type Table = 'vms' | 'luns' | 'hosts' | 'nodes' | 'clusters' | 'resources' | 'arrays';
+type Test<K extends Table> = (record: ReadWorld[K][string]) => boolean;
+
+const TESTS: { [K in Table]: Test<K> } = {
+  vms: (vm) => !isServing(vm),
+  luns: ({ frozen, lost, stolen, maintenance, unreachableFrom, access }) =>
+    frozen !== null ||
+    lost ||
+    stolen ||
+    maintenance !== null ||
+    unreachableFrom.length > 0 ||
+    access.some(({ how }) => how !== 'direct'),
+  hosts: ({ power, goingDown, maintenance, pathsLost, nics }) =>
+    power.kind !== 'on' ||
+    goingDown !== null ||
+    maintenance !== null ||
+    pathsLost > 0 ||
+    nics.some(({ link }) => link === 'down'),
+  nodes: ({ phase, paused, hungUntil, quarantine, isolation }) =>
+    phase.kind !== 'active' || paused || hungUntil !== null || Boolean(quarantine ?? isolation),
+  clusters: ({ updateRun }) => updateRun !== null,
+  resources: ({ state, type }) => state !== 'Online' && (type === 'Network Name' || type === 'IP Address'),
+  arrays: isImpaired,
+};
+
+const TABLES = Object.keys(TESTS) as Table[];
+
+export type Suspects = { [K in Table]: Set<EntityOf<K>['id']> };
+
+/** The tables are typed by kind, which the compiler cannot follow through a loop over all kinds. */
+const note = (suspects: Suspects, table: Table, records: readonly { id: string }[]): void => {
+  const ids: Set<string> = suspects[table];
+  const isSuspect = TESTS[table] as (record: unknown) => boolean;
+  for (const record of records) void (isSuspect(record) ? ids.add(record.id) : ids.delete(record.id));
+};
+
+export const suspectsIn = (world: ReadWorld): Suspects => {
+  const suspects = Object.fromEntries(TABLES.map((table) => [table, new Set()])) as Suspects;
+  for (const table of TABLES) note(suspects, table, allOf<{ id: string }>(world[table]));
+  return suspects;
+};
+
+export const followChanges = (suspects: Suspects, world: ReadWorld, changed: Changed): void => {
+  for (const table of TABLES) {
+    note(suspects, table, changed[table] ?? []);
+    const ids: Set<string> = suspects[table];
+    for (const id of ids) if (!Object.hasOwn(world[table], id)) ids.delete(id);
+  }
+};
+
+export const hasNone = (suspects: Suspects): boolean => TABLES.every((table) => suspects[table].size === 0);
+
+export const inOrder = <Id extends string>(ids: Iterable<Id>): Id[] =>
+  [...ids].sort((a, b) => numberOf(a) - numberOf(b));

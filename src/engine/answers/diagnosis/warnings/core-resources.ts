@@ -1,0 +1,97 @@
+/** The witness and the name of a running cluster. */
+import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
+import type { Fault } from '../../../../domain/faults.ts';
+import type { ClusterId, HostId } from '../../../../domain/ids.ts';
+import { clientNetwork, nameObstacle, obstacleOf } from '../../../cluster/address.ts';
+import { placedIn } from '../../../cluster/resource.ts';
+import { witnessLun } from '../../../cluster/witness-reach.ts';
+import { isShareClosed, isTooSlow } from '../../../cluster/witness.ts';
+import { needsDirectory } from '../../../hardware/directory.ts';
+import { hasLink } from '../../../hardware/network.ts';
+import { shareSiteOf } from '../../../hardware/sites.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { keepsFromDirectory, keepsFromLun, keepsFromSite, takesLink } from './in-the-way.ts';
+import { warningOf } from './warning.ts';
+
+type Cluster = ReadWorld['clusters'][string];
+
+const membersOf = (world: ReadWorld, { component }: Cluster): HostId[] =>
+  world.components[component!].members.map((node) => world.nodes[node].host);
+
+const keepsFromWitness = (world: ReadWorld, fault: Fault, cluster: Cluster): boolean => {
+  const { id, quorumModel } = cluster;
+  const lun = witnessLun(world, id);
+  if (fault.kind === 'witnessSlow') return fault.cluster === id && isTooSlow(world, id);
+  if (fault.kind === 'prUnsupported') return fault.array === lun?.array;
+  if (fault.kind === 'witnessShareDown' || fault.kind === 'cloudKeyChanged')
+    return fault.cluster === id && lun === null;
+  return membersOf(world, cluster).some((host) =>
+    lun === null
+      ? keepsFromSite(world, fault, host, shareSiteOf(world, id)) ||
+        (quorumModel === 'NFSM' && keepsFromDirectory(world, fault, host))
+      : keepsFromLun(world, fault, host, lun.id),
+  );
+};
+
+/** A witness that is being tried again still counts as failed. One that only changes its owner does not. */
+const ofWitness = (world: ReadWorld, it: Cluster): Warning[] => {
+  const { id: cluster, witness, witnessFailure: failure, quorumModel: model } = it;
+  if (witness === null || (failure === null && world.resources[witness].state !== 'Failed')) return [];
+  const { since, because } = world.resources[witness];
+  return [
+    warningOf(
+      world,
+      {
+        kind: 'witnessFailed',
+        cluster,
+        model,
+        retryAt: failure?.retryAt ?? null,
+        lacksDirectory: isShareClosed(world, cluster),
+      },
+      {
+        since: failure?.since ?? since,
+        because,
+        isInTheWay: (fault) => keepsFromWitness(world, fault, it),
+        action: { name: 'bringWitnessOnline', args: { cluster } },
+      },
+    ),
+  ];
+};
+
+const keepsNameOffline = (world: ReadWorld, fault: Fault, cluster: Cluster): boolean => {
+  const { id } = cluster;
+  if (fault.kind === 'duplicateIP' || fault.kind === 'computerObjectDeleted') return fault.cluster === id;
+  const network = clientNetwork(world, id);
+  return membersOf(world, cluster).some(
+    (host) =>
+      (takesLink(fault, host, network) && !hasLink(world, host, network!)) ||
+      (needsDirectory(world, id) && keepsFromDirectory(world, fault, host)),
+  );
+};
+
+/** Between two attempts no resource is Failed, but the obstacle is still there. */
+const ofName = (world: ReadWorld, it: Cluster): Warning[] => {
+  const { id: cluster, coreGroup: group } = it;
+  const down = placedIn(world, world.groups[group]).filter(({ state }) => state !== 'Online');
+  const action = { name: 'onlineGroup', args: { group } } as const;
+  const unwanted = down.find(({ wanted }) => !wanted);
+  if (unwanted)
+    return [
+      warningOf(world, { kind: 'nameOffline', cluster }, { since: unwanted.since, isIntended: true, action }),
+    ];
+  const failed =
+    down.find(({ state }) => state === 'Failed') ?? down.find((one) => obstacleOf(world, one) !== null);
+  if (failed === undefined) return [];
+  const { since, because } = failed;
+  const lacksDirectory = nameObstacle(world, cluster)?.fact === 'nameWithoutDirectory';
+  const isInTheWay = (fault: Fault) => keepsNameOffline(world, fault, it);
+  return [
+    warningOf(world, { kind: 'nameFailed', cluster, lacksDirectory }, { since, because, isInTheWay, action }),
+  ];
+};
+
+/** A stopped cluster is a problem, and has all of its resources offline. */
+export const coreWarnings = (world: ReadWorld, id: ClusterId): Warning[] => {
+  const cluster = world.clusters[id];
+  return cluster.component === null ? [] : [...ofWitness(world, cluster), ...ofName(world, cluster)];
+};

@@ -1,0 +1,129 @@
+/** Hosts that are off or held back, and nodes that are not working members of their cluster. */
+import { updateStageOn } from '../../../../domain/console-status.ts';
+import type { HostState, JoinObstacle, Warning } from '../../../../domain/diagnosis/warnings.ts';
+import { takesPower } from '../../../../domain/faults/power.ts';
+import type { HostId, VmId } from '../../../../domain/ids.ts';
+import type { Cluster, Node } from '../../../../domain/records/failover-cluster.ts';
+import type { Host } from '../../../../domain/records/hardware.ts';
+import { hostAbsence, memberAbsence } from '../../../checks/absence.ts';
+import { shownState } from '../../../cluster/component.ts';
+import { isUnfit } from '../../../cluster/start-failure.ts';
+import { witnessLun } from '../../../cluster/witness-reach.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { allOf } from '../../../kernel/small-tables.ts';
+import { cutsOff, keepsFromDirectory, keepsFromLun } from './in-the-way.ts';
+import { warningOf, type Circumstances, type FaultTest } from './warning.ts';
+
+type HostAsRead = ReadWorld['hosts'][string];
+type NodeAsRead = ReadWorld['nodes'][string];
+type Found = [HostState, Circumstances];
+
+const ofPower = (world: ReadWorld, { id: host, site, power, goingDown, esx }: HostAsRead): Found | null => {
+  const why = hostAbsence(world, host);
+  const { since } = power;
+  if (power.kind === 'booting') {
+    const after = power.after !== 'stopError' ? null : esx ? 'esxCrash' : 'stopError';
+    return [{ kind: 'booting', after }, { since }];
+  }
+  if (why === null) return null;
+  if (why === 'noPower') return [{ kind: why }, { since, isInTheWay: (it) => takesPower(it, host, site) }];
+  if (why === 'shutDown')
+    return [{ kind: why }, { since, isIntended: true, action: { name: 'startHost', args: { host } } }];
+  const kind = why === 'shuttingDown' ? why : 'restarting';
+  return [{ kind }, { since: goingDown?.since ?? since, isIntended: true }];
+};
+
+const joinObstacle = (world: ReadWorld, { id, cluster }: NodeAsRead): JoinObstacle | null => {
+  if (isUnfit(world, id)) return 'otherOs';
+  const why = world.clusters[cluster].component === null ? null : memberAbsence(world, id);
+  return why === 'cutOff' || why === 'noDirectory' || why === 'noWitnessDisk' ? why : null;
+};
+
+const keepsOut = (world: ReadWorld, node: NodeAsRead, obstacle: JoinObstacle | null): FaultTest => {
+  const { id, host, cluster } = node;
+  if (obstacle === 'otherOs') return (fault) => fault.kind === 'mixedVersionJoin' && fault.host === host;
+  if (obstacle === 'noDirectory') return (fault) => keepsFromDirectory(world, fault, host);
+  if (obstacle !== 'noWitnessDisk') return cutsOff(world, id);
+  return (fault) => keepsFromLun(world, fault, host, witnessLun(world, cluster)!.id);
+};
+
+const ofNode = (world: ReadWorld, node: NodeAsRead): Found | null => {
+  const { id, host, phase, hungUntil, quarantine, isolation } = node;
+  const { since } = phase;
+  if (hungUntil !== null) return [{ kind: 'serviceHung', until: hungUntil }, { since: null }];
+  const state = shownState(world, id);
+  // Its cluster shows a node whose service has ended as Up until it is missed.
+  if (phase.kind === 'active' && (state === 'Up' || state === 'Paused')) return null;
+  const action = { name: 'startClusterService', args: { host } } as const;
+  const obstacle = joinObstacle(world, node);
+  const isInTheWay = keepsOut(world, node, obstacle);
+  if (quarantine) {
+    const { until, because } = quarantine;
+    return [
+      { kind: 'quarantined', until },
+      { since: null, isInTheWay, because, action },
+    ];
+  }
+  if (isolation)
+    return [
+      { kind: 'isolated', until: isolation.until },
+      { since: null, isInTheWay, because: isolation.because },
+    ];
+  if (phase.kind === 'active') return [{ kind: 'cutOff' }, { since: null, isInTheWay }];
+  if (phase.kind !== 'stopped') {
+    const isClusterUp = world.clusters[node.cluster].component !== null;
+    return [
+      { kind: 'joining', isClusterUp, obstacle },
+      { since, isInTheWay },
+    ];
+  }
+  // A service that failed always restarts, so only an administrator leaves one stopped on a running host.
+  if (phase.restartAt === null) return [{ kind: 'serviceStopped' }, { since, isIntended: true, action }];
+  return [
+    { kind: 'serviceRestarting', until: phase.restartAt, obstacle },
+    { since, isInTheWay, because: phase.because },
+  ];
+};
+
+/** The roles that are still on a paused node after the last job that was to move them has failed. */
+const notDrained = (world: ReadWorld, { host, pausedSince }: NodeAsRead): VmId[] => {
+  const job = allOf(world.jobs).findLast((it) => it.kind === 'evacuateNode' && it.host === host);
+  if (job?.state !== 'failed' || job.endedAt! < (pausedSince ?? 0)) return [];
+  return world.hosts[host].vms.filter((vm) => world.vms[vm].group !== null);
+};
+
+const ofPause = (world: ReadWorld, node: NodeAsRead): Warning => {
+  const { host, pausedSince: since } = node;
+  const vms = notDrained(world, node);
+  const finding =
+    vms.length > 0 ? ({ kind: 'drainFailed', host, vms } as const) : ({ kind: 'paused', host } as const);
+  return warningOf(world, finding, {
+    since,
+    isIntended: true,
+    action: { name: 'resumeNode', args: { host } },
+  });
+};
+
+const ofMaintenance = (world: ReadWorld, { id: host, maintenance }: HostAsRead): Warning | null =>
+  maintenance &&
+  warningOf(
+    world,
+    { kind: 'maintenance', host, isStarting: maintenance.starting },
+    { since: maintenance.since, isIntended: true, action: { name: 'stopMaintenanceMode', args: { host } } },
+  );
+
+export const hostWarnings = (world: ReadWorld, id: HostId): Warning[] => {
+  const host = world.hosts[id];
+  const node = host.node === null ? undefined : world.nodes[host.node];
+  const run = node && world.clusters[node.cluster].updateRun;
+  // Only read, so the casts merely drop `readonly`.
+  const stage = updateStageOn(host as Host, run as Cluster['updateRun'], node as Node);
+  if (stage)
+    return [warningOf(world, { kind: 'updating', host: id, stage }, { since: null, isIntended: true })];
+  const found = ofPower(world, host) ?? (node && ofNode(world, node));
+  return [
+    found && warningOf(world, { ...found[0], host: id }, found[1]),
+    node?.paused && ofPause(world, node),
+    ofMaintenance(world, host),
+  ].flatMap((warning) => warning || []);
+};

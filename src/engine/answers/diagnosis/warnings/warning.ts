@@ -1,0 +1,37 @@
+/** Completes a finding with its causes and its remedy. */
+import type { Finding, Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
+import type { Fault } from '../../../../domain/faults.ts';
+import type { FactId } from '../../../../domain/ids.ts';
+import type { SimMs } from '../../../../domain/units.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { copy } from '../../../kernel/copy.ts';
+import { chainOf } from '../../../kernel/history.ts';
+import { allOf } from '../../../kernel/small-tables.ts';
+import { accepts } from '../accepts.ts';
+
+export type FaultTest = (fault: Fault) => boolean;
+
+export type Circumstances = {
+  since: SimMs | null;
+  isIntended?: boolean;
+  /** Picks the faults that are in the way now. */
+  isInTheWay?: FaultTest;
+  /** The event that began it. Its fault is the cause once no fault is in the way any more. */
+  because?: FactId | undefined;
+  action?: WarningAction | null;
+};
+
+export const warningOf = (world: ReadWorld, finding: Finding, around: Circumstances): Warning => {
+  const { isIntended = false, isInTheWay, because, action = null } = around;
+  const faults = allOf(world.faults).filter(({ fault }) => isInTheWay?.(fault as Fault));
+  const beginnings = faults.length > 0 ? faults.map((it) => it.because) : because ? [because] : [];
+  const events = beginnings.flatMap((id) => chainOf(world.history, id).slice(0, 1));
+  return {
+    ...finding,
+    since: around.since ?? faults.at(-1)?.since ?? null,
+    isIntended,
+    causes: events.filter(({ kind }) => kind === 'faultInjected'),
+    repairs: faults.map(({ id, fault }) => ({ id, fault: copy(fault as Fault) })),
+    action: action && accepts(world, action.name, action.args) ? action : null,
+  };
+};

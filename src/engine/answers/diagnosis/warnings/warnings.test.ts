@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import { MINUTE, SECOND } from '../../../../domain/units.ts';
+import { openDatacenter, type Opened } from '../../../../explain/testing/datacenter.ts';
+import { PRODUCT_DATACENTERS, productDatacenter } from '../../../../testing/product-datacenters.ts';
+import { sampleSize } from '../../../../testing/sample-size.ts';
+import { accepted, hostNamed, inject, kill } from '../../../testing/run.ts';
+import { checkWarnings, historyWithSequel } from '../../../testing/warning-checks.ts';
+import { toldDiagnosis } from '../../recovery/told.ts';
+
+/** Also checks the warnings against the records, and carries out the plan on a copy. */
+const toldOf = ({ engine }: Opened) => {
+  expect(checkWarnings(engine).wrong).toEqual([]);
+  const { problems, warnings, plan } = toldDiagnosis(engine.world);
+  return {
+    problems,
+    warnings: warnings.map(({ text, remedy }) => `${text} ${remedy}`.trim().replaceAll(/\s/g, ' ')),
+    steps: plan.stages.map(({ text }) => text),
+    outlook: plan.outlook.replaceAll(/\s/g, ' '),
+  };
+};
+
+const pairOf = (os: string) =>
+  openDatacenter('cloud-witness', {
+    clusters: [{ name: 'C', os, quorumModel: 'NDM', witness: 'Spare', nodes: ['HVNODE01', 'HVNODE02'] }],
+  });
+
+describe('the warnings of the diagnosis', () => {
+  it('given a dead node whose virtual machines have failed over, then the plan restores its power', () => {
+    const lab = openDatacenter('reference');
+    kill(lab.engine, 'HVNODE02');
+    lab.after(5 * MINUTE);
+    expect(toldOf(lab)).toEqual({
+      problems: [],
+      warnings: ['HVNODE02 has no power. Restore power to HVNODE02.'],
+      steps: ['Restore power to HVNODE02'],
+      outlook: expect.stringMatching(
+        /^No virtual machine is waiting for a repair\. Protection will be restored in about \d min\.$/,
+      ),
+    });
+  });
+
+  it('given a quarantined node, then they name the end of the quarantine and how to clear it', () => {
+    const lab = openDatacenter('cloud-witness');
+    for (let losses = 0; losses < 3; losses += 1) {
+      lab.inject({ kind: 'clusterServiceKill', host: hostNamed(lab.engine, 'HVNODE02') });
+      lab.after(10 * MINUTE);
+    }
+    expect(toldOf(lab)).toMatchObject({
+      problems: [],
+      warnings: [
+        expect.stringMatching(
+          /^HVNODE02 is Quarantined: .* again in 1 h 50 min\. Cause: the cluster service on HVNODE02 stopped unexpectedly\. Start the cluster service on HVNODE02 to clear the quarantine\.$/,
+        ),
+      ],
+      steps: ['Start the cluster service on HVNODE02'],
+    });
+  });
+
+  it('given a drain that failed, then they name what is still on the node, and the plan resumes nothing', () => {
+    const lab = openDatacenter('two-node');
+    accepted(lab.engine, 'pauseNode', { host: hostNamed(lab.engine, 'NODE1') });
+    accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'NODE2') });
+    lab.after(MINUTE);
+    const left = lab.engine.world.hosts[hostNamed(lab.engine, 'NODE2')].vms;
+    const { warnings, steps } = toldOf(lab);
+    expect(warnings).toEqual([
+      expect.stringMatching(
+        /^NODE2 is paused, but was not emptied: the node still has .* Or resume NODE2\.$/,
+      ),
+      'NODE1 is paused: no virtual machine can move to it. Resume NODE1.',
+    ]);
+    expect(left.filter((vm) => warnings[0].includes(lab.engine.world.vms[vm].name))).toEqual(left);
+    expect(steps).toEqual([]);
+  });
+
+  it('given a node that is paused and has lost its power, then the plan says that it stays paused', () => {
+    const lab = openDatacenter('reference');
+    accepted(lab.engine, 'pauseNode', { host: hostNamed(lab.engine, 'HVNODE02') });
+    kill(lab.engine, 'HVNODE02');
+    lab.after(5 * MINUTE);
+    expect(toldOf(lab)).toMatchObject({
+      steps: ['Restore power to HVNODE02'],
+      outlook: expect.stringMatching(
+        /partly restored .* leaves what an administrator chose: HVNODE02 is paused\.$/,
+      ),
+    });
+  });
+
+  it('given a cluster address that has failed on both nodes, then they name the Cluster Group and the link', () => {
+    const lab = pairOf('2022');
+    const { world } = lab.engine;
+    const network = world.clusters['cluster:1'].networks.find((id) => world.networks[id].role === 3)!;
+    inject(lab.engine, { kind: 'networkDown', network });
+    lab.after(5 * MINUTE);
+    const { name } = world.networks[network];
+    expect(toldOf(lab)).toMatchObject({
+      warnings: expect.arrayContaining([
+        expect.stringMatching(
+          `^The cluster name C has failed: the Cluster Group .* Cause: the ${name} network went down`,
+        ),
+      ]),
+      steps: [`Repair the switch of the ${name} network`, 'Bring Cluster Group online'],
+    });
+  });
+
+  it('given that file sharing is off, then they name the nodes that lost a shared volume, and the setting', () => {
+    const lab = openDatacenter('r2-shared-volumes');
+    for (const { id: network } of Object.values(lab.engine.world.networks))
+      lab.inject({ kind: 'fileSharingOff', network });
+    lab.after(3 * MINUTE);
+    expect(toldOf(lab).warnings).toContainEqual(
+      expect.stringMatching(/disconnected from R2NODE0\d.* Turn on file and printer sharing on/),
+    );
+  });
+
+  it('given a node without storage paths, then they name the paths and the redirected access', () => {
+    const lab = openDatacenter('r2-shared-volumes');
+    const { world } = lab.engine;
+    const { id: host, name } = Object.values(world.hosts).find(
+      ({ mounted, node }) => node && mounted.length === 0,
+    )!;
+    inject(lab.engine, { kind: 'hostStorageLoss', host });
+    lab.after(30 * SECOND);
+    expect(toldOf(lab)).toMatchObject({
+      problems: [],
+      warnings: [
+        expect.stringContaining(`${name} cannot reach any storage.`),
+        expect.stringContaining(`can be reached from ${name} only over the network`),
+      ],
+      steps: [`Reconnect the storage paths of ${name}`],
+    });
+  });
+
+  it.each([
+    ['2008', () => openDatacenter('reference')],
+    ['2022', () => pairOf('2022')],
+  ])(
+    'given an array of %s that was down, then the witness has failed for that reason, and the plan covers it',
+    (_, open) => {
+      const lab = open();
+      const fault = inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+      lab.after(10 * MINUTE);
+      accepted(lab.engine, 'healFault', { fault });
+      lab.after(MINUTE);
+      const { warnings, steps } = toldOf(lab);
+      expect(warnings).toContainEqual(
+        expect.stringMatching(/^The witness disk of \S+ has failed\. Cause: .+ went down\./),
+      );
+      expect(steps).toContainEqual(expect.stringMatching(/^Bring the witness of \S+ online$/));
+    },
+  );
+
+  it('given random histories, then they are what the records show, and the plan mends what it claims to', () => {
+    const given = [
+      ...PRODUCT_DATACENTERS,
+      ...['cloud-witness', 'two-sites', 'vmware-beside-hyper-v'].map(productDatacenter),
+    ];
+    const checked = Array.from({ length: sampleSize(25, 2_000) }, (_, i) => `plan-${i}`).map((seed) => ({
+      seed,
+      ...checkWarnings(historyWithSequel(seed, given)),
+    }));
+    expect(checked.flatMap(({ seed, wrong }) => wrong.map((what) => `${seed}: ${what}`))).toEqual([]);
+    expect(checked.flatMap(({ kinds }) => kinds)).toEqual(
+      expect.arrayContaining(['noPower', 'isolated', 'drainFailed']),
+    );
+    // A plan that claims nothing would pass the other checks.
+    expect(checked.filter(({ left }) => left.length > 0).length).toBeLessThan(checked.length / 25);
+  });
+});

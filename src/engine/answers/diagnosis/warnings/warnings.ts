@@ -1,0 +1,37 @@
+/** Finds the warnings among the records that may have one. */
+import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
+import type { ClusterId, HostId } from '../../../../domain/ids.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { allOf } from '../../../kernel/small-tables.ts';
+import { troubledClusters } from '../clusters.ts';
+import { inOrder, suspectsIn, type Suspects } from '../suspects.ts';
+import { coreWarnings } from './core-resources.ts';
+import { hostWarnings } from './hosts.ts';
+import { arrayWarning, lunWarnings, pathWarnings } from './paths.ts';
+
+/** A node that was removed from its cluster, or is being updated, need not show that in its own record. */
+export const warningsAmong = (
+  world: ReadWorld,
+  suspects: Suspects,
+  troubled: readonly ClusterId[],
+): Warning[] => {
+  const ofClusters = [...troubled, ...suspects.clusters].flatMap((id) => world.clusters[id].nodes);
+  const hosts = inOrder(
+    new Set<HostId>([
+      ...suspects.hosts,
+      ...[...suspects.nodes, ...ofClusters].map((id) => world.nodes[id].host),
+    ]),
+  );
+  return [
+    ...hosts.flatMap((id) => hostWarnings(world, id)),
+    ...(troubled.length + suspects.resources.size === 0 ? [] : allOf(world.clusters)).flatMap(({ id }) =>
+      coreWarnings(world, id),
+    ),
+    ...inOrder(suspects.arrays).map((id) => arrayWarning(world, world.arrays[id])),
+    ...pathWarnings(world, hosts),
+    ...lunWarnings(world, inOrder(suspects.luns)),
+  ];
+};
+
+export const warningsIn = (world: ReadWorld): Warning[] =>
+  warningsAmong(world, suspectsIn(world), troubledClusters(world));

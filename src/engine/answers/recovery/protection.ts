@@ -1,0 +1,203 @@
+/**
+ * Adds the steps that end warnings to a plan that brings virtual machines back. They are played together with its steps, and
+ * are kept only if its promise still holds. What an administrator chose, such as a paused node, is left as it is.
+ */
+import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
+import { needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
+import { same } from '../../../domain/same.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import type { World } from '../../kernel/world.ts';
+import { troubledClusters } from '../diagnosis/clusters.ts';
+import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
+import { warningsAmong, warningsIn } from '../diagnosis/warnings/warnings.ts';
+import { givesWayToBackup } from './from-backup.ts';
+import { nextLook } from './plays.ts';
+import { CALM_MS, PATIENCE_MS, Rehearsal } from './rehearsal.ts';
+
+/** The queue entries for one play. */
+const MOST_WORK = 50_000;
+/** An action that has not helped is not repeated for ever. */
+const MOST_TRIES = 2;
+
+/** An administrator who follows the plan, and from `from` on also attends to warnings. No action is tried for `hopeless` topics. */
+class Protector {
+  readonly play: Rehearsal;
+  /** The added steps, each with the topics for which it was taken. */
+  readonly added: { step: AnyStep; topics: string[] }[] = [];
+  /** For each topic that has had a warning, the look at which the last one was gone; Infinity while there is one. */
+  readonly endedAt = new Map<string, SimMs>();
+  /** As of the last look. */
+  warnings: Warning[] = [];
+  readonly #plan: RecoveryPlan;
+  readonly #suspects: Suspects;
+  readonly #from: SimMs;
+  readonly #hopeless: ReadonlySet<string>;
+  #seen = -1;
+
+  constructor(world: World, plan: RecoveryPlan, from: SimMs, hopeless: ReadonlySet<string>) {
+    // A search of the copy would copy every record.
+    const suspects = suspectsIn(world);
+    this.play = new Rehearsal(world, new Set(plan.keptDown), (changed) =>
+      followChanges(suspects, this.play.world, changed),
+    );
+    this.#suspects = suspects;
+    this.#plan = plan;
+    this.#from = from;
+    this.#hopeless = hopeless;
+  }
+
+  /** Returns false if a step of the plan was refused, or the work is used up. */
+  run(): boolean {
+    const { play } = this;
+    const { world } = play;
+    const rest = [...this.#plan.steps];
+    do {
+      while (rest[0]?.at <= world.now) if (!play.take(rest.shift()!)) return false;
+      this.#look();
+      if (world.now >= this.#from) while (this.warnings.some((warning) => this.#help(warning))) this.#look();
+      const ahead = [rest[0]?.at, this.#from].filter((at) => at > world.now);
+      play.runUntil(Math.min(nextLook(play, this.#plan.at), this.#endsAt, ...ahead));
+      if (play.work > MOST_WORK) return false;
+    } while (world.now < this.#endsAt);
+    this.#look();
+    return true;
+  }
+
+  get #endsAt(): SimMs {
+    const { steps, backAt } = this.#plan;
+    const acted = Math.max(backAt, this.#from, steps.at(-1)?.at ?? 0, this.added.at(-1)?.step.at ?? 0);
+    const ended = [...this.endedAt.values()].reduce(
+      (last, at) => (at < Infinity ? Math.max(last, at) : last),
+      acted,
+    );
+    const isOpen = this.warnings.some(({ isIntended, kind }) => !isIntended || kind === 'restarting');
+    const isDown = this.play.down.size > lostIn(this.#plan).length;
+    return Math.min(acted + PATIENCE_MS, isOpen || isDown ? Infinity : ended + CALM_MS);
+  }
+
+  #look(): void {
+    const { world } = this.play;
+    if (this.#seen === world.nextFact) return;
+    this.#seen = world.nextFact;
+    for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, world.now);
+    this.warnings = warningsAmong(world, this.#suspects, troubledClusters(world));
+    for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, Infinity);
+  }
+
+  /** Takes the next step for a warning, and returns whether there was one. */
+  #help(warning: Warning): boolean {
+    const { play } = this;
+    const { now: at } = play.world;
+    const topics = topicsOf(warning);
+    const isHopeless = warning.repairs.length === 0 && topics.every((topic) => this.#hopeless.has(topic));
+    if (!needsHelp(warning) || isHopeless) return false;
+    const step = nextStepFor(warning, at);
+    if (step === null) return false;
+    const isAlike = ({ name, args }: AnyStep) => name === step.name && same(args, step.args);
+    const tries = this.added.filter((it) => isAlike(it.step));
+    if (tries.length >= MOST_TRIES || tries.at(-1)?.step.at === at) return false;
+    // The plan has its own time for this step.
+    if (this.#plan.steps.some((it) => it.at > at && isAlike(it))) return false;
+    const isTaken =
+      step.name === 'bringWitnessOnline'
+        ? at === this.#plan.at && play.takeFirst(step)
+        : !givesWayToBackup(play.world, step) && play.take(step);
+    if (isTaken) this.added.push({ step, topics });
+    return isTaken;
+  }
+}
+
+const nextStepFor = ({ repairs: [repair], action }: Warning, at: SimMs): AnyStep | null => {
+  if (repair) return { name: 'healFault', args: { fault: repair.id }, fault: repair.fault, at };
+  // Only what an administrator chose has an action that no plan takes, such as the end of maintenance mode.
+  return action && { ...(action as PlanAction), at };
+};
+
+/** Plays once more without the actions that ended nothing. A repair is a gain even so. Returns null if the plan suffers. */
+const protectFrom = (
+  world: World,
+  plan: RecoveryPlan,
+  from: SimMs,
+  hopeless = new Set<string>(),
+): Protector | null => {
+  const protector = new Protector(world, plan, from, hopeless);
+  if (!protector.run()) return null;
+  const { added, endedAt, play } = protector;
+  const isOpen = (topic: string) => endedAt.get(topic) === Infinity;
+  const futile = added.flatMap(({ step, topics }) => (!step.fault && topics.every(isOpen) ? topics : []));
+  if (futile.length > 0) return protectFrom(world, plan, from, new Set([...hopeless, ...futile]));
+  const lost = new Set(lostIn(plan));
+  const keepsPromise = [...play.downAt(plan.backAt), ...play.down].every((vm) => lost.has(vm));
+  return keepsPromise || added.length === 0 ? protector : null;
+};
+
+/** A warning counts as mended if none of its topics has had another for as long as a virtual machine has to stay back. */
+const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly Warning[], at: SimMs) => {
+  const isCalm = (endAt: SimMs) => endAt + CALM_MS <= play.world.now;
+  const mended = first.filter((it) => topicsOf(it).every((topic) => isCalm(endedAt.get(topic) ?? at)));
+  // One that comes and goes may be missing at the last look.
+  const known = new Set(last.flatMap(topicsOf));
+  const recurring = first.filter(
+    (it) => !mended.includes(it) && !topicsOf(it).some((topic) => known.has(topic)),
+  );
+  return {
+    mended,
+    left: [...last, ...recurring],
+    mendedAt: [...endedAt.values()].filter(isCalm).reduce((a, b) => Math.max(a, b), at),
+  };
+};
+
+/** The promise of a plan whose virtual machines are back sooner, or stay up, thanks to the added steps; otherwise null. */
+const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<RecoveryPlan> | null => {
+  const { at: backAt, hit, down } = play.outcome();
+  const isHit = (vm: VmId) => hit.has(vm);
+  if (added.length === 0 || backAt > plan.backAt || down.size !== lostIn(plan).length) return null;
+  if (backAt === plan.backAt && plan.back.every(isHit)) return null;
+  return {
+    backAt,
+    back: plan.back.filter(isHit),
+    awaited: plan.awaited.filter(isHit),
+    interrupted: plan.interrupted.filter(isHit),
+    spared: inOrder([...plan.spared, ...plan.back.filter((vm) => !isHit(vm))]),
+  };
+};
+
+export const withProtection = (world: World, plan: RecoveryPlan): WholePlan => {
+  const warnings = warningsIn(world);
+  const hasWork = plan.steps.length > 0 || warnings.some(({ isIntended }) => !isIntended);
+  // Repairs can get in the way of a recovery, for example by making a start needless. Then they wait for its end.
+  const protector =
+    plan.isTried && hasWork
+      ? (protectFrom(world, plan, plan.at) ?? protectFrom(world, plan, plan.backAt + SECOND))
+      : null;
+  if (protector === null) {
+    const protection = {
+      steps: [],
+      mended: [],
+      left: warnings,
+      mendedAt: plan.at,
+      disturbed: [],
+      quickens: false,
+    };
+    return { ...plan, protection };
+  }
+  const steps = protector.added.map(({ step }) => step);
+  const better = quickened(plan, protector);
+  const whole = { ...plan, ...better };
+  const [back, lost] = [new Set(whole.back), new Set(lostIn(plan))];
+  const disturbed = protector.play
+    .interruptions()
+    .flatMap(({ vm, at }) => (lost.has(vm) || (back.has(vm) && at <= whole.backAt) ? [] : vm));
+  return {
+    ...whole,
+    leftAlone: plan.leftAlone.filter((fault) => !steps.some((step) => same(step.fault, fault))),
+    protection: {
+      ...resultOf(protector, warnings, plan.at),
+      steps,
+      disturbed: inOrder(new Set(disturbed)),
+      quickens: better !== null,
+    },
+  };
+};

@@ -1,0 +1,118 @@
+/** The incidents of a datacenter, and the one that headline, figures, cost, stage and report all tell. */
+import type { VmId } from '../../domain/ids.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import {
+  groupOutages,
+  PLANNED_PAUSE_MS,
+  startOf,
+  type Incident,
+  type Incidents,
+} from '../../domain/outages/incidents.ts';
+import type { PastOutage, Turns } from '../../domain/records/outages.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import { numberOf, type World } from '../kernel/world.ts';
+
+export type AnyOutage = Outage &
+  Turns &
+  Pick<PastOutage, 'vm'> &
+  Partial<Pick<PastOutage, 'reasons' | 'deleted'>>;
+
+const openOutages = (world: World): AnyOutage[] =>
+  allOf(world.vms).flatMap(({ id, outage }) =>
+    outage ? { ...outage, ...world.outages.turns?.[id], vm: id } : [],
+  );
+
+const machinesOf = (outages: readonly AnyOutage[]): VmId[] =>
+  [...new Set(outages.map(({ vm }) => vm))].sort((a, b) => numberOf(a) - numberOf(b));
+
+const lastEnd = (outages: readonly AnyOutage[]): SimMs | null =>
+  outages.reduce<SimMs | null>((last, { to }) => (to === null ? last : Math.max(last ?? to, to)), null);
+
+export const waitOf = ({ now }: World, outage: AnyOutage): SimMs => (outage.to ?? now) - startOf(outage);
+
+/** Of equal ones, the first machine: the order of the list changes when an outage ends. */
+export const longestOf = (world: World, outages: readonly AnyOutage[]): AnyOutage =>
+  outages.reduce((a, b) =>
+    (waitOf(world, b) - waitOf(world, a) || numberOf(a.vm) - numberOf(b.vm)) > 0 ? b : a,
+  );
+
+export const incidentOf = (world: World, outages: readonly AnyOutage[]): Incident => {
+  const open = outages.filter(({ to }) => to === null);
+  const { vm, from } = longestOf(world, outages);
+  return {
+    from: startOf(outages[0]),
+    to: open.length > 0 ? null : lastEnd(outages),
+    planned: outages[0].planned,
+    vms: machinesOf(outages),
+    unavailable: machinesOf(open),
+    deleted: machinesOf(outages.filter(({ deleted }) => deleted)),
+    backAt: lastEnd(outages.filter(({ deleted }) => !deleted)),
+    longest: { vm, from },
+    because: [...new Set(outages.map(({ because }) => because))].sort((a, b) => a - b),
+    memoryLost: outages.every(({ memory }) => memory === 'lost'),
+  };
+};
+
+/**
+ * Returns the outages of each incident of a kind, back to the first `open` one, or else only of the newest. Frames ask
+ * after each event, so older outages are not read.
+ */
+const recentGroups = (world: World, open: readonly AnyOutage[], planned: boolean): AnyOutage[][] => {
+  const { past } = world.outages;
+  const found = [...open];
+  let begins = open.reduce((first, outage) => Math.min(first, startOf(outage)), Infinity);
+  for (let i = past.length - 1; i >= 0; i -= 1) {
+    if (found.length > 0 && past[i].to + PLANNED_PAUSE_MS < begins) break;
+    if (past[i].planned !== planned) continue;
+    found.push(past[i]);
+    begins = Math.min(begins, startOf(past[i]));
+  }
+  return groupOutages(found);
+};
+
+const isWaitedFor = ({ vms }: World, { vm, to, stoppedAt }: AnyOutage): boolean =>
+  to === null && (stoppedAt === undefined || isActive(vms[vm].phase));
+
+/** The pause of a live migration is too short to take the place of a failure. */
+const isNoticed = ({ vms, migrations }: World, { vm, to }: AnyOutage): boolean => {
+  const migration = to === null ? vms[vm].migration : null;
+  return to === null && !(migration !== null && migrations[migration].live);
+};
+
+const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOutage[] | undefined) => {
+  const planned = open.filter((outage) => outage.planned);
+  const isLater = (outage: AnyOutage) => isNoticed(world, outage) && outage.from >= startOf(failure![0]);
+  if (failure === undefined) {
+    const groups = recentGroups(world, planned, true);
+    return groups.findLast((group) => group.some((outage) => isNoticed(world, outage))) ?? groups.at(-1);
+  }
+  return planned.some(isLater)
+    ? recentGroups(world, planned, true).findLast((group) => group.some(isLater))
+    : undefined;
+};
+
+export const incidentsIn = (world: World): Incidents => {
+  const open = openOutages(world);
+  const failures = recentGroups(
+    world,
+    open.filter(({ planned }) => !planned),
+    false,
+  );
+  const waitedFor = failures.findLast((group) => group.some((outage) => isWaitedFor(world, outage)));
+  const failure = waitedFor ?? failures.at(-1);
+  const planned = waitedFor ? undefined : plannedAfter(world, open, failure);
+  return {
+    failure: failure ? incidentOf(world, failure) : null,
+    planned: planned ? incidentOf(world, planned) : null,
+  };
+};
+
+/** The outages of each incident that is still listed, the newest incident first. */
+export const allIncidents = (world: World): AnyOutage[][] => {
+  const all = [...world.outages.past, ...openOutages(world)];
+  return [false, true]
+    .flatMap((planned) => groupOutages(all.filter((outage) => outage.planned === planned)))
+    .sort(([a], [b]) => startOf(b) - startOf(a));
+};

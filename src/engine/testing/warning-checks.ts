@@ -1,0 +1,247 @@
+/** Compares the warnings of a diagnosis with a plain reading of the records, before and after the plan is carried out. */
+import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
+import type { Host, Lun } from '../../domain/records/hardware.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { toldDiagnosis } from '../answers/recovery/told.ts';
+import { fork, type Engine } from '../engine.ts';
+import { stateHash } from '../kernel/hash.ts';
+import type { World } from '../kernel/world.ts';
+import { giveOrder } from '../wiring/by-name.ts';
+import { diceOf } from './dice.ts';
+import { randomHistory } from './random-history.ts';
+
+/**
+ * A random history, often with a sequel. Few histories alone leave something behind after their faults have ended, lose a node
+ * often enough for a quarantine, or drain a node that has nowhere to send its roles.
+ */
+export const historyWithSequel = (seed: string, given: readonly Scenario[]): Engine => {
+  const { engine } = randomHistory(seed, given);
+  const dice = diceOf(`${seed}/sequel`);
+  const wait = (ms: number) => engine.runUntil(engine.world.now + ms);
+  const hosts = Object.values(engine.world.nodes).map(({ host }) => host);
+  const sequel =
+    hosts.length === 0 ? 'none' : dice.pick(['none', 'none', 'heal', 'heal', 'flap', 'cut', 'drain']);
+  if (sequel === 'none') return engine;
+  const host = dice.pick(hosts);
+  if (sequel === 'heal') engine.order('healEverything', {});
+  if (sequel === 'cut') engine.order('injectFault', { fault: { kind: 'partition', host } });
+  for (let losses = 0; sequel === 'flap' && losses < 3; losses += 1) {
+    wait(5 * MINUTE);
+    engine.order('injectFault', { fault: { kind: 'clusterServiceKill', host } });
+  }
+  if (sequel === 'drain') {
+    for (const other of hosts) engine.order('pauseNode', { host: other });
+    engine.order('evacuateNode', { host });
+  }
+  wait(dice.below(4 * MINUTE));
+  return engine;
+};
+
+/** Each line is "id what". A line that ends in "?" may have a warning or not. */
+type Reading = (string | false | null | undefined)[];
+
+const stateOf = (world: World, host: Host): string | null => {
+  if (host.power.kind !== 'on') return 'down';
+  if (host.goingDown) return 'down';
+  if (host.node === null) return null;
+  const node = world.nodes[host.node];
+  const { component } = world.clusters[node.cluster];
+  const isMember = component !== null && world.components[component].members.includes(node.id);
+  if (node.hungUntil !== null) return 'out';
+  if (node.quarantine) return 'quarantined';
+  if (isMember && node.phase.kind === 'active') return null;
+  return node.isolation ? 'isolated' : 'out';
+};
+
+const ofHost = (world: World, host: Host): Reading => {
+  const { id, power, nics } = host;
+  const run = host.cluster && world.clusters[host.cluster].updateRun;
+  const state = stateOf(world, host);
+  const own = [
+    state,
+    host.node && world.nodes[host.node].paused && 'paused',
+    host.maintenance && 'maintenance',
+  ];
+  const { up, of } = pathsOf(host);
+  const unlinked = nics.filter(
+    ({ link, network, purpose }) => link === 'down' && network && purpose !== 'storage',
+  );
+  return [
+    // What an update does to a node in its turn is told as that update.
+    ...(run && run.nodes[run.turn].host === id
+      ? [...own, 'updating'].map((what) => what && `${id} ${what}?`)
+      : own.map((what) => what && `${id} ${what}`)),
+    ...(power.kind === 'on'
+      ? [up < of && `${id} paths`, ...unlinked.map(({ network }) => `${id} link ${network}`)]
+      : []),
+  ];
+};
+
+const ofCluster = (world: World, { id, component, witness, witnessFailure, coreGroup }: Cluster): Reading => {
+  if (component === null) return [];
+  const others = world.groups[coreGroup].resources
+    .filter((it) => it !== witness)
+    .map((it) => world.resources[it]);
+  const state = witness && world.resources[witness].state;
+  return [
+    state === 'Failed' ? `${id} witness` : witnessFailure && `${id} witness?`,
+    others.some((it) => it.state === 'Failed' || !it.wanted)
+      ? `${id} name`
+      : others.some((it) => it.state !== 'Online') && `${id} name?`,
+  ];
+};
+
+const isDark = ({ down, dataLost, controllers, controllersOut }: World['arrays'][string]) =>
+  down || dataLost || controllersOut.length >= controllers;
+
+const ofLun = (world: World, lun: Lun): Reading => {
+  const { id } = lun;
+  if (isDark(world.arrays[lun.array])) return [];
+  if (lun.lost || lun.maintenance === 'on') return [`${id} all`];
+  return [
+    lun.stolen && `${id} all`,
+    lun.frozen && `${id} from ${lun.mountedOn}`,
+    ...lun.unreachableFrom.map((host) => `${id} from ${host}`),
+    ...lun.access.map(({ host, how, until }) => {
+      if (how === 'redirected') return `${id} redirected ${host}${lun.backedUp ? '?' : ''}`;
+      return (how === 'lost' || until !== null) && `${id} from ${host}`;
+    }),
+  ].filter(
+    (line) => !lun.access.some(({ host, how }) => how === 'redirected' && line === `${id} from ${host}`),
+  );
+};
+
+const readRecords = (world: World): string[] =>
+  [
+    ...Object.values(world.hosts).flatMap((host) => ofHost(world, host)),
+    ...Object.values(world.clusters).flatMap((cluster) => ofCluster(world, cluster)),
+    ...Object.values(world.arrays).map(
+      (it) => (isDark(it) || it.controllersOut.length > 0) && `${it.id} array`,
+    ),
+    ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
+  ].filter((line) => typeof line === 'string');
+
+const WHAT: Record<Exclude<Warning['kind'], 'noLink' | 'lunAccess' | 'array'>, string> = {
+  noPower: 'down',
+  shutDown: 'down',
+  off: 'only in a drill',
+  shuttingDown: 'down',
+  restarting: 'down',
+  booting: 'down',
+  serviceHung: 'out',
+  serviceStopped: 'out',
+  serviceRestarting: 'out',
+  joining: 'out',
+  cutOff: 'out',
+  quarantined: 'quarantined',
+  isolated: 'isolated',
+  paused: 'paused',
+  drainFailed: 'paused',
+  maintenance: 'maintenance',
+  updating: 'updating',
+  storagePaths: 'paths',
+  witnessFailed: 'witness',
+  nameFailed: 'name',
+  nameOffline: 'name',
+};
+
+const linesOf = (it: Warning): string[] => {
+  if (it.kind === 'array') return [`${it.array} array`];
+  if (it.kind === 'noLink') return it.hosts.map((host) => `${host} link ${it.network}`);
+  if (it.kind !== 'lunAccess') return [`${'host' in it ? it.host : it.cluster} ${WHAT[it.kind]}`];
+  const how = it.how === 'redirected' ? it.how : 'from';
+  return it.luns.flatMap((lun) =>
+    it.hosts.length === 0 ? `${lun} all` : it.hosts.map((host) => `${lun} ${how} ${host}`),
+  );
+};
+
+/** A host that was without power and is now out of its cluster has not been mended, and neither has a LUN that is redirected. */
+const subjectOf = (line: string): string =>
+  line.replace(/ (down|out|quarantined|isolated)$/, ' state').replace(/^(lun:\d+) .*/, '$1');
+
+type Told = ReturnType<typeof toldDiagnosis>;
+
+const ofList = (world: World, { diagnosis, warnings }: Told): string[] => {
+  const records = readRecords(world);
+  const listed = diagnosis.warnings.flatMap(linesOf);
+  return [
+    ...records
+      .filter((line) => !line.endsWith('?') && !listed.includes(line))
+      .map((line) => `not listed: ${line}`),
+    ...listed
+      .filter((line) => !records.includes(line) && !records.includes(`${line}?`))
+      .map((line) => `listed falsely: ${line}`),
+    ...(new Set(warnings.map(({ id }) => id)).size === warnings.length ? [] : ['two warnings have one id']),
+  ];
+};
+
+const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): string[] => {
+  const engine = fork(running);
+  const { world } = engine;
+  const claimed = new Set(
+    diagnosis.warnings
+      .filter((it) => plan.mended.includes(idOf(it)))
+      .flatMap(linesOf)
+      .map(subjectOf),
+  );
+  const promised = [...plan.back, ...plan.spared].filter((vm) => !plan.disturbed.includes(vm));
+  const wrong: string[] = [];
+  const moments = [
+    ...orders.map((order) => ({
+      at: order.at,
+      take: () => giveOrder(engine, order).ok || wrong.push(`refused: ${JSON.stringify(order)}`),
+    })),
+    {
+      at: plan.backAt,
+      take: () =>
+        wrong.push(...promised.filter((vm) => !isServing(world.vms[vm])).map((vm) => `still down: ${vm}`)),
+    },
+    ...[0, MINUTE, 5 * MINUTE].map((ms) => ({
+      at: plan.mendedAt + ms,
+      take: () =>
+        wrong.push(
+          ...readRecords(world)
+            .filter((line) => !line.endsWith('?') && claimed.has(subjectOf(line)))
+            .map((line) => `not mended: ${line}`),
+        ),
+    })),
+  ];
+  for (const { at, take } of moments.toSorted((a, b) => a.at - b.at)) {
+    engine.runUntil(at);
+    take();
+  }
+  const chosen = diagnosis.warnings
+    .filter(({ isIntended, action }) => isIntended && action)
+    .map(({ action }) => JSON.stringify(action));
+  const undone = plan.stages
+    .flatMap(({ steps, isForProtection }) => (isForProtection ? steps : []))
+    .filter(({ name, args }) => chosen.includes(JSON.stringify({ name, args })));
+  const left = warnings.filter(({ id, isIntended }) => !isIntended && !plan.mended.includes(id));
+  return [
+    ...wrong,
+    ...undone.map(({ name }) => `undoes a choice: ${name}`),
+    ...(left.length > 0 && !plan.outlook.includes('does not mend')
+      ? ['leaves a warning without saying so']
+      : []),
+  ];
+};
+
+/** Returns what is wrong, the kinds of warning that there are, and those that nobody chose and the plan leaves. */
+export const checkWarnings = (engine: Engine) => {
+  const before = stateHash(engine.world);
+  const told = toldDiagnosis(engine.world);
+  const isChanged = stateHash(engine.world) !== before;
+  return {
+    wrong: [
+      ...ofList(engine.world, told),
+      ...ofPlan(engine, told),
+      ...(isChanged ? ['changes the datacenter'] : []),
+    ],
+    kinds: told.warnings.map(({ kind }) => kind),
+    left: told.warnings.filter(({ id, isIntended }) => !isIntended && !told.plan.mended.includes(id)),
+  };
+};

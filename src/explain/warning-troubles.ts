@@ -1,0 +1,34 @@
+/** The warnings of the diagnosis as rows of the list of problems. */
+import { warningLine, warningReason } from '../domain/diagnosis/warning-text.ts';
+import { idOf, objectOf, type Warning } from '../domain/diagnosis/warnings.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
+import type { Trouble } from './trouble.ts';
+import { wordsOf } from './words.ts';
+
+/** Whether the row of its fault says the same. What the cluster made of a fault, such as a quarantine, is news. */
+const repeatsFault = (warning: Warning): boolean => {
+  const { repairs } = warning;
+  if (repairs.length === 0) return false;
+  if (warning.kind === 'witnessFailed') return repairs.some(({ fault }) => 'cluster' in fault);
+  if (warning.kind === 'lunAccess') return warning.how !== 'redirected' && warning.how !== 'disconnected';
+  if ('obstacle' in warning)
+    return warning.obstacle !== 'noDirectory' && warning.obstacle !== 'noWitnessDisk';
+  return warning.kind !== 'quarantined' && warning.kind !== 'isolated' && warning.kind !== 'nameFailed';
+};
+
+export const warningTroubles = (state: DatacenterState): Trouble[] =>
+  state.diagnosis.warnings
+    .filter((warning) => !repeatsFault(warning))
+    .map((warning) => {
+      const words = wordsOf(state);
+      const reason = warningReason(warning, words);
+      return {
+        ...warningLine(warning, words),
+        id: idOf(warning),
+        on: objectOf(warning),
+        since: warning.since,
+        ...(reason && { reason }),
+        // The row of the fault has the repair, which comes first.
+        remedy: warning.repairs.length === 0 ? warning.action : null,
+      };
+    });

@@ -1,0 +1,57 @@
+/** The ways in which a report leaves the page. */
+import type { NoLink } from '../../domain/outages/report.ts';
+import { renamedTexts, type Rename } from '../../format/renamer.ts';
+import { textParcel, type Goods, type NeutralGoods, type Parcel } from '../../ui/door/parcel.ts';
+import { csvOf, markdownOf } from './report-files.ts';
+import { LINK_LABEL, NO_LINK, type ReportText } from './report-text.ts';
+import type { ReportDraft, ReportTools } from './use-report.ts';
+
+/** `link` is null if the page leaves it out. */
+export type Page = Omit<ReportDraft, 'link'> & { text: ReportText; link: string | NoLink | null };
+
+const WITH_LINK =
+  'Its replay link contains the whole datacenter and all actions up to the end of the period.';
+
+export const csvParcel = ({ report: { name, machines, startsAt } }: Page): Parcel =>
+  textParcel('reportCsv', (rename) => ({
+    title: `${rename(name)} report`,
+    file: new Blob([csvOf({ machines: renamedTexts(machines, rename), startsAt })], { type: 'text/csv' }),
+    extension: 'csv',
+  }));
+
+/** Names cannot be replaced inside a link, so `pack` gets another link with the neutral names. */
+const pageParcel =
+  (kind: 'reportMarkdown' | 'reportPrint', pack: (page: Page, rename: Rename, link: Page['link']) => Goods) =>
+  (page: Page, { neutralLinkTo }: ReportTools): Parcel => {
+    const hasLink = typeof page.link === 'string';
+    const parcel = textParcel(kind, async (rename, isNeutral) => {
+      if (!isNeutral || !hasLink) return pack(page, rename, page.link);
+      const { link, warning } = await neutralLinkTo(page.replay);
+      return { ...pack(page, rename, link), warning };
+    });
+    return { ...parcel, also: hasLink ? WITH_LINK : undefined };
+  };
+
+export const markdownParcel = pageParcel('reportMarkdown', ({ report, text }, rename, link) => ({
+  title: `${rename(report.name)} report`,
+  file: new Blob([markdownOf(renamedTexts(text, rename), link)], { type: 'text/markdown' }),
+  extension: 'md',
+}));
+
+export const printParcel = pageParcel('reportPrint', (page, rename, link) => ({
+  print: (text) => {
+    if (text === page.link) return typeof link === 'string' ? link : '';
+    return text === LINK_LABEL && link !== null && typeof link === 'object'
+      ? NO_LINK[link.because]
+      : rename(text);
+  },
+}));
+
+export const neutralReplayLink = async (
+  { replay }: Page,
+  { neutralLinkTo }: ReportTools,
+): Promise<NeutralGoods> => {
+  const { link, ...rest } = await neutralLinkTo(replay);
+  if (typeof link === 'object') throw new Error(NO_LINK[link.because]);
+  return { ...rest, text: link };
+};

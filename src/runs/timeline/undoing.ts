@@ -1,0 +1,98 @@
+/** Where Undo goes back to, and what it tells the user. */
+import type { NameOf } from '../../domain/outages/fact-text.ts';
+import { counted, listed } from '../../domain/text/listed.ts';
+import { gestureIn } from '../../protocol/gesture.ts';
+import { actionText } from './marks.ts';
+import { placeIn } from './order-key.ts';
+import type { Begun, Position, StoredEntry } from './timeline.ts';
+
+/** A gesture that may still start actions. */
+export type InProgress = Begun & { kind: 'script' | 'plan' };
+
+/** `gesture` is null for an action that stands alone. */
+type Last = Position & { gesture: string | null };
+
+/** Timed actions and random faults of the datacenter file would happen again at once, so Undo passes over them. */
+const ofUser = (entries: readonly StoredEntry[]) => entries.filter(({ key }) => placeIn(key) === null);
+
+/**
+ * Returns the gesture that began last, with the position before it. A gesture begins with its first action, so a click
+ * while a script sleeps is later than all of that script. One in progress that has no action yet counts from its start.
+ */
+export const lastGesture = (
+  entries: readonly StoredEntry[],
+  inProgress: readonly Begun[],
+): Last | undefined => {
+  const seen = new Set<string>();
+  let last: Last | undefined;
+  for (const { key, index, entry } of ofUser(entries)) {
+    const gesture = gestureIn(key);
+    if (gesture === null || !seen.has(gesture)) last = { gesture, at: entry.at, entries: index };
+    if (gesture !== null) seen.add(gesture);
+  }
+  const waiting = inProgress
+    .filter(({ gesture, entries: before }) => !seen.has(gesture) && before > (last?.entries ?? -1))
+    .toSorted((a, b) => a.entries - b.entries || a.at - b.at);
+  return waiting.at(-1) ?? last;
+};
+
+export type Undoing = {
+  /** The actions of the last gesture. */
+  own: StoredEntry[];
+  /** What earlier gestures did meanwhile. It is lost with the time in which it happened. */
+  others: StoredEntry[];
+  /** The gestures that lose an action, or their start. They must not go on, since they build on it. */
+  ended: Set<string>;
+  /** Those of them that were in progress, and a plan in any case: it was tried on what is now taken back. */
+  stopped: InProgress[];
+};
+
+export const undoingOf = (
+  entries: readonly StoredEntry[],
+  inProgress: readonly InProgress[],
+  last: Last,
+): Undoing => {
+  const lost = ofUser(entries).filter(({ index }) => index >= last.entries);
+  const isOwn = ({ key, index }: StoredEntry) =>
+    last.gesture === null ? index === last.entries : gestureIn(key) === last.gesture;
+  const gestures = [last.gesture, ...lost.map(({ key }) => gestureIn(key))];
+  const ended = new Set(gestures.filter((gesture) => gesture !== null));
+  return {
+    own: lost.filter(isOwn),
+    others: lost.filter((one) => !isOwn(one)),
+    ended,
+    stopped: inProgress.filter(({ kind, gesture }) => kind === 'plan' || ended.has(gesture)),
+  };
+};
+
+const NAMED = 3;
+
+/** Only the first few get a text: a gesture can have thousands. */
+const quoted = (entries: readonly StoredEntry[], nameOf: NameOf): string =>
+  listed(
+    entries.map(({ entry }, place) => (place < NAMED ? `“${actionText(entry, nameOf)}”` : '')),
+    NAMED,
+  );
+
+const ownText = (own: readonly StoredEntry[], nameOf: NameOf): string => {
+  if (own.length === 0) return 'The simulation is paused at the time when you started it.';
+  if (own.length === 1) return `The simulation is paused just before ${quoted(own, nameOf)}.`;
+  return `The simulation is paused just before these ${own.length} actions: ${quoted(own, nameOf)}.`;
+};
+
+/** `action` is the first action of the gesture, and `text` says all that Undo did. */
+export const undoingText = ({ own, others, stopped }: Undoing, nameOf: NameOf) => {
+  const scripts = stopped.filter(({ kind }) => kind === 'script').length;
+  const sentences = [
+    scripts > 0 && (scripts === 1 ? 'The script was stopped.' : `${scripts} scripts were stopped.`),
+    stopped.length > scripts && 'The recovery plan was stopped.',
+    ownText(own, nameOf),
+    others.length > 0 &&
+      `This also took back ${counted(others.length, 'action')} that followed: ${quoted(others, nameOf)}.`,
+  ];
+  const waiting = scripts > 0 ? 'Run a script' : 'Carry out the plan';
+  return {
+    action: own.length > 0 ? actionText(own[0].entry, nameOf) : waiting,
+    text: sentences.filter(Boolean).join(' '),
+  };
+};

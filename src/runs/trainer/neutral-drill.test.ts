@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { newAttempt } from '../../domain/learn/attempt.ts';
+import { DRILLS } from '../../domain/learn/drills.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { judge } from '../drill/judge.ts';
+import { prove } from '../drill/prove.ts';
+import { drillFrom, drillJson } from '../drill/testing/drills.ts';
+import { checkResults } from './check-results.ts';
+import { neutralDrill, neutralResult } from './neutral-drill.ts';
+import { writeResult } from './result-file.ts';
+
+it.each(DRILLS.slice(0, sampleSize(1, DRILLS.length)))(
+  'given the drill $id with neutral names, then no host or virtual machine is named, and all its claims still hold',
+  ({ id }) => {
+    const { hosts, vms } = drillFrom(drillJson(id)).scenario;
+    const { file } = neutralDrill(drillJson(id));
+    const text = JSON.stringify(file);
+    expect([...hosts, ...vms].map(({ name }) => name).filter((name) => text.includes(name))).toEqual([]);
+    expect(prove(drillFrom(file)).untrue).toEqual([]);
+  },
+);
+
+it('given a trainer who has only the drill with real names, then a result with neutral ones is verified', async () => {
+  const plain = drillJson(DRILLS[0].id) as { datacenter: object };
+  const file = { ...plain, datacenter: { ...plain.datacenter, assumptions: [] } };
+  const drill = drillFrom(file);
+  const { identity, title, scenario, takeoverMs } = drill;
+  const attempt = { ...newAttempt(0), answers: drill.questions.map(() => 0), finishedAt: takeoverMs };
+  const { score } = judge(drill, attempt);
+  const savedAt = '2026-01-01T00:00:00Z';
+  const real = writeResult({ learner: 'Kim', savedAt, drill: { identity, title }, score, attempt, scenario });
+  const { result } = neutralResult(real, file);
+
+  expect(result.drill.identity).toBe(drillFrom(neutralDrill(file).file).identity);
+  expect(await checkResults([result, real], [file])).toMatchObject([
+    { outcome: 'verified' },
+    { outcome: 'verified' },
+  ]);
+});

@@ -1,0 +1,213 @@
+/** All views tell the same incident, and nothing changes one that has ended. */
+import { describe, expect, it } from 'vitest';
+import type { VmId } from '../domain/ids.ts';
+import { shownIncident, type Incidents } from '../domain/outages/incidents.ts';
+import { MINUTE, SECOND } from '../domain/units.ts';
+import { answer } from '../engine/answers/queries.ts';
+import { incidentsIn } from '../engine/business/incidents.ts';
+import { createEngine, type Engine } from '../engine/engine.ts';
+import { diceOf } from '../engine/testing/dice.ts';
+import { ORDERS } from '../engine/testing/random-orders.ts';
+import { randomScenario } from '../engine/testing/random-scenario.ts';
+import { waitText } from '../explain/recovery.ts';
+import { consoleOf, openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
+import { firstChoice, periodOf } from '../features/report/periods.ts';
+import type { CommandName } from '../protocol/commands.ts';
+import { followIncidents } from '../runs/play/frames.ts';
+import { PRODUCT_DATACENTERS } from './product-datacenters.ts';
+import { sampleSize } from './sample-size.ts';
+
+/** What the figures of the Overview and the report say. */
+const told = ({ engine, state }: Opened) => {
+  const { incidents, at } = state();
+  const shown = shownIncident(incidents);
+  const listed = answer(engine, 'incidents', {}).map((incident) => periodOf(incident, at));
+  const { from, total } = answer(engine, 'cost', {});
+  const report = firstChoice(listed, undefined, shown);
+  return {
+    waited: shown && waitText(shown, at),
+    from: shown?.from,
+    cost: { from, total },
+    report: report && { from: report.from, planned: report.planned },
+  };
+};
+
+describe('given a node that was killed, and its failover is over', () => {
+  const afterFailover = (name: 'reference' | 'r2-shared-volumes') => {
+    const opened = openDatacenter(name);
+    opened.after(SECOND);
+    const hit = [...opened.engine.world.hosts['host:2'].vms];
+    opened.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+    opened.after(7 * MINUTE);
+    const before = told(opened);
+    expect(before).toMatchObject({
+      from: SECOND,
+      cost: { from: SECOND },
+      report: { from: SECOND, planned: false },
+    });
+    const order = (action: CommandName, args: object) =>
+      expect(opened.engine.order(action, args as never)).toMatchObject({ ok: true });
+    const elsewhere = (vm: VmId) => (opened.engine.world.vms[vm].lastHost === 'host:1' ? 'host:3' : 'host:1');
+    return { opened, before, hit, order, elsewhere };
+  };
+
+  it('when one of its machines is live migrated, then the figures and the report stay, at each instant', () => {
+    const { opened, before, hit, order, elsewhere } = afterFailover('r2-shared-volumes');
+    order('liveMigrate', { vm: hit[0], to: elsewhere(hit[0]) });
+    for (let i = 0; i < 150; i += 1) {
+      opened.after(400);
+      expect(incidentsIn(opened.engine.world).planned).toBeNull();
+    }
+    expect(answer(opened.engine, 'incidents', {}).map(({ planned }) => planned)).toEqual([true, false]);
+    expect(told(opened)).toEqual(before);
+  });
+
+  it('when one is quick migrated, then all tell that while it lasts, and the failure again afterward', () => {
+    const { opened, before, hit, order, elsewhere } = afterFailover('reference');
+    const from = opened.engine.world.now;
+    order('quickMigrate', { vm: hit[0], to: elsewhere(hit[0]) });
+    opened.after(10 * SECOND);
+    const during = told(opened);
+    expect(during.from).toBeGreaterThanOrEqual(from);
+    expect(during).toMatchObject({
+      cost: { from: during.from },
+      report: { from: during.from, planned: true },
+    });
+    opened.after(5 * MINUTE);
+    expect(told(opened)).toEqual(before);
+  });
+
+  it('when 67 minutes pass, then both figures stay', () => {
+    const { opened, before } = afterFailover('reference');
+    opened.after(67 * MINUTE);
+    expect(told(opened)).toEqual(before);
+  });
+});
+
+it('given a hung guest that was turned off and left, when a node fails later and the guest is started, then these stay two incidents', () => {
+  const { engine, after, inject } = openDatacenter('reference');
+  const vm = engine.world.hosts['host:1'].vms[0];
+  inject({ kind: 'guestHang', vm });
+  after(10 * SECOND);
+  engine.order('turnOffVm', { vm });
+  after(10 * MINUTE);
+  const failedAt = engine.world.now;
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  after(10 * MINUTE);
+  const { failure } = incidentsIn(engine.world);
+  expect(failure).toMatchObject({ from: failedAt, unavailable: [] });
+  engine.order('startVm', { vm });
+  after(10 * MINUTE);
+  expect(incidentsIn(engine.world).failure).toEqual(failure);
+  expect(answer(engine, 'incidents', {}).map(({ from }) => from)).toEqual([failedAt, 0]);
+});
+
+/** Actions on the machines of an incident, which are drawn more often than the others. */
+const LIKELY: readonly CommandName[] = [
+  'quickMigrate',
+  'liveMigrate',
+  'turnOffVm',
+  'startVm',
+  'configureVm',
+  'deleteVm',
+  'cloneVm',
+  'updateCluster',
+];
+/** New figures price an incident again, and the users and shares of services are such figures. */
+const REPRICING: readonly CommandName[] = ['configureMoney', 'addService', 'changeService', 'removeService'];
+const ACTIONS = (Object.keys(ORDERS) as CommandName[]).filter((name) => !REPRICING.includes(name));
+
+/** Watches the records at each settled instant, and notes when the first machine fails and the last is back. */
+const watchFailures = (engine: Engine) => {
+  const spans: { from: number; to: number | null }[] = [];
+  const look = () => {
+    const isDown = Object.values(engine.world.vms).some(({ outage }) => outage?.planned === false);
+    const open = spans.at(-1)?.to === null ? spans.at(-1) : undefined;
+    if (isDown && !open) spans.push({ from: engine.world.now, to: null });
+    if (!isDown && open) open.to = engine.world.now;
+  };
+  const runUntil = (at: number, each: () => void) => {
+    for (let next: number | null = engine.world.now; next !== null && next <= at; next = engine.nextAt()) {
+      engine.runUntil(next);
+      look();
+      each();
+    }
+    engine.runUntil(at);
+  };
+  return { spans, runUntil };
+};
+
+const checkHistory = (seed: string): number => {
+  const dice = diceOf(seed);
+  const scenario = dice.roll() < 0.6 ? { ...dice.pick(PRODUCT_DATACENTERS), seed } : randomScenario(seed);
+  const engine = createEngine({ ...scenario, orders: [] });
+  const opened = consoleOf(engine);
+  const { spans, runUntil } = watchFailures(engine);
+  const follow = followIncidents();
+  let sent: Incidents = incidentsIn(engine.world);
+  const ended = new Map<string, object>();
+  let hasStopped = false;
+
+  for (let step = 0; step < 10; step += 1) {
+    const name = dice.pick([
+      ...(['injectFault', 'injectFault', 'healFault'] as const),
+      dice.pick(LIKELY),
+      dice.pick(LIKELY),
+      dice.pick(ACTIONS),
+    ]);
+    const order = ORDERS[name](engine, dice);
+    if (order) engine.order(order.name, order.args as never);
+    runUntil(engine.world.now + 1 + dice.below(dice.pick([10 * SECOND, 3 * MINUTE, 20 * MINUTE])), () => {
+      sent = follow(engine.world, engine.takeChanges().facts).incidents ?? sent;
+      hasStopped ||= Object.values(engine.world.outages.turns ?? {}).some(
+        (turns) => turns?.stoppedAt !== undefined,
+      );
+    });
+    const where = `seed ${seed}, after step ${step} (${name})`;
+    const { now } = engine.world;
+    const listed = answer(engine, 'incidents', {});
+    const { failure, planned } = incidentsIn(engine.world);
+    const shown = planned ?? failure;
+
+    const outline = ({ from, to }: { from: number; to: number | null }) => ({ from, to });
+    // A machine that an administrator has stopped holds no later failure in its incident.
+    if (!hasStopped)
+      expect(
+        listed
+          .filter((one) => !one.planned)
+          .map(outline)
+          .toReversed(),
+        where,
+      ).toEqual(spans.filter(({ from, to }) => from !== to));
+    // The longest outage so far can change between two events.
+    expect({ ...shownIncident(sent), longest: null }, where).toEqual({ ...shown, longest: null });
+
+    const figures = told(opened);
+    expect(figures.report, where).toEqual(shown ? { from: shown.from, planned: shown.planned } : undefined);
+    const headline = opened.outage();
+    if (headline?.hit.length) expect(headline.since, where).toBe(failure?.from);
+    if (shown && (shown.to === null || answer(engine, 'cost', {}).perHour === 0))
+      expect(figures.cost, where).toEqual({
+        from: shown.from,
+        total: answer(engine, 'cost', periodOf({ ...listed[0], ...shown }, now)).total,
+      });
+
+    const present = new Map<string, object>();
+    for (const { cause: _, ...incident } of listed) {
+      // Planned downtime can continue after a pause, and services come back after their machines.
+      if (incident.to === null || incident.to + MINUTE > now) continue;
+      const key = `${incident.from} ${incident.planned}`;
+      present.set(key, incident);
+      const { to, total } = answer(engine, 'cost', { from: incident.from, to: incident.to });
+      if (to < now) present.set(`cost of ${key}`, { total: Math.round(total * 100) });
+    }
+    expect(Object.fromEntries(present), where).toMatchObject(Object.fromEntries(ended));
+    for (const [key, value] of present) ended.set(key, value);
+  }
+  return ended.size;
+};
+
+it('given random histories, then frames, headline, figures and report tell the incident that the records show, and none that has ended changes', () => {
+  const seeds = Array.from({ length: sampleSize(12, 2_000) }, (_, number) => `incidents/${number}`);
+  expect(seeds.map(checkHistory).filter((ended) => ended > 0).length).toBeGreaterThan(seeds.length / 4);
+});

@@ -1,0 +1,22 @@
+/** A page that was loaded over plain HTTP has no clipboard, but may still answer the Copy command. */
+const byCommand = (text: string): boolean => {
+  const write = (event: ClipboardEvent) => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', write);
+  // oxlint-disable-next-line typescript/no-deprecated
+  const isCopied = 'execCommand' in document && document.execCommand('copy');
+  document.removeEventListener('copy', write);
+  return isCopied;
+};
+
+/** Returns false if the browser refuses. */
+export const toClipboard = async (text: string): Promise<boolean> => {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return byCommand(text);
+  }
+};

@@ -1,0 +1,63 @@
+/** Every kind of export that can have the user's names: the title of its dialog, and what the result contains. */
+
+export type ExportKind = keyof typeof EXPORTS;
+
+const REPORT = 'The report lists the events, outages and cost of the period.';
+const DRILL =
+  'the whole datacenter of the drill, its solution and its texts. In the texts, only the names of objects can be replaced.';
+
+export const EXPORTS = {
+  datacenter: {
+    title: 'Save',
+    contains: 'The file contains the whole datacenter, with all actions and branches.',
+  },
+  link: {
+    title: 'Copy link',
+    contains:
+      'The link contains the whole datacenter and all actions of the current branch. It opens a copy with the current state. Nothing is sent to a server.',
+  },
+  replayLink: {
+    title: 'Copy replay link',
+    contains:
+      'The link contains the whole datacenter, not only the incident, and all actions up to the end of the period.',
+  },
+  reportMarkdown: { title: 'Save as Markdown', contains: REPORT },
+  reportPrint: { title: 'Print report', contains: REPORT },
+  reportCsv: {
+    title: 'Save as CSV',
+    contains: 'The file lists each virtual machine that was down, with its times and causes.',
+  },
+  print: { title: 'Print', contains: 'The printout shows this page, with the name of the datacenter.' },
+  listCsv: { title: 'Save as CSV', contains: 'The file contains the rows and columns of this list.' },
+  listCopy: {
+    title: 'Copy list',
+    contains: 'The text contains the copied rows, with the columns of this list.',
+  },
+  script: { title: 'Copy script', contains: 'The script names the objects that it works on.' },
+  shellFile: {
+    title: 'Save the file of the command',
+    contains:
+      'The file contains what the command wrote. A name that the command has shortened or changed cannot be replaced.',
+  },
+  drillFile: {
+    title: 'Save the drill',
+    contains: `The file contains ${DRILL}`,
+  },
+  drillLink: {
+    title: 'Copy link',
+    contains: `The link contains ${DRILL}`,
+  },
+  result: {
+    title: 'Save result',
+    contains:
+      'The file contains your name, your score and your actions. For a night on call, it also contains the whole datacenter.',
+  },
+  steps: {
+    title: 'Copy steps to reproduce',
+    contains: 'The text contains the whole datacenter and all actions.',
+  },
+  errorReport: {
+    title: 'Copy report',
+    contains: 'The text contains the error, the open view, and the name and description of the datacenter.',
+  },
+} satisfies Record<string, { title: string; contains: string }>;

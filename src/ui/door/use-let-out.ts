@@ -1,0 +1,23 @@
+import { useNotify } from '../notices.tsx';
+import { letOut } from './let-out.ts';
+import { textParcel, type Parcel } from './parcel.ts';
+
+/** `letOut` for a button or menu entry, which has no place of its own for an error. */
+export const useLetOut = (): ((parcel: Parcel) => void) => {
+  const notify = useNotify();
+  return (parcel) =>
+    void letOut(parcel).catch((error: Error) =>
+      notify({
+        kind: 'error',
+        title: 'Nothing was exported',
+        text: error.message,
+        next: 'Check the connection, then try again.',
+      }),
+    );
+};
+
+/** Prints the part of the view that is marked `ui-printed`. */
+export const usePrint = (): (() => void) => {
+  const send = useLetOut();
+  return () => send(textParcel('print', (rename) => ({ print: rename })));
+};

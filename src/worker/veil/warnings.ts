@@ -1,0 +1,51 @@
+/** The warnings that a learner gets: states that Windows shows, without their causes and repairs. */
+import type { Finding, Warning } from '../../domain/diagnosis/warnings.ts';
+
+/** A function returns the fields that differ, or null to hide the warning. */
+type Mask<K> = 'shown' | 'hidden' | ((warning: Warning & { kind: K }) => Partial<Warning> | null);
+
+/** From outside, a host without power looks like one that was shut down. */
+const merelyOff: Mask<'noPower' | 'shutDown'> = ({ host }) => ({
+  kind: 'off',
+  isIntended: false,
+  action: { name: 'startHost', args: { host } },
+});
+
+const UNNOTICED: ReadonlySet<string> = new Set(['stolen', 'notPresented']);
+
+/** What no virtual machine or node has noticed yet is for the learner to find, in the lists of hosts and storage. */
+const MASKS: { [K in Finding['kind']]: Mask<K> } = {
+  noPower: merelyOff,
+  shutDown: merelyOff,
+  off: 'shown',
+  shuttingDown: 'shown',
+  restarting: 'shown',
+  booting: 'shown',
+  serviceHung: 'hidden',
+  serviceStopped: 'shown',
+  serviceRestarting: () => ({ obstacle: null }),
+  joining: () => ({ obstacle: null }),
+  cutOff: 'hidden',
+  // Without a time of its own, a warning has that of its fault.
+  quarantined: () => ({ since: null }),
+  isolated: () => ({ since: null }),
+  paused: 'shown',
+  drainFailed: 'shown',
+  maintenance: 'shown',
+  updating: 'shown',
+  storagePaths: 'hidden',
+  noLink: 'hidden',
+  array: ({ why }) => (why === 'oneController' ? null : { why: 'unreachable', since: null }),
+  lunAccess: ({ how, since }) => (UNNOTICED.has(how) ? null : { since: how === 'lost' ? null : since }),
+  witnessFailed: () => ({ lacksDirectory: false }),
+  nameFailed: () => ({ lacksDirectory: false }),
+  nameOffline: 'shown',
+};
+
+export const veiledWarnings = (warnings: readonly Warning[]): Warning[] =>
+  warnings.flatMap((warning) => {
+    // The table is typed by kind, which the compiler cannot follow through a union.
+    const mask = MASKS[warning.kind] as Mask<Finding['kind']>;
+    const seen = mask === 'hidden' ? null : mask === 'shown' ? {} : mask(warning);
+    return seen === null ? [] : [{ ...warning, ...seen, causes: [], repairs: [] } as Warning];
+  });

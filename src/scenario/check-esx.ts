@@ -7,7 +7,8 @@ type Host = DatacenterFile['hosts'][number];
 type Vm = DatacenterFile['vms'][number];
 type Esx = NonNullable<Host['esx']>;
 
-export const withHa = (esx: Esx) => ({ ...esx, ha: esx.ha ?? esx.cluster !== null });
+/** `ha` comes last whether the file has it or not, because the state hash depends on the order of fields. */
+export const withHa = ({ ha, ...esx }: Esx) => ({ ...esx, ha: ha ?? esx.cluster !== null });
 
 const checkHost = (host: Host, i: number, first: Map<string, Host>, index: Index, tell: Tell): void => {
   const { cluster, ha, virtualCenter } = withHa(host.esx!);

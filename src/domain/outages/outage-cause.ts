@@ -7,7 +7,7 @@ import type { FaultKind } from '../faults.ts';
 import type { Ids } from '../ids.ts';
 import { listed } from '../text/listed.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
-import type { ExplainedOutage } from '../records/outages.ts';
+import { DECIDES_TO_MOVE, type ExplainedOutage } from '../records/outages.ts';
 
 /** The kind of fault that an event injected, or null. */
 export const faultOf = ({ kind, data }: Fact): FaultKind | null =>
@@ -91,6 +91,14 @@ export type CauseText = {
   sequel: string;
 };
 
+const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText => {
+  const fact = chain.findLast(({ kind }) => DECIDES_TO_MOVE.has(kind)) ?? chain[0];
+  const fault = faultOf(fact) && causeOf(chain, nameOf);
+  return fault
+    ? { clause: fault.text, sentence: fault.sentence, sequel: '' }
+    : { clause: factText(fact, nameOf), sentence: factSentence(fact, nameOf), sequel: '' };
+};
+
 /** Returns undefined if no event of the chain is known any more. */
 export const outageCause = (
   chain: readonly Fact[],
@@ -99,7 +107,7 @@ export const outageCause = (
 ): CauseText | undefined => {
   const [root] = chain;
   if (!root) return undefined;
-  if (planned) return { clause: factText(root, nameOf), sentence: factSentence(root, nameOf), sequel: '' };
+  if (planned) return plannedCause(chain, nameOf);
   const faults = circumstances.filter(faultOf);
   const causes = [firstCause(chain, nameOf), ...faults.map((fact) => causeOf([fact], nameOf)!)].sort(
     (a, b) => a.id - b.id,

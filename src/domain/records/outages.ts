@@ -1,5 +1,5 @@
 /** Outages of virtual machines that are over, as the datacenter remembers them beside the machines. */
-import type { Fact } from '../facts.ts';
+import type { Fact, FactName } from '../facts.ts';
 import type { FactId, GuestClusterId, ServerId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import type { ServerRole } from './hardware.ts';
@@ -65,3 +65,11 @@ export type OutageLog = {
   /** Of the virtual machines that were not available at the start. */
   firstAvailable?: Partial<Record<VmId, SimMs>>;
 };
+
+/** The cluster plans downtime too. Whatever led up to one of these decisions is not the reason for the move. */
+export const DECIDES_TO_MOVE: ReadonlySet<FactName> = new Set([
+  'groupFailingBack',
+  'nodeBalanced',
+  'protectedNetworkLost',
+  'quarantineDrains',
+]);

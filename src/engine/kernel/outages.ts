@@ -5,7 +5,13 @@
  */
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
-import type { Downtime, OtherOutage, PastOutage, Turns } from '../../domain/records/outages.ts';
+import {
+  DECIDES_TO_MOVE,
+  type Downtime,
+  type OtherOutage,
+  type PastOutage,
+  type Turns,
+} from '../../domain/records/outages.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { chainOf, factOf, type History } from './history.ts';
 import type { World } from './world.ts';
@@ -35,10 +41,15 @@ export const addDowntime = (
 
 /**
  * Of a chain of causes, what its cause can be told from when the rest is forgotten: the root, which may be an action of an
- * administrator, what happened first because of it, the loss of quorum, and a start without a working address.
+ * administrator, what happened first because of it, the loss of quorum, a start without a working address, and a move that
+ * the cluster decided on.
  */
 const namesCause = ({ kind }: Fact, place: number): boolean =>
-  place < 2 || kind === 'quorumLost' || kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected';
+  place < 2 ||
+  kind === 'quorumLost' ||
+  kind === 'vmStaysUnreachable' ||
+  kind === 'vmStaysDisconnected' ||
+  DECIDES_TO_MOVE.has(kind);
 
 /** Notes that the outage of a virtual machine takes this turn now, unless it has taken it before. */
 export const noteTurn = (world: Pick<World, 'outages' | 'now'>, vm: VmId, turn: keyof Turns): void => {

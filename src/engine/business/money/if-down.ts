@@ -7,7 +7,7 @@ import type { MemberId, Service, Stretch } from '../../../domain/services/servic
 import { stretchesWithout } from '../../../domain/services/stretches.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
-import { servicesIn } from '../services/defined.ts';
+import { presentServices } from '../services/defined.ts';
 import { amountsIn, moneyIn } from './figures.ts';
 import { ofServices } from './losses.ts';
 
@@ -32,9 +32,14 @@ const stretchesIfDown = (
 export const costIfDown = (world: World, down: readonly VmId[], { from, to }: Period): number => {
   if (down.length === 0) return 0;
   const amounts = amountsIn(world);
-  const stretches = stretchesIfDown(world, servicesIn(world), down, to - from);
+  const services = presentServices(world).map((service) => ({ ...service, from: 0 }));
+  const stretches = stretchesIfDown(world, services, down, to - from);
   const losses = [
-    ...ofServices(world, stretches).map((loss) => ({ ...loss, from: from + loss.from, to: from + loss.to })),
+    ...ofServices(world, stretches, services).map((loss) => ({
+      ...loss,
+      from: from + loss.from,
+      to: from + loss.to,
+    })),
     ...down.map((vm) => ({ ...fixedStake(amounts.get(vm) ?? 0), name: vm, from, to })),
   ];
   return costOf(losses, moneyIn(world), world.datacenter.startsAt).total;
@@ -42,7 +47,7 @@ export const costIfDown = (world: World, down: readonly VmId[], { from, to }: Pe
 
 /** Returns what is at stake in a typical outage of some virtual machines. */
 export const stakesIn = (world: World): ((down: readonly VmId[]) => Stake[]) => {
-  const services = servicesIn(world);
+  const services = presentServices(world);
   const stakeOf = stakesOf(services, moneyIn(world));
   const amounts = amountsIn(world);
   const without = (down: readonly VmId[]): Stake[] =>

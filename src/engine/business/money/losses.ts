@@ -3,7 +3,7 @@ import type { VmId } from '../../../domain/ids.ts';
 import type { Loss, Stake } from '../../../domain/money/cost.ts';
 import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
 import type { Period } from '../../../domain/outages/report.ts';
-import type { MemberId, Stretch } from '../../../domain/services/service.ts';
+import type { MemberId, Service, Stretch } from '../../../domain/services/service.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
@@ -22,10 +22,23 @@ export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs
   ),
 ];
 
-export const ofServices = (world: World, stretches: readonly Stretch[]): CausedLoss[] => {
+export const ofServices = (
+  world: World,
+  stretches: readonly Stretch[],
+  given?: readonly Service[],
+): CausedLoss[] => {
   const costly = stretches.filter(({ lost }) => lost > 0);
   if (costly.length === 0) return [];
-  const stakeOf = stakesOf(servicesIn(world), moneyIn(world));
+  const [services, money] = [given ?? servicesIn(world), moneyIn(world)];
+  const turns = [...new Set(services.flatMap(({ from = 0, until = 0 }) => [from, until]))];
+  const stakes = new Map<number, ReturnType<typeof stakesOf>>();
+  // The largest service tells the size of the staff, so one that is added later must not count.
+  const stakeOf = (stretch: Stretch) => {
+    const era = turns.filter((at) => at <= stretch.from).length;
+    const isThere = ({ from = 0, until = Infinity }: Service) => from <= stretch.from && stretch.from < until;
+    if (!stakes.has(era)) stakes.set(era, stakesOf(services.filter(isThere), money));
+    return stakes.get(era)!(stretch);
+  };
   return costly.map((stretch) => {
     const { service, from, to, cause, recovering } = stretch;
     const by = 'member' in cause ? cause.member : null;

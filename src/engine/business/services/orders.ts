@@ -65,9 +65,9 @@ const checkService = (
   );
 };
 
-/** A machine that was deleted stays, because its outages still count. The service begins with its first machine. */
+/** A machine that was deleted stays, because its outages still count. The service begins no earlier than its first machine. */
 const changed = (world: ReadWorld, before: Service, change: Change): Service => {
-  const { from: _, ...service } = before;
+  const { from: began = 0, ...service } = before;
   const { vms, guestClusters, servers, ...rest } = change;
   const present = listsOf(service.machines);
   const deleted = present.vms.filter((id) => Object.hasOwn(world.removed, id));
@@ -78,25 +78,30 @@ const changed = (world: ReadWorld, before: Service, change: Change): Service => 
     servers ?? present.servers,
   ];
   const machines = [...new Set<MemberId>(lists.flat())];
-  const from = machines.reduce((first, id) => Math.min(first, lifeIn(world, id)?.from ?? first), world.now);
+  const born = machines.reduce((first, id) => Math.min(first, lifeIn(world, id)?.from ?? first), world.now);
+  const from = Math.max(began, born);
   const given = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
   return { ...service, ...given, machines, ...(from > 0 && { from }) };
 };
 
-/** `to` is null if the service is gone. */
-const following = (service: Service, from: string, to: string | null): Service => ({
+const following = (service: Service, from: string, to: string): Service => ({
   ...service,
-  needs: service.needs.flatMap((it) =>
-    it.service !== from ? it : to === null ? [] : { ...it, service: to },
-  ),
-  uses: service.uses.flatMap((name) => (name === from ? (to ?? []) : name)),
+  ...(service.name === from && service.until !== undefined && { name: to }),
+  needs: service.needs.map((it) => (it.service === from ? { ...it, service: to } : it)),
+  uses: service.uses.map((name) => (name === from ? to : name)),
 });
 
-/** A service that has ended gives up its name when another takes it. */
-const keep = (ctx: Ctx, command: string, subject: string, services: readonly Service[]) => {
-  const taken = services.find(({ name, until }) => until !== undefined && name === subject);
-  const kept = services.filter((it) => it !== taken);
-  (ctx.world as World).services = kept.map((it) => (taken && it.until ? following(it, subject, null) : it));
+/** A service that has ended gives up its name when another takes it. Its outages stay, under a name that says so. */
+const freeing = (services: readonly Service[], name: string): Service[] => {
+  const isTaken = (it: string) => services.some((service) => service.name === it);
+  if (!services.some((it) => it.name === name && it.until !== undefined)) return [...services];
+  let former = `${name} (removed)`;
+  for (let number = 2; isTaken(former); number += 1) former = `${name} (removed, ${number})`;
+  return services.map((it) => following(it, name, former));
+};
+
+const keep = (ctx: Ctx, command: string, subject: string, services: Service[]) => {
+  (ctx.world as World).services = services;
   ctx.tell('ordered', {}, { data: { command, subject } });
   return { ok: true, value: { at: ctx.world.now } } as const;
 };
@@ -106,13 +111,15 @@ const unknown = (id: string) => refuse('unknown-service', 'service', { id });
 export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
   addService: (ctx, change) => {
     const others = presentServices(ctx.world);
-    const service = changed(ctx.world, { name: change.name, machines: [], ...USUAL_SERVICE }, change);
+    // Incidents that have ended do not gain a service.
+    const blank = { name: change.name, machines: [], ...USUAL_SERVICE, from: ctx.world.now };
+    const service = changed(ctx.world, blank, change);
     const refusal =
       others.length >= SERVICE_LIMITS.services
         ? refuse('too-many-services', 'name', { most: SERVICE_LIMITS.services })
         : checkService(ctx.world, change, service, others);
     if (refusal) return refusal as Reply<'addService'>;
-    return keep(ctx, 'Add service', service.name, [...servicesIn(ctx.world), service]);
+    return keep(ctx, 'Add service', service.name, [...freeing(servicesIn(ctx.world), service.name), service]);
   },
   changeService: (ctx, { service: name, ...change }) => {
     const present = presentServices(ctx.world);
@@ -124,7 +131,7 @@ export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
       ? refuse('nothing-to-change', 'name', { what: name })
       : checkService(ctx.world, change, service, others);
     if (refusal) return refusal as Reply<'changeService'>;
-    const all = servicesIn(ctx.world).map((it) =>
+    const all = freeing(servicesIn(ctx.world), service.name).map((it) =>
       it.name === name ? service : following(it, name, service.name),
     );
     return keep(ctx, 'Change service', service.name, all);
@@ -138,12 +145,9 @@ export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
         service: name,
         by: dependent.name,
       }) as Reply<'removeService'>;
-    const others = servicesIn(ctx.world).filter((it) => it.name !== name);
-    return keep(
-      ctx,
-      'Remove service',
-      name,
-      others.map((it) => following(it, name, null)),
-    );
+    // It stays in the incidents that it had.
+    const { now: until } = ctx.world;
+    const all = servicesIn(ctx.world).map((it) => (it.name === name ? { ...it, until } : it));
+    return keep(ctx, 'Remove service', name, all);
   },
 };

@@ -162,6 +162,10 @@ const reads = {
     const found = await link.ask('incidents', {}, view);
     return found.ok ? { body: { items: found.value } } : linkProblem(found, view);
   },
+  currentIncident: async ({ link, view }) => {
+    const found = await link.ask('currentIncident', {}, view);
+    return found.ok ? { body: { incident: found.value } } : linkProblem(found, view);
+  },
   why: async ({ link, params: { vm }, query: { from }, view }) => {
     const found = await link.ask('why', { vm, from }, view);
     if (!found.ok) return linkProblem(found, view);

@@ -11,12 +11,14 @@ import { restartLines } from './restart-lines.ts';
 import { restoredText, restoreLines } from './restoring.ts';
 
 /** Returns how an outage ended. */
-export const recap = ({ hit, overAt, since }: Outage, state: DatacenterState): string => {
+export const recap = ({ hit, overAt, since, waitedMs }: Outage, state: DatacenterState): string => {
   const who =
     hit.length === 1
       ? `${nameOfIn(state.tables)(hit[0])} is`
       : `${formatCount(hit.length)} virtual machines are`;
-  return `${who} available again after ${formatDuration((overAt ?? state.at) - since)}.`;
+  const waited = formatDuration(waitedMs);
+  const isForAll = hit.length === 1 || waited === formatDuration((overAt ?? state.at) - since);
+  return `${who} available again after ${isForAll ? '' : 'up to '}${waited}.`;
 };
 
 const progress = (outage: Outage, state: DatacenterState): { effect: string; outlook: string } => {

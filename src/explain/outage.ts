@@ -20,6 +20,8 @@ export type Outage = {
   since: SimMs;
   /** When the last virtual machine was available again; null while one is not. */
   overAt: SimMs | null;
+  /** The longest wait for one of those that are available again. */
+  waitedMs: SimMs;
   /** Virtual machines that went down, and how many of them are available again. */
   hit: VmId[];
   back: number;
@@ -118,6 +120,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
   return {
     since: begins,
     overAt: isOver ? end : null,
+    waitedMs: news?.wait.backMs ?? 0,
     hit,
     back: hit.length - open.length,
     state: isOver ? 'over' : progress,

@@ -2,12 +2,12 @@
  * The one bar from "down" to "available" of a failover, a start or a migration. Each step has a fixed share of the bar,
  * so load changes its speed and never its direction. It starts again only if the guest does, after another failure.
  */
-import type { Incident } from '../domain/outages/incidents.ts';
+import { waitIn, type Incident } from '../domain/outages/incidents.ts';
 import type { Migration, Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import { isServing } from '../domain/machines/vm-status.ts';
 import { activityOf, type Activity } from '../store/vm-activity.ts';
-import { formatDuration } from '../format/format.ts';
+import { formatDuration, formatElapsed } from '../format/format.ts';
 import { transferLeftMs } from './transfer-left.ts';
 import { isArriving, migrationLeftMs, startupLeftMs, type Mirror } from './time-left.ts';
 
@@ -117,9 +117,8 @@ export const recoveryOf = (vm: Vm, state: Mirror, now: SimMs): Recovery | null =
 
 export { leftText } from '../domain/diagnosis/wording.ts';
 
-/** Writes a time that has passed in whole seconds, as a stopwatch does. */
-export const elapsedText = (ms: number): string => (ms < 1_000 ? '0 s' : formatDuration(ms - (ms % 1_000)));
-
 /** How long users have been waiting in an incident, or waited. */
-export const waitText = ({ from, to }: Incident, now: SimMs): string =>
-  to === null ? elapsedText(now - from) : formatDuration(to - from);
+export const waitText = (incident: Incident, now: SimMs): string =>
+  (incident.to === null ? formatElapsed : formatDuration)(waitIn(incident, now));
+
+export { formatElapsed as elapsedText };

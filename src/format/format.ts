@@ -21,6 +21,9 @@ export function formatDuration(ms: number): string {
   return twoUnits(Math.round(ms / HOUR), 24, 'd', 'h');
 }
 
+/** Writes a time that has passed in whole seconds, as a stopwatch does. */
+export const formatElapsed = (ms: number): string => (ms < 1_000 ? '0 s' : formatDuration(ms - (ms % 1_000)));
+
 /** How long something took that may have taken no time at all: `at once`, else as `formatDuration`. */
 export function formatSpent(ms: number): string {
   return ms === 0 ? 'at once' : formatDuration(ms);

@@ -1,5 +1,8 @@
-/** `diagnose FILE`: says what is down or at risk at the end of a run and why, and gives the recovery plan. */
+/** `diagnose FILE`: tells the last incident, says what is down or at risk at the end of a run and why, and gives the recovery plan. */
 import { traceTime } from '../domain/outages/fact-text.ts';
+import type { VmId } from '../domain/ids.ts';
+import { incidentText } from '../domain/outages/incident-text.ts';
+import { currentIncident } from '../engine/answers/incident-list.ts';
 import { nameIn } from '../engine/checks/names.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
@@ -9,7 +12,8 @@ import { formatDuration } from '../scenario/duration.ts';
 /** Returns the outlook of the plan, and last the problems with its steps. As text, the steps come first. */
 export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => {
   const { problems, warnings, plan, orders } = toldDiagnosis(world);
-  const names = (vms: readonly string[]) => vms.map((vm) => world.vms[vm].name);
+  const incident = currentIncident(world);
+  const names = (vms: readonly string[]) => vms.map((vm) => nameIn(world)(vm as VmId));
   const steps = plan.stages.map(
     ({ text, risk, steps: [{ at }] }) => `  ${traceTime(at)}  ${text}${risk === null ? '' : `. ${risk}`}`,
   );
@@ -28,6 +32,7 @@ export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => 
   };
   const found: Line = {
     text: [
+      ...(incident ? [incidentText(incident, traceTime)] : []),
       `Problems at ${traceTime(world.now)}:${problems.length === 0 ? ' none' : ''}`,
       ...problems.map(({ text }) => `  ${text}`),
       ...(warnings.length === 0 ? [] : ['Warnings:']),
@@ -36,6 +41,9 @@ export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => 
       ...steps,
     ].join('\n'),
     data: {
+      ...(incident && {
+        incident: { ...incident, vms: names(incident.vms), unavailable: names(incident.unavailable) },
+      }),
       problems: problems.map(({ text, kind, vms }) => ({ text, kind, vms: names(vms) })),
       warnings: warnings.map(({ id, kind, severity, on, isIntended, text, remedy }) => ({
         id,

@@ -23,6 +23,9 @@ describe('diagnose', () => {
     const { code, out } = diagnose([arrayDown, powerLoss], '5m');
     expect(code).toBe(0);
     expect(out.join('\n').split('\n')).toEqual([
+      expect.stringMatching(
+        /^Incident since 00:20.000: NODE2 lost power\. .* Users have been waiting 4 min 40 s\./,
+      ),
       'Problems at 05:00.000:',
       expect.stringMatching(
         /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. ARRAY1 is off, .* The witness disk is one of them/,
@@ -59,7 +62,12 @@ describe('diagnose', () => {
       { at: '5m', do: 'bringWitnessOnline', cluster: 'CLUSTER1' },
     ]);
     const orders = [arrayDown, ...(plan as object[])];
-    expect(linesOf(orders, `${Number(backAt)}ms`).at(-1)).toEqual({ problems: [], warnings: [], plan: [] });
+    expect(linesOf(orders, `${Number(backAt)}ms`).at(-1)).toMatchObject({
+      problems: [],
+      warnings: [],
+      plan: [],
+      incident: { to: backAt, vms: ['SQL01', 'WEB01'] },
+    });
     expect(linesOf(orders, `${Number(backAt) - 1}ms`).at(-1)?.problems).not.toEqual([]);
   });
 });

@@ -13,7 +13,7 @@ import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { HostDraw } from '../domain/hosts/power.ts';
 import type { EntityOf, Kind } from '../domain/records.ts';
 import type { Downtime, ExplainedOutage, ListedOutage } from '../domain/records/outages.ts';
-import type { ListedIncident } from '../domain/outages/incidents.ts';
+import type { ListedIncident, ToldIncident } from '../domain/outages/incidents.ts';
 import type { ToldPlan } from '../domain/outages/recovery-plan.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
@@ -163,6 +163,7 @@ type BasicQueries = {
   };
   /** The newest first. */
   incidents: { args: Record<string, never>; answer: ListedIncident[] };
+  currentIncident: { args: Record<string, never>; answer: ToldIncident | null };
   /** Of the outage that began at `from`, or else of the last one. */
   why: { args: { vm: VmId; from?: SimMs }; answer: Why | null };
   series: { args: { keys: MeasuredKey[]; fromMs: SimMs; toMs: SimMs }; answer: Series[] };

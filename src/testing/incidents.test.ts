@@ -77,6 +77,18 @@ describe('given a node that was killed, and its failover is over', () => {
     expect(told(opened)).toEqual(before);
   });
 
+  it('when a service is removed and another takes its name, then the incident keeps its cost and the number of its services', () => {
+    const { opened, before, hit, order } = afterFailover('reference');
+    const services = () => answer(opened.engine, 'currentIncident', {})?.services;
+    expect(services()).toEqual(expect.arrayContaining(['Order processing']));
+    const count = services()?.length;
+    order('removeService', { service: 'Order processing' });
+    order('addService', { name: 'Order processing', vms: [hit[0]], users: 500 });
+    expect(told(opened)).toEqual(before);
+    expect(services()).toHaveLength(count!);
+    expect(services()).toContain('Order processing (removed)');
+  });
+
   it('when 67 minutes pass, then both figures stay', () => {
     const { opened, before } = afterFailover('reference');
     opened.after(67 * MINUTE);
@@ -102,6 +114,38 @@ it('given a hung guest that was turned off and left, when a node fails later and
   expect(answer(engine, 'incidents', {}).map(({ from }) => from)).toEqual([failedAt, 0]);
 });
 
+it('given a drain by live migration, then users waited for one pause and not for the whole drain', () => {
+  const opened = openDatacenter('r2-shared-volumes');
+  opened.engine.order('startMaintenanceMode', { host: 'host:2' } as never);
+  opened.after(10 * MINUTE);
+  const { from, to, vms, waitMs } = answer(opened.engine, 'currentIncident', {})!;
+  expect(vms.length).toBeGreaterThan(1);
+  expect(to! - from).toBeGreaterThan(10 * SECOND);
+  expect(waitMs).toBeLessThan(2 * SECOND);
+});
+
+it('given two nodes that fail one after the other, then the incident names both, and the headline the longest wait', () => {
+  const opened = openDatacenter('reference');
+  opened.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  opened.after(MINUTE);
+  opened.inject({ kind: 'nodePowerLoss', host: 'host:3' });
+  opened.after(5 * MINUTE);
+  const { cause, waitMs, from, to } = answer(opened.engine, 'currentIncident', {})!;
+  expect(cause).toBe('HVNODE02 lost power. HVNODE03 lost power');
+  expect(waitMs).toBeLessThan(to! - from);
+  expect(opened.headline().detail).toContain(`available again after up to ${told(opened).waited}.`);
+});
+
+it('given a node that is quarantined, then the cause of its planned migrations is the quarantine', () => {
+  const { engine, after, inject } = openDatacenter('cloud-witness');
+  for (let i = 0; i < 3; i += 1) {
+    inject({ kind: 'clusterServiceKill', host: 'host:2' });
+    after(5 * MINUTE);
+  }
+  const [{ planned, cause }] = answer(engine, 'incidents', {});
+  expect([planned, cause]).toEqual([true, expect.stringContaining('is quarantined')]);
+});
+
 /** Actions on the machines of an incident, which are drawn more often than the others. */
 const LIKELY: readonly CommandName[] = [
   'quickMigrate',
@@ -114,7 +158,7 @@ const LIKELY: readonly CommandName[] = [
   'updateCluster',
 ];
 /** New figures price an incident again, and the users and shares of services are such figures. */
-const REPRICING: readonly CommandName[] = ['configureMoney', 'addService', 'changeService', 'removeService'];
+const REPRICING: readonly CommandName[] = ['configureMoney', 'changeService'];
 const ACTIONS = (Object.keys(ORDERS) as CommandName[]).filter((name) => !REPRICING.includes(name));
 
 /** Watches the records at each settled instant, and notes when the first machine fails and the last is back. */

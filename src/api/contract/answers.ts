@@ -1,6 +1,6 @@
 /** Answers that are computed on request: causes, charts, migration targets, validation, the reproduction. */
 import type { MemoryState } from '../../domain/machines/dynamic-memory.ts';
-import type { ListedIncident } from '../../domain/outages/incidents.ts';
+import type { ListedIncident, ToldIncident } from '../../domain/outages/incidents.ts';
 import type { Downtime } from '../../domain/records/outages.ts';
 import { REFUSALS } from '../../domain/refusals.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
@@ -13,6 +13,7 @@ import {
 import { journalEntrySchema } from './commands.ts';
 import { anyId, clusterId, groupId, hostId, simMs, vmId } from './ids.ts';
 import { datacenterSchema, factSchema } from './management.ts';
+import { periodCostSchema } from './money.ts';
 import { z } from './schema.ts';
 import { transportSchema } from './time.ts';
 import { outageSchema, predictedSchema } from './virtual-machine.ts';
@@ -59,11 +60,20 @@ export const incidentSchema = z
     to: simMs.nullable().meta({ description: 'null while one of its virtual machines is unavailable' }),
     planned: z.boolean(),
     vms: z.array(vmId),
+    unavailable: z.array(vmId),
     cause: z.string(),
-    longestMs: z.int().meta({ description: 'The longest wait for one virtual machine, so far' }),
+    waitMs: z.int().meta({
+      description:
+        'The longest wait for one virtual machine: among those that are unavailable, or else among all',
+    }),
     outagesFrom: z.array(simMs).meta({ description: 'The times at which its outages began' }),
   })
   .meta({ id: 'Incident' }) satisfies z.ZodType<ListedIncident>;
+
+export const toldIncidentSchema = incidentSchema.extend({
+  services: z.array(z.string()).meta({ description: 'The names of those that were unavailable' }),
+  cost: periodCostSchema,
+}) satisfies z.ZodType<ToldIncident>;
 
 export const downtimeSchema = z
   .object({

@@ -69,7 +69,7 @@ const about = <S extends z.ZodType>(schema: S, description: string) => schema.me
 const designKey = z.enum(DESIGN_KEYS);
 const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 
-const cost = shows<PeriodCost>()({
+export const periodCostSchema = shows<PeriodCost>()({
   total: amount,
   work: about(amount, 'Work that employees lost'),
   sales: about(amount, 'Margin of lost sales'),
@@ -79,6 +79,7 @@ const cost = shows<PeriodCost>()({
   to: about(z.int(), 'Later than the period if services were still recovering at its end'),
   perHour: about(amount, 'What an hour costs at this instant'),
   recoveryMs: about(z.int(), 'How long services were still recovering after their virtual machines'),
+  isGrowing: about(z.boolean(), 'The period reaches the present, and money is being lost'),
   isComplete: about(z.boolean(), 'false if outages of the period are no longer listed'),
 });
 
@@ -133,7 +134,7 @@ export const moneyOperations = {
         path: ['from'],
         error: 'a time that is not later than "to"',
       }),
-    answer: { status: 200, schema: cost },
+    answer: { status: 200, schema: periodCostSchema },
   }),
   costForecast: operation({
     method: 'GET',

@@ -9,6 +9,7 @@ import {
   downtimeSchema,
   drawSchema,
   incidentSchema,
+  toldIncidentSchema,
   listedOutageSchema,
   memorySchema,
   migrationTargetSchema,
@@ -91,6 +92,13 @@ const reads = {
     tag: 'Events',
     summary: 'The last 1,000 incidents, newest first: outages that belong together',
     answer: { status: 200, schema: z.object({ items: z.array(incidentSchema) }) },
+  }),
+  currentIncident: operation({
+    method: 'GET',
+    path: '/incidents/current',
+    tag: 'Events',
+    summary: 'The incident that the console shows, with its services and cost; null before the first',
+    answer: { status: 200, schema: z.object({ incident: toldIncidentSchema.nullable() }) },
   }),
   why: operation({
     method: 'GET',

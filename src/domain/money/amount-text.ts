@@ -9,3 +9,6 @@ export const amountText = (amount: number, currency: string): string => {
 /** The same with three significant digits, for estimates. */
 export const roughText = (amount: number, currency: string): string =>
   amountText(Number(amount.toPrecision(3)), currency);
+
+/** Why users can wait without a cost: the machines belong to no service, or to one without users or with a spare. */
+export const NOT_PRICED = 'nothing with a price was interrupted';

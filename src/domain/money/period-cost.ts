@@ -11,6 +11,8 @@ export type PeriodCost = Cost & {
   recoveryMs: SimMs;
   /** What an hour costs at the present instant; 0 while nothing is lost. */
   perHour: number;
+  /** The period reaches the present, and money is being lost. */
+  isGrowing: boolean;
   /** false: the period begins before the oldest outage that is still listed, so the amount may be too low. */
   isComplete: boolean;
 };

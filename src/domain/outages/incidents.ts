@@ -4,6 +4,7 @@
  * has ended.
  */
 import type { FactId, VmId } from '../ids.ts';
+import type { PeriodCost } from '../money/period-cost.ts';
 import type { Turns } from '../records/outages.ts';
 import type { Outage } from '../records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../units.ts';
@@ -20,6 +21,11 @@ export type Incident = {
   deleted: VmId[];
   /** When the last of the others was available again; null if none was. */
   backAt: SimMs | null;
+  /**
+   * `since`: when the oldest outage began that has not ended. `ms`: the longest that one virtual machine was unavailable in the
+   * outages that have ended; `backMs` leaves out those that were deleted.
+   */
+  wait: { since: SimMs | null; ms: SimMs; backMs: SimMs };
   /** The longest of its outages. */
   longest: { vm: VmId; from: SimMs };
   /** The events that began its outages. */
@@ -40,14 +46,21 @@ export const NO_INCIDENTS: Incidents = { failure: null, planned: null };
 
 export const shownIncident = ({ failure, planned }: Incidents): Incident | null => planned ?? failure;
 
+/** How long users have been waiting for one virtual machine, or else waited at most. Nobody waits for the whole of an evacuation. */
+export const waitIn = ({ wait }: Incident, now: SimMs): SimMs =>
+  wait.since === null ? wait.ms : now - wait.since;
+
 /** An incident in the list of the API. */
-export type ListedIncident = Pick<Incident, 'from' | 'to' | 'planned' | 'vms'> & {
+export type ListedIncident = Pick<Incident, 'from' | 'to' | 'planned' | 'vms' | 'unavailable'> & {
   cause: string;
-  /** The length of its longest outage, until now if that has not ended. */
-  longestMs: SimMs;
+  /** See `waitIn`. */
+  waitMs: SimMs;
   /** The instants at which its outages began. */
   outagesFrom: SimMs[];
 };
+
+/** `services` were unavailable at some time while it lasted, or while they recovered from it. */
+export type ToldIncident = ListedIncident & { services: string[]; cost: PeriodCost };
 
 /** Planned downtime that turns into a failure belongs to an incident from that instant. */
 export const startOf = ({ from, failedAt }: Outage & Turns): SimMs => failedAt ?? from;

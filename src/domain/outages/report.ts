@@ -9,6 +9,7 @@ import type { ExplainedOutage } from '../records/outages.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ServiceOutage } from '../services/status.ts';
 import type { SimMs } from '../units.ts';
+import type { ListedIncident } from './incidents.ts';
 
 export type Period = { from: SimMs; to: SimMs };
 
@@ -57,6 +58,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   cost?: PeriodCost;
   /** From the datacenter too. */
   services?: { items: ServiceOutage[]; total: number };
+  /** The incident of which this is the period. Other virtual machines can be unavailable at the same time. */
+  incident?: Pick<ListedIncident, 'planned' | 'vms' | 'unavailable' | 'waitMs'>;
   /** When the incident began. A cause can precede its outage, and so the period. */
   beganAt: SimMs;
   /** False if the history led to another result than it did when it was written. */

@@ -1,7 +1,6 @@
-/** The lists of outages and of incidents, and why there was one. */
+/** The list of outages, and why there was one. */
 import { FACTS } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
-import type { ListedIncident } from '../../domain/outages/incidents.ts';
 import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
@@ -10,7 +9,7 @@ import type { Answer, QueryArgs, Why } from '../../protocol/queries.ts';
 import { chainOf, factOf, factsSince } from '../kernel/history.ts';
 import { addDowntime } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';
-import { allIncidents, incidentOf, longestOf, waitOf, type AnyOutage } from '../business/incidents.ts';
+import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { circumstancesIn } from './outage-circumstances.ts';
 
@@ -70,21 +69,6 @@ export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): 
     cause: causeOf(one) + (one.deleted ? DELETED : ''),
   }));
   return { outages: listed, downtime: downtimeOf(world, vm, all) };
-};
-
-const INCIDENTS_LISTED = 1_000;
-
-export const incidents = (world: World): ListedIncident[] => {
-  const causeOf = causeIn(world);
-  return allIncidents(world)
-    .slice(0, INCIDENTS_LISTED)
-    .map((group) => {
-      const { from, to, planned, vms } = incidentOf(world, group);
-      const first = group.reduce((a, b) => (b.because < a.because ? b : a));
-      const longestMs = waitOf(world, longestOf(world, group));
-      const outagesFrom = [...new Set(group.map((one) => one.from))].sort((a, b) => a - b);
-      return { from, to, planned, vms, cause: causeOf(first), longestMs, outagesFrom };
-    });
 };
 
 /** The outage that began at an instant; without one the open outage, or else the last one. */

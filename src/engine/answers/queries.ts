@@ -28,7 +28,8 @@ import { backupOutlook } from '../manage/backup/outlook.ts';
 import { replicationAnswers } from '../manage/replication/report.ts';
 import { forecastMove } from './forecast/move.ts';
 import { numberOf, type World } from '../kernel/world.ts';
-import { incidents, outages, why } from './outage-list.ts';
+import { currentIncident, incidents } from './incident-list.ts';
+import { outages, why } from './outage-list.ts';
 import { placementAnswers } from '../manage/placement/settings.ts';
 import { roleSettings } from '../manage/roles/settings.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
@@ -78,6 +79,7 @@ const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => An
   facts: events,
   outages,
   incidents,
+  currentIncident,
   why,
   diagnosis: toldDiagnosis,
   recoveryPlan: toldPlan,

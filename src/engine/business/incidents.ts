@@ -30,16 +30,29 @@ const machinesOf = (outages: readonly AnyOutage[]): VmId[] =>
 const lastEnd = (outages: readonly AnyOutage[]): SimMs | null =>
   outages.reduce<SimMs | null>((last, { to }) => (to === null ? last : Math.max(last ?? to, to)), null);
 
-export const waitOf = ({ now }: World, outage: AnyOutage): SimMs => (outage.to ?? now) - startOf(outage);
+const waitOf = ({ now }: World, outage: AnyOutage): SimMs => (outage.to ?? now) - startOf(outage);
 
 /** Of equal ones, the first machine: the order of the list changes when an outage ends. */
-export const longestOf = (world: World, outages: readonly AnyOutage[]): AnyOutage =>
+const longestOf = (world: World, outages: readonly AnyOutage[]): AnyOutage =>
   outages.reduce((a, b) =>
     (waitOf(world, b) - waitOf(world, a) || numberOf(a.vm) - numberOf(b.vm)) > 0 ? b : a,
   );
 
+const longestSum = (outages: readonly AnyOutage[]): SimMs => {
+  const sums = new Map<VmId, SimMs>();
+  let longest = 0;
+  for (const outage of outages) {
+    if (outage.to === null) continue;
+    sums.set(outage.vm, (sums.get(outage.vm) ?? 0) + outage.to - startOf(outage));
+    longest = Math.max(longest, sums.get(outage.vm)!);
+  }
+  return longest;
+};
+
+/** `outages` are in the order of their start. */
 export const incidentOf = (world: World, outages: readonly AnyOutage[]): Incident => {
   const open = outages.filter(({ to }) => to === null);
+  const kept = outages.filter(({ deleted }) => !deleted);
   const { vm, from } = longestOf(world, outages);
   return {
     from: startOf(outages[0]),
@@ -48,7 +61,12 @@ export const incidentOf = (world: World, outages: readonly AnyOutage[]): Inciden
     vms: machinesOf(outages),
     unavailable: machinesOf(open),
     deleted: machinesOf(outages.filter(({ deleted }) => deleted)),
-    backAt: lastEnd(outages.filter(({ deleted }) => !deleted)),
+    backAt: lastEnd(kept),
+    wait: {
+      since: open.length > 0 ? startOf(open[0]) : null,
+      ms: longestSum(outages),
+      backMs: longestSum(kept),
+    },
     longest: { vm, from },
     because: [...new Set(outages.map(({ because }) => because))].sort((a, b) => a - b),
     memoryLost: outages.every(({ memory }) => memory === 'lost'),
@@ -93,7 +111,8 @@ const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOuta
     : undefined;
 };
 
-export const incidentsIn = (world: World): Incidents => {
+/** The outages of the incidents that views tell. */
+export const shownOutages = (world: World): Record<keyof Incidents, AnyOutage[] | undefined> => {
   const open = openOutages(world);
   const failures = recentGroups(
     world,
@@ -102,7 +121,11 @@ export const incidentsIn = (world: World): Incidents => {
   );
   const waitedFor = failures.findLast((group) => group.some((outage) => isWaitedFor(world, outage)));
   const failure = waitedFor ?? failures.at(-1);
-  const planned = waitedFor ? undefined : plannedAfter(world, open, failure);
+  return { failure, planned: waitedFor ? undefined : plannedAfter(world, open, failure) };
+};
+
+export const incidentsIn = (world: World): Incidents => {
+  const { failure, planned } = shownOutages(world);
   return {
     failure: failure ? incidentOf(world, failure) : null,
     planned: planned ? incidentOf(world, planned) : null,

@@ -18,6 +18,7 @@ import { NotInDatacenter } from '../../ui/not-in-datacenter.tsx';
 import { useOneSelected } from '../../ui/use-one-selected.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import { IncidentLine } from './incident-line.tsx';
 import { outageColumns } from './outage-columns.tsx';
 import { OutageSum } from './outage-sum.tsx';
 import { ServiceOutages } from './service-outages.tsx';
@@ -158,6 +159,7 @@ export function OutagesView(props: OutagesViewProps) {
           <ServiceOutages {...props} />
         ) : (
           <div className="outages">
+            {within === null && <IncidentLine />}
             {rows.length > 0 && (
               <p className="outages-note ui-muted">
                 {where !== '' && <strong>Only {where}: </strong>}

@@ -12,6 +12,7 @@ import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
+import { IncidentLine } from './incident-line.tsx';
 
 const rowId = ({ name, from }: ServiceOutage): string => `${name}@${from}`;
 const msOf = ({ unavailableMs, degradedMs }: ServiceOutage): number => unavailableMs || degradedMs;
@@ -90,6 +91,7 @@ export function ServiceOutages({ query, onQuery, goTo }: Pick<ViewProps, 'query'
   const memory = useGridMemory('service-outages', columnsOf(useDateTimeText(), open));
   return (
     <div className="outages">
+      <IncidentLine />
       {found && found.total > rows.length && (
         <p className="outages-note ui-muted">
           The longest {formatCount(rows.length)} of {formatCount(found.total)} outages

@@ -1,17 +1,17 @@
 /** The value of the cost figure, which the engine counts while an outage lasts. */
 import { useIncidentCost } from '../../client/money.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { amountText, NOT_PRICED } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
+import { shownIncident } from '../../domain/outages/incidents.ts';
 import { formatDuration } from '../../format/format.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 
-const noteOf = ({ currency, perHour, from, recoveryMs }: PeriodCost, clock: ClockText): string => {
-  if (perHour > 0)
-    return recoveryMs > 0
-      ? 'services are still recovering'
-      : `${amountText(perHour, currency)} more each hour`;
+const noteOf = ({ currency, perHour, isGrowing, from, recoveryMs }: PeriodCost, clock: ClockText): string => {
+  const rate = amountText(perHour, currency);
+  if (isGrowing) return recoveryMs > 0 ? 'services are still recovering' : `${rate} more each hour`;
+  if (perHour > 0) return `other trouble costs ${rate} an hour`;
   return recoveryMs > 0
     ? `services needed ${formatDuration(recoveryMs)} more`
     : `in the outage of ${clock(from)}`;
@@ -20,15 +20,18 @@ const noteOf = ({ currency, perHour, from, recoveryMs }: PeriodCost, clock: Cloc
 export function CostValue({ onOpen }: { onOpen: () => void }) {
   const cost = useIncidentCost(useDatacenter((state) => state));
   const clock = useClockText();
+  const hasIncident = useDatacenter(({ incidents }) => shownIncident(incidents) !== null);
   const hasLoss = cost !== undefined && cost.total + cost.perHour > 0;
   return (
     <>
       {cost?.isComplete === false && 'at least '}
-      <b className={cost?.perHour ? 'overview-error' : undefined}>
+      <b className={cost?.isGrowing ? 'overview-error' : undefined}>
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
       <small>
-        <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : 'Does a cluster pay?'}</LinkButton>
+        <LinkButton onClick={onOpen}>
+          {hasLoss ? noteOf(cost, clock) : cost && hasIncident ? NOT_PRICED : 'Does a cluster pay?'}
+        </LinkButton>
       </small>
     </>
   );

@@ -110,11 +110,15 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
         starts with the next failure
       </Figure>
     );
-  const { text, from, to, planned, longest } = incident;
+  const { text, wait, to, planned, longest } = incident;
   if (to === null)
     return (
       <Figure name="Users have been waiting" value={text} tone={planned ? 'busy' : 'error'}>
-        {isMigration ? 'for a quick migration' : planned ? 'in planned downtime' : `since ${clock(from)}`}
+        {isMigration
+          ? 'for a quick migration'
+          : planned
+            ? 'in planned downtime'
+            : `since ${clock(wait.since!)}`}
       </Figure>
     );
   return (

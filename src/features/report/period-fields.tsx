@@ -1,23 +1,27 @@
 import { useId } from 'react';
 import { useClockText } from '../../store/clock.ts';
-import { enteredOf, type Clock, type Entered, type IncidentPeriod, type PeriodProblem } from './periods.ts';
+import type { Choice, Clock, Entered, IncidentPeriod, PeriodProblem } from './periods.ts';
 
 type PeriodFieldsProps = {
   incidents: readonly IncidentPeriod[];
   clock: Clock;
+  choice: Choice;
   entered: Entered;
   problem: PeriodProblem | null;
-  onChange: (entered: Entered) => void;
+  onChange: (choice: Choice) => void;
 };
 
-export function PeriodFields({ incidents, clock, entered, problem, onChange }: PeriodFieldsProps) {
+export function PeriodFields({ incidents, clock, choice, entered, problem, onChange }: PeriodFieldsProps) {
   const timeOf = useClockText();
   const problemId = useId();
   const choices = [
-    ...incidents.map((incident) => ({ ...incident, label: `${timeOf(incident.from)} ${incident.cause}` })),
-    { from: 0, to: clock.now, label: 'The whole history' },
-  ].map((choice) => ({ label: choice.label, ...enteredOf(choice, clock.startsAt) }));
-  const chosen = choices.findIndex(({ from, to }) => from === entered.from && to === entered.to);
+    ...incidents.map((period) => ({ period, label: `${timeOf(period.from)} ${period.cause}` })),
+    { period: { from: 0, to: clock.now }, label: 'The whole history' },
+  ];
+  const chosen =
+    'entered' in choice
+      ? -1
+      : choices.findIndex(({ period }) => period === choice || (!('vms' in choice) && !('vms' in period)));
   const field = (name: keyof Entered, label: string) => (
     <label>
       {label}
@@ -27,7 +31,7 @@ export function PeriodFields({ incidents, clock, entered, problem, onChange }: P
         value={entered[name]}
         aria-invalid={problem?.field === name}
         aria-describedby={problem?.field === name ? problemId : undefined}
-        onChange={({ target }) => onChange({ ...entered, [name]: target.value })}
+        onChange={({ target }) => onChange({ entered: { ...entered, [name]: target.value } })}
       />
     </label>
   );
@@ -35,7 +39,7 @@ export function PeriodFields({ incidents, clock, entered, problem, onChange }: P
     <div className="report-period">
       <label>
         Period
-        <select value={chosen} onChange={({ target }) => onChange(choices[Number(target.value)])}>
+        <select value={chosen} onChange={({ target }) => onChange(choices[Number(target.value)].period)}>
           {choices.map(({ label }, place) => (
             <option key={place} value={place}>
               {label}

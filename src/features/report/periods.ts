@@ -5,7 +5,7 @@ import type { Period } from '../../domain/outages/report.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { dateText } from '../../store/clock.ts';
 
-export type IncidentPeriod = Period & Pick<ListedIncident, 'cause' | 'planned' | 'outagesFrom'>;
+export type IncidentPeriod = Period & Omit<ListedIncident, 'to'>;
 
 export const periodOf = (incident: ListedIncident, now: SimMs): IncidentPeriod => ({
   ...incident,
@@ -26,6 +26,7 @@ export const firstChoice = (
 
 /** The values of two `datetime-local` fields. */
 export type Entered = { from: string; to: string };
+export type Choice = IncidentPeriod | Period | { entered: Entered };
 export type Clock = { startsAt: string; now: SimMs };
 export type PeriodProblem = { field: keyof Entered; text: string };
 

@@ -21,8 +21,8 @@ const MACHINES_ON_ONE_PAGE = 16;
 type ReportDialogProps = { at?: number; tools: ReportTools; onClose: () => void };
 
 export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
-  const { period, fields } = usePeriod(at);
-  const { state, draft } = useReport(period, tools);
+  const { period, incident, fields } = usePeriod(at);
+  const { state, draft } = useReport(period, incident, tools);
   const savings = 'value' in state ? state.value : null;
   const letOut = useLetOut();
   // A reader cannot see what a link contains, and the browser's own Print would keep it in a PDF.

@@ -44,14 +44,30 @@ const lengthText = (ms: number, isStillDown: boolean): string =>
 const downtimeOf = ({ downtimeMs, lastBackAt }: MachineDowntime): string =>
   lengthText(downtimeMs, lastBackAt === null);
 
-const summaryOf = ({ machines, vms }: Report): string => {
+/** Without an incident, all outages of the period count. */
+const leadOf = ({ machines, vms, incident }: Report): string => {
+  const count = incident?.vms.length ?? machines.length;
+  const who = `${formatCount(count)} of ${formatQuantity(vms, 'virtual machine')} ${was(count)} unavailable`;
+  const upTo = count === 1 ? '' : 'up to ';
+  if (!incident) return `${who} for ${upTo}${downtimeOf(machines[0])}.`;
+  const others = machines.length - count;
+  return sentences(
+    incident.unavailable.length > 0
+      ? `${who}. Users have been waiting ${lengthText(incident.waitMs, true)}.`
+      : `${who} for ${upTo}${formatDuration(incident.waitMs)}.`,
+    others > 0 && `${formatCount(others)} more ${was(others)} unavailable in this period for another reason.`,
+  );
+};
+
+const summaryOf = (report: Report): string => {
+  const { machines } = report;
   if (machines.length === 0) return 'No virtual machine had an outage in this period.';
   const total = machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
   const planned = machines.reduce((sum, { plannedMs }) => sum + plannedMs, 0);
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
   const isOne = machines.length === 1;
   return sentences(
-    `${formatCount(machines.length)} of ${formatQuantity(vms, 'virtual machine')} ${was(machines.length)} unavailable for ${isOne ? '' : 'up to '}${downtimeOf(machines[0])}.`,
+    leadOf(report),
     !isOne &&
       `Downtime summed over ${formatCount(machines.length)} machines: ${lengthText(total, down > 0)}.`,
     planned > 0 && (planned === total ? 'All downtime was planned.' : `Planned: ${formatDuration(planned)}.`),

@@ -5,7 +5,7 @@ import { useClient } from '../../client/client.tsx';
 import { shownIncident } from '../../domain/outages/incidents.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
-import { enteredOf, firstChoice, periodOf, readPeriod, type Entered } from './periods.ts';
+import { enteredOf, firstChoice, periodOf, readPeriod, type Choice } from './periods.ts';
 
 /** The chosen period, or null while there is none. The history ends where it was when the dialog was opened. */
 export const usePeriod = (wanted: SimMs | undefined) => {
@@ -22,12 +22,15 @@ export const usePeriod = (wanted: SimMs | undefined) => {
     },
     gcTime: 0,
   });
-  const [own, onChange] = useState<Entered | null>(null);
-  const first = firstChoice(incidents, wanted, shownIncident(told)) ?? { from: 0, to: clock.now };
-  const entered = own ?? enteredOf(first, clock.startsAt);
-  const read = readPeriod(entered, clock);
+  const [own, onChange] = useState<Choice | null>(null);
+  const whole = { from: 0, to: clock.now };
+  const choice = own ?? firstChoice(incidents, wanted, shownIncident(told)) ?? whole;
+  const entered = 'entered' in choice ? choice.entered : enteredOf(choice, clock.startsAt);
+  // The fields have whole seconds, which would add what happened just before or after an incident.
+  const read = 'entered' in choice ? readPeriod(entered, clock) : { from: choice.from, to: choice.to };
   return {
     period: isPending || 'field' in read ? null : read,
-    fields: { incidents, clock, entered, problem: 'field' in read ? read : null, onChange },
+    incident: incidents.find((incident) => incident === choice),
+    fields: { incidents, clock, choice, entered, problem: 'field' in read ? read : null, onChange },
   };
 };

@@ -23,10 +23,14 @@ export type ReportTools = {
 };
 
 /** `draft` is the report while the changes are still being tested. */
-export const useReport = (period: Period | null, { start, linkTo }: ReportTools) => {
+export const useReport = (
+  period: Period | null,
+  incident: Report['incident'],
+  { start, linkTo }: ReportTools,
+) => {
   const { transporter } = useClient();
   const store = useStore();
-  const key = JSON.stringify(period);
+  const key = JSON.stringify([period, incident?.planned]);
   // By period, because the link of a period that was left can arrive late.
   const [drafts, setDrafts] = useState<Partial<Record<string, ReportDraft>>>({});
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
@@ -38,7 +42,12 @@ export const useReport = (period: Period | null, { start, linkTo }: ReportTools)
     const query = { ...period, to: period.to + cost.recoveryMs };
     const services = await call(transporter, 'serviceOutages', { ...asked, query });
     const history = await fetchHistory(transporter, branch, period.to);
-    const report = { ...(await whatIf.ask('report', { history, period }, onProgress)), cost, services };
+    const report = {
+      ...(await whatIf.ask('report', { history, period }, onProgress)),
+      cost,
+      services,
+      incident,
+    };
     const replay = { from: Math.max(0, report.beganAt - SECOND), to: period.to };
     const link = await linkTo(replay);
     setDrafts((known) => ({ ...known, [key]: { report, replay, link } }));

@@ -1,5 +1,5 @@
 /** What users get from the datacenter: each service with its state, and how they depend on each other. */
-import { useMemo, useState, type CSSProperties } from 'react';
+import { useMemo, useState, type CSSProperties, type ReactNode } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useServices } from '../../client/services.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
@@ -26,7 +26,8 @@ import './services.css';
 const NONE: readonly ServiceStatus[] = [];
 const rowId = ({ name }: ServiceStatus): string => name;
 
-export function ServicesView(props: ViewProps) {
+/** `incident` tells the incident of the Overview. */
+export function ServicesView({ incident, ...props }: ViewProps & { incident?: ReactNode }) {
   const { selected, onSelect, query, onQuery, goTo } = props;
   const { data, error, refetch } = useServices(useDatacenter((state) => state));
   const { items = NONE, currency = '' } = data ?? {};
@@ -100,25 +101,30 @@ export function ServicesView(props: ViewProps) {
           </>
         }
         main={
-          <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
-            {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
-            <div className="services-grid">
-              <PersistentGrid
-                label="Services"
-                memory={memory}
-                rows={items}
-                getRowId={rowId}
-                {...selection}
-                filterText={query}
-                actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
-                onActivate={(row) => readOnly === undefined && setEdited(row)}
-                selectFirst={data !== undefined}
-                noun="service"
-                onClearFilter={() => onQuery('')}
-                emptyText={empty}
-              />
+          <div className="services-page">
+            {incident}
+            <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
+              {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
+              <div className="services-grid">
+                <PersistentGrid
+                  label="Services"
+                  memory={memory}
+                  rows={items}
+                  getRowId={rowId}
+                  {...selection}
+                  filterText={query}
+                  actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
+                  onActivate={(row) => readOnly === undefined && setEdited(row)}
+                  selectFirst={data !== undefined}
+                  noun="service"
+                  onClearFilter={() => onQuery('')}
+                  emptyText={empty}
+                />
+              </div>
+              {items.length > 0 && (
+                <DependencyGraph services={items} selected={selected} onSelect={onSelect} />
+              )}
             </div>
-            {items.length > 0 && <DependencyGraph services={items} selected={selected} onSelect={onSelect} />}
           </div>
         }
         details={

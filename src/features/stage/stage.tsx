@@ -43,7 +43,7 @@ const useCaptionWithCost = (position: Position | null) => {
   );
   const cost = position
     ? position.figures.find(({ of }) => of === 'cost')
-    : open && { amount: open.total, value: amountText(open.total, open.currency), isBad: open.perHour > 0 };
+    : open && { amount: open.total, value: amountText(open.total, open.currency), isBad: open.isGrowing };
   if (!cost?.amount || caption.figures.length < 2) return caption;
   const isRecovering = !position && open?.recoveryMs;
   const label = !cost.isBad ? 'cost' : isRecovering ? 'services recovering' : 'cost so far';

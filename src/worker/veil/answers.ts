@@ -40,6 +40,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   facts: (page) => ({ ...page, facts: veiledEvents(page.facts) }),
   outages: (all) => ({ ...all, outages: all.outages.map((one) => ({ ...one, cause: HIDDEN.short })) }),
   incidents: (all) => all.map((one) => ({ ...one, cause: HIDDEN.short })),
+  currentIncident: (one) => one && { ...one, cause: '' },
   ...SERVICE_ANSWERS,
   outline: (all) => ({ ...all, marks: all.marks.filter(({ kind }) => kind !== 'fault') }),
   migrationTargets: (targets) =>

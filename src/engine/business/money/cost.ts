@@ -58,17 +58,16 @@ const otherTrouble = (world: World, from: SimMs): Counted | undefined => {
   return last && cutTo(later, last);
 };
 
-/** The incident that all views tell. Other trouble takes its place only while it costs money, or if there is no incident. */
+/** The incident that all views tell. Before the first one, other trouble takes its place. */
 const incidentIn = (world: World, present: readonly CausedLoss[]): Counted => {
   const { now } = world;
   const incident = shownIncident(incidentsIn(world));
-  const own = withAftermath(
-    world,
-    incident ? { from: incident.from, to: incident.to ?? now } : { from: 0, to: 0 },
-  );
-  if (own.to === now || (incident && !present.some(({ isAftermath }) => isAftermath))) return own;
+  if (incident) return withAftermath(world, { from: incident.from, to: incident.to ?? now });
   const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
-  return otherTrouble(world, Math.max(own.to, Math.min(oldest, now - LONGEST_AFTERMATH_MS))) ?? own;
+  return (
+    otherTrouble(world, Math.max(0, Math.min(oldest, now - LONGEST_AFTERMATH_MS))) ??
+    cutTo([], { from: 0, to: 0 })
+  );
 };
 
 export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): PeriodCost => {
@@ -82,13 +81,15 @@ export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): P
   } = asked.from === undefined
     ? incidentIn(world, present)
     : withAftermath(world, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
+  const perHour = rateAt(present, money, datacenter.startsAt, now);
   return {
     ...costOf(losses, money, datacenter.startsAt),
     from,
     to,
     recoveryMs,
     currency: money.currency,
-    perHour: rateAt(present, money, datacenter.startsAt, now),
+    perHour,
+    isGrowing: to === now && perHour > 0,
     isComplete: Object.keys(outages.dropped).length === 0 || from >= outages.past[0].to,
   };
 };

@@ -1,0 +1,41 @@
+/** An incident in one line, as Outages, Services and the command line tell it. */
+import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
+import { sentences } from '../diagnosis/wording.ts';
+import { amountText, NOT_PRICED } from '../money/amount-text.ts';
+import type { SimMs } from '../units.ts';
+import type { ToldIncident } from './incidents.ts';
+
+const titleOf = ({ planned, to }: ToldIncident): string => {
+  if (to === null) return planned ? 'Planned downtime since' : 'Incident since';
+  return planned ? 'Last planned downtime, at' : 'Last incident, at';
+};
+
+const extentOf = ({ vms, unavailable, services, to }: ToldIncident): string => {
+  const hit = [formatQuantity(vms.length, 'virtual machine')];
+  if (services.length > 0) hit.push(formatQuantity(services.length, 'service'));
+  const back = to === null ? vms.length - unavailable.length : 0;
+  const rest =
+    back > 0
+      ? `; ${formatCount(unavailable.length)} of the machines ${unavailable.length === 1 ? 'is' : 'are'} still unavailable`
+      : '';
+  return `${hit.join(' and ')} ${vms.length + services.length === 1 ? 'was' : 'were'} interrupted${rest}.`;
+};
+
+const waitOf = ({ to, vms, waitMs }: ToldIncident): string =>
+  to === null
+    ? `Users have been waiting ${formatElapsed(waitMs)}.`
+    : `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)}.`;
+
+const costOf = ({ cost: { total, currency, isComplete, isGrowing } }: ToldIncident): string => {
+  const amount = `${isComplete ? '' : 'at least '}${amountText(total, currency)}`;
+  if (isGrowing) return `Cost so far: ${amount}.`;
+  return total === 0 && isComplete ? `Cost: ${amount}, because ${NOT_PRICED}.` : `Cost: ${amount}.`;
+};
+
+export const incidentText = (incident: ToldIncident, clock: (at: SimMs) => string): string =>
+  sentences(
+    `${titleOf(incident)} ${clock(incident.from)}${incident.cause && `: ${incident.cause.replace(/\.$/, '')}`}.`,
+    extentOf(incident),
+    waitOf(incident),
+    costOf(incident),
+  );

@@ -1,0 +1,57 @@
+/** Incidents with their causes in words: all that are listed, and the one that views tell, with its services and cost. */
+import { formatQuantity } from '../../format/format.ts';
+import { waitIn, type ListedIncident, type ToldIncident } from '../../domain/outages/incidents.ts';
+import { allIncidents, incidentOf, shownOutages, type AnyOutage } from '../business/incidents.ts';
+import { periodCost } from '../business/money/cost.ts';
+import { serviceOutages } from '../business/services/outages.ts';
+import { chainOf } from '../kernel/history.ts';
+import type { World } from '../kernel/world.ts';
+import { causeIn } from './outage-list.ts';
+
+const INCIDENTS_LISTED = 1_000;
+const CAUSES_NAMED = 2;
+
+/** The first outage of each fault or action, in their order. */
+const firstOfEach = ({ history }: World, outages: readonly AnyOutage[]): AnyOutage[] => {
+  const byRoot = new Map<number, AnyOutage>();
+  for (const outage of outages.toSorted((a, b) => a.because - b.because)) {
+    const root = outage.reasons?.[0] ?? chainOf(history, outage.because)[0]?.id ?? 0;
+    if (!byRoot.has(root)) byRoot.set(root, outage);
+  }
+  return [...byRoot.values()];
+};
+
+const listing = (world: World) => {
+  const causeOf = causeIn(world);
+  const causesOf = (outages: readonly AnyOutage[]): string => {
+    const all = [...new Set(firstOfEach(world, outages).map((one) => causeOf(one).replace(/\.$/, '')))];
+    // A later cause can name an earlier one among its circumstances.
+    const causes = all.filter(
+      (cause) => cause !== '' && !all.some((other) => other !== cause && other.includes(cause)),
+    );
+    const more = causes.length - CAUSES_NAMED;
+    return (
+      causes.slice(0, CAUSES_NAMED).join('. ') +
+      (more > 0 ? `, and ${formatQuantity(more, 'more cause')}` : '')
+    );
+  };
+  return (outages: readonly AnyOutage[]): ListedIncident => {
+    const incident = incidentOf(world, outages);
+    const { from, to, planned, vms, unavailable } = incident;
+    const outagesFrom = [...new Set(outages.map((one) => one.from))].sort((a, b) => a - b);
+    const waitMs = waitIn(incident, world.now);
+    return { from, to, planned, vms, unavailable, cause: causesOf(outages), waitMs, outagesFrom };
+  };
+};
+
+export const incidents = (world: World): ListedIncident[] =>
+  allIncidents(world).slice(0, INCIDENTS_LISTED).map(listing(world));
+
+export const currentIncident = (world: World): ToldIncident | null => {
+  const { failure, planned } = shownOutages(world);
+  const outages = planned ?? failure;
+  if (outages === undefined) return null;
+  const cost = periodCost(world, {});
+  const hit = serviceOutages(world, cost.from, cost.to).filter(({ unavailableMs }) => unavailableMs > 0);
+  return { ...listing(world)(outages), services: [...new Set(hit.map(({ name }) => name))], cost };
+};

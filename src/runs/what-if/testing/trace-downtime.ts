@@ -78,20 +78,26 @@ const gapsIn = (facts: readonly Fact[], state: State) => {
   return gaps;
 };
 
-/** The outages of each virtual machine that has events, up to a time. */
-export const outagesInTrace = (file: Scenario, untilMs: number, run = runCase({ ...file, untilMs })) => {
-  const { lines, engine } = run;
-  const trace = lines.flatMap(({ data }) => ('kind' in data ? (data as Fact) : []));
+/** The outages of each virtual machine that has events. */
+export const outagesInFacts = (file: Scenario, trace: readonly Fact[]) => {
   const first: Partial<World['vms']> = createEngine(file).world.vms;
   return [...new Set(trace.flatMap(({ ids }) => ids.vm ?? []))].map((id) => {
-    const name = nameIn(engine.world)(id);
     const { phase, connected = true } = first[id] ?? {};
     const own = trace.filter(({ ids }) => ids.vm === id);
     // A VirtualCenter server brings virtual machines that are already running.
     const isBrought = phase === undefined && !own.some(({ kind }) => kind === 'vmCreating');
     const start = { executes: isBrought || phase?.kind === 'running', isReady: true, isConnected: connected };
-    return { name, outages: gapsIn(own, start) };
+    return { id, outages: gapsIn(own, start) };
   });
+};
+
+/** The same by name, up to a time. */
+export const outagesInTrace = (file: Scenario, untilMs: number, run = runCase({ ...file, untilMs })) => {
+  const trace = run.lines.flatMap(({ data }) => ('kind' in data ? (data as Fact) : []));
+  return outagesInFacts(file, trace).map(({ id, outages }) => ({
+    name: nameIn(run.engine.world)(id),
+    outages,
+  }));
 };
 
 export const downtimeInTrace = (file: Scenario, { from, to }: Period) =>

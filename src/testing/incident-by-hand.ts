@@ -1,0 +1,146 @@
+/** The incident that the manual says views tell, added up from the events of a history, without the engine's incidents. */
+import type { Fact } from '../domain/facts.ts';
+import type { VmId } from '../domain/ids.ts';
+import type { Scenario } from '../domain/scenario.ts';
+import { HOUR, MINUTE } from '../domain/units.ts';
+import { createEngine } from '../engine/engine.ts';
+import type { World } from '../engine/kernel/world.ts';
+import type { SavedAction } from '../protocol/saved.ts';
+import { outagesInFacts } from '../runs/what-if/testing/trace-downtime.ts';
+
+/** `begins` is later than `from` if planned downtime turned into a failure. Up to `reach`, another gap joins it. */
+type Gap = {
+  vm: VmId;
+  from: number;
+  to: number | null;
+  begins: number;
+  reach: number;
+  planned: boolean;
+  isLive: boolean;
+  isLeft: boolean;
+};
+
+/** Events do not say whether downtime is planned or what became of it, so that much is read from the records. */
+const recordOf = ({ outages, vms }: World, vm: VmId, from: number, to: number | null) =>
+  to === null
+    ? vms[vm].outage && { ...vms[vm].outage, ...outages.turns?.[vm] }
+    : outages.past.find((one) => one.vm === vm && one.from === from && one.to === to);
+
+const beginsAt = ({ outages, vms }: World, vm: VmId, at: number): boolean =>
+  [...outages.past.filter((one) => one.vm === vm), ...(vm in vms ? [vms[vm].outage] : [])].some(
+    (one) => one?.from === at,
+  );
+
+/** A machine that arrives on a host without a link is available for no time between two events. */
+const joined = <G extends { from: number; to: number | null }>(
+  gaps: readonly G[],
+  isApart: (at: number) => boolean,
+): G[] => {
+  const all: G[] = [];
+  for (const gap of gaps) {
+    const last = all.at(-1);
+    if (last?.to === gap.from && !isApart(gap.from)) last.to = gap.to;
+    else all.push({ ...gap });
+  }
+  return all;
+};
+
+export const gapsOf = (file: Scenario, actions: readonly SavedAction[], now: number): Gap[] => {
+  const engine = createEngine(file);
+  const trace: Fact[] = [];
+  const runUntil = (at: number) => {
+    for (let next = engine.nextAt(); next !== null && next <= at; next = engine.nextAt()) {
+      engine.runUntil(next);
+      trace.push(...engine.takeChanges().facts);
+    }
+    engine.runUntil(at);
+    trace.push(...engine.takeChanges().facts);
+  };
+  for (const { at, name, args } of actions) {
+    runUntil(at);
+    engine.order(name, args);
+  }
+  runUntil(now);
+  const { world } = engine;
+  return outagesInFacts(file, trace).flatMap(({ id: vm, outages }) =>
+    joined(outages, (at) => beginsAt(world, vm, at))
+      .filter(({ from, to }) => from !== to)
+      .map(({ from, to, by }) => {
+        const record = recordOf(world, vm, from, to);
+        if (!record)
+          throw new Error(
+            `the outage of ${vm} from ${from} to ${to} (${by.join(', ')}) is only in the trace of ${file.seed}`,
+          );
+        const { planned, failedAt = from, stoppedAt } = record;
+        const end = to ?? Infinity;
+        const reach = planned ? Math.min(end, from + 15 * MINUTE) + MINUTE : (stoppedAt ?? end);
+        const isLeft =
+          to === null && stoppedAt !== undefined && ['off', 'saved'].includes(world.vms[vm].phase.kind);
+        const isLive =
+          ['livePaused', 'vmotionPaused'].includes(by[0]) && to === null && world.vms[vm].migration !== null;
+        return {
+          vm,
+          from,
+          to,
+          begins: failedAt,
+          reach: Math.max(reach, failedAt + 1),
+          planned,
+          isLive,
+          isLeft,
+        };
+      }),
+  );
+};
+
+/** Each gap belongs with the earlier ones that reach it. The oldest group first. */
+const groupsOf = (gaps: readonly Gap[]): Gap[][] => {
+  const firsts = gaps.filter(
+    ({ begins }) => !gaps.some((other) => other.begins < begins && begins < other.reach),
+  );
+  const starts = [...new Set(firsts.map(({ begins }) => begins))].sort((a, b) => a - b);
+  return starts.map((start, i) =>
+    gaps.filter(({ begins }) => start <= begins && begins < (starts[i + 1] ?? Infinity)),
+  );
+};
+
+const shownOf = (gaps: readonly Gap[]): Gap[] | undefined => {
+  const failures = groupsOf(gaps.filter(({ planned }) => !planned));
+  const plans = groupsOf(gaps.filter(({ planned }) => planned));
+  const lastFailureAt = Math.min(...(failures.at(-1)?.map(({ begins }) => begins) ?? [0]));
+  return (
+    failures.findLast((group) => group.some(({ to, isLeft }) => to === null && !isLeft)) ??
+    plans.findLast((group) =>
+      group.some(({ from, to, isLive }) => to === null && !isLive && from >= lastFailureAt),
+    ) ??
+    failures.at(-1) ??
+    plans.at(-1)
+  );
+};
+
+/** `perHour`: what an hour without each virtual machine costs. */
+export const incidentByHand = (gaps: readonly Gap[], now: number, perHour: (vm: VmId) => number) => {
+  const own = shownOf(gaps);
+  if (!own) return null;
+  const open = own.filter(({ to }) => to === null);
+  const vms = [...new Set(own.map(({ vm }) => vm))];
+  const from = Math.min(...own.map(({ begins }) => begins));
+  const end = Math.max(...own.map(({ to }) => to ?? now));
+  const sumOf = (vm: VmId) => own.reduce((sum, gap) => sum + (gap.vm === vm ? gap.to! - gap.begins : 0), 0);
+  return {
+    from,
+    isOver: open.length === 0,
+    planned: own[0].planned,
+    machines: vms.length,
+    waitMs: Math.max(...(open.length > 0 ? open.map(({ begins }) => now - begins) : vms.map(sumOf))),
+    /** Up to the instant at which services were back too. */
+    costUntil: (until: number) =>
+      gaps.reduce(
+        (sum, gap) =>
+          sum +
+          (perHour(gap.vm) *
+            Math.max(0, Math.min(gap.to ?? now, Math.max(end, until)) - Math.max(gap.from, from))) /
+            HOUR,
+        0,
+      ),
+  };
+};

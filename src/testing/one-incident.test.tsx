@@ -1,0 +1,229 @@
+/** On random histories with scripts, Undo and reloads, everything that is drawn tells the incident that the trace shows. */
+import { QueryClientProvider } from '@tanstack/react-query';
+import { cleanup, render, screen, waitFor } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { call, type Transporter } from '../client/call.ts';
+import { ClientProvider, createQueryClient } from '../client/client.tsx';
+import type { VmId } from '../domain/ids.ts';
+import { amountText } from '../domain/money/amount-text.ts';
+import type { Scenario } from '../domain/scenario.ts';
+import { timeText } from '../domain/text/clock-text.ts';
+import { MINUTE } from '../domain/units.ts';
+import { numberOf } from '../engine/kernel/world.ts';
+import { diceOf } from '../engine/testing/dice.ts';
+import { HeadlineBand } from '../explain/headline-band.tsx';
+import { IncidentLine } from '../features/outages/incident-line.tsx';
+import { Figures } from '../features/overview/figures.tsx';
+import { reportText } from '../features/report/report-text.ts';
+import { usePeriod } from '../features/report/use-period.ts';
+import { useReport, type ReportTools } from '../features/report/use-report.ts';
+import { useCaption } from '../features/stage/use-caption.ts';
+import { formatDuration, formatElapsed, formatQuantity } from '../format/format.ts';
+import { diagnosisOf } from '../lab/diagnose-case.ts';
+import { LIVE } from '../protocol/frames.ts';
+import { startWhatIf } from '../runs/what-if/start.ts';
+import { parseScenario } from '../scenario/parse.ts';
+import { toFile } from '../scenario/to-file.ts';
+import { DatacenterProvider } from '../store/hooks.tsx';
+import { datacenterOf, DATACENTERS, MOVES, Play } from './gestures.ts';
+import { gapsOf, incidentByHand } from './incident-by-hand.ts';
+import { sampleSize } from './sample-size.ts';
+
+afterEach(cleanup);
+
+/** Without employees and sales, the cost is a sum that can be made by hand. */
+const withFixedAmounts = (file: Scenario): Scenario => {
+  const perHour = Object.fromEntries(file.vms.map(({ name }, i) => [name, 1_000 * (i + 1)]));
+  const read = parseScenario(toFile({ ...file, money: { employees: 0, salesPerDay: 0, perHour } }));
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return read.scenario;
+};
+
+/** What would have helped is not tested here, and takes longest. */
+const tools: ReportTools = {
+  start: (...args) => {
+    const whatIf = startWhatIf(...args);
+    const ask: typeof whatIf.ask = async (name, ...rest) =>
+      name === 'savings' ? ([] as never) : whatIf.ask(name, ...rest);
+    return { ...whatIf, ask };
+  },
+  linkTo: async () => '',
+  neutralLinkTo: () => Promise.reject(new Error('not part of this test')),
+};
+
+function DefaultReport() {
+  const { period, incident } = usePeriod(undefined);
+  const { draft } = useReport(period, incident, tools);
+  const text = draft && reportText(draft.report, []);
+  return text ? `${text.period}. ${text.summary}` : null;
+}
+
+const Stage = () => useCaption().figures.map(({ label, value }) => `${label}: ${value}; `);
+
+type Look = Awaited<ReturnType<Play['look']>>;
+
+const transporterOf =
+  ({ api }: Look): Transporter =>
+  (path, { method = 'GET' } = {}) =>
+    api.send(`${method} ${path}`);
+
+const drawn = async (look: Look) => {
+  const parts = {
+    headline: <HeadlineBand />,
+    figures: <Figures goTo={() => {}} />,
+    line: <IncidentLine />,
+    stage: <Stage />,
+    report: <DefaultReport />,
+  };
+  render(
+    <DatacenterProvider store={look.store}>
+      <QueryClientProvider client={createQueryClient()}>
+        <ClientProvider client={{ transporter: transporterOf(look), view: LIVE, run: 1 }}>
+          {Object.entries(parts).map(([name, part]) => (
+            <div key={name} data-testid={name}>
+              {part}
+            </div>
+          ))}
+        </ClientProvider>
+      </QueryClientProvider>
+    </DatacenterProvider>,
+  );
+  const read = (name: keyof typeof parts) => screen.getByTestId(name).textContent.replace(/\s+/g, ' ');
+  await waitFor(() => {
+    if (read('line') === '' || read('report') === '' || read('figures').includes('–'))
+      throw new Error('still loading');
+  });
+  const texts = {
+    headline: read('headline'),
+    figures: read('figures'),
+    line: read('line'),
+    stage: read('stage'),
+    report: read('report'),
+  };
+  cleanup();
+  return texts;
+};
+
+/** Returns whether there was an incident to tell. */
+const checkViews = async (file: Scenario, look: Look, where: string): Promise<boolean> => {
+  const { now } = look.world;
+  const transporter = transporterOf(look);
+  const gaps = gapsOf(file, look.actions, now);
+  const { items: rows } = await call(transporter, 'outages', { query: { limit: 1_000 } });
+  const outline = (all: readonly { vm: string; from: number; to: number | null }[]) =>
+    all.map(({ vm, from, to }) => `${vm} ${from} ${to}`).sort();
+  expect(outline(rows), where).toEqual(outline(gaps));
+
+  const perHour = (vm: VmId) => (numberOf(vm) <= file.vms.length ? 1_000 * numberOf(vm) : 0);
+  const expected = incidentByHand(gaps, now, perHour);
+  const { incident } = await call(transporter, 'currentIncident', {});
+  expect(incident === null, where).toBe(expected === null);
+  if (!incident || !expected) return false;
+  const { from, isOver, planned, machines, waitMs } = expected;
+  expect({ ...incident, vms: incident.vms.length }, where).toMatchObject({
+    from,
+    planned,
+    waitMs,
+    vms: machines,
+  });
+  if (file.money?.employees === 0)
+    expect(incident.cost.total, where).toBeCloseTo(expected.costUntil(incident.cost.to), 1);
+
+  const { headline, figures, line, stage, report } = await drawn(look);
+  const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
+  const waited = isOver ? `${machines > 1 ? 'up to ' : ''}${wait}.` : `Users have been waiting ${wait}.`;
+  const amount = amountText(incident.cost.total, incident.cost.currency).replace(/\s/g, ' ');
+  const began = timeText(file.startsAt, from);
+  const [diagnosed] = diagnosisOf(look.world, 'text')[0]
+    .text.replace(/[^\S\n]/g, ' ')
+    .split('\n');
+
+  expect(figures, where).toContain(`${isOver ? 'Users waited' : 'Users have been waiting'}${wait} `);
+  expect(figures, where).toContain(`Cost of downtime${amount} `);
+  expect(stage, where).toContain(
+    `${planned ? 'planned downtime' : isOver ? 'last outage' : 'outage'}: ${wait};`,
+  );
+  expect(line, where).toContain(began);
+  for (const text of [line, diagnosed]) {
+    expect(/^(Last planned|Planned)/.test(text), where).toBe(planned);
+    for (const part of [
+      `. ${formatQuantity(machines, 'virtual machine')} `,
+      waited,
+      `: ${amount}${incident.cost.total > 0 ? '.' : ''}`,
+    ])
+      expect(text, where).toContain(part);
+  }
+  expect(report, where).toContain(`${began} to `);
+  // A report leaves out an outage that has no length yet.
+  if (now > from) {
+    expect(report, where).toContain(`Failover Lab. ${machines} of `);
+    expect(report, where).toContain(isOver ? `unavailable for ${waited}` : waited);
+  }
+  if (incident.cost.total > 0) expect(report, where).toContain(`The downtime cost ${amount}`);
+  // Without machines that were deleted or left stopped, the headline has the same result.
+  const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?: |$)/.exec(
+    headline,
+  );
+  if (recap && isOver && !planned && (Number(recap[1]) || 1) === machines) expect(recap[2], where).toBe(wait);
+  if (!isOver) expect(headline, where).not.toContain('All is well');
+  return true;
+};
+
+/** Returns the incidents that have ended, with their costs, by their start. */
+const endedIn = async (look: Look) => {
+  const transporter = transporterOf(look);
+  const ended = new Map<string, { settledAt: number; incident: object }>();
+  for (const { cause: _, ...incident } of (await call(transporter, 'incidents', {})).items) {
+    if (incident.to === null) continue;
+    const { to, total } = await call(transporter, 'cost', {
+      query: { from: incident.from, to: incident.to },
+    });
+    // Planned downtime can continue after a pause, and services come back after their machines.
+    const settledAt = Math.max(to, incident.to + (incident.planned ? MINUTE : 0));
+    if (settledAt < look.world.now)
+      ended.set(`${incident.from} ${incident.planned}`, {
+        settledAt,
+        incident: { ...incident, cents: Math.round(total * 100) },
+      });
+  }
+  return ended;
+};
+
+const checkHistory = async (number: number): Promise<number> => {
+  const seed = `one-incident-${number}`;
+  const dice = diceOf(`${seed}/moves`);
+  const plain = datacenterOf(DATACENTERS[number % DATACENTERS.length], seed);
+  const file = dice.roll() < 0.5 ? withFixedAmounts(plain) : plain;
+  const play = new Play(seed, file);
+  await play.reload();
+  let known = new Map<string, { settledAt: number; incident: object }>();
+  let told = 0;
+  for (let step = 1; step <= 16; step += 1) {
+    const move = dice.pick([...MOVES, 'wait', 'wait', 'wait'] as const);
+    await play[move]();
+    const look = await play.look();
+    const where = `${seed}, after step ${step} (${move})`;
+    const ended = await endedIn(look);
+    // Undo goes back in time, to where later incidents have not ended.
+    const before = [...known].filter(([, { settledAt }]) => settledAt < look.world.now);
+    expect(
+      before.map(([key]) => ended.get(key)),
+      where,
+    ).toEqual(before.map(([, value]) => value));
+    known = ended;
+    if (step === 16 || dice.roll() < 0.12) told += Number(await checkViews(file, look, where));
+  }
+  return told;
+};
+
+const HISTORIES = sampleSize(8, 2_000);
+const EACH = 8;
+
+it.each(Array.from({ length: HISTORIES / EACH }, (_, n) => n * EACH))(
+  'given the histories from number %i, then all views tell the incident of the trace, and none that has ended changes',
+  async (first) => {
+    let told = 0;
+    for (let number = first; number < first + EACH; number += 1) told += await checkHistory(number);
+    expect(told).toBeGreaterThan(0);
+  },
+);

@@ -161,7 +161,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   }
   if (incident.cost.total > 0) expect(report, where).toContain(`The downtime cost ${amount}`);
   // Without machines that were deleted or left stopped, the headline has the same result.
-  const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?: |$)/.exec(
+  const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?!\d)/.exec(
     headline,
   );
   if (recap && isOver && !planned && (Number(recap[1]) || 1) === machines) expect(recap[2], where).toBe(wait);

@@ -38,8 +38,8 @@ const proved = async (shape: Shape, orders: ScenarioOrder[]) => {
   const why = (
     <WhyPane
       vm="vm:1"
-      proofs={(incident, changes) => (
-        <ProvedAdvice incident={incident} changes={changes} onCompare={vi.fn<() => void>()} />
+      proofs={(examined, changes) => (
+        <ProvedAdvice examined={examined} changes={changes} onCompare={vi.fn<() => void>()} />
       )}
     />
   );

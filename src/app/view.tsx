@@ -123,9 +123,9 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
         vm={vm}
         from={from}
         goTo={props.goTo}
-        proofs={(incident, changes) => (
+        proofs={(examined, changes) => (
           <Part name="The advice" look="line">
-            <ProvedAdvice incident={incident} changes={changes} onCompare={doors.onCompare} />
+            <ProvedAdvice examined={examined} changes={changes} onCompare={doors.onCompare} />
           </Part>
         )}
       />

@@ -1,7 +1,7 @@
 /** The changes that might have prevented an outage or made it shorter. Only running them shows whether they do. */
 import { causeOf, type Cause } from '../domain/outages/causes.ts';
 import { CHANGES, type Change, type ChangeKind } from '../domain/runs/changes.ts';
-import type { Incident } from '../domain/runs/comparison.ts';
+import type { ExaminedOutage } from '../domain/runs/comparison.ts';
 import type { Blocker, ClusterDiagnosis, Obstacle } from '../domain/diagnosis.ts';
 import type { FactName } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
@@ -168,7 +168,7 @@ export const distinct = (changes: readonly Change[]): Change[] => [
   ...new Map(changes.map((change) => [`${change.kind} ${change.name}`, change])).values(),
 ];
 
-export const incidentOf = ({ outage: { from, to }, causes }: Told, { id, name }: Vm): Incident => ({
+export const examinedOutage = ({ outage: { from, to }, causes }: Told, { id, name }: Vm): ExaminedOutage => ({
   id,
   vm: name,
   causedAt: causes.at(0)?.at ?? from,

@@ -2,7 +2,7 @@
 import type { Change } from '../domain/runs/changes.ts';
 import type {
   Comparison,
-  Incident,
+  ExaminedOutage,
   NotApplicable,
   Pair,
   Proof,
@@ -29,8 +29,8 @@ type WhatIfQuestions = {
   remedy: { args: Failure & { trial: Trial }; answer: Comparison };
   /** The sides of the last comparison or failure at an instant. */
   show: { args: { at: SimMs; transport: Transport }; answer: Partial<Pair<SideFrame>> };
-  reasons: { args: { history: SavedHistory; incident: Incident }; answer: Reason[] };
-  prove: { args: { history: SavedHistory; incident: Incident; changes: readonly Change[] }; answer: Proof[] };
+  reasons: { args: { history: SavedHistory; examined: ExaminedOutage }; answer: Reason[] };
+  prove: { args: { history: SavedHistory; examined: ExaminedOutage; changes: readonly Change[] }; answer: Proof[] };
   report: { args: { history: SavedHistory; period: Period }; answer: Report };
   savings: {
     args: { history: SavedHistory; period: Period & Pick<Report, 'beganAt'>; changes: readonly Change[] };

@@ -55,8 +55,8 @@ export type Comparison = Pair<SideResult> & {
 
 export type NotApplicable = { reason: string };
 
-/** An outage of a virtual machine, and the time of its first cause. Without `id`, `vm` is the name that it had then. */
-export type Incident = { vm: string; id?: VmId; causedAt: SimMs; from: SimMs; to: SimMs | null };
+/** The outage of one machine that Why? is about, with the time of its first cause. Without `id`, `vm` is its name then. */
+export type ExaminedOutage = { vm: string; id?: VmId; causedAt: SimMs; from: SimMs; to: SimMs | null };
 
 export type Measured = { downtimeMs: SimMs; isStillDown: boolean };
 

@@ -3,7 +3,7 @@ import { changesAgainst, distinct } from '../../explain/changes-to-try.ts';
 import { useClient } from '../../client/client.tsx';
 import { fetchHistory } from '../../client/history.ts';
 import { changePhrase, CHANGES, type Change } from '../../domain/runs/changes.ts';
-import type { CompareRequest, Incident, Proof } from '../../domain/runs/comparison.ts';
+import type { CompareRequest, ExaminedOutage, Proof } from '../../domain/runs/comparison.ts';
 import { FACTS } from '../../domain/facts.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
@@ -15,7 +15,7 @@ import { savingText, verdictOf } from './result-text.ts';
 import './proofs.css';
 
 export type ProofsProps = {
-  incident: Incident;
+  examined: ExaminedOutage;
   changes: readonly Change[];
   start: StartWhatIf;
   onCompare: (request: CompareRequest) => void;
@@ -27,27 +27,27 @@ const FOR_REASONS = 0.2;
 const rankOf = (proof: Proof): number =>
   'reason' in proof ? Number.MAX_SAFE_INTEGER : (proof.continued ?? proof).right.downtimeMs;
 
-export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
+export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
   const { transporter } = useClient();
   const store = useStore();
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const branch = useDatacenter((state) => state.branch);
   // Each new action can change how an outage ends.
   const lastAction = useDatacenter(({ facts }) =>
-    incident.to === null ? facts.findLast(({ kind }) => FACTS[kind].area === 'order')?.id : 0,
+    examined.to === null ? facts.findLast(({ kind }) => FACTS[kind].area === 'order')?.id : 0,
   );
-  const key = JSON.stringify([run, branch, incident, changes, lastAction]);
+  const key = JSON.stringify([run, branch, examined, changes, lastAction]);
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {
     const { past, at, tables } = store.getState();
     // In the past, an outage that is shown as open must not be measured up to its later end.
-    const history = await fetchHistory(transporter, branch, past && incident.to === null ? at : undefined);
-    const reasons = await whatIf.ask('reasons', { history, incident }, (done) =>
+    const history = await fetchHistory(transporter, branch, past && examined.to === null ? at : undefined);
+    const reasons = await whatIf.ask('reasons', { history, examined }, (done) =>
       onProgress(done * FOR_REASONS),
     );
-    const vm = [...tables.vms.values()].find(({ name }) => name === incident.vm);
+    const vm = [...tables.vms.values()].find(({ name }) => name === examined.vm);
     const all = distinct([...changes, ...(vm ? changesAgainst(reasons, vm, tables) : [])]);
     return whatIf
-      .ask('prove', { history, incident, changes: all }, (done) =>
+      .ask('prove', { history, examined, changes: all }, (done) =>
         onProgress(FOR_REASONS + done * (1 - FOR_REASONS)),
       )
       .finally(whatIf.close);
@@ -79,7 +79,7 @@ export function Proofs({ incident, changes, start, onCompare }: ProofsProps) {
             <ProofLine key={proof.change.kind} proof={proof} onCompare={onCompare} />
           ))}
       </ul>
-      {incident.to === null && (
+      {examined.to === null && (
         <p className="ui-muted">
           The outage is not over. Only the downtime so far can be saved; the runs continue it without new
           actions.

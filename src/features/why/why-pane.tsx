@@ -1,12 +1,12 @@
 /** Why a VM is or was down: the chain of causes in plain words, how it came back, and what to learn from it. */
 import type { ReactNode } from 'react';
 import { adviceFor } from '../../explain/advice.ts';
-import { changesToTry, incidentOf } from '../../explain/changes-to-try.ts';
+import { changesToTry, examinedOutage } from '../../explain/changes-to-try.ts';
 import { isStuck } from '../../explain/down.ts';
 import { nextStep } from '../../explain/next-step.ts';
 import { useWhy } from '../../client/queries.ts';
 import type { Change } from '../../domain/runs/changes.ts';
-import type { Incident } from '../../domain/runs/comparison.ts';
+import type { ExaminedOutage } from '../../domain/runs/comparison.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
@@ -30,7 +30,7 @@ type WhyPaneProps = {
   from?: number;
   goTo?: ViewProps['goTo'];
   /** Runs the history with each change, and shows what it would have saved. */
-  proofs?: (incident: Incident, changes: readonly Change[]) => ReactNode;
+  proofs?: (examined: ExaminedOutage, changes: readonly Change[]) => ReactNode;
 };
 
 const badgeOf = ({ planned, to }: Outage, endsDeleted: boolean) => {
@@ -112,7 +112,7 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
             What would have helped{' '}
             <span className="why-note">The same history, run again with one change</span>
           </h3>
-          {proofs(incidentOf(told, vm), changes)}
+          {proofs(examinedOutage(told, vm), changes)}
         </section>
       )}
       <div className="why-columns">

@@ -162,10 +162,10 @@ describe('two branches', () => {
 
 describe('a proof', () => {
   const history = historyOf(datacenter({ nodes: 2, vmsPerNode: 1 }), [kill('NODE1')], 2_000);
-  const incident = { vm: 'VM01', causedAt: 1_000, from: 1_000, to: null };
+  const examined = { vm: 'VM01', causedAt: 1_000, from: 1_000, to: null };
 
   it('given an outage that has just begun and a change that costs quorum, then both run on for ten minutes', () => {
-    expect(finished(prove(history, incident, [NO_WITNESS]))).toMatchObject([
+    expect(finished(prove(history, examined, [NO_WITNESS]))).toMatchObject([
       {
         left: { downtimeMs: 1_000 },
         right: { downtimeMs: 1_000 },
@@ -180,16 +180,16 @@ describe('a proof', () => {
   it('given a virtual machine that cannot leave its node, then an evacuation claims no saving', () => {
     const bound = datacenter({ ...FOUR, vm: (i) => (i === 0 ? { possibleOwners: ['NODE1'] } : {}) });
     expect(
-      finished(prove(historyOf(bound, [kill('NODE1')]), incident, [{ kind: 'evacuation' }])),
+      finished(prove(historyOf(bound, [kill('NODE1')]), examined, [{ kind: 'evacuation' }])),
     ).toMatchObject([{ reason: expect.stringContaining('VM01 was not migrated') }]);
   });
 
   it('given a change that the datacenter has already, then it is left out', () => {
-    expect(finished(prove(history, incident, [{ ...NO_WITNESS, kind: 'witness' }]))).toEqual([]);
+    expect(finished(prove(history, examined, [{ ...NO_WITNESS, kind: 'witness' }]))).toEqual([]);
   });
 
   it('given an outage that the replay does not have, then no saving is claimed', () => {
-    expect(finished(prove(history, { ...incident, to: 1_500 }, [NO_WITNESS]))).toEqual([
+    expect(finished(prove(history, { ...examined, to: 1_500 }, [NO_WITNESS]))).toEqual([
       { change: NO_WITNESS, reason: expect.stringContaining('does not come to the same outage') },
     ]);
   });

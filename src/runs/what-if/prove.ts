@@ -1,6 +1,6 @@
 /** Measures how much of an outage a change would have saved, by running the history with it. */
 import type { Change } from '../../domain/runs/changes.ts';
-import type { Incident, Measured, Proof } from '../../domain/runs/comparison.ts';
+import type { ExaminedOutage, Measured, Proof } from '../../domain/runs/comparison.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Reason } from '../../domain/outages/report.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
@@ -19,10 +19,10 @@ const NOT_REPEATED = 'This version does not come to the same outage when it runs
 type Period = { from: SimMs; until: SimMs };
 
 /**
- * Returns a plan that notes which virtual machine the incident concerns when its outage begins. It may have another name
+ * Returns a plan that notes which virtual machine is meant when the outage begins. It may have another name
  * by the end of the run, and in a changed datacenter another id, so `find` is asked at that instant.
  */
-const watching = (plan: Plan, { from }: Incident, find: (world: World) => Vm | undefined) => {
+const watching = (plan: Plan, { from }: ExaminedOutage, find: (world: World) => Vm | undefined) => {
   const found: { vm?: Pick<Vm, 'id' | 'name'> } = {};
   const take = ({ world }: Engine): undefined => {
     const vm = find(world);
@@ -32,9 +32,9 @@ const watching = (plan: Plan, { from }: Incident, find: (world: World) => Vm | u
   return { replay: new Replay({ ...plan, steps }), found };
 };
 
-const inOriginal = (plan: Plan, incident: Incident) =>
-  watching(plan, incident, (world) =>
-    incident.id ? world.vms[incident.id] : named(world, 'vms', incident.vm),
+const inOriginal = (plan: Plan, examined: ExaminedOutage) =>
+  watching(plan, examined, (world) =>
+    examined.id ? world.vms[examined.id] : named(world, 'vms', examined.vm),
   );
 
 const outagesOf = ({ outages }: Run, of: Pick<Vm, 'id'> | undefined): VmOutage[] =>
@@ -52,48 +52,48 @@ export const measure = (outages: readonly VmOutage[], { from, until }: Period): 
 };
 
 /** What kept the virtual machine down, the longest first. An outage that is not over continues without new actions. */
-export function* reasonsOf(history: History, incident: Incident): Work<Reason[]> {
-  const { from, to } = incident;
-  const { replay, found } = inOriginal(plansOf(history).original, incident);
+export function* reasonsOf(history: History, examined: ExaminedOutage): Work<Reason[]> {
+  const { from, to } = examined;
+  const { replay, found } = inOriginal(plansOf(history).original, examined);
   const reasons = new Reasons(replay, { from, to: to ?? history.at + AFTERWARDS_MS });
   yield* reasons.run();
   return found.vm ? reasons.of(found.vm.id) : [];
 }
 
 /** Leaves out the changes that do not apply, such as those that the datacenter had from its start. */
-export function* prove(history: History, incident: Incident, changes: readonly Change[]): Work<Proof[]> {
+export function* prove(history: History, examined: ExaminedOutage, changes: readonly Change[]): Work<Proof[]> {
   const plans = plansOf(history);
   const parts = changes.length + 1;
-  const horizon = (incident.to ?? history.at) + AFTERWARDS_MS;
-  const { replay, found } = inOriginal(plans.original, incident);
+  const horizon = (examined.to ?? history.at) + AFTERWARDS_MS;
+  const { replay, found } = inOriginal(plans.original, examined);
   const outages = outagesOf(yield* part(replay.run(horizon), 0, parts), found.vm);
-  const place = outages.findIndex(({ from, to }) => from === incident.from && to === (incident.to ?? to));
+  const place = outages.findIndex(({ from, to }) => from === examined.from && to === (examined.to ?? to));
   if (place === -1) return changes.map((change) => ({ change, reason: NOT_REPEATED }));
-  // The period holds no other outage of the original, so nothing is credited that belongs to another incident.
+  // The period holds no other outage of the original, so nothing is credited that belongs to another outage.
   const whole: Period = {
-    from: Math.max(Math.min(incident.causedAt, incident.from), outages[place - 1]?.to ?? 0),
+    from: Math.max(Math.min(examined.causedAt, examined.from), outages[place - 1]?.to ?? 0),
     until: outages[place + 1]?.from ?? horizon,
   };
   // An outage that lasts has cost the whole seconds that its stopwatch shows, and no more can be saved.
   const shown =
-    incident.to === null ? { ...whole, until: history.at - ((history.at - incident.from) % SECOND) } : whole;
+    examined.to === null ? { ...whole, until: history.at - ((history.at - examined.from) % SECOND) } : whole;
   const proofs: Proof[] = [];
   for (const [i, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
-    const changed = watching(plan, incident, (world) => named(world, 'vms', found.vm!.name));
+    const changed = watching(plan, examined, (world) => named(world, 'vms', found.vm!.name));
     const run = yield* part(changed.replay.run(whole.until), i + 1, parts);
     const both = (period: Period) => ({
       left: measure(outages, period),
       right: measure(outagesOf(run, changed.found.vm), period),
       until: period.until,
     });
-    const continued = incident.to === null ? both(whole) : null;
+    const continued = examined.to === null ? both(whole) : null;
     if (!changed.found.vm)
-      proofs.push({ change, reason: `${incident.vm} would not have existed at the time of this outage.` });
+      proofs.push({ change, reason: `${examined.vm} would not have existed at the time of this outage.` });
     // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
     else if (change.kind === 'evacuation' && both(whole).right.downtimeMs === 0)
-      proofs.push({ change, reason: `${incident.vm} was not migrated within the time that was run.` });
+      proofs.push({ change, reason: `${examined.vm} was not migrated within the time that was run.` });
     else proofs.push({ change, from: shown.from, ...both(shown), continued, refused: run.refused.length });
   }
   return proofs;

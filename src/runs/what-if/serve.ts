@@ -32,8 +32,8 @@ export const serve = (post: (message: WhatIfMessage) => void, signal?: AbortSign
       replays = rehearsed.replays;
       return rehearsed.answer;
     }
-    if (name === 'prove') return yield* prove(historyOf(args.history), args.incident, args.changes);
-    if (name === 'reasons') return yield* reasonsOf(historyOf(args.history), args.incident);
+    if (name === 'prove') return yield* prove(historyOf(args.history), args.examined, args.changes);
+    if (name === 'reasons') return yield* reasonsOf(historyOf(args.history), args.examined);
     if (name === 'report') return yield* report(historyOf(args.history), args.period);
     if (name === 'savings') return yield* savings(historyOf(args.history), args.period, args.changes);
     if (name === 'show') {

@@ -1,6 +1,6 @@
 /** Random comparisons and proofs, each with what headless runs say that it must be. */
 import { isDeepStrictEqual } from 'node:util';
-import { changesToTry, incidentOf } from '../../../explain/changes-to-try.ts';
+import { changesToTry, examinedOutage } from '../../../explain/changes-to-try.ts';
 import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/runs/changes.ts';
 import { KINDS } from '../../../domain/records.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
@@ -72,7 +72,7 @@ export const incidentTrials = (series: string, number: number): Trial[] =>
     const outage = diceOf(seed).pick(all);
     const answer = why(world, outage)!;
     const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[outage.vm]];
-    const proofs = finished(prove(history, incidentOf(told, vm), changesToTry(told, vm, tablesOf(world))));
+    const proofs = finished(prove(history, examinedOutage(told, vm), changesToTry(told, vm, tablesOf(world))));
     const trials = proofs.flatMap((proof): Trial[] => {
       if ('reason' in proof) return [];
       const { change, from, until } = proof;

@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { useAll, useDatacenter } from '../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableValue } from '../store/stable-rows.ts';
-import { allVmsIn } from '../store/vm-rows.ts';
-import { formatCount, formatQuantity } from '../format/format.ts';
+import { allVmsIn, availableText } from '../store/vm-rows.ts';
+import { formatQuantity } from '../format/format.ts';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
 import { Part } from '../ui/part.tsx';
@@ -17,11 +17,11 @@ import './status-bar.css';
 const TimeStrip = later(async () => (await import('../features/time/time-strip.tsx')).TimeStrip);
 
 const machinesNote = stableValue((state): { status: Status; text: string } => {
-  const { vms, serving, failed, migrating } = allVmsIn(state);
-  const text = `${formatCount(serving)} of ${formatCount(vms)} virtual machines available`;
+  const count = allVmsIn(state);
+  const text = availableText(count, ' virtual machines');
+  if (count.failed + count.frozen > 0) return { status: 'error', text };
   // A virtual machine that was stopped on purpose needs no color.
-  if (serving === vms || failed + migrating === 0) return { status: 'ok', text };
-  return { status: failed > 0 ? 'error' : 'busy', text };
+  return { status: count.serving < count.vms && count.migrating > 0 ? 'busy' : 'ok', text };
 });
 
 const isStrip = (target: EventTarget, state = ''): boolean =>

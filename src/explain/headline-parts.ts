@@ -33,7 +33,7 @@ export const together = (cause: string, effect: string): string => {
 
 const OUT_OF_REACH = 'Their hosts cannot reach their disks.';
 
-/** What paused I/O means for the virtual machines that still count as available; null without any. */
+/** What paused I/O means for the virtual machines that still run; null without any. */
 export const stallOf = (state: DatacenterState): (Explanation & { effect: string }) | null => {
   const { stalled } = state.diagnosis;
   if (stalled.length === 0) return null;

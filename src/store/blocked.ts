@@ -20,3 +20,7 @@ export const blockedIn = ({ diagnosis }: Diagnosed, vm: VmId): Blocked | undefin
 /** Returns undefined for a cluster that has all of its votes. */
 export const clusterDiagnosisIn = ({ diagnosis }: Diagnosed, id: ClusterId): ClusterDiagnosis | undefined =>
   diagnosis.clusters.find(({ cluster }) => cluster === id);
+
+/** Whether a virtual machine runs with its I/O paused. */
+export const isFrozenIn = ({ diagnosis }: Diagnosed, vm: VmId): boolean =>
+  diagnosis.stalled.some(({ vms }) => vms.includes(vm));

@@ -4,12 +4,12 @@ import { useDerived } from './rows.ts';
 import { stableRows } from './stable-rows.ts';
 import { vmCountsIn } from './vm-rows.ts';
 
-export type CountedCluster = ClusterHealth & { vms: number; serving: number };
+export type CountedCluster = ClusterHealth & { vms: number; serving: number; frozen: number };
 
 export const countedClusters = stableRows((state) =>
   clusterHealthIn(state).map((health): CountedCluster => {
-    const { vms = 0, serving = 0 } = vmCountsIn(state).get(health.id) ?? {};
-    return { ...health, vms, serving };
+    const { vms = 0, serving = 0, frozen = 0 } = vmCountsIn(state).get(health.id) ?? {};
+    return { ...health, vms, serving, frozen };
   }),
 );
 

@@ -9,8 +9,8 @@ export const isNeverStarted = ({ phase, outage, fileWork }: Vm): boolean =>
 
 export const neverStartedIn = recordsWhere('vms', isNeverStarted);
 
-/** How many of the other virtual machines are unavailable, whether on purpose or not. */
+/** How many of the other virtual machines are unavailable, whether on purpose or not. Frozen ones are told apart. */
 export const missingIn = (state: DatacenterState): number => {
-  const { vms, serving } = allVmsIn(state);
-  return vms - serving - neverStartedIn(state).length;
+  const { vms, serving, frozen } = allVmsIn(state);
+  return vms - serving - frozen - neverStartedIn(state).length;
 };

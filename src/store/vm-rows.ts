@@ -14,6 +14,7 @@ import { followed, numberOf } from './followed.ts';
 import { activityOf, activityProgress, activityText, coldBootText } from './vm-activity.ts';
 import { roleText } from './guest-role.ts';
 import { nameOfIn } from './name-of.ts';
+import { formatCount } from '../format/format.ts';
 import { same } from '../domain/same.ts';
 
 export type VmRow = {
@@ -154,14 +155,17 @@ const holds = (kept: Given, { vm, group, guests, job, names }: Given): boolean =
   kept.job === job &&
   kept.names === names;
 
-/** How many machines there are, serve, are down though nobody asked for that, and have Dynamic Memory. */
-export type VmCount = { vms: number; serving: number; failed: number; migrating: number; dynamic: number };
+const NONE = { vms: 0, serving: 0, frozen: 0, failed: 0, migrating: 0, dynamic: 0 };
+const COUNTED = Object.keys(NONE) as (keyof VmCount)[];
+
+/** How many machines there are, serve, run with paused I/O instead, are down though nobody asked for that, and have Dynamic Memory. */
+export type VmCount = typeof NONE;
 /** By cluster; under null those of no cluster. */
 export type VmCounts = ReadonlyMap<ClusterId | null, Readonly<VmCount>>;
 
 const countIn = (counts: Map<ClusterId | null, VmCount>, row: VmRow, by: 1 | -1): void => {
   let count = counts.get(row.cluster);
-  if (!count) counts.set(row.cluster, (count = { vms: 0, serving: 0, failed: 0, migrating: 0, dynamic: 0 }));
+  if (!count) counts.set(row.cluster, (count = { ...NONE }));
   count.vms += by;
   if (row.serving) count.serving += by;
   if (row.failed) count.failed += by;
@@ -301,21 +305,34 @@ export const vmRowIn = (state: DatacenterState, id: VmId): VmRow | undefined =>
 /** The memory of the largest virtual machine. */
 export const largestVmMB = (state: DatacenterState): number => upToDate(state).largestMB;
 
-/** Changed in place with the next frame. */
-export const vmCountsIn = (state: DatacenterState): VmCounts => upToDate(state).counts;
-
-/** The same of the whole datacenter. */
-export const allVmsIn = (state: DatacenterState): VmCount => {
-  const all: VmCount = { vms: 0, serving: 0, failed: 0, migrating: 0, dynamic: 0 };
-  for (const { vms, serving, failed, migrating, dynamic } of vmCountsIn(state).values()) {
-    all.vms += vms;
-    all.serving += serving;
-    all.failed += failed;
-    all.migrating += migrating;
-    all.dynamic += dynamic;
+/** May be changed in place with the next frame. A drill hides which machines are frozen, so they count as serving there. */
+export const vmCountsIn = (state: DatacenterState): VmCounts => {
+  const { counts, kept } = upToDate(state);
+  const { stalled } = state.diagnosis;
+  const all = stalled.length > 0 ? structuredClone(counts) : counts;
+  for (const id of stalled.flatMap(({ vms }) => vms)) {
+    const row = kept.get(id)?.row;
+    if (!row?.serving) continue;
+    const count = all.get(row.cluster)!;
+    count.serving -= 1;
+    count.frozen += 1;
   }
   return all;
 };
+
+/** The same of the whole datacenter. */
+export const allVmsIn = (state: DatacenterState): VmCount => {
+  const all = { ...NONE };
+  for (const count of vmCountsIn(state).values()) for (const field of COUNTED) all[field] += count[field];
+  return all;
+};
+
+/** "12 of 16 available, 4 frozen", with `what` after the total. */
+export const availableText = (
+  { vms, serving, frozen }: Pick<VmCount, 'vms' | 'serving' | 'frozen'>,
+  what = '',
+): string =>
+  `${formatCount(serving)} of ${formatCount(vms)}${what} available${frozen > 0 ? `, ${formatCount(frozen)} frozen` : ''}`;
 
 /**
  * A frame changes a few of thousands: only rows whose parts are others, or that move with time, are made anew. The

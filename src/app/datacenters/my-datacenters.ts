@@ -17,8 +17,7 @@ import { askFiles } from '../../runs/files/file-worker.ts';
 import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatCount } from '../../format/format.ts';
+import { allVmsIn, availableText } from '../../store/vm-rows.ts';
 import { readStored } from '../../ui/stored.ts';
 
 export type Listed = Kept & { isOpen: boolean };
@@ -215,8 +214,7 @@ export class MyDatacenters {
 
   #stateLine(): string {
     const state = this.#store.getState();
-    const { vms, serving } = allVmsIn(state);
     const time = momentText(state.datacenter?.startsAt ?? '', state.at, 0);
-    return `${formatCount(serving)} of ${formatCount(vms)} virtual machines available at ${time}`;
+    return `${availableText(allVmsIn(state), ' virtual machines')} at ${time}`;
   }
 }

@@ -6,6 +6,7 @@ import { fork, type Engine } from '../../engine/engine.ts';
 import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
 import { clusterHealthIn } from '../../store/cluster-health.ts';
 import { isNeverStarted } from '../../store/never-started.ts';
+import { allVmsIn } from '../../store/vm-rows.ts';
 import { voters } from '../../store/voters.ts';
 import { tileLook } from '../picture/tile-look.ts';
 import { actionsOf } from '../remedy.ts';
@@ -89,8 +90,21 @@ const ofButtons = ({ lab, readySteps }: Said, engine: Engine): string[] => {
   });
 };
 
+/** Every count of available machines comes from `allVmsIn`. */
+const ofAvailable = ({ lab, headline }: Said, { world }: Engine): string[] => {
+  const { serving, frozen } = allVmsIn(lab.state());
+  const stalled = diagnose(world).stalled.flatMap(({ vms }) => vms).length;
+  const told = /I\/O of (\d+) (?:other )?virtual machines is frozen/.exec(headline)?.[1] ?? frozen;
+  const isRight =
+    frozen === stalled &&
+    Number(told) === frozen &&
+    serving + frozen === Object.values(world.vms).filter(isServing).length;
+  return isRight ? [] : [`${serving} available and ${frozen} frozen: ${headline}`];
+};
+
 export const contradictions = (said: Said, engine: Engine): string[] => [
   ...ofTexts(said, engine),
+  ...ofAvailable(said, engine),
   ...ofVotes(said, engine),
   ...ofButtons(said, engine),
 ];

@@ -5,6 +5,7 @@ import { OS_NAMES } from '../../domain/cluster-os.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
+import { availableText } from '../../store/vm-rows.ts';
 import { useCountedClusters } from '../../store/counted-clusters.ts';
 import { useAll, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { Explained } from '../../ui/explained.tsx';
@@ -112,7 +113,7 @@ function Configuration({ health }: { health: ClusterHealth }) {
       title="Cluster"
       properties={[
         { name: 'Nodes', word: 'node', value: `${health.members} of ${health.nodes} active` },
-        { name: 'Virtual machines', value: `${counts.serving} of ${counts.vms} available` },
+        { name: 'Virtual machines', value: availableText(counts) },
         { name: 'Core group', word: 'group', value: core?.owner ? `On ${nameOf(core.owner)}` : 'No owner' },
         { name: 'Heartbeat', word: 'heartbeat', value: beatText(cluster.heartbeat) },
         ...(crossesSubnets(networks, hosts)

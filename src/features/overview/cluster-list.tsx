@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { clusterWord, WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
 import { useCountedClusters, type CountedCluster } from '../../store/counted-clusters.ts';
+import { availableText } from '../../store/vm-rows.ts';
 import { useVoters, type Voter } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -39,7 +40,7 @@ const statusOf = ({ state, isPresent }: Voter): Status => {
 };
 
 function Cluster({ health, goTo }: { health: CountedCluster } & Pick<ViewProps, 'goTo'>) {
-  const { id, name, up, stop, members, nodes, votes, total, need, serving, vms } = health;
+  const { id, name, up, stop, members, nodes, votes, total, need } = health;
   const voters = useVoters(id);
   // Of a stopped cluster, all are listed, so that the rows add up to the count.
   const troubled = voters.filter((voter) => !up || !voter.isPresent || voter.state === 'No heartbeat');
@@ -54,7 +55,7 @@ function Cluster({ health, goTo }: { health: CountedCluster } & Pick<ViewProps, 
       </p>
       <p className="ui-muted">
         {up
-          ? `${members} of ${nodes} nodes${witness}; ${serving} of ${vms} VMs available`
+          ? `${members} of ${nodes} nodes${witness}; ${availableText(health, ' VMs')}`
           : votes < need
             ? WHY_HEALTHY_NODES_STOP
             : `${stop}. The votes are enough.`}

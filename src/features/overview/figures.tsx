@@ -69,13 +69,14 @@ const offCount = stableValue((state) => neverStartedIn(state).length);
 const downCount = stableValue((state) => downIn(state).length);
 
 function Available() {
-  const { vms, serving } = useDerived(vmCount);
+  const { vms, serving, frozen } = useDerived(vmCount);
   const failed = useDerived(downCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
-  const planned = vms - serving - failed - coming - off;
+  const planned = vms - serving - frozen - failed - coming - off;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
+    frozen > 0 && `${formatCount(frozen)} frozen`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} not started`,
@@ -85,7 +86,7 @@ function Available() {
       name="Virtual machines available"
       value={formatCount(serving)}
       unit={`of ${formatCount(vms)}`}
-      tone={failed > 0 && 'error'}
+      tone={failed + frozen > 0 && 'error'}
     >
       {missing.filter(Boolean).join(', ') || (
         <Part name="The list of services" look="line" loading="none down">
@@ -107,7 +108,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   if (incident === null)
     return (
       <Figure name="Users have been waiting" value="0 s">
-        starts with the next failure
+        starts with the next outage
       </Figure>
     );
   const { text, wait, to, planned, longest } = incident;

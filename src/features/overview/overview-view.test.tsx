@@ -230,3 +230,13 @@ describe('jobs', () => {
     expect(within(line!).getByRole('img', { name: 'Information' })).toBeTruthy();
   });
 });
+
+it('given an array that stops responding, then its machines are frozen and not available, as the headline says', () => {
+  const { engine, show } = opened();
+  accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+  show();
+  expect(region('What is happening').getByRole('heading').textContent).toMatch(
+    /I\/O of 8 virtual machines is frozen/,
+  );
+  expect(figures()[0]).toBe('0 of 8 8 frozen');
+});

@@ -4,6 +4,7 @@ import type { Site } from '../../domain/records/sites.ts';
 import { siteOfShare } from '../../domain/sites/share-site.ts';
 import { isActive, isServing } from '../../domain/machines/vm-status.ts';
 import { arrayHealth } from '../../store/array-health.ts';
+import { isFrozenIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { hostRowsIn } from '../../store/host-rows.ts';
 import type { Status } from '../../ui/status-badge.tsx';
@@ -84,7 +85,7 @@ export const siteRowsIn = (state: DatacenterState): SiteRow[] => {
       arrays: arraysOf(state, site.id),
       servers: serversOf(state, site),
       running: here.length,
-      available: here.filter(isServing).length,
+      available: here.filter((vm) => isServing(vm) && !isFrozenIn(state, vm.id)).length,
       sources: [...arrays.values()].flatMap(({ id, site: of, replication }) =>
         of === site.id && replication
           ? [{ array: id, to: arrays.get(replication.to)!.site!, isSuspended: replication.suspended }]

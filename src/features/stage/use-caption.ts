@@ -6,7 +6,7 @@ import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
-import { allVmsIn } from '../../store/vm-rows.ts';
+import { allVmsIn, type VmCount } from '../../store/vm-rows.ts';
 import { formatCount } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
@@ -17,16 +17,23 @@ const RESULT_MS = MINUTE;
 const labelOf = ({ planned, to }: Incident): string =>
   planned ? 'planned downtime' : to === null ? 'outage' : 'last outage';
 
+const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
+  const all = `of ${formatCount(vms)}`;
+  if (frozen > 0 && serving + frozen === vms)
+    return { label: `${all} frozen`, value: formatCount(frozen), isBad: true };
+  const label = `${all} available${frozen > 0 ? `, ${formatCount(frozen)} frozen` : ''}`;
+  return { label, value: formatCount(serving), isBad: serving < vms };
+};
+
 export const useCaption = (): { sentence: string; detail: string; figures: ShownFigure[] } => {
   const state = useDatacenter((all) => all);
   const headline = useHeadline();
   const outage = useDerived(currentOutage);
   const incident = useIncident();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
-  const { vms, serving } = allVmsIn(state);
   const figures = [
     ...(incident ? [{ label: labelOf(incident), value: incident.text, isBad: incident.to === null }] : []),
-    { label: `of ${formatCount(vms)} available`, value: formatCount(serving), isBad: serving < vms },
+    countFigure(allVmsIn(state)),
   ];
   if (outage?.state === 'deciding')
     return {

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type 
 import { useSwitchBranch } from '../../client/timeline.ts';
 import { momentText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { allVmsIn } from '../../store/vm-rows.ts';
+import { allVmsIn, availableText } from '../../store/vm-rows.ts';
 import { formatDuration } from '../../format/format.ts';
 import { ClosedDrawing, LANES_HEIGHT, LANES_TOP, OpenDrawing } from './drawing.tsx';
 import { narrowOutageAt, roundStep, timeAt, xOf, type Scale } from './scale.ts';
@@ -20,12 +20,11 @@ const useValueText = ({ marks }: Strip): string =>
     const { past, at, transport, datacenter } = state;
     if (!past) return 'Now';
     if (transport.mode === 'playing') return 'Replaying';
-    const { vms, serving } = allVmsIn(state);
     const time = `${momentText(datacenter!.startsAt, at, past.now)}, ${formatDuration(past.now - at)} ago`;
     return [
       time,
       marks.find((mark) => mark.at === at)?.text,
-      `${serving} of ${vms} virtual machines available`,
+      availableText(allVmsIn(state), ' virtual machines'),
     ]
       .filter(Boolean)
       .join('. ');

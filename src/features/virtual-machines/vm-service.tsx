@@ -1,13 +1,19 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
-import { useNow } from '../../store/hooks.tsx';
+import { isFrozenIn } from '../../store/blocked.ts';
+import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyList, type Property } from '../../ui/property-list.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { availability } from './availability.ts';
+
+const FROZEN: Property = {
+  name: 'Unavailable',
+  value: <StatusBadge status="warning" text="frozen: its I/O is paused" />,
+};
 
 const stateOf = (vm: Vm, clock: ClockText): Property => {
   const { outage, pastOutages, phase } = vm;
@@ -24,13 +30,14 @@ const stateOf = (vm: Vm, clock: ClockText): Property => {
 export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
   const now = useNow();
   const clock = useClockText();
+  const isFrozen = useDatacenter((state) => isFrozenIn(state, vm.id));
   const found = isServing(vm) || vm.outage ? availability(vm, now) : null;
   const outages = formatQuantity(vm.pastOutages.length + (vm.outage ? 1 : 0), 'outage');
   return (
     <PropertyList
       title="Service"
       properties={[
-        stateOf(vm, clock),
+        isFrozen ? FROZEN : stateOf(vm, clock),
         {
           name: 'Availability',
           value: found

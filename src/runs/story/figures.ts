@@ -8,6 +8,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Figure, Side } from '../../domain/runs/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
+import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { costIn, rateIn } from '../../engine/business/money/cost.ts';
 import { costIfDown } from '../../engine/business/money/if-down.ts';
@@ -97,10 +98,15 @@ const verdict = (scope: Scope): Measured => {
 
 const sums = (scope: Scope, services = scope.services) => sumsOf(scope.world, scope.tally, services);
 
+const availableIn = ({ world, vms }: Scope): number => {
+  const frozen = frozenIn(world);
+  return vms.filter((vm) => isServing(vm) && !frozen.has(vm.id)).length;
+};
+
 const FIGURES: Record<string, (scope: Scope) => Measured> = {
   machines: ({ vms }) => count(vms.length),
-  available: ({ vms }) => count(vms.filter(isServing).length),
-  unavailable: ({ vms }) => count(vms.filter((vm) => !isServing(vm)).length),
+  available: (scope) => count(availableIn(scope)),
+  unavailable: (scope) => count(scope.vms.length - availableIn(scope)),
   outage: ({ world, services }) => time(Math.max(0, ...services.map((one) => lastOutageMs(world, one)))),
   longest: (scope) => time(longest(scope)),
   downtime: (scope) => time(sums(scope).downtime),

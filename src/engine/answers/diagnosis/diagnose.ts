@@ -33,6 +33,12 @@ export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among):
 export const unavailableIn = (world: ReadWorld): VmId[] =>
   allOf(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
 
+/** The virtual machines whose I/O is paused. They have no outage yet, but no count calls them available. */
+export const frozenIn = (world: ReadWorld): Set<VmId> => {
+  const held = allOf(world.luns).flatMap((lun) => (isHeld(lun) ? lun.id : []));
+  return new Set(stalledOn(world, held).flatMap(({ vms }) => vms));
+};
+
 const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly ClusterId[]): Diagnosis => ({
   ...diagnoseAmong(world, { ...suspects, clusters }),
   warnings: warningsAmong(world, suspects, clusters),

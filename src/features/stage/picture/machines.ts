@@ -10,7 +10,7 @@ import type { HostId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
-import { blockedIn } from '../../../store/blocked.ts';
+import { blockedIn, isFrozenIn } from '../../../store/blocked.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { roleText } from '../../../store/guest-role.ts';
 import type { Status } from '../../../ui/status-badge.tsx';
@@ -104,9 +104,7 @@ export const machineOf = (
     titles: hasTwin ? [`${words[0]}, ${partners ? 'with a' : 'no'} partner`, vm.name, ...words] : words,
     left: isUnderWay ? (tile.more ?? '').replace(' left', '') : '',
     fraction: isUnderWay ? tile.fraction : undefined,
-    users: state.diagnosis.stalled.some(({ vms }) => vms.includes(vm.id))
-      ? 'waiting'
-      : usersOf(vm, partners, look),
+    users: isFrozenIn(state, vm.id) ? 'waiting' : usersOf(vm, partners, look),
     transfer: transferOf(vm, state),
     misfit: blocker?.kind === 'obstacle' && blocker.obstacle.kind === 'memory' ? blocker.obstacle : null,
     isForward,

@@ -8,8 +8,13 @@ import { readDrill } from '../runs/drill/read.ts';
 import type { RunArguments } from './arguments.ts';
 import { contentOf, refusedFile, type Outside } from './input.ts';
 
-const scoreLine = (label: string, { score, passed, downtimeMs }: Verdict): string =>
-  `  ${label}: ${counted(score, 'point')}, ${passed ? 'passed' : 'failed'}, downtime ${formatDuration(downtimeMs)}`;
+const downtimeText = ({ downtimeMs, stillDown }: Verdict): string =>
+  stillDown
+    ? `${counted(stillDown, 'virtual machine')} still down`
+    : `downtime ${formatDuration(downtimeMs)}`;
+
+const scoreLine = (label: string, verdict: Verdict): string =>
+  `  ${label}: ${counted(verdict.score, 'point')}, ${verdict.passed ? 'passed' : 'failed'}, ${downtimeText(verdict)}`;
 
 const textLines = ({ title, variants }: Drill, { trials, examples }: Proof): string[] => [
   title,

@@ -69,6 +69,11 @@ const verdict = z.object({
     .nullable(),
   downtimeMs: time('Downtime of all virtual machines since the takeover'),
   parMs: time('The same for the solution'),
+  stillDown: z
+    .int()
+    .optional()
+    .meta({ description: 'Virtual machines that are still down at the end, if any' }),
+  parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
   repairs: z.array(z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late']) })),
   solution: z.array(z.string()),
 });

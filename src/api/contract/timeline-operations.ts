@@ -66,6 +66,10 @@ const outline = z.object({
       failures: stretches,
       planned: stretches,
       outageMs: time('How long failures kept at least one virtual machine unavailable'),
+      stillDown: z
+        .int()
+        .optional()
+        .meta({ description: 'Virtual machines that have failed and are not back at its end' }),
       listedFrom: time('Outages that ended before this time are no longer listed'),
       exactFrom: time('A replay may differ from what happened before this time'),
     }),

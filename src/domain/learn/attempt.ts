@@ -71,6 +71,9 @@ export type Verdict = {
   /** Of all virtual machines together since the takeover, and the same for the solution. */
   downtimeMs: SimMs;
   parMs: SimMs;
+  /** Virtual machines that are still down at the end, if any. Their downtime only measures the drill, so texts count them. */
+  stillDown?: number;
+  parStillDown?: number;
   /** The requested repairs, and whether each healed a fault. */
   repairs: { text: string; outcome: 'helped' | 'useless' | 'late' }[];
   /** The solution in words. */

@@ -36,6 +36,8 @@ export type Lane = {
   planned: Stretch[];
   /** The time since `listedFrom` in which a failure kept at least one virtual machine unavailable. */
   outageMs: SimMs;
+  /** Virtual machines that have failed and are not back at its end. */
+  stillDown?: number;
   /** Outages that ended earlier are no longer listed. */
   listedFrom: SimMs;
   /** Before this time, a replay may differ from what happened. */

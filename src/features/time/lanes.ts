@@ -1,8 +1,7 @@
-import { elapsedText } from '../../explain/recovery.ts';
 import type { BranchInfo, Lane, Outline, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { formatDuration } from '../../format/format.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
 import { roundStep } from './scale.ts';
 import { presentOf } from './use-outline.ts';
 
@@ -16,13 +15,11 @@ const until = (lane: Lane, now: SimMs): Lane => {
     all
       .filter(({ from }) => from <= now)
       .map((one) => (one.to >= Math.min(lane.end, now) ? { ...one, to: now } : one));
-  const moreMs = lane.failures.at(-1)?.to === lane.end ? Math.max(0, now - lane.end) : 0;
   return {
     ...lane,
     end: now,
     failures: lasting(lane.failures),
     planned: lasting(lane.planned),
-    outageMs: lane.outageMs + moreMs,
   };
 };
 
@@ -39,9 +36,12 @@ export const useLanes = (outline: Outline | undefined, isExact = true): BranchLa
   });
 };
 
-/** The time on the clock during which something was down. Compare sums the downtime of the virtual machines instead. */
-export const resultText = ({ outageMs, listedFrom, failures, end }: Lane): string => {
+/**
+ * The time on the clock during which something was down. Compare sums the downtime of the virtual machines instead. Branches
+ * differ in length, so an outage that is not over has no figure.
+ */
+export const resultText = ({ outageMs, listedFrom, stillDown }: Lane): string => {
+  if (stillDown) return `${formatCount(stillDown)} still down`;
   if (outageMs === 0) return 'No unplanned outage';
-  const length = failures.at(-1)?.to === end ? elapsedText(outageMs) : formatDuration(outageMs);
-  return `${listedFrom > 0 ? 'Over ' : ''}${length} of outage`;
+  return `${listedFrom > 0 ? 'Over ' : ''}${formatDuration(outageMs)} of outage`;
 };

@@ -14,17 +14,33 @@ export const totalOf = ({ world, tally }: Run, field: 'downtime' | 'longest' | '
 export const machineWith = ({ world, tally }: Run, longest: SimMs): string | undefined =>
   Object.values(world.vms).find((vm) => sumsOf(world, tally, [vm]).longest === longest)?.name;
 
+export const stillDownIn = ({ world }: Run): number =>
+  Object.values(world.vms).filter(({ outage }) => outage !== null).length;
+
+/** An outage that has not ended has no duration. */
+const lengthText = (ms: SimMs, isStillDown: boolean): string =>
+  isStillDown ? 'the rest of the drill' : formatDuration(ms);
+
+const longestText = (run: Run): string => {
+  const { world, tally } = run;
+  const longest = totalOf(run, 'longest');
+  const isOpen = Object.values(world.vms).some(
+    ({ outage }) => outage !== null && world.now - Math.max(outage.from, tally.since.at) === longest,
+  );
+  return lengthText(longest, isOpen);
+};
+
 const MEASURES: Record<Figure, (run: Run, solution: Run) => string> = {
-  longest: (run) => formatDuration(totalOf(run, 'longest')),
+  longest: longestText,
   'longest of': (run) => machineWith(run, totalOf(run, 'longest')) ?? 'a virtual machine',
-  best: (_, solution) => formatDuration(totalOf(solution, 'longest')),
-  downtime: (run) => formatDuration(totalOf(run, 'downtime')),
+  best: (_, solution) => longestText(solution),
+  downtime: (run) => lengthText(totalOf(run, 'downtime'), stillDownIn(run) > 0),
   lost: (run) => String(totalOf(run, 'lostMemory')),
 };
 
 const downtimeOf = ({ world, tally }: Run, name: string): string => {
   const service = named(world, 'guestClusters', name) ?? named(world, 'vms', name);
-  return formatDuration(sumsOf(world, tally, service ? [service] : []).downtime);
+  return lengthText(sumsOf(world, tally, service ? [service] : []).downtime, Boolean(service?.outage));
 };
 
 export const filled = (text: string, run: Run, solution: Run): string =>

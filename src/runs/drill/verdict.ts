@@ -2,7 +2,7 @@
 import type { Verdict } from '../../domain/learn/attempt.ts';
 import { PASSING_SCORE, type Check, type Drill, type Question } from '../../domain/learn/drill.ts';
 import { costliestOf } from './costliest.ts';
-import { filled, totalOf } from './figures.ts';
+import { filled, stillDownIn, totalOf } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
 import type { Run } from './run.ts';
@@ -65,6 +65,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const score = scoreOf(rows);
   // An unusual way that meets every check is no mistake.
   const mistakes = checks.every(({ share }) => share === 1) ? [] : mistakesIn(drill, played);
+  const [stillDown, parStillDown] = [stillDownIn(run), stillDownIn(solution)];
   return {
     score,
     passed: score >= PASSING_SCORE,
@@ -76,6 +77,8 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     costliest: costliestOf(run, solution),
     downtimeMs: totalOf(run, 'downtime'),
     parMs: totalOf(solution, 'downtime'),
+    ...(stillDown > 0 && { stillDown }),
+    ...(parStillDown > 0 && { parStillDown }),
     repairs: repairsOf(drill, played),
     solution: variant.steps,
   };

@@ -20,7 +20,7 @@ const stretchesOf = (outages: readonly { from: SimMs; to: SimMs | null }[], now:
   });
 };
 
-export type Outages = Pick<Lane, 'failures' | 'planned' | 'outageMs' | 'listedFrom'>;
+export type Outages = Pick<Lane, 'failures' | 'planned' | 'outageMs' | 'stillDown' | 'listedFrom'>;
 
 export const outagesIn = ({ outages: { past, dropped }, vms, now }: World): Outages => {
   const all = [...past, ...Object.values(vms).flatMap(({ outage }) => outage ?? [])];
@@ -34,6 +34,7 @@ export const outagesIn = ({ outages: { past, dropped }, vms, now }: World): Outa
     failures,
     planned,
     outageMs: failures.reduce((sum, { from, to }) => sum + to - from, 0),
+    stillDown: all.filter(({ to, planned: isPlanned }) => to === null && !isPlanned).length,
     listedFrom: Object.keys(dropped).length === 0 ? 0 : (past[0]?.to ?? now),
   };
 };

@@ -3,7 +3,7 @@ import { useExerciseOrder } from '../../../client/exercise.ts';
 import type { CostliestMoment, Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
 import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
-import { formatDuration } from '../../../format/format.ts';
+import { formatCount, formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
@@ -11,10 +11,11 @@ import { Marked, Prose } from '../prose.tsx';
 import { OUTCOMES } from './repairs.tsx';
 import { Figure, PageTop, Section } from './section.tsx';
 
-const downtimeText = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
+const downtimeText = (ms: number, stillDown?: number): string =>
+  stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? 'None' : formatDuration(ms);
 
 function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
-  const { score, passed, downtimeMs, parMs } = verdict;
+  const { score, passed, downtimeMs, parMs, stillDown, parStillDown } = verdict;
   return (
     <PageTop label="Result">
       <dl className="drill-figures">
@@ -34,8 +35,8 @@ function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
       {downtimeMs + parMs > 0 && (
         <>
           <dl className="drill-figures" data-small>
-            <Figure name="Your downtime">{downtimeText(downtimeMs)}</Figure>
-            <Figure name="Par">{downtimeText(parMs)}</Figure>
+            <Figure name="Your downtime">{downtimeText(downtimeMs, stillDown)}</Figure>
+            <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>
           </dl>
           <p className="drill-detail">
             All virtual machines together, since you took over. The par is that of the model solution, which

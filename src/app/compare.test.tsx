@@ -49,11 +49,11 @@ const proved = async (shape: Shape, orders: ScenarioOrder[]) => {
 };
 
 describe('what would have helped', () => {
-  it('given quorum that is still lost, then a witness saves all of the outage so far, and no more', async () => {
+  it('given quorum that is still lost, then a witness prevents the outage, which has no duration', async () => {
     const lines = await proved({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' }, [kill('NODE2')]);
     expect(lines).toContainEqual(
       expect.stringMatching(
-        /^Saves (4 min \d+ s).*a witness for CLUSTER1: no downtime instead of \1, counted until 08:05:00/,
+        /^Prevents it.*a witness for CLUSTER1: the virtual machine does not stay down; it is never down\./,
       ),
     );
   });
@@ -89,7 +89,7 @@ describe('Compare', () => {
     const refused = await screen.findByRole('table', { name: 'Actions refused on the right: 1' });
     expect(refused.textContent).toMatch(/08:03:20.*VM01.*no quorum/);
     expect(screen.getByRole('status').textContent).toMatch(
-      /1 virtual machine is still down at the end; otherwise it is back after .*1 action of the history was refused/,
+      /1 more virtual machine is still down at the end; otherwise it is back after .*1 action of the history was refused/,
     );
 
     fireEvent.change(screen.getByLabelText('Compare with'), { target: { value: 'separateLun' } });

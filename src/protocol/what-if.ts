@@ -30,7 +30,10 @@ type WhatIfQuestions = {
   /** The sides of the last comparison or failure at an instant. */
   show: { args: { at: SimMs; transport: Transport }; answer: Partial<Pair<SideFrame>> };
   reasons: { args: { history: SavedHistory; examined: ExaminedOutage }; answer: Reason[] };
-  prove: { args: { history: SavedHistory; examined: ExaminedOutage; changes: readonly Change[] }; answer: Proof[] };
+  prove: {
+    args: { history: SavedHistory; examined: ExaminedOutage; changes: readonly Change[] };
+    answer: Proof[];
+  };
   report: { args: { history: SavedHistory; period: Period }; answer: Report };
   savings: {
     args: { history: SavedHistory; period: Period & Pick<Report, 'beganAt'>; changes: readonly Change[] };

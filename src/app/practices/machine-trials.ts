@@ -1,8 +1,40 @@
 /** The trials of the best practices for storage and virtual machines. */
-import { action, cluster, fault, onR2, powerLoss, withLuns, withMany, type TrialPlan } from './setups.ts';
+import {
+  action,
+  cluster,
+  fault,
+  onR2,
+  powerLoss,
+  withLuns,
+  withMany,
+  type Setup,
+  type TrialPlan,
+} from './setups.ts';
 
 const SHARED = { luns: ['LUN-SHARED'] };
 const migrateWeb = () => [action('quickMigrate', { vm: 'WEB01', to: 'NODE1' })];
+
+/** Q is the letter of the witness disk. */
+const LETTERS = 'EFGHIJKLMNOPRSTUVWXYZ'.split('');
+
+/** Data disks of SQL01 and DC01 take the letters that the other disks leave. */
+const withLastLunUnder = (root: string): Setup => {
+  const others = [...new Set(['LUN-SQL01', 'LUN-FILE01', 'LUN-DC01', root])];
+  const data = LETTERS.slice(others.length).map((letter) => `Data-${letter}`);
+  const setup = cluster({
+    vms: {
+      SQL01: { luns: ['LUN-SQL01', ...data.slice(3)] },
+      DC01: { luns: ['LUN-DC01', ...data.slice(0, 3)] },
+    },
+  });
+  const [array] = setup.arrays;
+  const luns = [...array.luns, ...(root === 'Root' ? [{ name: root, sizeMB: 1_024 }] : [])];
+  const letters = [...others, ...data].map((name, place) => [name, { letter: LETTERS[place] }]);
+  return withLuns(
+    { ...setup, arrays: [{ ...array, luns }] },
+    { ...Object.fromEntries(letters), 'LUN-WEB01': { mountedUnder: root } },
+  );
+};
 
 export const MACHINE_TRIALS = {
   'Storage made for clusters': {
@@ -26,14 +58,10 @@ export const MACHINE_TRIALS = {
   },
   'Drive letters and mount points': {
     failure:
-      'No drive letter was left for the LUN of WEB01. The LUN of FILE01 is then lost, and with it every folder on it.',
-    kept: 'a path of its own',
-    broken: 'mounted on the LUN of FILE01',
-    setup: (isKept) =>
-      withLuns(cluster(), {
-        'LUN-FILE01': { letter: 'Z' },
-        'LUN-WEB01': isKept ? {} : { mountedUnder: 'LUN-FILE01' },
-      }),
+      'All 21 drive letters are in use, so the 22nd LUN, which holds WEB01, is a mount point. That works on both sides, but a mount point depends on its root disk. Then the LUN of FILE01 is lost.',
+    kept: 'a mount point on its own root disk',
+    broken: 'the LUN of FILE01 as the root disk',
+    setup: (isKept) => withLastLunUnder(isKept ? 'Root' : 'LUN-FILE01'),
     orders: () => [fault('lunLost', { lun: 'LUN-FILE01' })],
     minutes: 4,
   },

@@ -66,6 +66,29 @@ describe('the failure that a best practice guards against', () => {
     );
   });
 
+  it('given a guest cluster on one host, then the sentence compares the outage of its application', () => {
+    const comparison = played('Clusters of virtual machines');
+    const [{ left, right }] = comparison.applications;
+    // With a partner elsewhere, the service does not wait for a guest to boot.
+    expect(left.downtimeMs).toBeLessThan(comparison.left.downtimeMs / 2);
+    expect(right.downtimeMs).toBeGreaterThanOrEqual(comparison.right.downtimeMs / 2);
+    expect(resultSentence(comparison, 'Then')).toMatch(
+      /^Then, the application of FILES has .* more downtime/,
+    );
+  });
+
+  it('given 21 drive letters in use, then the 22nd LUN is a mount point on both sides, and its root disk decides', () => {
+    const { files } = trialOf('Drive letters and mount points');
+    for (const file of [files.left, files.right]) {
+      const luns = read(file).arrays[0].luns.filter(({ name }) => name !== 'Witness');
+      expect(luns.filter(({ letter }) => letter !== null)).toHaveLength(21);
+      expect(luns.filter(({ mountedUnder }) => mountedUnder).map(({ name }) => name)).toEqual(['LUN-WEB01']);
+    }
+    expect(resultSentence(played('Drive letters and mount points'), 'Then')).toBe(
+      'Then, 1 more virtual machine is still down at the end; otherwise it is never down.',
+    );
+  });
+
   it.each(OF_SPEED)(
     '%s: when it is broken, then virtual machines are too slow, and only then',
     (practice) => {

@@ -1,6 +1,7 @@
 /** The figures of a report on a period of the history. */
 import type { Change } from '../runs/changes.ts';
-import type { Saving } from '../runs/comparison.ts';
+import type { Measured, Pair } from '../runs/comparison.ts';
+import type { Staying } from '../runs/staying.ts';
 import type { Blocker, ClusterDiagnosis } from '../diagnosis.ts';
 import type { Fact } from '../facts.ts';
 import type { VmId } from '../ids.ts';
@@ -66,8 +67,17 @@ export type Report = Pick<Scenario, 'name' | 'startsAt' | 'seed' | 'timing' | 'c
   isFaithful: boolean;
 };
 
-/** The downtime of all virtual machines together, without and with a change. */
-export type TotalSaving = Saving & { change: Change; continued: NonNullable<Saving['continued']> };
+/**
+ * The downtime in the period without and with a change, summed over the virtual machines that are back on both sides
+ * when the runs end. The others are counted in `staying`.
+ */
+export type TotalSaving = Pair<Measured> & {
+  change: Change;
+  refused: number;
+  /** The same until the runs end, which is later than the period. */
+  continued: Pair<Measured>;
+  staying: Staying;
+};
 
 /** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */
 export type NoLink = { because: 'too-large' | 'not-repeatable' };

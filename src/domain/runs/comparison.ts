@@ -13,6 +13,8 @@ export type Outcome = {
   host: string | null;
   status: VmStatus | 'Does not exist';
   isAvailable: boolean;
+  /** It runs, but its I/O is paused. */
+  isFrozen?: true;
   /** If it is still down, this depends on the length of the run, and is not told. */
   downtimeMs: SimMs;
   isStillDown?: true;
@@ -24,6 +26,9 @@ export type Outcome = {
 };
 
 export type Difference = Pair<Outcome> & { name: string };
+
+/** The application of a guest cluster, which its users see in place of the virtual machines in `members`. */
+export type ApplicationDifference = Pair<Measured> & { name: string; members: string[] };
 
 /** An action that was accepted in the history, and refused when it was repeated. */
 export type RefusedAction = { at: SimMs; action: string; reason: string };
@@ -45,8 +50,9 @@ export type Comparison = Pair<SideResult> & {
   from: SimMs;
   until: SimMs;
   vms: number;
-  /** The largest difference of downtime first. */
+  /** Those that are still down on one side only come first, then the largest difference of downtime. */
   differences: Difference[];
+  applications: ApplicationDifference[];
   /** The start of the first outage that is not the same on both sides. */
   differsFrom: SimMs | null;
   /** False if a history led to another result than it did when it was written. */
@@ -58,18 +64,18 @@ export type NotApplicable = { reason: string };
 /** The outage of one machine that Why? is about, with the time of its first cause. Without `id`, `vm` is its name then. */
 export type ExaminedOutage = { vm: string; id?: VmId; causedAt: SimMs; from: SimMs; to: SimMs | null };
 
+/** If it is still down, `downtimeMs` depends on the length of the run, and is not told. */
 export type Measured = { downtimeMs: SimMs; isStillDown: boolean };
 
-/** The downtime in one period, without a change (left) and with it (right). */
+/** The downtime of one virtual machine in one period, without a change (left) and with it (right). */
 export type Saving = Pair<Measured> & {
   from: SimMs;
   until: SimMs;
   refused: number;
-  /**
-   * The same up to a later time, without new actions, if the period may end during an outage. It tells whether the outage
-   * would end sooner, but is no saving: that downtime has not occurred.
-   */
-  continued: (Pair<Measured> & { until: SimMs }) | null;
+  /** The outage was not over, so both runs continued it without new actions. Downtime that has not occurred is no saving. */
+  isContinued: boolean;
+  /** With the change, it is down when its next outage of the history begins, and is counted only until then. */
+  isCut: boolean;
 };
 
 export type Proof = { change: Change } & (Saving | NotApplicable);

@@ -1,6 +1,6 @@
 /** The actions that a change refused, and the virtual machines whose result differs. */
 import { useState } from 'react';
-import type { Comparison, Difference, Outcome } from '../../domain/runs/comparison.ts';
+import type { Comparison, Difference, Measured, Outcome, Pair } from '../../domain/runs/comparison.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useClockText } from '../../store/clock.ts';
 import { Button } from '../../ui/button.tsx';
@@ -28,12 +28,13 @@ const column = (title: string, text: (own: Outcome, other: Outcome) => string): 
   cell: ({ left, right }) => <Both left={text(left, right)} right={text(right, left)} />,
 });
 
-const COLUMNS: TableColumn<Difference>[] = [
-  { title: 'Virtual Machine', cell: ({ name }) => name },
-  column('Host', ({ host }) => host ?? 'none'),
-  column('State', stateText),
-  column('Memory', memoryText),
-  column('Downtime', outcomeDowntime),
+type Named = Pair<Outcome | Measured> & { name: string };
+
+const DOWNTIME: TableColumn<Named>[] = [
+  {
+    title: 'Downtime',
+    cell: ({ left, right }) => <Both left={outcomeDowntime(left)} right={outcomeDowntime(right)} />,
+  },
   {
     title: 'Difference',
     cell: (row) => {
@@ -42,6 +43,14 @@ const COLUMNS: TableColumn<Difference>[] = [
       return difference ? <StatusBadge {...difference} /> : <span className="ui-muted">{none}</span>;
     },
   },
+];
+
+const COLUMNS: TableColumn<Difference>[] = [
+  { title: 'Virtual Machine', cell: ({ name }) => name },
+  column('Host', ({ host }) => host ?? 'none'),
+  column('State', stateText),
+  column('Memory', memoryText),
+  ...DOWNTIME,
 ];
 
 /** Thousands of rows at once would stall the page. */
@@ -69,7 +78,7 @@ function LongTable<Row>({
 
 export function Differences({ comparison, goTo }: { comparison: Comparison; goTo: (at: SimMs) => void }) {
   const clock = useClockText();
-  const { differences, vms, until, right } = comparison;
+  const { applications, differences, vms, until, right } = comparison;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section className="compare-tables" aria-label="Differences" tabIndex={0}>
@@ -87,6 +96,14 @@ export function Differences({ comparison, goTo }: { comparison: Comparison; goTo
             { title: 'Action on the Left', cell: ({ action }) => action },
             { title: 'Reason', cell: ({ reason }) => reason },
           ]}
+        />
+      )}
+      {applications.length > 0 && (
+        <LongTable<Named>
+          title={`Applications of guest clusters that differ: ${formatCount(applications.length)}`}
+          rows={applications}
+          rowId={({ name }) => name}
+          columns={[{ title: 'Guest Cluster', cell: ({ name }) => name }, ...DOWNTIME]}
         />
       )}
       <LongTable

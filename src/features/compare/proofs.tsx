@@ -5,7 +5,6 @@ import { fetchHistory } from '../../client/history.ts';
 import { changePhrase, CHANGES, type Change } from '../../domain/runs/changes.ts';
 import type { CompareRequest, ExaminedOutage, Proof } from '../../domain/runs/comparison.ts';
 import { FACTS } from '../../domain/facts.ts';
-import { useClockText } from '../../store/clock.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useWhatIf, type StartWhatIf } from '../../store/use-what-if.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
@@ -24,8 +23,10 @@ export type ProofsProps = {
 /** The share of the progress bar for the run that finds out what kept the virtual machine down. */
 const FOR_REASONS = 0.2;
 
+const LAST = Number.MAX_SAFE_INTEGER;
+
 const rankOf = (proof: Proof): number =>
-  'reason' in proof ? Number.MAX_SAFE_INTEGER : (proof.continued ?? proof).right.downtimeMs;
+  'reason' in proof ? LAST : proof.right.isStillDown ? LAST - 1 : proof.right.downtimeMs;
 
 export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
   const { transporter } = useClient();
@@ -81,8 +82,7 @@ export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
       </ul>
       {examined.to === null && (
         <p className="ui-muted">
-          The outage is not over. Only the downtime so far can be saved; the runs continue it without new
-          actions.
+          The outage is not over. The runs continue it for 10 minutes without new actions.
         </p>
       )}
     </>
@@ -90,7 +90,6 @@ export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
 }
 
 function ProofLine({ proof, onCompare }: { proof: Proof } & Pick<ProofsProps, 'onCompare'>) {
-  const clock = useClockText();
   const { change } = proof;
   const { label } = CHANGES[change.kind];
   if ('reason' in proof)
@@ -106,11 +105,9 @@ function ProofLine({ proof, onCompare }: { proof: Proof } & Pick<ProofsProps, 'o
     <li>
       <StatusBadge {...verdictOf(proof)} />
       <span>
-        {changePhrase(change)}: {savingText(proof, clock)}
+        {changePhrase(change)}: {savingText(proof)}
       </span>
-      <LinkButton
-        onClick={() => onCompare({ change, from: proof.from, until: (proof.continued ?? proof).until })}
-      >
+      <LinkButton onClick={() => onCompare({ change, from: proof.from, until: proof.until })}>
         Show in Compare<span className="ui-visually-hidden">: {label}</span>
       </LinkButton>
     </li>

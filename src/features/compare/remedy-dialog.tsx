@@ -2,14 +2,13 @@
 import type { Remedy, Trial } from '../../domain/weak-points/analysis.ts';
 import { caseTitle } from '../../domain/weak-points/text.ts';
 import { remedyText } from '../../domain/weak-points/weak-point-text.ts';
-import { useClockText } from '../../store/clock.ts';
 import { openPlayer } from '../../store/comparison-player.ts';
 import { useWhatIf } from '../../store/use-what-if.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { BothSides, Pending } from './both-sides.tsx';
 import type { FailureDialogProps } from './failure-dialog.tsx';
-import { stillDownText } from './result-text.ts';
+import { resultSentence, stillDownText } from './result-text.ts';
 import './compare.css';
 
 type RemedyDialogProps = FailureDialogProps & { remedy: Remedy; trial: Trial };
@@ -17,7 +16,6 @@ type RemedyDialogProps = FailureDialogProps & { remedy: Remedy; trial: Trial };
 const NAMES = { left: 'As it is', right: 'With the change' };
 
 export function RemedyDialog({ job, failure, cell, remedy, trial, start, map, onClose }: RemedyDialogProps) {
-  const clock = useClockText();
   const state = useWhatIf(start, failure.subject, async (whatIf, onProgress) => {
     const comparison = await whatIf.ask('remedy', { job, failure, cell, trial }, onProgress);
     const { from, until } = comparison;
@@ -36,9 +34,10 @@ export function RemedyDialog({ job, failure, cell, remedy, trial, start, map, on
         <div role="status" aria-label="Result" className={result ? 'compare-result' : 'compare-no-result'}>
           <Pending state={state} />
           {result && (
-            <h3>
-              {stillDownText(result.comparison, clock) || 'The virtual machines keep running on both sides.'}
-            </h3>
+            <>
+              <h3>{resultSentence(result.comparison, NAMES.right)}</h3>
+              <p>{stillDownText(result.comparison)}</p>
+            </>
           )}
         </div>
         {result && <BothSides {...result} names={NAMES} map={map} />}

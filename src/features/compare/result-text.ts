@@ -1,30 +1,33 @@
 /** Comparisons and proofs in words. */
 import type {
+  ApplicationDifference,
   Comparison,
-  Difference,
   Measured,
   Outcome,
   Pair,
   Saving,
 } from '../../domain/runs/comparison.ts';
 import { SIDES } from '../../domain/runs/comparison.ts';
+import { otherwiseText, stayingOf } from '../../domain/runs/staying.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { ClockText } from '../../store/clock.ts';
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
 
 const downtimeText = (ms: number): string => (ms === 0 ? 'none' : formatDuration(ms));
 
-export const outcomeDowntime = ({ downtimeMs, isStillDown }: Outcome): string =>
+type Downtime = Outcome | Measured;
+
+export const outcomeDowntime = ({ downtimeMs, isStillDown }: Downtime): string =>
   isStillDown ? 'still down' : downtimeText(downtimeMs);
 
 const gapText = ({ left, right }: Pair<number>): string =>
   `${formatDuration(Math.abs(left - right))} ${right < left ? 'less' : 'more'}`;
 
-/** How the right side differs for one virtual machine; null if there is nothing to compare, or no difference. */
+/** How the right side differs for one virtual machine or application; null if there is nothing to compare, or no difference. */
 export const differenceOf = ({
   left,
   right,
-}: Difference): { status: 'good' | 'warning'; text: string } | null => {
+}: Pair<Downtime>): { status: 'good' | 'warning'; text: string } | null => {
   if (left.isStillDown && right.isStillDown) return null;
   if (right.isStillDown) return { status: 'warning', text: 'still down' };
   if (left.isStillDown) return { status: 'good', text: 'not down' };
@@ -33,7 +36,8 @@ export const differenceOf = ({
   return { status: right.downtimeMs < left.downtimeMs ? 'good' : 'warning', text };
 };
 
-export const stateText = ({ status, isAvailable, slowdown }: Outcome): string => {
+export const stateText = ({ status, isAvailable, isFrozen, slowdown }: Outcome): string => {
+  if (isFrozen) return `${status}, frozen`;
   if (slowdown !== undefined) return `${status}, ${slowdown} times slower`;
   return status === 'Running' && !isAvailable ? 'Running, unavailable' : status;
 };
@@ -55,37 +59,44 @@ const slowedText = ({ differences }: Comparison): string | null => {
   return `${formatQuantity(factors.length, 'virtual machine')} ${factors.length === 1 ? 'responds' : 'respond up to'} ${most} times slower`;
 };
 
-const areText = (count: number): string =>
-  formatQuantity(count, 'virtual machine is', 'virtual machines are');
-
-/** What the same virtual machines do on the side where they are not down at the end. */
-const otherwiseText = (outcomes: readonly Outcome[]): string => {
-  const longest = outcomes.reduce((most, { downtimeMs }) => Math.max(most, downtimeMs), 0);
-  const they = outcomes.length === 1 ? 'it is' : 'they are';
-  if (longest === 0) return `${they} never down`;
-  return `${they} back after ${outcomes.length === 1 ? '' : 'at most '}${formatDuration(longest)} of downtime`;
-};
+const areText = (count: number, more = ''): string =>
+  formatQuantity(count, `${more}virtual machine is`, `${more}virtual machines are`);
 
 /** Virtual machines that are still down have no duration, so they are counted. Null if they are the same on both sides. */
-const stayingText = (differences: readonly Difference[]): string | null => {
-  const only = (down: keyof Pair<Outcome>, up: keyof Pair<Outcome>) =>
-    differences.flatMap((row) => (row[down].isStillDown && !row[up].isStillDown ? row[up] : []));
-  const [lost, saved] = [only('right', 'left'), only('left', 'right')];
+const stayingText = ({ left, differences }: Comparison): string | null => {
+  const { lost, saved } = stayingOf(differences);
   if (lost.length > 0 && saved.length > 0)
     return `${areText(lost.length)} still down at the end, in place of ${formatQuantity(saved.length, 'other')}`;
   if (lost.length > 0)
-    return `${areText(lost.length)} still down at the end; otherwise ${otherwiseText(lost)}`;
+    return `${areText(lost.length, left.stillDown > 0 ? 'more ' : '')} still down at the end; otherwise ${otherwiseText(lost)}`;
   if (saved.length === 0) return null;
   return `${areText(saved.length)} no longer down at the end: ${otherwiseText(saved)}`;
+};
+
+const applicationText = ({ name, left, right }: ApplicationDifference): string => {
+  const it = `the application of ${name}`;
+  if (right.isStillDown)
+    return `${it} is still down at the end; otherwise ${otherwiseText([left.downtimeMs])}`;
+  if (left.isStillDown) return `${it} is no longer down at the end: ${otherwiseText([right.downtimeMs])}`;
+  return `${it} has ${gapText({ left: left.downtimeMs, right: right.downtimeMs })} downtime: ${downtimeText(right.downtimeMs)} instead of ${downtimeText(left.downtimeMs)}`;
+};
+
+/** Users of a guest cluster notice its application, not its nodes. Null if other virtual machines differ, too. */
+const guestClusterText = ({ applications, differences }: Comparison): string | null => {
+  const members = new Set(applications.flatMap((it) => it.members));
+  const isAll = applications.length > 0 && differences.every(({ name }) => members.has(name));
+  return isAll ? applications.map(applicationText).join(', and ') : null;
 };
 
 /** `opening` names the right side: "With one more node". */
 export const resultSentence = (comparison: Comparison, opening: string): string => {
   const { left, right, differences } = comparison;
+  const ofApplications = guestClusterText(comparison);
+  if (ofApplications !== null) return `${opening}, ${ofApplications}.`;
   if (differences.length === 0) return `${opening}, the result is the same for every virtual machine.`;
   const slowed = slowedText(comparison);
   const also = slowed ? ` Also, ${slowed}.` : '';
-  const staying = stayingText(differences);
+  const staying = stayingText(comparison);
   if (staying !== null) return `${opening}, ${staying}.${also}`;
   const sums = { left: left.endedMs, right: right.endedMs };
   const isOpen = left.stillDown > 0;
@@ -98,9 +109,9 @@ export const resultSentence = (comparison: Comparison, opening: string): string 
 const refusedText = (count: number): string =>
   `${formatQuantity(count, 'action')} of the history ${count === 1 ? 'was' : 'were'} refused with this change.`;
 
-export const stillDownText = ({ left, right, until }: Comparison, clock: ClockText): string | false =>
+export const stillDownText = ({ left, right }: Comparison): string | false =>
   left.stillDown + right.stillDown > 0 &&
-  `Virtual machines still down at ${clock(until)}: ${formatCount(left.stillDown)} on the left, ${formatCount(right.stillDown)} on the right.`;
+  `Virtual machines still down at the end: ${formatCount(left.stillDown)} on the left, ${formatCount(right.stillDown)} on the right.`;
 
 /** What a reader must know before relying on the result. */
 export const caveatsOf = (comparison: Comparison, names: Pair<string>, clock: ClockText): string[] => {
@@ -109,7 +120,7 @@ export const caveatsOf = (comparison: Comparison, names: Pair<string>, clock: Cl
   const shorter = SIDES.find((side) => comparison[side].endsAt < last);
   return [
     right.refused.length > 0 && refusedText(right.refused.length),
-    stillDownText(comparison, clock),
+    stillDownText(comparison),
     shorter !== undefined &&
       `“${names[shorter]}” ends at ${clock(comparison[shorter].endsAt)} and continues here without new actions.`,
     !isFaithful &&
@@ -119,42 +130,29 @@ export const caveatsOf = (comparison: Comparison, names: Pair<string>, clock: Cl
   ].filter((text) => text !== false);
 };
 
-const savedMs = ({ left, right }: Pair<Measured>): number => left.downtimeMs - right.downtimeMs;
-
-/** By how much a change would shorten what is still to come of an outage that is not over. */
-const soonerMs = (saving: Saving): number =>
-  saving.continued ? savedMs(saving.continued) - savedMs(saving) : 0;
-
 export const verdictOf = (saving: Saving): { status: 'good' | 'warning' | 'idle'; text: string } => {
-  const [saved, sooner] = [savedMs(saving), soonerMs(saving)];
-  if (saved <= -SECOND) return { status: 'warning', text: `Adds ${formatDuration(-saved)}` };
-  if (saved + sooner <= -SECOND) return { status: 'warning', text: 'Ends later' };
-  if (saved > 0) return { status: 'good', text: `Saves ${formatDuration(saved)}` };
-  return sooner >= SECOND
-    ? { status: 'good', text: 'Ends sooner' }
-    : { status: 'idle', text: 'Saves nothing' };
+  const { left, right, isContinued } = saving;
+  if (right.isStillDown && !left.isStillDown) return { status: 'warning', text: 'Stays down' };
+  if (right.isStillDown) return { status: 'idle', text: 'Saves nothing' };
+  if (right.downtimeMs === 0 && (left.isStillDown || isContinued))
+    return { status: 'good', text: 'Prevents it' };
+  if (left.isStillDown) return { status: 'good', text: 'Comes back' };
+  const saved = left.downtimeMs - right.downtimeMs;
+  if (saved <= -SECOND)
+    return { status: 'warning', text: isContinued ? 'Ends later' : `Adds ${formatDuration(-saved)}` };
+  if (saved < (isContinued ? SECOND : 1)) return { status: 'idle', text: 'Saves nothing' };
+  return { status: 'good', text: isContinued ? 'Ends sooner' : `Saves ${formatDuration(saved)}` };
 };
 
-const outlookText = (saving: Saving): string => {
-  if (!saving.continued || saving.right.downtimeMs === 0) return '';
-  const { left, right } = saving.continued;
-  if (left.isStillDown !== right.isStillDown)
-    return ` The virtual machine would ${right.isStillDown ? 'stay down' : 'come back automatically'}.`;
-  const sooner = soonerMs(saving);
-  return Math.abs(sooner) < SECOND || !saving.right.isStillDown
-    ? ''
-    : ` The outage would end ${sooner > 0 ? 'sooner' : 'later'}.`;
-};
-
-export const savingText = (saving: Saving, clock: ClockText): string => {
-  const { left, right, until, refused } = saving;
+const figuresText = ({ left, right }: Pair<Measured>): string => {
+  if (left.isStillDown && right.isStillDown) return 'the virtual machine stays down either way';
+  if (right.isStillDown)
+    return `the virtual machine stays down; otherwise ${otherwiseText([left.downtimeMs])}`;
+  if (left.isStillDown) return `the virtual machine does not stay down; ${otherwiseText([right.downtimeMs])}`;
   const [before, after] = [formatDuration(left.downtimeMs), formatDuration(right.downtimeMs)];
-  const figures =
-    right.downtimeMs === 0
-      ? `no downtime${left.downtimeMs === 0 ? ' yet' : ` instead of ${before}`}`
-      : before === after
-        ? `still ${after} of downtime`
-        : `${after} of downtime instead of ${before}`;
-  const end = left.isStillDown || right.isStillDown ? `, counted until ${clock(until)}` : '';
-  return `${figures}${end}.${outlookText(saving)}${refused > 0 ? ` ${refusedText(refused)}` : ''}`;
+  if (right.downtimeMs === 0) return `no downtime instead of ${before}`;
+  return before === after ? `still ${after} of downtime` : `${after} of downtime instead of ${before}`;
 };
+
+export const savingText = (saving: Saving): string =>
+  `${figuresText(saving)}${saving.isCut ? ', counted until its next outage' : ''}.${saving.refused > 0 ? ` ${refusedText(saving.refused)}` : ''}`;

@@ -1,32 +1,52 @@
 import type { ReactNode } from 'react';
-import { useHeadline } from '../../explain/headline-band.tsx';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { allVmsIn } from '../../store/vm-rows.ts';
-import { formatCount } from '../../format/format.ts';
+import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { allVmsIn, availableText } from '../../store/vm-rows.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
 export const SIDE_NAMES = { left: 'Left', right: 'Right' };
 
 type SideProps = { side: keyof typeof SIDE_NAMES; name: string; map: ReactNode };
 
+const vmCount = stableValue(allVmsIn);
+
+/**
+ * The time that Overview shows as the wait of users. It names the machines, because the application of a guest cluster is
+ * back sooner. It changes every second, so it is not announced.
+ */
+function Outage() {
+  const incident = useIncident();
+  if (incident === null) return null;
+  const { to, planned, text } = incident;
+  return (
+    <span>
+      {planned ? 'Planned VM downtime' : 'Longest VM outage'}
+      {to === null && ' so far'}: <b>{text}</b>
+    </span>
+  );
+}
+
 /** One side at the instant of the clock. Screen readers hear its sentence and its count when they change. */
 export function Side({ side, name, map }: SideProps) {
   const { sentence, detail, tone } = useHeadline();
-  const vms = useDatacenter((state) => allVmsIn(state).vms);
-  const serving = useDatacenter((state) => allVmsIn(state).serving);
+  const count = useDerived(vmCount);
   return (
     <section className="compare-side" aria-label={`${SIDE_NAMES[side]}: ${name}`}>
       <div className="compare-side-head" aria-live="polite" aria-atomic="true">
         <h4 data-may-cut>{name}</h4>
         <StatusBadge
-          status={serving < vms && tone === 'error' ? 'error' : 'ok'}
-          text={`${formatCount(serving)} of ${formatCount(vms)} available`}
+          status={count.serving < count.vms && tone === 'error' ? 'error' : 'ok'}
+          text={availableText(count)}
         />
         <p data-may-cut>{sentence}</p>
       </div>
-      <p className="ui-muted" data-may-cut>
-        {detail}
-      </p>
+      <div className="compare-detail">
+        <p className="ui-muted" data-may-cut>
+          {detail}
+        </p>
+        <Outage />
+      </div>
       <div className="compare-map">{map}</div>
     </section>
   );

@@ -1,7 +1,6 @@
 /** Show me: one failure with a best practice kept and broken. It runs in the worker of Compare, beside the open datacenter. */
-import type { Comparison, SavedHistory, Trial } from '../../domain/runs/comparison.ts';
+import type { SavedHistory, Trial } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { useClockText } from '../../store/clock.ts';
 import { openPlayer } from '../../store/comparison-player.ts';
 import { DatacenterProvider, usePrefersReducedMotion } from '../../store/hooks.tsx';
 import { useWhatIf } from '../../store/use-what-if.ts';
@@ -40,9 +39,10 @@ export function TrialDialog({ practice, trial, start, map, onClose }: TrialDialo
         <div role="status" aria-label="Result" className={result ? 'compare-result' : 'compare-no-result'}>
           <Pending state={state} />
           {result && (
-            <DatacenterProvider store={result.player.stores.left}>
-              <Verdict comparison={result.comparison} />
-            </DatacenterProvider>
+            <>
+              <h3>{resultSentence(result.comparison, 'With the practice broken')}</h3>
+              <p>{stillDownText(result.comparison)}</p>
+            </>
           )}
         </div>
         {/* Times are those of the example, not of the open datacenter. */}
@@ -57,15 +57,5 @@ export function TrialDialog({ practice, trial, start, map, onClose }: TrialDialo
         )}
       </div>
     </Dialog>
-  );
-}
-
-function Verdict({ comparison }: { comparison: Comparison }) {
-  const clock = useClockText();
-  return (
-    <>
-      <h3>{resultSentence(comparison, 'With the practice broken')}</h3>
-      <p>{stillDownText(comparison, clock)}</p>
-    </>
   );
 }

@@ -3,6 +3,7 @@ import { elapsedText } from '../../explain/recovery.ts';
 import { changePhrase, CHANGES } from '../../domain/runs/changes.ts';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
 import type { Measured, Pair } from '../../domain/runs/comparison.ts';
+import { otherwiseText, type Staying } from '../../domain/runs/staying.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
@@ -125,23 +126,29 @@ const saves = ({ left, right }: Pair<Measured>): boolean =>
   100 * right.downtimeMs < (100 - NEGLIGIBLE_PERCENT) * left.downtimeMs;
 
 /** A period can end before a change has had its effect. */
-const helps = (saving: TotalSaving): boolean =>
-  saves(saving) || (saving.left.isStillDown && saves(saving.continued));
-
-const figuresText = (saving: TotalSaving): string => {
-  const { left, right } = saving;
-  const text = (ms: number) => lengthText(ms, left.isStillDown);
-  if (!saves(saving)) return 'little or no saving within this period, but the outage would end sooner.';
-  return `${text(left.downtimeMs - right.downtimeMs)} less downtime in total (${right.downtimeMs === 0 ? 'none' : text(right.downtimeMs)} instead of ${text(left.downtimeMs)}).`;
+const helps = (saving: TotalSaving): boolean => {
+  const { saved, lost } = saving.staying;
+  if (saved.length + lost.length > 0) return saved.length > lost.length;
+  return saves(saving.left.isStillDown || saving.right.isStillDown ? saving.continued : saving);
 };
+
+const figuresText = ({ left, right, staying: { saved, either } }: TotalSaving): string => {
+  if (saved.length > 0)
+    return `${formatQuantity(saved.length, 'virtual machine does', 'virtual machines do')} not stay down; ${otherwiseText(saved)}.`;
+  const over = either > 0 ? 'for the virtual machines that come back' : 'in total';
+  if (left.isStillDown || right.isStillDown)
+    return `less downtime ${over}. The period ends during the outage, so there is no figure.`;
+  return `${formatDuration(left.downtimeMs - right.downtimeMs)} less downtime ${over} (${right.downtimeMs === 0 ? 'none' : formatDuration(right.downtimeMs)} instead of ${formatDuration(left.downtimeMs)}).`;
+};
+
+const stillDownText = ({ lost, either }: Staying): string | false =>
+  lost.length + either > 0 &&
+  `${formatQuantity(lost.length + either, 'virtual machine stays', 'virtual machines stay')} down with this change.`;
 
 const savingText = (saving: TotalSaving): string =>
   sentences(
     `${changePhrase(saving.change)}: ${figuresText(saving)}`,
-    saving.right.downtimeMs > 0 &&
-      saving.continued.left.isStillDown &&
-      !saving.continued.right.isStillDown &&
-      'All virtual machines would come back automatically.',
+    stillDownText(saving.staying),
     saving.refused > 0 &&
       `${formatQuantity(saving.refused, 'action')} ${was(saving.refused)} refused with this change.`,
   );
@@ -157,7 +164,7 @@ const helped = (savings: readonly TotalSaving[]): Omit<Section, 'title'> => {
     note: sentences(
       useless.size > 0 &&
         `Tested, but saved at most ${NEGLIGIBLE_PERCENT} %: ${Array.from(useless, (kind) => CHANGES[kind].label).join('; ')}.`,
-      'The history was run again with one change at a time, and downtime was counted in the same period.',
+      'The history was run again with one change at a time, and downtime was counted in the same period. A virtual machine stays down if it is not back 10 minutes after the period without new actions.',
     ),
   };
 };

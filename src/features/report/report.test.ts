@@ -39,12 +39,11 @@ const report: Report = {
 const over = (downtimeMs: number) => ({ downtimeMs, isStillDown: false });
 const saving = (change: Change, downtimeMs: number) => ({
   change,
-  from: 0,
-  until: 120_000,
+  staying: { saved: [], lost: [], either: 0 },
   refused: 0,
   left: over(120_000),
   right: over(downtimeMs),
-  continued: { until: 720_000, left: over(120_000), right: over(downtimeMs) },
+  continued: { left: over(120_000), right: over(downtimeMs) },
 });
 
 describe('the files of a report', () => {

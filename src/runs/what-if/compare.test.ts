@@ -167,12 +167,9 @@ describe('a proof', () => {
   it('given an outage that has just begun and a change that costs quorum, then both run on for ten minutes', () => {
     expect(finished(prove(history, examined, [NO_WITNESS]))).toMatchObject([
       {
-        left: { downtimeMs: 1_000 },
-        right: { downtimeMs: 1_000 },
-        continued: {
-          left: { isStillDown: false },
-          right: { isStillDown: true, downtimeMs: 10 * MINUTE + 1_000 },
-        },
+        isContinued: true,
+        left: { isStillDown: false },
+        right: { isStillDown: true, downtimeMs: 10 * MINUTE + 1_000 },
       },
     ]);
   });

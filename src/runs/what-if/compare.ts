@@ -1,8 +1,10 @@
 /** Runs two histories, or one with and without a change, and finds what differs. */
 import type { Change } from '../../domain/runs/changes.ts';
 import type {
+  ApplicationDifference,
   Comparison,
   Difference,
+  Measured,
   NotApplicable,
   Outcome,
   Pair,
@@ -11,6 +13,7 @@ import type {
 import { DEGRADED_ABOVE } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isServing, vmHost, vmStatus } from '../../domain/machines/vm-status.ts';
+import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import { contentionIn } from '../../engine/load/contention.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -32,17 +35,20 @@ const ABSENT: Outcome = {
 const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
   const outcomes = new Map<string, Outcome>();
   const slowdownOf = contentionIn(world).at(world.now);
+  const frozen = frozenIn(world);
   for (const vm of Object.values(world.vms)) {
+    const isAvailable = isServing(vm) && !frozen.has(vm.id);
     const { factor } = slowdownOf(vm.id);
     const host = vmHost(vm.phase);
     outcomes.set(vm.name, {
       host: host && world.hosts[host].name,
       status: vmStatus(vm.phase),
-      isAvailable: isServing(vm),
+      isAvailable,
+      ...(frozen.has(vm.id) && { isFrozen: true }),
       downtimeMs: 0,
       memoryMB: memoryState(world, vm.id).assignedMB,
       memoryLosses: 0,
-      ...(isServing(vm) && factor > DEGRADED_ABOVE && { slowdown: Math.round(factor) }),
+      ...(isAvailable && factor > DEGRADED_ABOVE && { slowdown: Math.round(factor) }),
     });
   }
   const nameOf = nameIn(world);
@@ -56,7 +62,33 @@ const outcomesOf = ({ world, outages }: Run): Map<string, Outcome> => {
   return outcomes;
 };
 
-const gapOf = ({ left, right }: Difference): SimMs => Math.abs(left.downtimeMs - right.downtimeMs);
+const gapOf = ({ left, right }: Pair<Outcome | Measured>): SimMs => {
+  if (left.isStillDown && right.isStillDown) return 0;
+  if (left.isStillDown || right.isStillDown) return Number.MAX_SAFE_INTEGER;
+  return Math.abs(left.downtimeMs - right.downtimeMs);
+};
+
+const applicationIn = ({ world, applications }: Run, name: string): Measured => {
+  const own = applications.filter(({ of }) => world.guestClusters[of].name === name);
+  return {
+    downtimeMs: sumOf(own, ({ from, to }) => (to ?? world.now) - from),
+    isStillDown: own.some(({ to }) => to === null),
+  };
+};
+
+/** Of the guest clusters that both sides have. */
+const differingApplications = ({ left, right }: Pair<Run>): ApplicationDifference[] => {
+  const others = Object.values(right.world.guestClusters);
+  return Object.values(left.world.guestClusters)
+    .filter(({ name }) => others.some((other) => other.name === name))
+    .map(({ name, members }) => ({
+      name,
+      members: members.map(({ vm }) => nameIn(left.world)(vm)),
+      left: applicationIn(left, name),
+      right: applicationIn(right, name),
+    }))
+    .filter((it) => gapOf(it) > 0);
+};
 
 const sideBySide = (runs: Pair<Run>): Difference[] => {
   const [left, right] = [outcomesOf(runs.left), outcomesOf(runs.right)];
@@ -127,6 +159,7 @@ export const comparisonOf = (
     left: resultOf(runs.left, from, ends.left),
     right: resultOf(runs.right, from, ends.right),
     differences: differing(machines),
+    applications: differingApplications(runs),
     differsFrom: differsFrom(runs),
   };
 };

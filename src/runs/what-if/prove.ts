@@ -3,7 +3,7 @@ import type { Change } from '../../domain/runs/changes.ts';
 import type { ExaminedOutage, Measured, Proof } from '../../domain/runs/comparison.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Reason } from '../../domain/outages/report.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -61,7 +61,11 @@ export function* reasonsOf(history: History, examined: ExaminedOutage): Work<Rea
 }
 
 /** Leaves out the changes that do not apply, such as those that the datacenter had from its start. */
-export function* prove(history: History, examined: ExaminedOutage, changes: readonly Change[]): Work<Proof[]> {
+export function* prove(
+  history: History,
+  examined: ExaminedOutage,
+  changes: readonly Change[],
+): Work<Proof[]> {
   const plans = plansOf(history);
   const parts = changes.length + 1;
   const horizon = (examined.to ?? history.at) + AFTERWARDS_MS;
@@ -74,27 +78,31 @@ export function* prove(history: History, examined: ExaminedOutage, changes: read
     from: Math.max(Math.min(examined.causedAt, examined.from), outages[place - 1]?.to ?? 0),
     until: outages[place + 1]?.from ?? horizon,
   };
-  // An outage that lasts has cost the whole seconds that its stopwatch shows, and no more can be saved.
-  const shown =
-    examined.to === null ? { ...whole, until: history.at - ((history.at - examined.from) % SECOND) } : whole;
   const proofs: Proof[] = [];
   for (const [i, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
     const changed = watching(plan, examined, (world) => named(world, 'vms', found.vm!.name));
     const run = yield* part(changed.replay.run(whole.until), i + 1, parts);
-    const both = (period: Period) => ({
-      left: measure(outages, period),
-      right: measure(outagesOf(run, changed.found.vm), period),
-      until: period.until,
-    });
-    const continued = examined.to === null ? both(whole) : null;
+    const left = measure(outages, whole);
+    const { downtimeMs, isStillDown } = measure(outagesOf(run, changed.found.vm), whole);
+    const isCut = isStillDown && place + 1 < outages.length && examined.to !== null;
+    const right = { downtimeMs, isStillDown: isStillDown && !isCut };
     if (!changed.found.vm)
       proofs.push({ change, reason: `${examined.vm} would not have existed at the time of this outage.` });
     // Every migration has some downtime. Without any, the virtual machine only stayed on a node that kept its power.
-    else if (change.kind === 'evacuation' && both(whole).right.downtimeMs === 0)
+    else if (change.kind === 'evacuation' && right.downtimeMs === 0)
       proofs.push({ change, reason: `${examined.vm} was not migrated within the time that was run.` });
-    else proofs.push({ change, from: shown.from, ...both(shown), continued, refused: run.refused.length });
+    else
+      proofs.push({
+        change,
+        ...whole,
+        left,
+        right,
+        isContinued: examined.to === null,
+        isCut,
+        refused: run.refused.length,
+      });
   }
   return proofs;
 }

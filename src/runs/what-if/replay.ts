@@ -2,7 +2,7 @@
  * Runs a history from its start, and afterwards goes to any instant of it. Refused actions are listed in the result.
  */
 import type { RefusedAction } from '../../domain/runs/comparison.ts';
-import type { PastOutage } from '../../domain/records/outages.ts';
+import type { OtherOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -42,7 +42,18 @@ export function* part<T>(work: Work<T>, place: number, parts: number): Work<T> {
 }
 
 export type VmOutage = Outage & Pick<PastOutage, 'vm' | 'deleted'>;
-export type Run = { world: World; outages: VmOutage[]; refused: RefusedAction[] };
+export type Run = {
+  world: World;
+  outages: VmOutage[];
+  /** Those of the applications of guest clusters. */
+  applications: OtherOutage[];
+  refused: RefusedAction[];
+};
+
+const applicationOutages = ({ outages, guestClusters }: World): OtherOutage[] => [
+  ...(outages.others ?? []).filter(({ of }) => Object.hasOwn(guestClusters, of)),
+  ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
+];
 
 /** Changes that no frame takes are dropped after so many instants, or the engine would keep all of their events. */
 const INSTANTS_PER_FRAME = 1_000;
@@ -98,7 +109,12 @@ export class Replay {
       yield progress;
     }
     const open = Object.values(world.vms).flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
-    return { world, outages: [...ended, ...open], refused: this.#refused.splice(0) };
+    return {
+      world,
+      outages: [...ended, ...open],
+      applications: applicationOutages(world),
+      refused: this.#refused.splice(0),
+    };
   }
 
   /** Goes to an instant, and returns what differs from the frame before. */

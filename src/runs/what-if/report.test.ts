@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Period } from '../../domain/outages/report.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
@@ -53,9 +52,6 @@ it('given a quick migration, then its downtime is planned and memory is kept', (
   expect(machine).toMatchObject({ plannedMs: machine.downtimeMs, lostMemory: false });
 });
 
-const totalIn = (file: Scenario, period: Period) =>
-  downtimeInTrace(file, period).reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
-
 it('given changes, then those that apply are measured as in the trace of the edited file, without later actions', () => {
   const { file, history } = caseOf('two-nodes-without-a-witness');
   const changes = (['noWitness', 'witness'] as const).map((kind) => ({ kind, name: 'CLUSTER1' }));
@@ -64,18 +60,14 @@ it('given changes, then those that apply are measured as in the trace of the edi
     ...unhealed,
     clusters: [{ ...file.clusters[0], quorumModel: 'NFSM', share: String.raw`\\FS1\W` }],
   };
-  const [period, continued] = [MINUTE, 11 * MINUTE].map((to) => ({ from: 0, to }));
-  expect(finished(savings(history, { ...period, beganAt: 0 }, changes))).toMatchObject([
-    {
-      change: changes[1],
-      left: { downtimeMs: totalIn(unhealed, period) },
-      right: { downtimeMs: totalIn(edited, period) },
-      continued: {
-        left: { downtimeMs: totalIn(unhealed, continued), isStillDown: true },
-        right: { downtimeMs: totalIn(edited, continued), isStillDown: false },
-      },
-    },
-  ]);
+  const back = downtimeInTrace(edited, { from: 0, to: 11 * MINUTE }).map(({ downtimeMs }) => downtimeMs);
+  const down = downtimeInTrace(unhealed, { from: 0, to: 11 * MINUTE }).filter((it) => it.lastBackAt === null);
+  const [found, ...others] = finished(savings(history, { from: 0, to: MINUTE, beganAt: 0 }, changes));
+  expect([found.change, others]).toEqual([changes[1], []]);
+  expect(found.staying).toMatchObject({ saved: { length: down.length }, lost: [], either: 0 });
+  expect(found.staying.saved.filter((ms) => ms > 0).toSorted((a, b) => a - b)).toEqual(
+    back.toSorted((a, b) => a - b),
+  );
 });
 
 it('given random histories and periods, then each downtime has a reason, and changes are measured against their sum', () => {
@@ -86,11 +78,13 @@ it('given random histories and periods, then each downtime has a reason, and cha
     const period = { from, to: from + 15 * MINUTE };
     const { machines, beganAt } = finished(report(history, period));
     const changes = [{ kind: 'moreMemory', name: 'CLUSTER1' } as const];
-    const [{ left }] = finished(savings(history, { ...period, beganAt }, changes));
+    const [{ left, staying }] = finished(savings(history, { ...period, beganAt }, changes));
     const unexplained = machines.filter(
       ({ downtimeMs, reason }) => downtimeMs > SECOND && (reason === '' || /\w:\d/.test(reason)),
     );
     expect.soft(unexplained, seed).toEqual([]);
-    expect.soft(left.downtimeMs, seed).toBe(machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0));
+    const total = machines.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
+    const leftOut = staying.saved.length + staying.lost.length + staying.either;
+    expect.soft(left.downtimeMs === total || (leftOut > 0 && left.downtimeMs < total), seed).toBe(true);
   }
 });

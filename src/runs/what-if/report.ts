@@ -1,5 +1,7 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
 import type { Change } from '../../domain/runs/changes.ts';
+import type { Measured, Pair } from '../../domain/runs/comparison.ts';
+import { stayingOf } from '../../domain/runs/staying.ts';
 import { toldWarnings } from '../../domain/diagnosis/told-warnings.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
@@ -11,6 +13,7 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
+import { sum } from '../../format/numbers.ts';
 import { plansOf, type History } from './history.ts';
 import { AFTERWARDS_MS, measure } from './prove.ts';
 import { Reasons } from './reasons.ts';
@@ -105,6 +108,30 @@ export function* report(history: History, period: Period): Work<Report> {
   };
 }
 
+/** By name, because ids may differ with a change. */
+const outagesByName = ({ world, outages }: Run): Map<string, VmOutage[]> => {
+  const nameOf = nameIn(world);
+  return Map.groupBy(outages, ({ vm }) => nameOf(vm));
+};
+
+const both = ({ left, right }: Pair<VmOutage[]>, period: { from: SimMs; until: SimMs }): Pair<Measured> => ({
+  left: measure(left, period),
+  right: measure(right, period),
+});
+
+const savedMs = ({ left, right }: Pair<Measured>): SimMs => left.downtimeMs - right.downtimeMs;
+
+const benefitsOf = (saving: TotalSaving): number[] => {
+  const { saved, lost } = saving.staying;
+  return [saved.length - lost.length, savedMs(saving) - sum(saved), savedMs(saving.continued)];
+};
+
+/** A machine that does not stay down counts for more than any time that is saved. */
+const byBenefit = (a: TotalSaving, b: TotalSaving): number => {
+  const [ofA, ofB] = [benefitsOf(a), benefitsOf(b)];
+  return ofB.map((benefit, i) => benefit - ofA[i]).find((gap) => gap !== 0) ?? 0;
+};
+
 /**
  * Measures what each change that applies would have saved of the downtime in the period, the best first. Downtime that a
  * change adds between `beganAt` and the period, or soon after it, counts against the change: it was moved, not saved.
@@ -125,24 +152,29 @@ export function* savings(
     const replay = new Replay({ ...plan, steps: plan.steps.filter(({ at }) => at <= to) });
     return part(replay.run(whole.until), place, changes.length + 1);
   };
-  const original = (yield* run(plans.original, 0)).outages;
+  const original = outagesByName(yield* run(plans.original, 0));
   const found: TotalSaving[] = [];
   for (const [place, change] of changes.entries()) {
     const plan = plans.changed(change);
     if ('reason' in plan) continue;
-    const { outages, refused } = yield* run(plan, place + 1);
-    const both = (period: typeof whole) => ({
-      left: measure(original, period),
-      right: measure(outages, period),
-    });
-    const saving = both(shown);
-    for (const { left, right } of outside.map(both))
+    const changed = yield* run(plan, place + 1);
+    const others = outagesByName(changed);
+    const machines = Array.from(new Set([...original.keys(), ...others.keys()]), (name) => ({
+      left: original.get(name) ?? [],
+      right: others.get(name) ?? [],
+    }));
+    const back = machines.filter(({ left, right }) => [...left, ...right].every((it) => it.to !== null));
+    const ofBack = { left: back.flatMap(({ left }) => left), right: back.flatMap(({ right }) => right) };
+    const saving = both(ofBack, shown);
+    for (const { left, right } of outside.map((period) => both(ofBack, period)))
       saving.right.downtimeMs += Math.max(0, right.downtimeMs - left.downtimeMs);
-    const continued = { ...both(whole), until: whole.until };
-    found.push({ change, ...shown, ...saving, continued, refused: refused.length });
+    found.push({
+      change,
+      ...saving,
+      continued: both(ofBack, whole),
+      staying: stayingOf(machines.map((machine) => both(machine, whole))),
+      refused: changed.refused.length,
+    });
   }
-  return found.toSorted(
-    (a, b) =>
-      a.right.downtimeMs - b.right.downtimeMs || a.continued.right.downtimeMs - b.continued.right.downtimeMs,
-  );
+  return found.toSorted(byBenefit);
 }

@@ -28,18 +28,21 @@ const replayOf = ({ world, chance }: Testbed, { steps }: Cell): Replay =>
   });
 
 /** Leaves out the downtime before `from`, and moves the rest so that it begins at `onClock`. */
-const since = ({ world, outages, refused }: Run, from: SimMs, onClock = from): Run => {
+const since = ({ world, outages, applications, refused }: Run, from: SimMs, onClock = from): Run => {
   const moved = (at: SimMs) => Math.max(at, from) + onClock - from;
-  return {
-    refused,
-    world: { ...world, now: moved(world.now) },
-    outages: outages
+  const rest = <O extends { from: SimMs; to: SimMs | null }>(all: readonly O[]): O[] =>
+    all
       .filter(({ to }) => to === null || to > from)
       .map((outage) => ({
         ...outage,
         from: moved(outage.from),
         to: outage.to === null ? null : moved(outage.to),
-      })),
+      }));
+  return {
+    refused,
+    world: { ...world, now: moved(world.now) },
+    outages: rest(outages),
+    applications: rest(applications),
   };
 };
 

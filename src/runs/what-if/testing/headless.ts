@@ -13,6 +13,7 @@ import { keyed } from '../../../engine/kernel/random.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { contentionIn } from '../../../engine/load/contention.ts';
 import { groupNamed } from '../../../engine/checks/names.ts';
+import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { outages } from '../../../engine/answers/outage-list.ts';
 import { wiring } from '../../../engine/wiring/wiring.ts';
 import { runCase } from '../../conditions/run-case.ts';
@@ -60,11 +61,13 @@ export const outcomeIn = (world: World, name: string): Outcome => {
   const vm = Object.values(world.vms).find((it) => it.name === name);
   const host = vm && Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
   const listed = outages(world, {}).outages.filter((it) => it.name === name);
-  const factor = vm && isServing(vm) ? contentionIn(world).at(world.now)(vm.id).factor : 1;
+  const isFrozen = diagnose(world).stalled.some(({ vms }) => vm && vms.includes(vm.id));
+  const factor = vm && isServing(vm) && !isFrozen ? contentionIn(world).at(world.now)(vm.id).factor : 1;
   return {
     host: host?.name ?? null,
     status: vm ? vmStatus(vm.phase) : 'Does not exist',
-    isAvailable: vm !== undefined && isServing(vm),
+    isAvailable: vm !== undefined && isServing(vm) && !isFrozen,
+    ...(isFrozen && { isFrozen }),
     downtimeMs: listed.reduce((sum, { ms }) => sum + ms, 0),
     memoryMB: host ? assignedMB(world, vm.id) : 0,
     memoryLosses: listed.filter(({ memory }) => memory === 'lost').length,

@@ -72,15 +72,16 @@ export const incidentTrials = (series: string, number: number): Trial[] =>
     const outage = diceOf(seed).pick(all);
     const answer = why(world, outage)!;
     const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[outage.vm]];
-    const proofs = finished(prove(history, examinedOutage(told, vm), changesToTry(told, vm, tablesOf(world))));
+    const proofs = finished(
+      prove(history, examinedOutage(told, vm), changesToTry(told, vm, tablesOf(world))),
+    );
     const trials = proofs.flatMap((proof): Trial[] => {
       if ('reason' in proof) return [];
       const { change, from, until } = proof;
       const between = (run: (file: Scenario) => World) =>
         outcomeIn(run({ ...file, untilMs: until }), vm.name).downtimeMs -
         outcomeIn(run({ ...file, untilMs: from }), vm.name).downtimeMs;
-      // Of an outage that lasts, the whole seconds so far.
-      const left = outage.to === null ? outage.ms - (outage.ms % 1_000) : outage.ms;
+      const left = outage.to === null ? between(headless) : outage.ms;
       const right = between((it) => headlessWith(it, change, world));
       const got = [proof.left.downtimeMs, proof.right.downtimeMs];
       return [{ seed, change, got, expected: [left, right], differs: left !== right }];

@@ -60,7 +60,9 @@ test('given the form of commands and faults, when it is used with a pointer, the
     await to.selectOption('HVNODE04');
     await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
     await expect(lab.form).toBeHidden();
-    await expect(page.getByRole('region', { name: 'Notices' })).toContainText(/Job \d+ started/);
+    await expect(page.getByRole('region', { name: 'Notices' })).toContainText(
+      /Job \d+ (is running|completed)/,
+    );
   });
 
   await test.step('a fault is injected on the row that was clicked', async () => {

@@ -7,6 +7,7 @@ import type { Opened } from './dialogs.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import type { Place } from './routing.ts';
 import { useTimeAway } from './time-away.ts';
+import { useTrueNotices } from './true-notices.ts';
 import { useJumped } from './use-jumped.ts';
 import { usePasted } from './use-pasted.ts';
 import { useReplaced } from './use-replaced.ts';
@@ -24,6 +25,8 @@ type BackgroundProps = {
 };
 
 export function Background({ place, go, files, onOpen }: BackgroundProps) {
+  // First, so that it does not end the notice that says that the datacenter was replaced.
+  useTrueNotices(go);
   useReplaced(place, go);
   useJumped(place, go);
   useUnknownPlace(place, go);

@@ -6,7 +6,7 @@ import { OrderProvider } from '../client/order.tsx';
 import { ApiProblem } from '../client/problem.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { later } from '../ui/later.tsx';
-import { useNotify } from '../ui/notices.tsx';
+import { useNotices } from '../ui/notices.tsx';
 import { DialogPart } from '../ui/part.tsx';
 
 export const ContinueDialog = later(
@@ -27,10 +27,12 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
   const asOf = useDatacenter(({ past }) => (past ? 'shown' : 'live'));
   const run = useDatacenter((state) => state.datacenter?.run ?? 0);
   const epoch = useDatacenter((state) => state.epoch);
-  const notify = useNotify();
+  const { notify, revise } = useNotices();
   /** One click can start an action for each selected row. All of them wait for one answer. */
   const [waiting, setWaiting] = useState<readonly ((hasContinued: boolean) => void)[]>([]);
   const beforeAction = async () => {
+    // The next action ends what was said about earlier ones, except for jobs in progress and errors of the window itself.
+    revise((one) => (one.kind === 'busy' || (one.kind === 'error' && !one.about) ? one : null));
     if (!store.getState().past) return;
     if (!(await new Promise<boolean>((resolve) => setWaiting((others) => [...others, resolve]))))
       throw DECLINED;
@@ -41,7 +43,7 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
   };
   const report = (problem: ApiProblem) => {
     if (problem !== DECLINED)
-      notify({ kind: 'error', title: problem.title, text: problem.detail, next: problem.next });
+      notify({ kind: 'error', title: problem.title, text: problem.detail, next: problem.next, about: 'now' });
   };
   return (
     <ClientProvider

@@ -6,6 +6,7 @@ import { allVmsIn, availableText } from '../store/vm-rows.ts';
 import { formatQuantity } from '../format/format.ts';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
+import { NoticeBar } from '../ui/notices.tsx';
 import { Part } from '../ui/part.tsx';
 import { StatusBadge, type Status } from '../ui/status-badge.tsx';
 import { ClockBar } from './clock-bar.tsx';
@@ -38,6 +39,9 @@ export function StatusBar({ onOpen }: { onOpen: (dialog: Opened) => void }) {
   const isOpen = isPast || isPointedAt || isFocused;
   return (
     <footer className="app-bottom" aria-label="Status">
+      <Part name="A notice" look="line">
+        <NoticeBar />
+      </Part>
       <ConnectionNotice />
       <div role="status">
         <PastNotice />

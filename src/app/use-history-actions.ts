@@ -1,6 +1,6 @@
 import { useClient } from '../client/client.tsx';
 import { useBranchOrder, useGoToTime, useSwitchBranch } from '../client/timeline.ts';
-import { useDatacenter } from '../store/hooks.tsx';
+import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { useReadOnly } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
 import { useNotify } from '../ui/notices.tsx';
@@ -12,16 +12,21 @@ export const useHistoryActions = () => {
   const goToTime = useGoToTime();
   const switchTo = useSwitchBranch();
   const notify = useNotify();
+  const store = useStore();
   const { report } = useClient();
   const { mutateAsync } = useBranchOrder('undo');
   const undo = async () => {
+    const { epoch } = store.getState();
     const { text, keptAs } = await mutateAsync({});
-    notify({
-      kind: 'info',
-      title: 'The last action was undone',
-      text,
-      action: { label: `Switch to ${keptAs.name}`, run: () => switchTo(keptAs.id) },
-    });
+    const action = { label: `Switch to ${keptAs.name}`, run: () => switchTo(keptAs.id) };
+    // The jump ends all notices, and its frame can arrive after this answer.
+    const tell = () => {
+      if (store.getState().epoch === epoch) return;
+      stop();
+      notify({ kind: 'info', title: 'The last action was undone', text, action, about: 'now' });
+    };
+    const stop = store.subscribe(tell);
+    tell();
   };
   return {
     undo: {

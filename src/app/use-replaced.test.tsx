@@ -3,7 +3,7 @@ import { afterEach, expect, it } from 'vitest';
 import { useReplacement } from '../client/commands.ts';
 import { everything } from '../engine/engine.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
-import { NoticesProvider } from '../ui/notices.tsx';
+import { NoticeBar, NoticesProvider } from '../ui/notices.tsx';
 import type { Place } from './routing.ts';
 import { useReplaced } from './use-replaced.ts';
 
@@ -36,6 +36,7 @@ it.each([
     render(
       <NoticesProvider>
         <Opening answer={answer} />
+        <NoticeBar />
       </NoticesProvider>,
     );
     fireEvent.click(screen.getByText('Open'));

@@ -16,6 +16,7 @@ export const useStep = (): (() => void) => {
               kind: 'info',
               title: 'No event is due',
               text: 'Nothing more will happen until you start an action or inject a fault.',
+              about: 'now',
             });
         },
       },

@@ -242,7 +242,7 @@ describe('given a host that lost power in a drill', () => {
     expect(await veiled.order('startHost', { host: host.id })).toEqual({
       ok: false,
       error: 'hidden',
-      message: `${host.name} cannot be started because it has no power.`,
+      message: `${host.name} cannot be started. The cause is hidden until the drill is finished.`,
     });
   });
 });

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
-import { NoticesProvider, useNotify, type Notice } from './notices.tsx';
+import { NoticeBar, NoticesProvider, useNotify, type Notice } from './notices.tsx';
 import { ProgressBar } from './progress-bar.tsx';
 import { Tabs } from './tabs.tsx';
 
@@ -107,12 +107,18 @@ describe('tabs', () => {
 describe('notices', () => {
   function Teller({ notice }: { notice: Notice }) {
     const notify = useNotify();
-    return <Button onClick={() => notify(notice)}>Tell</Button>;
+    const [count, setCount] = useState(0);
+    const onClick = () => {
+      setCount(count + 1);
+      notify({ ...notice, text: `${notice.text} (${count})` });
+    };
+    return <Button onClick={onClick}>Tell</Button>;
   }
   const tell = (notice: Notice, times = 1) => {
     render(
       <NoticesProvider>
         <Teller notice={notice} />
+        <NoticeBar />
       </NoticesProvider>,
     );
     for (let time = 0; time < times; time += 1) fireEvent.click(screen.getByText('Tell'));
@@ -141,7 +147,7 @@ describe('notices', () => {
 
   it('keep to the newest few', () => {
     tell({ kind: 'error', title: 'Refused', text: 'No.' }, 9);
-    expect(screen.getAllByRole('alert')).toHaveLength(4);
+    expect(screen.getAllByRole('alert')).toHaveLength(3);
   });
 });
 

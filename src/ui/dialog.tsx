@@ -1,5 +1,6 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
 import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
+import { DialogNotices } from './dialog-notices.tsx';
 import type { ExplainedWord } from './explained.tsx';
 import { InDialogContext } from './popup-layer.ts';
 import { DiscardQuestion, useUnsavedInput } from './unsaved-input.tsx';
@@ -82,6 +83,7 @@ function Content({ title, description, children, buttons, wide, word, question, 
         </div>
       )}
       {question}
+      <DialogNotices />
     </BaseDialog.Popup>
   );
 }

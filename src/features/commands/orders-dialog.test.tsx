@@ -6,7 +6,7 @@ import type { CommandName } from '../../client/order.tsx';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
-import { NoticesProvider } from '../../ui/notices.tsx';
+import { NoticeBar, NoticesProvider } from '../../ui/notices.tsx';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OrdersDialog } from './orders-dialog.tsx';
 
@@ -32,6 +32,7 @@ const opened = ({ what = 'everything', on, command }: Given = {}) => {
         forecast={() => null}
         onClose={onClose}
       />
+      <NoticeBar />
     </NoticesProvider>,
   );
   return { ...console, onClose };

@@ -21,5 +21,6 @@ export const toldOf = ({ title, fault }: OrderForm, subject: string, given: unkn
       ? `Fault ${numberOf(answer.fault)} is active until it is healed${heal === null ? '' : ` (${heal})`}.`
       : 'The fault occurred. There is nothing to heal.';
   };
-  return { kind: 'info', title: whole, text: text() };
+  const about = [answer.job, fault && answer.fault].find((id) => typeof id === 'string');
+  return { kind: 'info', title: whole, text: text(), about };
 };

@@ -23,7 +23,12 @@ export const useSubmit = <Field extends string>(
       mutate(order, {
         onSuccess: (answer) => {
           if ('job' in answer)
-            notify({ kind: 'info', title, text: `Job ${answer.job.slice('job:'.length)} started.` });
+            notify({
+              kind: 'info',
+              title,
+              text: `Job ${answer.job.slice('job:'.length)} started.`,
+              about: answer.job,
+            });
           onDone();
         },
       });

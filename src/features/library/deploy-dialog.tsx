@@ -1,5 +1,6 @@
 /** The dialog of an action that ends with a new virtual machine. */
-import type { LibraryItemId, VmId } from '../../domain/ids.ts';
+import { jobLabel } from '../../domain/actions.ts';
+import type { JobId, LibraryItemId, VmId } from '../../domain/ids.ts';
 import { cleanName } from '../../domain/names.ts';
 import type { DeployJob } from '../../domain/machines/provisioning.ts';
 import { useStore } from '../../store/hooks.tsx';
@@ -22,11 +23,12 @@ export function DeployDialog({ action, subject, onShow, onClose }: DeployDialogP
     const vm = [...store.getState().tables.vms.values()].find((it) => it.name === cleanName(name));
     if (vm) onShow(vm.id);
   };
-  const onDone = (name: string) => {
+  const onDone = (name: string, job: JobId) => {
     notify({
       kind: 'info',
-      title: `Creating ${name}`,
-      text: 'Its job has started.',
+      title: `${jobLabel(action)}: ${name}`,
+      text: `Job ${job.slice('job:'.length)} started.`,
+      about: job,
       action: { label: `Show ${name}`, run: () => show(name) },
     });
     onClose();

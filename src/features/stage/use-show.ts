@@ -4,6 +4,7 @@ import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { useFilm } from './use-film.ts';
 import { useStory, type Library } from './use-story.ts';
+import { useNotices } from '../../ui/notices.tsx';
 import { useFullScreen, useSecondWindow } from './windows.ts';
 
 export type PresentationProps = {
@@ -74,6 +75,19 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
         setCover('menu');
       },
     );
+  // The stage covers the notices of the console, so the menu says why an action of the presenter was refused.
+  const notices = useNotices();
+  useEffect(
+    () =>
+      notices.subscribe(({ shown, last }, before) => {
+        const notice = shown.at(-1);
+        if (last === before.last || windows.second || notice?.kind !== 'error' || notice.about !== 'now')
+          return;
+        setProblem(notice.text);
+        setCover('menu');
+      }),
+    [notices, windows.second],
+  );
   const store = position?.reel.store ?? live;
   return {
     library,

@@ -17,7 +17,7 @@ export const withoutDiagnosis = <T extends Refusal | null>(refusal: T): T | Refu
 
 export const veiledRefusal = (refusal: Refusal): Refusal | LinkError => {
   if (refusal.because === 'host-has-no-power')
-    return hiddenError(`${refusal.facts.host} cannot be started because it has no power.`);
+    return hiddenError(`${refusal.facts.host} cannot be started. ${HIDDEN.cause}`);
   return 'fault' in refusal.facts
     ? hiddenError(`The action failed. ${HIDDEN.cause}`)
     : withoutDiagnosis(refusal);

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import { ViewScript } from '../../../client/view-script.tsx';
-import type { LibraryItemId, VmId } from '../../../domain/ids.ts';
+import type { JobId, LibraryItemId, VmId } from '../../../domain/ids.ts';
 import type { PlannedVm } from '../../../domain/load/placement.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { useNameOf, useStore } from '../../../store/hooks.tsx';
@@ -38,7 +38,11 @@ const startOf = (tables: Tables, original: Original): { name: string; planned: P
 const CLONE_TEXT = 'Its disks and settings are copied as they are now. The original stays available.';
 const DEPLOY_TEXT = 'Its files move from the library to a host.';
 
-type CopyDialogProps = { original: Original; onDone: (name: string) => void; onClose: () => void };
+type CopyDialogProps = {
+  original: Original;
+  onDone: (name: string, job: JobId) => void;
+  onClose: () => void;
+};
 
 export function CopyDialog({ original, onDone, onClose }: CopyDialogProps) {
   const store = useStore();
@@ -50,8 +54,8 @@ export function CopyDialog({ original, onDone, onClose }: CopyDialogProps) {
   const wanted: Wanted = isClone
     ? { name: 'cloneVm', args: { ...original, name, highlyAvailable } }
     : { name: 'deployVm', args: { ...original, name, highlyAvailable } };
-  const deployment = useDeployment(wanted, first && { ...first.planned, highlyAvailable }, () =>
-    onDone(name),
+  const deployment = useDeployment(wanted, first && { ...first.planned, highlyAvailable }, (job) =>
+    onDone(name, job),
   );
   const { problem, blocked, send, host, order } = deployment;
   const obstacle = blocked ?? (problem?.field ? 'Correct the problem above first.' : undefined);

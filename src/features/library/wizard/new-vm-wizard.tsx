@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import { ViewScript } from '../../../client/view-script.tsx';
 import { GUESTS } from '../../../domain/machines/guests.ts';
-import type { LibraryItemId } from '../../../domain/ids.ts';
+import type { JobId, LibraryItemId } from '../../../domain/ids.ts';
 import { useEntity, useNameOf, useStore } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ConfirmButton } from '../../../ui/confirm-button.tsx';
@@ -30,7 +30,7 @@ const LAST = PAGES.length - 1;
 type WizardProps = {
   /** The library item that it was opened on. */
   item: LibraryItemId | null;
-  onDone: (name: string) => void;
+  onDone: (name: string, job: JobId) => void;
   onClose: () => void;
 };
 
@@ -40,7 +40,7 @@ export function NewVmWizard({ item, onDone, onClose }: WizardProps) {
   const [draft, onChange] = useState(first);
   const [page, setPage] = useState(0);
   const planned = plannedBy(draft, useEntity('library', draft.source));
-  const deployment = useDeployment(wantedBy(draft), planned, () => onDone(draft.name));
+  const deployment = useDeployment(wantedBy(draft), planned, (job) => onDone(draft.name, job));
   const { problem, blocked, send } = deployment;
   const wrongPage = PAGES.findIndex(({ fields }) => fields.includes(problem?.field ?? ''));
   const obstacle =

@@ -15,7 +15,7 @@ import type {
   LunChoice,
   NewLunChoice,
 } from '../../../domain/machines/deployment.ts';
-import type { HostId, LunId } from '../../../domain/ids.ts';
+import type { HostId, JobId, LunId } from '../../../domain/ids.ts';
 import { bestHost, type PlannedVm } from '../../../domain/load/placement.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import { useStore } from '../../../store/hooks.tsx';
@@ -78,7 +78,7 @@ const lunFields = (lun: LunChoice | undefined) => ({
 });
 
 /** `planned` is what the hosts are rated for; null while the hardware is not valid. */
-export const useDeployment = (wanted: Wanted, planned: PlannedVm | null, onDone: () => void) => {
+export const useDeployment = (wanted: Wanted, planned: PlannedVm | null, onDone: (job: JobId) => void) => {
   const { placement, host, pick } = useHost(planned);
   const [pickedLun, pickLun] = useState<LunChoice>();
   const [start, setStart] = useState(wanted.name !== 'cloneVm');
@@ -126,7 +126,7 @@ export const useDeployment = (wanted: Wanted, planned: PlannedVm | null, onDone:
     order,
     problem: isRefused ? problemOf(error) : (forecast?.problem ?? null),
     blocked: readOnly ?? (isPending ? 'Starting…' : undefined),
-    send: () => mutate(order, { onSuccess: onDone }),
+    send: () => mutate(order, { onSuccess: (answer) => 'job' in answer && onDone(answer.job) }),
   };
 };
 

@@ -279,6 +279,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   },
   packedList: { path: '/packed/vms' },
   time: { path: '/time' },
+  jobAction: { path: '/jobs/job:1/action' },
   outline: { path: '/timeline?from=0' },
   look: { path: '/view', body: { asOf: 95_000 } },
   replay: { path: '/view/transport', body: { kind: 'step' }, before: [['PUT /view', { asOf: 5 }, 0]] },

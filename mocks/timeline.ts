@@ -18,6 +18,14 @@ export const timeline = {
   },
   outline: async ({ link, query }) =>
     reversedPeriod(query.from ?? 0, query.to ?? Infinity) ?? answered(link.ask('outline', query)),
+  jobAction: async ({ link, params, view }) => {
+    const found = await link.ask('jobAction', params, view);
+    if (!found.ok) return linkProblem(found, view);
+    if (found.value === null) return { body: { action: null } };
+    // A forecast was made for that time. The policies of a resource are fields of the body.
+    const { forecast: _, policies, ...fields } = found.value.args as { forecast?: object; policies?: object };
+    return { body: { action: { name: found.value.name, fields: { ...fields, ...policies } } } };
+  },
   branches: async ({ link }) => {
     const all = await answered(link.ask('branches', {}));
     return 'problem' in all ? all : { body: { items: all.body, total: all.body.length, next: null } };

@@ -3,7 +3,8 @@ import { useEffect, useState } from 'react';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { OpenOther } from '../client/opening.ts';
 import type { CompareRequest } from '../domain/runs/comparison.ts';
-import type { HostId, VmId } from '../domain/ids.ts';
+import type { HostId, JobId, VmId } from '../domain/ids.ts';
+import type { ForecastRequest } from '../features/commands/steps.ts';
 import type { Action } from '../ui/action.ts';
 import type { ViewProps } from '../ui/view-props.ts';
 import { later } from '../ui/later.tsx';
@@ -18,6 +19,9 @@ import { DialogPart } from '../ui/part.tsx';
 
 const FaultsPanel = later(async () => (await import('../features/faults/faults-panel.tsx')).FaultsPanel);
 const OrdersDialog = later(async () => (await import('../features/commands/orders-dialog.tsx')).OrdersDialog);
+const RestartDialog = later(
+  async () => (await import('../features/commands/restart-dialog.tsx')).RestartDialog,
+);
 const Compare = later(async () => (await import('./compare.tsx')).Compare);
 const BranchesDialog = later(
   async () => (await import('../features/time/branches-dialog.tsx')).BranchesDialog,
@@ -55,7 +59,7 @@ const IncomingDialog = later(async () => (await import('./datacenters/incoming-d
 export type Opened =
   /** `host`: the one that is to lose its power; null: the dialog asks which. */
   | { kind: 'kill'; host: HostId | null }
-  /** `on`: the thing that the list was opened on; `command`: whose form is shown at once. */
+  /** `on`: the thing that the list was opened on; `command`: whose form is shown at once, on a job to restart it. */
   | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
   | { kind: 'faults' }
@@ -153,6 +157,7 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       go({ view: 'events', selected: null, tab: null, within: null, query });
     },
   };
+  const forecast = (request: ForecastRequest) => <ForecastDialog {...request} onClose={onClose} />;
   const why = useDatacenter(({ veiled }) => veiled && whyHidden(opened));
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
@@ -164,18 +169,14 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       return <FaultDialog host={opened.host} open onClose={onClose} />;
     case 'migrate':
       return <MigrateDialog vms={opened.vms} to={opened.to} onClose={onClose} />;
-    case 'orders':
-      return (
-        <OrdersDialog
-          key={opened.what}
-          {...opened}
-          goTo={goTo}
-          actions={actions}
-          help={help}
-          forecast={(request) => <ForecastDialog {...request} onClose={onClose} />}
-          onClose={onClose}
-        />
+    case 'orders': {
+      const props = { ...opened, goTo, actions, help, forecast, onClose };
+      return opened.on?.startsWith('job:') && opened.command && opened.command !== 'cancelJob' ? (
+        <RestartDialog {...props} job={opened.on as JobId} />
+      ) : (
+        <OrdersDialog key={opened.what} {...props} />
       );
+    }
     case 'faults':
       return (
         <FaultsPanel

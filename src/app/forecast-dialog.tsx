@@ -37,7 +37,13 @@ const FailoverDialog = later(
   async () => (await import('../features/sites/failover-dialog.tsx')).FailoverDialog,
 );
 
-export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest & { onClose: () => void }) {
+export function ForecastDialog({
+  action,
+  subject,
+  to,
+  earlier,
+  onClose,
+}: ForecastRequest & { onClose: () => void }) {
   const host = useHostRows().find(({ id }) => id === subject);
   const { go } = usePlace();
   const show = (selected: VmId) =>
@@ -58,7 +64,9 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
     case 'createVm':
     case 'cloneVm':
     case 'deployVm':
-      return <DeployDialog action={action} subject={subject} onShow={show} onClose={onClose} />;
+      return (
+        <DeployDialog action={action} subject={subject} earlier={earlier} onShow={show} onClose={onClose} />
+      );
     case 'convertVm':
       return <ConvertDialog vm={subject as VmId} onClose={onClose} />;
     case 'deleteVm':
@@ -72,7 +80,7 @@ export function ForecastDialog({ action, subject, to, onClose }: ForecastRequest
     case 'failOverSite':
       return <FailoverDialog site={subject as SiteId} to={(to || null) as SiteId | null} onClose={onClose} />;
     case 'updateCluster':
-      return <UpdateDialog cluster={subject as ClusterId} onClose={onClose} />;
+      return <UpdateDialog cluster={subject as ClusterId} earlier={earlier} onClose={onClose} />;
     default: {
       const HostDialog = HOST_DIALOGS[action];
       return host && <HostDialog host={host} onClose={onClose} />;

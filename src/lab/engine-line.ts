@@ -4,11 +4,13 @@
  */
 import { answerRequest, API_ROOT } from '../../mocks/answer.ts';
 import type { Surroundings } from '../../mocks/handling.ts';
+import type { JobId } from '../domain/ids.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Engine } from '../engine/engine.ts';
 import { answer } from '../engine/answers/queries.ts';
 import type { Link } from '../link/link.ts';
-import type { QueryArgs, QueryName, WorldQueryName } from '../protocol/queries.ts';
+import type { JournalEntry } from '../protocol/commands.ts';
+import type { Answer, QueryArgs, QueryName, WorldQueryName } from '../protocol/queries.ts';
 import { replayedInfo } from '../runs/play/frames.ts';
 import { createPlayer, type Player, type Step } from '../runs/play/player.ts';
 import type { Line } from '../shell/connection/connection.ts';
@@ -19,14 +21,22 @@ const BASE = new URL('http://failover-lab.invalid/');
 const linkTo = (engine: Engine): Pick<Link, 'ask' | 'send'> => {
   const { world } = engine;
   const transport = { mode: 'paused', speed: 1, reached: 0 };
-  const valueOf = (name: QueryName, args: unknown) =>
-    name === 'summary'
+  const started = new Map<JobId, Answer<'jobAction'>>();
+  const valueOf = (name: QueryName, args: unknown) => {
+    if (name === 'jobAction') return started.get((args as QueryArgs<'jobAction'>).job) ?? null;
+    return name === 'summary'
       ? { datacenter: replayedInfo(world, 1), at: world.now, transport }
       : answer(engine, name as WorldQueryName, args as QueryArgs<WorldQueryName>);
+  };
   return {
     // Name and answer belong together, which the compiler cannot follow.
     ask: async (name, args) => ({ ok: true, value: valueOf(name, args) as never }),
-    send: async (name, args) => engine.order(name, args),
+    send: async (name, args) => {
+      const reply = engine.order(name, args);
+      const { job } = (reply.ok ? reply.value : {}) as { job?: JobId };
+      if (job) started.set(job, { at: world.now, name, args } as JournalEntry);
+      return reply;
+    },
   };
 };
 

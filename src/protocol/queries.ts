@@ -5,7 +5,7 @@ import type { ActionForecast, PlannedAction } from '../domain/action-forecast.ts
 import type { Fact, Level, WindowsEvent } from '../domain/facts.ts';
 import type { MigrationParts, Move, Restart, Span } from '../domain/forecast.ts';
 import type { GroupSettings } from '../domain/clusters/group-settings.ts';
-import type { ClusterId, FactId, GroupId, HostId, LunId, ResourceId, VmId } from '../domain/ids.ts';
+import type { ClusterId, FactId, GroupId, HostId, JobId, LunId, ResourceId, VmId } from '../domain/ids.ts';
 import type { MemoryState } from '../domain/machines/dynamic-memory.ts';
 import type { DepartureChoice } from '../domain/hosts/maintenance.ts';
 import type { PackedItem } from '../domain/packed.ts';
@@ -222,6 +222,8 @@ type BasicQueries = {
     args: Record<string, never>;
     answer: (BranchInfo & { end: SimMs; actions: number; isCurrent: boolean })[];
   };
+  /** The action that started a job; null if the job is unknown, or if the datacenter started it itself. */
+  jobAction: { args: { job: JobId }; answer: JournalEntry | null };
   outline: { args: { from?: SimMs; to?: SimMs }; answer: Outline };
   /**
    * What there is to save of it; without its state, the actions alone. `testsActions`: if the history is not known to be
@@ -266,6 +268,8 @@ export type Queries = BasicQueries &
   PlacementQueries;
 export type QueryName = keyof Queries;
 /** What the world alone can answer. */
-export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | 'saved' | 'branches' | 'outline'>;
+export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | HistoryQueryName>;
+/** What only the history can answer. */
+export type HistoryQueryName = 'saved' | 'branches' | 'outline' | 'jobAction';
 export type QueryArgs<N extends QueryName> = Queries[N]['args'];
 export type Answer<N extends QueryName> = Queries[N]['answer'];

@@ -263,7 +263,11 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     const { branch, asOf } = message.view;
     const isPresent =
       asOf === 'live' && [LIVE.branch, currentOf(standing?.tree ?? FIRST_TREE).id].includes(branch);
-    return !isPresent || message.name === 'saved' || message.name === 'branches' || message.name === 'outline'
+    return !isPresent ||
+      message.name === 'saved' ||
+      message.name === 'branches' ||
+      message.name === 'outline' ||
+      message.name === 'jobAction'
       ? withTravel((its) => its.query(port, message))
       : answerQuery(parts, standing, playback.transport(), message);
   };

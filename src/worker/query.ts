@@ -1,6 +1,6 @@
 import type { Transport } from '../protocol/frames.ts';
 import type { LinkError, QueryMessage } from '../protocol/messages.ts';
-import type { Answer, QueryName } from '../protocol/queries.ts';
+import type { Answer, HistoryQueryName, QueryName } from '../protocol/queries.ts';
 import type { EngineParts } from './environment.ts';
 import type { Standing } from './session.ts';
 
@@ -13,7 +13,7 @@ export const answerQuery = (
   parts: EngineParts,
   standing: Standing | null,
   transport: Transport,
-  { name, args }: Exclude<QueryMessage, { name: 'saved' | 'branches' | 'outline' }>,
+  { name, args }: Exclude<QueryMessage, { name: HistoryQueryName }>,
 ): Reply => {
   if (!standing) return no('no-datacenter', 'No datacenter is open.');
   const { engine, info, entries, crash } = standing;

@@ -2,6 +2,7 @@
 import { isReadable, READABLE_RULE } from '../../domain/names.ts';
 import { LONGEST_BRANCH_NAME } from '../../domain/runs/timeline.ts';
 import { pageOf } from './collections.ts';
+import { jobId } from './ids.ts';
 import { datacenterSchema } from './management.ts';
 import { operation } from './operation.ts';
 import { instant } from './query.ts';
@@ -97,6 +98,27 @@ export const timelineOperations = {
     summary: 'Outages of each branch and marks of the current one, in more detail for a shorter period',
     query: z.strictObject({ from: instant, to: instant }),
     answer: { status: 200, schema: outline },
+  }),
+  jobAction: operation({
+    method: 'GET',
+    path: '/jobs/{job}/action',
+    tag,
+    summary: 'The action that started a job, with its settings, so that it can be started again',
+    params: z.strictObject({ job: jobId }),
+    answer: {
+      status: 200,
+      schema: z.object({
+        action: z
+          .object({
+            name: z.string().meta({ description: 'The operationId of the action' }),
+            fields: z
+              .record(z.string(), z.unknown())
+              .meta({ description: 'The object in its path, and the fields of its body' }),
+          })
+          .nullable()
+          .meta({ description: 'null: the job is unknown, or the datacenter started it itself' }),
+      }),
+    },
   }),
   look: operation({
     method: 'PUT',

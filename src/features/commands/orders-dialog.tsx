@@ -18,16 +18,18 @@ import { START } from './search/result-list.tsx';
 import { SearchExample, SearchStep, type SearchState } from './search/search-step.tsx';
 import { shownAt } from './search/shown-at.ts';
 import { SubjectStep } from './search/subject-step.tsx';
-import { keyOf } from './start-values.ts';
-import { stepFor, type ForecastRequest, type Step } from './steps.ts';
+import { keyOf, type Settings } from './start-values.ts';
+import { stepAgain, stepFor, type ForecastRequest, type Step } from './steps.ts';
 import './commands.css';
 
-type OrdersDialogProps = Pick<ViewProps, 'goTo'> & {
+export type OrdersDialogProps = Pick<ViewProps, 'goTo'> & {
   what: 'faults' | 'everything';
   /** The id of the object that it was opened on, if any. */
   on: string | null;
   /** The command that opens at once, without the search. */
   command?: CommandName;
+  /** The action of the job that is restarted. */
+  again?: { name: string; fields: Settings };
   /** The menus of the window. */
   actions: readonly Action[];
   help?: HelpDoors;
@@ -42,7 +44,7 @@ const NOTHING: ReadonlyMap<string, string> = new Map();
 const isAboutFaults = ({ target }: Result): boolean =>
   'form' in target && ['injectFault', 'healFault', 'healEverything'].includes(target.form.operation);
 
-const useSteps = ({ what, on, command, actions, help, goTo, onClose }: OrdersDialogProps) => {
+const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: OrdersDialogProps) => {
   const { tables, veiled } = useStore().getState();
   const faultsOnly = what === 'faults';
   const [forms] = useState(orderForms);
@@ -55,6 +57,7 @@ const useSteps = ({ what, on, command, actions, help, goTo, onClose }: OrdersDia
   const [related, setRelated] = useState(() => (on === null ? NOTHING : aroundThing(tables, on)));
   const [state, onState] = useState<SearchState>({ ...START, onlyRelated: on !== null });
   const [step, setStep] = useState<Step | null>(() => {
+    if (again) return stepAgain(forms, again.name, again.fields);
     const form = forms.find(({ id }) => id === command);
     return form ? stepFor({ form, values: {} }, related) : null;
   });

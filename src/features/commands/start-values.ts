@@ -56,6 +56,15 @@ export const initialValues = (
     }),
   );
 
+/** The values of a form for a request that was sent before. `given` has the object in its path and the fields of its body. */
+export const valuesOf = ({ fields }: OrderForm, given: Settings): FormValues =>
+  Object.fromEntries(
+    fields.flatMap((field) => {
+      const value = field.path.reduce<unknown>((part, name) => (part as Settings | null)?.[name], given);
+      return value === undefined ? [] : [[keyOf(field), valueIn(field, value)]];
+    }),
+  );
+
 /** The same form with the current settings as initial values. A setting that has no single value can stay unchanged. */
 export const withSettings = (form: OrderForm, settings: Settings): OrderForm => ({
   ...form,

@@ -1,6 +1,7 @@
 /** What the dialog shows after an action was chosen: its form, or its own dialog with a forecast. */
+import type { OrderForm } from '../../client/order-forms.ts';
 import type { Prefilled } from './search/entries.ts';
-import { initialValues, keyOf } from './start-values.ts';
+import { initialValues, keyOf, valuesOf, type Settings } from './start-values.ts';
 
 const WITH_FORECAST = [
   'migrate',
@@ -22,8 +23,14 @@ const WITH_FORECAST = [
   'injectFault:nodePowerLoss',
 ] as const;
 
-/** `subject`: the id of the virtual machine, host or cluster; `to`: the target of a migration, if one was named. */
-export type ForecastRequest = { action: (typeof WITH_FORECAST)[number]; subject: string; to?: string };
+/** `subject`: the id of the virtual machine, host or cluster; `to`: the target of a migration, if one was named;
+ * `earlier`: the settings of the job that is restarted. */
+export type ForecastRequest = {
+  action: (typeof WITH_FORECAST)[number];
+  subject: string;
+  to?: string;
+  earlier?: Settings;
+};
 
 export type Step =
   | (Prefilled & { kind: 'form' | 'subject' })
@@ -43,4 +50,21 @@ export const stepFor = (prefilled: Prefilled, related: ReadonlyMap<string, strin
   const subject = String({ ...initialValues(form, related), ...prefilled.values }[keyOf(form.fields[0])]);
   if (subject === '') return { ...prefilled, kind: 'subject' };
   return { kind: 'forecast', request: { action, subject, to: prefilled.values['body.to']?.toString() } };
+};
+
+/** The dialogs that can begin with the settings of a job, each with the field that names its subject. */
+const SUBJECTS = { createVm: 'source', cloneVm: 'vm', deployVm: 'libraryItem', updateCluster: 'cluster' };
+const hasOwnDialog = (id: string): id is keyof typeof SUBJECTS => id in SUBJECTS;
+
+/** Where a job is restarted: in its own dialog if that can show its settings, and otherwise in its form. */
+export const stepAgain = (forms: readonly OrderForm[], name: string, earlier: Settings): Step | null => {
+  if (hasOwnDialog(name)) {
+    const subject = (earlier[SUBJECTS[name]] as string | null) ?? '';
+    return { kind: 'forecast', request: { action: name, subject, earlier } };
+  }
+  const form = forms.find(
+    ({ operation, fixed }) =>
+      operation === name && Object.entries(fixed).every(([field, value]) => earlier[field] === value),
+  );
+  return form ? { kind: 'form', form, values: valuesOf(form, earlier) } : null;
 };

@@ -11,6 +11,7 @@ import {
   FAILBACK_WORDS,
   UPDATE_WORDS,
   USUAL_UPDATE,
+  type UpdateArgs,
   type UpdateForecast,
 } from '../../domain/hosts/updates.ts';
 import { can } from '../../domain/versions.ts';
@@ -28,16 +29,19 @@ import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import './hosts.css';
 
+/** `earlier`: the settings of the job that is restarted. */
+type UpdateDialogProps = { cluster: ClusterId; earlier?: Partial<UpdateArgs>; onClose: () => void };
+
 /** Updates the nodes of a cluster one at a time, and says before how long that takes and what users will notice. */
-export function UpdateDialog({ cluster, onClose }: { cluster: ClusterId; onClose: () => void }) {
+export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const store = useStore();
   const name = useNameOf()(cluster);
   const busy = useEntity('clusters', cluster)?.updateRun ? `An update of ${name} is in progress.` : undefined;
   const isAware = can(useEntity('clusters', cluster)?.os, 'clusterAwareUpdating');
-  const [updates, setUpdates] = useState(USUAL_UPDATE.updates);
-  const [afterward, setAfterward] = useState(USUAL_UPDATE.afterward);
+  const [updates, setUpdates] = useState(earlier?.updates ?? USUAL_UPDATE.updates);
+  const [afterward, setAfterward] = useState(earlier?.afterward ?? USUAL_UPDATE.afterward);
   const args = { cluster, updates, afterward };
   const told = useUpdateForecast(args, () => Object.values(store.getState().versions));
   const refused = told?.refusal ? reasonAndNext(refusalText(told.refusal)) : undefined;

@@ -67,7 +67,7 @@ const leading = (job: JobRow, goTo: ViewProps['goTo']): Action[] => {
 };
 
 export type Doors = Pick<ViewProps, 'goTo'> & {
-  /** Opens the form of a command on an object. */
+  /** Opens the form of a command on an object. On a job, the form has the settings of that job. */
   onCommand: (name: CommandName, on: string | null) => void;
 };
 
@@ -77,7 +77,7 @@ const restartAction = (restart: Restart, order: Order, { onCommand }: Doors, rea
   label:
     restart.kind === 'elsewhere'
       ? 'Restart with another target…'
-      : `Restart job${restart.kind === 'forecast' ? '…' : ''}`,
+      : `Restart job${'command' in restart ? '…' : ''}`,
   icon: 'refresh',
   disabled: readOnly ?? (restart.kind === 'impossible' ? restart.why : undefined),
   run: () => {

@@ -117,12 +117,12 @@ const ROWS: readonly Row[] = [
     restart: 'impossible',
   },
   {
-    given: 'a checkpoint whose settings the job does not keep',
+    given: 'a checkpoint, which has settings',
     command: ['createCheckpoint', { vm: 'vm:1', checkpoint: 'Before', description: '' }],
     fault: killed('host:1'),
     afterMs: 1_000,
     error: ['checkpointFailed', 'hostPowerLost'],
-    restart: 'impossible',
+    restart: 'form',
   },
   {
     given: 'an evacuation of a node that loses power',
@@ -170,6 +170,7 @@ describe('a job that failed', () => {
     const expected = {
       ready: {},
       forecast: {},
+      form: { ...form, on: row.id },
       elsewhere: { ...form, why: reason },
       impossible: { why: reason },
     };

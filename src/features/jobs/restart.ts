@@ -2,7 +2,7 @@
 import type { CommandName, Order } from '../../client/order.tsx';
 import { plainActions } from '../../domain/actions.ts';
 import { takesPower } from '../../domain/faults/power.ts';
-import type { ClusterId, GroupId, HostId, VmId } from '../../domain/ids.ts';
+import type { GroupId, HostId, JobId, VmId } from '../../domain/ids.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { refusalText, type Refusal, type RefusalCode } from '../../domain/refusals.ts';
@@ -18,7 +18,9 @@ export type Restart =
   /** The target cannot take it now, so the user chooses another one in the form of the command. */
   | { kind: 'elsewhere'; command: CommandName; on: VmId | GroupId; why: string }
   /** It takes something down, so the user sees its forecast first. */
-  | { kind: 'forecast'; command: CommandName; on: HostId | ClusterId }
+  | { kind: 'forecast'; command: CommandName; on: HostId }
+  /** It has settings, so its form opens with them. */
+  | { kind: 'form'; command: CommandName; on: JobId }
   | { kind: 'impossible'; why: string };
 
 const MIGRATIONS = ['quickMigrate', 'liveMigrate'] as const;
@@ -45,8 +47,8 @@ const textOf = (because: RefusalCode, facts: Refusal['facts']): string =>
 
 const impossible = (why: string): Restart => ({ kind: 'impossible', why });
 
-const NOT_KEPT =
-  'This job cannot be restarted because its settings were not saved. Start the same action again from the beginning.';
+const inForm = ({ kind, id }: JobRow): Restart => ({ kind: 'form', command: kind, on: id });
+
 const REMOVED = 'This job cannot be restarted because the object that it changed no longer exists.';
 
 /** What keeps a node from taking over a service or application; null if nothing does. */
@@ -95,27 +97,29 @@ const moveAgain = (
   };
 };
 
-const ofVm = ({ kind, vm: id, target }: JobRow, tables: Tables): Restart => {
+const ofVm = (job: JobRow, tables: Tables): Restart => {
+  const { kind, vm: id, target } = job;
   const vm = id === null ? undefined : tables.vms.get(id);
   const migrates = among(MIGRATIONS, kind);
   const changes = among(ON_VM, kind);
   const name = migrates ?? changes;
   if (!vm) return impossible(REMOVED);
-  if (name === undefined) return impossible(NOT_KEPT);
+  if (name === undefined) return inForm(job);
   const [obstacle] = obstacles([name], vm, tables);
   if (obstacle) return impossible(reasonAndNext(refusalText(obstacle)));
   if (changes) return { kind: 'ready', start: (order) => order(changes, { vm: vm.id }) };
   const group = vm.group === null ? undefined : tables.groups.get(vm.group);
   return migrates && group && target !== null
     ? moveAgain(migrates, vm.id, { group, target }, tables)
-    : impossible(NOT_KEPT);
+    : inForm(job);
 };
 
-const ofGroup = ({ kind, group: id, target }: JobRow, tables: Tables): Restart => {
+const ofGroup = (job: JobRow, tables: Tables): Restart => {
+  const { kind, group: id, target } = job;
   const group = id === null ? undefined : tables.groups.get(id);
   const name = among(ON_GROUP, kind);
   if (!group) return impossible(REMOVED);
-  if (name === undefined && (kind !== 'moveGroup' || target === null)) return impossible(NOT_KEPT);
+  if (name === undefined && (kind !== 'moveGroup' || target === null)) return inForm(job);
   const cluster = tables.clusters.get(group.cluster);
   if (cluster?.component === null)
     return impossible(
@@ -156,11 +160,13 @@ const hostObstacle = (kind: HostOrder, host: Host, tables: Tables): string | nul
   return isReady ? null : textOf('node-not-up', { ...facts, state });
 };
 
-const ofHost = ({ kind, host: id }: JobRow, tables: Tables): Restart => {
+const ofHost = (job: JobRow, tables: Tables): Restart => {
+  const { kind, host: id } = job;
   const host = id === null ? undefined : tables.hosts.get(id);
   const name = among(ON_HOST, kind);
+  // Before the host is looked for: one that could not be added is gone.
+  if (name === undefined) return inForm(job);
   if (!host) return impossible(REMOVED);
-  if (name === undefined) return impossible(NOT_KEPT);
   const why = hostObstacle(name, host, tables);
   if (why !== null) return impossible(why);
   return name === 'shutDownHost' || name === 'restartHost' || name === 'stopClusterService'
@@ -168,19 +174,12 @@ const ofHost = ({ kind, host: id }: JobRow, tables: Tables): Restart => {
     : { kind: 'ready', start: (order) => order(name, { host: host.id }) };
 };
 
-/** The new job continues with the nodes that lack the approved updates. */
-const ofUpdate = ({ id }: JobRow, { jobs, clusters }: Tables): Restart => {
-  const cluster = clusters.get(jobs.get(id)?.cluster ?? 'cluster:0');
-  return cluster ? { kind: 'forecast', command: 'updateCluster', on: cluster.id } : impossible(REMOVED);
-};
-
 export const restartOf = (job: JobRow, tables: Tables): Restart => {
   if (job.state === 'running') return impossible('This job is still running.');
   if (job.state === 'completed') return impossible('This job completed successfully.');
-  if (job.kind === 'updateCluster') return ofUpdate(job, tables);
   // Their virtual machine was removed with the failure, which is not what keeps them from starting again.
-  if (among(['createVm', 'cloneVm', 'deployVm'], job.kind)) return impossible(NOT_KEPT);
+  if (among(['createVm', 'cloneVm', 'deployVm', 'convertVm'], job.kind)) return inForm(job);
   if (job.vm !== null) return ofVm(job, tables);
   if (job.group !== null) return ofGroup(job, tables);
-  return job.host === null ? impossible(NOT_KEPT) : ofHost(job, tables);
+  return job.host === null ? inForm(job) : ofHost(job, tables);
 };

@@ -7,16 +7,18 @@ import { useStore } from '../../store/hooks.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 import { CopyDialog } from './wizard/copy-dialog.tsx';
 import { NewVmWizard } from './wizard/new-vm-wizard.tsx';
+import type { Earlier } from './wizard/use-deployment.ts';
 
 type DeployDialogProps = {
   action: DeployJob;
   /** The id of the virtual machine or library item that it was opened on; empty for none. */
   subject: string;
+  earlier?: Earlier;
   onShow: (vm: VmId) => void;
   onClose: () => void;
 };
 
-export function DeployDialog({ action, subject, onShow, onClose }: DeployDialogProps) {
+export function DeployDialog({ action, subject, earlier, onShow, onClose }: DeployDialogProps) {
   const notify = useNotify();
   const store = useStore();
   const show = (name: string) => {
@@ -35,7 +37,9 @@ export function DeployDialog({ action, subject, onShow, onClose }: DeployDialogP
   };
   const item = subject as LibraryItemId;
   if (action === 'createVm')
-    return <NewVmWizard item={subject === '' ? null : item} onDone={onDone} onClose={onClose} />;
+    return (
+      <NewVmWizard item={subject === '' ? null : item} earlier={earlier} onDone={onDone} onClose={onClose} />
+    );
   const original = action === 'cloneVm' ? { vm: subject as VmId } : { libraryItem: item };
-  return <CopyDialog original={original} onDone={onDone} onClose={onClose} />;
+  return <CopyDialog original={original} earlier={earlier} onDone={onDone} onClose={onClose} />;
 }

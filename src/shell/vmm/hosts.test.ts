@@ -97,6 +97,14 @@ describe('jobs', () => {
     expect(await said('(Get-Job)[0] | Restart-Job')).toContain('it has not failed and was not canceled');
   });
 
+  it('given a failed job with settings, then Restart-Job uses them again', async () => {
+    const { said, engine, vm } = smallLab();
+    await said('New-VMCheckpoint -VM VM01 -Name Before -RunAsynchronously');
+    engine.order('injectFault', { fault: { kind: 'vmWorkerCrash', vm: vm('VM01').id } });
+    await said('Start-Sleep 600; Get-Job | ? Status -eq Failed | Restart-Job');
+    expect(vm('VM01').checkpoints.map(({ name }) => name)).toEqual(['Before']);
+  });
+
   it('given a job that fails, then it has the reason', async () => {
     const { said, engine } = smallLab();
     await said('Move-VM VM01 -VMHost NODE2 -RunAsynchronously');

@@ -1,5 +1,6 @@
 /** Lists, cancels and restarts jobs. */
 import { orderOf } from '../../client/order-of.ts';
+import type { ScriptOrder } from '../../client/view-script.tsx';
 import { hasJob, jobLabel } from '../../domain/actions.ts';
 import { guidOf } from '../../domain/text/guid.ts';
 import { HOUR } from '../../domain/units.ts';
@@ -83,9 +84,10 @@ export const JOB_CMDLETS = [
       const job = await recordOf(call.context, 'jobs', 'job', args.Job);
       if (job.state === 'running' || job.state === 'completed')
         throw cannotRestart(job, 'it has not failed and was not canceled');
-      const again = orderOf(job);
+      const { action } = await call.context.read('jobAction', { params: { job: job.id } });
+      const again = action ? ({ name: action.name, args: action.fields } as ScriptOrder) : orderOf(job);
       if (!again || !hasJob(again.name))
-        throw cannotRestart(job, 'its settings were not saved. Run its cmdlet again');
+        throw cannotRestart(job, 'no command started it. Run the cmdlet for its action');
       // The arguments are those of that action, which the compiler cannot follow through the name.
       const outcome = await change(call, args, order(titleOf(job), again.name, again.args as never));
       return outcome === 'declined' || outcome.job === null ? undefined : jobObject(call, outcome.job);

@@ -1,6 +1,8 @@
 /** Answers queries about the past, about other branches, and about the history as a whole. */
+import type { JobId } from '../../domain/ids.ts';
 import { outlineEnd, type Lane, type Outline } from '../../domain/runs/timeline.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import type { CommandName, Reply } from '../../protocol/commands.ts';
 import type { View } from '../../protocol/frames.ts';
 import type { QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
@@ -117,6 +119,27 @@ const outline = async (asker: Asker, asked: QueryArgs<'outline'>): Promise<Outli
   return { lanes, marks };
 };
 
+const jobOf = (reply: Reply<CommandName> | null): JobId | null =>
+  reply?.ok && 'job' in reply.value ? reply.value.job : null;
+
+/**
+ * Finds the entry whose reply named a job. Files do not keep replies, and several actions can have the same time, so the
+ * actions of that instant are then played again.
+ */
+const jobAction = async (asker: Asker, view: View, id: JobId): Promise<Answer<'jobAction'>> => {
+  const line = lineOf(asker, view.branch);
+  const { jobs } = (await cursorAt(asker, line, view.asOf)).engine.world;
+  if (!Object.hasOwn(jobs, id)) return null;
+  const { startedAt: at, kind } = jobs[id];
+  const entries = line.entries.filter(({ entry }) => entry.at === at);
+  const known = entries.find(({ reply }) => jobOf(reply) === id);
+  if (known || entries.every(({ reply }) => reply !== null)) return known?.entry ?? null;
+  const { engine } = await seek(asker, line, { at, entries: entries[0].index });
+  const found = entries.find(({ entry }) => jobOf(engine.order(entry.name, entry.args)) === id);
+  // By the rules of another version, the replay can number its jobs differently.
+  return found && engine.world.jobs[id]?.kind === kind ? found.entry : null;
+};
+
 export const answer = async (asker: Asker, message: QueryMessage): Promise<Answer<QueryName>> => {
   const { view } = message;
   switch (message.name) {
@@ -129,6 +152,8 @@ export const answer = async (asker: Asker, message: QueryMessage): Promise<Answe
       }));
     case 'outline':
       return outline(asker, message.args);
+    case 'jobAction':
+      return jobAction(asker, view, message.args.job);
     case 'saved':
       return saved(asker, view, message.args);
     default: {

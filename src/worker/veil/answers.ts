@@ -77,6 +77,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   // Settings.
   summary: 'shown',
   branches: 'shown',
+  jobAction: 'shown',
   groupSettings: 'shown',
   resourceSettings: 'shown',
   memorySettings: 'shown',

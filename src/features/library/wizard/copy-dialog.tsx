@@ -13,7 +13,7 @@ import { ForecastPart, HostPart, StoragePart } from './destination.tsx';
 import { freeName } from './draft.ts';
 import { CheckField, Problem, problemAt, TextField } from './fields.tsx';
 import { Page } from './page.tsx';
-import { useDeployment, type Wanted } from './use-deployment.ts';
+import { useDeployment, type Earlier, type Wanted } from './use-deployment.ts';
 import './wizard.css';
 
 export type Original = { vm: VmId } | { libraryItem: LibraryItemId };
@@ -40,22 +40,28 @@ const DEPLOY_TEXT = 'Its files move from the library to a host.';
 
 type CopyDialogProps = {
   original: Original;
+  earlier?: Earlier;
   onDone: (name: string, job: JobId) => void;
   onClose: () => void;
 };
 
-export function CopyDialog({ original, onDone, onClose }: CopyDialogProps) {
+export function CopyDialog({ original, earlier, onDone, onClose }: CopyDialogProps) {
   const store = useStore();
   const nameOf = useNameOf();
   const [first] = useState(() => startOf(store.getState().tables, original));
-  const [name, setName] = useState(first?.name ?? '');
-  const [highlyAvailable, setHighlyAvailable] = useState(first?.planned.highlyAvailable ?? false);
+  const [name, setName] = useState(earlier?.name ?? first?.name ?? '');
+  const [highlyAvailable, setHighlyAvailable] = useState(
+    earlier?.highlyAvailable ?? first?.planned.highlyAvailable ?? false,
+  );
   const isClone = 'vm' in original;
   const wanted: Wanted = isClone
     ? { name: 'cloneVm', args: { ...original, name, highlyAvailable } }
     : { name: 'deployVm', args: { ...original, name, highlyAvailable } };
-  const deployment = useDeployment(wanted, first && { ...first.planned, highlyAvailable }, (job) =>
-    onDone(name, job),
+  const deployment = useDeployment(
+    wanted,
+    first && { ...first.planned, highlyAvailable },
+    (job) => onDone(name, job),
+    earlier,
   );
   const { problem, blocked, send, host, order } = deployment;
   const obstacle = blocked ?? (problem?.field ? 'Correct the problem above first.' : undefined);

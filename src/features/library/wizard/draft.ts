@@ -8,7 +8,7 @@ import type { PlannedVm } from '../../../domain/load/placement.ts';
 import type { LibraryItem } from '../../../domain/records/library.ts';
 import type { OwnDiskType } from '../../../domain/machines/virtual-disks.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import type { Wanted } from './use-deployment.ts';
+import type { Earlier, Wanted } from './use-deployment.ts';
 
 export type Draft = {
   name: string;
@@ -82,6 +82,24 @@ export const firstDraft = (tables: Tables, item: LibraryItem | undefined): Draft
   );
   const usable = item?.kind === 'iso' || item?.kind === 'storedVm' ? undefined : item;
   return [template, usable].reduce((draft, it) => (it ? withItem(draft, it, tables) : draft), blank);
+};
+
+/** The draft with the settings of a job. What the job left to its source or its profiles comes from them. */
+export const withEarlier = (first: Draft, earlier: Earlier, tables: Tables): Draft => {
+  const draft = [earlier.source, earlier.hardwareProfile, earlier.guestProfile]
+    .flatMap((id) => (id && tables.library.get(id)) ?? [])
+    .reduce<Draft>((so, item) => withItem(so, item, tables), { ...first, source: null });
+  return {
+    ...draft,
+    name: earlier.name ?? draft.name,
+    guest: earlier.guest ?? draft.guest,
+    app: earlier.app ?? draft.app,
+    ramMB: String(earlier.ramMB ?? draft.ramMB),
+    vcpus: earlier.vcpus ?? draft.vcpus,
+    diskMB: String(earlier.diskMB ?? draft.diskMB),
+    diskType: earlier.diskType ?? draft.diskType,
+    highlyAvailable: earlier.highlyAvailable ?? draft.highlyAvailable,
+  };
 };
 
 /** Thousands may be grouped. Other text becomes 0, which the API answers with the range of the field. */

@@ -11,11 +11,11 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { PropertyList } from '../../../ui/property-list.tsx';
 import { hardwareText } from '../item-text.ts';
 import { ForecastPart, HostPart, StoragePart } from './destination.tsx';
-import { firstDraft, plannedBy, wantedBy, type Draft } from './draft.ts';
+import { firstDraft, plannedBy, wantedBy, withEarlier, type Draft } from './draft.ts';
 import { Problem } from './fields.tsx';
 import { Page } from './page.tsx';
 import { HardwarePage, SourcePage } from './pages.tsx';
-import { useDeployment, type Deployment } from './use-deployment.ts';
+import { useDeployment, type Deployment, type Earlier } from './use-deployment.ts';
 import './wizard.css';
 
 /** Each page with the fields whose problems it shows. */
@@ -30,17 +30,21 @@ const LAST = PAGES.length - 1;
 type WizardProps = {
   /** The library item that it was opened on. */
   item: LibraryItemId | null;
+  earlier?: Earlier;
   onDone: (name: string, job: JobId) => void;
   onClose: () => void;
 };
 
-export function NewVmWizard({ item, onDone, onClose }: WizardProps) {
+export function NewVmWizard({ item, earlier, onDone, onClose }: WizardProps) {
   const { tables } = useStore().getState();
-  const [first] = useState(() => firstDraft(tables, item === null ? undefined : tables.library.get(item)));
+  const [first] = useState(() => {
+    const usual = firstDraft(tables, item === null ? undefined : tables.library.get(item));
+    return earlier ? withEarlier(usual, earlier, tables) : usual;
+  });
   const [draft, onChange] = useState(first);
   const [page, setPage] = useState(0);
   const planned = plannedBy(draft, useEntity('library', draft.source));
-  const deployment = useDeployment(wantedBy(draft), planned, (job) => onDone(draft.name, job));
+  const deployment = useDeployment(wantedBy(draft), planned, (job) => onDone(draft.name, job), earlier);
   const { problem, blocked, send } = deployment;
   const wrongPage = PAGES.findIndex(({ fields }) => fields.includes(problem?.field ?? ''));
   const obstacle =

@@ -18,6 +18,7 @@ import type {
 import type { HostId, JobId, LunId } from '../../../domain/ids.ts';
 import { bestHost, type PlannedVm } from '../../../domain/load/placement.ts';
 import { refusalText } from '../../../domain/refusals.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
 import { useStore } from '../../../store/hooks.tsx';
 import { useReadOnly } from '../../../store/rows.ts';
 
@@ -28,6 +29,9 @@ export type Wanted =
   | { name: 'createVm'; args: Omit<CreateVm, Chosen> }
   | { name: 'cloneVm'; args: Omit<CloneVm, Chosen> }
   | { name: 'deployVm'; args: Omit<DeployVm, Chosen> };
+
+/** The settings of the job that is restarted. */
+export type Earlier = Partial<CreateVm>;
 
 export type FieldProblem = { field: string | null; text: string };
 
@@ -63,10 +67,10 @@ const useForecast = (action: Wanted['name'], args: object) => {
 };
 
 /** The best host is proposed once for each kind of virtual machine, and does not change while the user reads. */
-const useHost = (planned: PlannedVm | null) => {
+const useHost = (planned: PlannedVm | null, first: HostId | null) => {
   const placement = useRatings(planned && { planned });
   const { ratings, subject } = placement;
-  const [picked, pick] = useState<HostId | null>(null);
+  const [picked, pick] = useState(first);
   const [proposed, propose] = useState<{ subject: string; host: HostId | null } | null>(null);
   if (ratings && proposed?.subject !== subject) propose({ subject, host: bestHost(ratings.items) });
   return { placement, host: picked ?? proposed?.host ?? null, pick };
@@ -77,13 +81,32 @@ const lunFields = (lun: LunChoice | undefined) => ({
   newLun: lun?.id === null ? lun.name : null,
 });
 
+/** The LUN of a job that is restarted, if it was one that still exists. A new LUN is proposed again. */
+const earlierLun = ({ luns }: Tables, { lun }: Earlier): LunChoice | undefined => {
+  const found = lun ? luns.get(lun) : undefined;
+  if (!found) return undefined;
+  const { id, name, array, sizeMB, usedMB, kind } = found;
+  return { id, name, array, freeMB: sizeMB - usedMB, isShared: kind !== 'plain' };
+};
+
 /** `planned` is what the hosts are rated for; null while the hardware is not valid. */
-export const useDeployment = (wanted: Wanted, planned: PlannedVm | null, onDone: (job: JobId) => void) => {
-  const { placement, host, pick } = useHost(planned);
-  const [pickedLun, pickLun] = useState<LunChoice>();
-  const [start, setStart] = useState(wanted.name !== 'cloneVm');
-  const [newLunChoice, chooseNewLun] = useState<NewLunChoice>({});
-  const [pickedDisk, passThroughTo] = useState<LunId | null>(null);
+export const useDeployment = (
+  wanted: Wanted,
+  planned: PlannedVm | null,
+  onDone: (job: JobId) => void,
+  earlier: Earlier = {},
+) => {
+  const store = useStore();
+  const { newLunKind, driveLetter, mountedUnder } = earlier;
+  const { placement, host, pick } = useHost(planned, earlier.host ?? null);
+  const [pickedLun, pickLun] = useState(() => earlierLun(store.getState().tables, earlier));
+  const [start, setStart] = useState(earlier.start ?? wanted.name !== 'cloneVm');
+  const [newLunChoice, chooseNewLun] = useState<NewLunChoice>({
+    ...(newLunKind && { newLunKind }),
+    ...(driveLetter && { driveLetter }),
+    ...(mountedUnder && { mountedUnder }),
+  });
+  const [pickedDisk, passThroughTo] = useState<LunId | null>(earlier.passThrough ?? null);
   const isBlank = wanted.name === 'createVm' && wanted.args.source === null;
   const passThrough = isBlank ? pickedDisk : null;
   const storage = { ...lunFields(pickedLun), ...newLunChoice, ...(passThrough && { passThrough }) };

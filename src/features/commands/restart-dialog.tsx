@@ -1,0 +1,15 @@
+/** Restarts a job: reads the action that started it from the history, and opens its dialog with the same settings. */
+import { useAsked } from '../../client/queries.ts';
+import type { JobId } from '../../domain/ids.ts';
+import { useEntity } from '../../store/hooks.tsx';
+import { HoldInput } from '../../ui/waiting-input.ts';
+import { OrdersDialog, type OrdersDialogProps } from './orders-dialog.tsx';
+
+export function RestartDialog({ job: id, ...props }: OrdersDialogProps & { job: JobId }) {
+  const { data, isPending } = useAsked('jobAction', { params: { job: id } });
+  const job = useEntity('jobs', id);
+  if (isPending) return <HoldInput kind="dialog" />;
+  // A job that the datacenter started, such as a step of a PRO tip, has no action. Its form opens on its object.
+  const on = job?.vm ?? job?.group ?? job?.guestCluster ?? job?.host ?? job?.cluster ?? job?.lun ?? null;
+  return <OrdersDialog {...props} on={on} again={data?.action ?? undefined} />;
+}

@@ -36,7 +36,7 @@ const restore = z.strictObject({
   lun: lunId
     .nullable()
     .default(null)
-    .meta({ description: 'LUN that receives the files; null: best LUN, or a new one' }),
+    .meta({ description: 'LUN that receives the files; null: its own, or the best one if that is lost' }),
   newLunMB: whole(LUN_SIZES.least, LUN_SIZES.most).nullable().default(null).meta({
     title: 'Size of a new LUN',
     description: 'Creates a LUN for the files; null: only if one is needed',
@@ -58,7 +58,7 @@ export const DATA_PROTECTION_DETAILS = {
   },
   restoreVm: {
     summary:
-      'Restore from backup: a virtual machine whose LUN was lost gets its files on another LUN, and starts',
+      'Restore from backup: the backup replaces the files of a stopped virtual machine, which then starts',
     body: restore,
   },
 } as const;

@@ -21,7 +21,7 @@ export type BackupWork = {
   flow: FlowId | null;
   /** The job keeps the virtual machine stopped, and starts it again however it ends. */
   resumes: boolean;
-  /** Of a restore: the LUN that receives the files, and the space that they take there, MiB. */
+  /** Of a restore to another LUN: the LUN that receives the files, and the space that they take there, MiB. */
   lun: LunId | null;
   reservedMB: number;
 };
@@ -29,7 +29,7 @@ export type BackupWork = {
 /** The last restore. `downtimeMs`: from the failure until users could work again; null while they cannot. */
 export type Restore = { at: SimMs; workLostMs: SimMs; downtimeMs: SimMs | null };
 
-/** Without a LUN and a size, the best LUN or a new one. */
+/** Without a LUN and a size: its own LUNs, or if one is lost, the best LUN or a new one. */
 export type RestoreChoice = { vm: VmId; lun: LunId | null; newLunMB: number | null };
 
 /** What a backup or a restore of a virtual machine would mean now, in sentences. */

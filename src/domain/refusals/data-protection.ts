@@ -33,9 +33,10 @@ export const dataProtectionRefusals = {
     next: '',
   },
   'restore-not-needed': {
-    title: 'The files of the virtual machine are not lost',
-    reason: 'The LUNs of {vm} are available, so a restore would only lose work.',
-    next: 'Start the virtual machine instead.',
+    title: 'The virtual machine is in use',
+    reason:
+      '{vm} is {state}, and its files are not lost. Only a virtual machine that has stopped can be restored.',
+    next: 'To go back to the backup, shut down the virtual machine first.',
   },
   'restore-while-running': {
     title: 'The virtual machine has not stopped',

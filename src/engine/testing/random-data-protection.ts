@@ -1,5 +1,6 @@
 /** Random actions of replication, backup and restore. */
 import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Args } from '../../protocol/commands.ts';
 import type { DataProtectionCommands } from '../../protocol/data-protection.ts';
 import { hasLostFiles } from '../manage/backup/lost.ts';
@@ -36,7 +37,11 @@ export const DATA_PROTECTION_ORDERS: Choices = {
     return vm && { name: 'backUpVm', args: { vm: vm.id } };
   },
   restoreVm: ({ world }, dice) => {
-    const vm = pick(dice, world.vms, (it) => it.lastBackup !== null && hasLostFiles(world, it));
+    const vm = pick(
+      dice,
+      world.vms,
+      (it) => it.lastBackup !== null && (hasLostFiles(world, it) || !isActive(it.phase)),
+    );
     const lun = dice.roll() < 0.2 ? pick(dice, world.luns, ({ vms }) => vms.length === 0) : null;
     return vm && { name: 'restoreVm', args: { vm: vm.id, lun: lun?.id ?? null, newLunMB: null } };
   },

@@ -61,7 +61,7 @@ export const REFUSED_OF_DATA_PROTECTION: RefusedOrder[] = [
     before: [backUp('SQL01')],
   }),
   refused('no backup', restore, 'no-backup vm'),
-  refused('a LUN that works', restore, 'restore-not-needed vm', { changes: BACKED_UP }),
+  refused('a virtual machine that works', restore, 'restore-not-needed vm', { changes: BACKED_UP }),
   refused('a guest that still waits for its disk', restore, 'restore-while-running vm', {
     changes: BACKED_UP,
     before: [fault('lunLost', { lun: 'LUN1' }, '55s')],

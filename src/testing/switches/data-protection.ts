@@ -7,7 +7,7 @@ const BEHIND = 'a-copy-falls-behind';
 const FIRST = 'a-first-copy-crosses-the-link';
 const BACKUPS = 'backups-from-the-host';
 
-export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
+export const DATA_PROTECTION_offES: readonly SwitchedOff[] = [
   off('R-1100', 'no LUN is replicated', BEHIND, ['hardware/array-pair.ts', 'replicatedLuns'], always([])),
   off('R-1102', 'the backlog stands still', BEHIND, ['load/past.ts', 'spellsOn'], always([])),
   off('R-1104', 'nothing interrupts it', BEHIND, ['hardware/array-pair.ts', 'whyApart'], always(null)),
@@ -41,6 +41,13 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
     'a-lost-lun-is-restored',
     ['manage/backup/lost.ts', 'workLostMs'],
     always(0),
+  ),
+  off(
+    'R-1126',
+    'a restore always needs another LUN',
+    'a-backup-replaces-the-files',
+    ['manage/backup/lost.ts', 'hasLostFiles'],
+    always(true),
   ),
 ];
 

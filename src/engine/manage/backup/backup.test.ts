@@ -76,6 +76,31 @@ describe('given a backup from the host', () => {
   });
 });
 
+it.each([
+  ['turnOffVm', false],
+  ['saveVm', false],
+  ['shutDownVm', true],
+] as const)(
+  'given files that are not lost, after %s (shared volume: %s), then a restore warns, and replaces them in place',
+  (stop, isShared) => {
+    const engine = open(() => ({ backupAgeHours: 10 }), isShared);
+    const { world } = engine;
+    const place = () => structuredClone([world.vms[vm].luns, world.vms[vm].group, Object.keys(world.luns)]);
+    const before = place();
+    engine.runUntil(HOUR);
+    accepted(engine, stop, { vm });
+    engine.runUntil(2 * HOUR);
+    expect(answer(engine, 'backupOutlook', { vm })).toMatchObject({
+      restore: expect.stringMatching(/^The files of VM01 are not lost, .* A restore loses 11 h of work/),
+    });
+    accepted(engine, 'restoreVm', RESTORE);
+    engine.runUntil(3 * HOUR);
+    const downtimeMs = factsOf(engine, 'applicationReady').at(-1)!.at - HOUR;
+    expect(world.vms[vm].lastRestore).toMatchObject({ workLostMs: 11 * HOUR, downtimeMs });
+    expect([place(), isServing(world.vms[vm]), checkInvariants(world)]).toEqual([before, true, []]);
+  },
+);
+
 describe('given a LUN that is gone', () => {
   it('when there is no backup, then the diagnosis says so', () => {
     const engine = open();
@@ -140,6 +165,7 @@ const MIX = [
   'restoreVm',
   'restoreVm',
   'restoreVm',
+  'turnOffVm',
   'injectFault',
   'healFault',
   'cancelJob',

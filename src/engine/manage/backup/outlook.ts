@@ -15,7 +15,7 @@ import type { Machine } from '../moving/route.ts';
 import { refuse } from '../../checks/order.ts';
 import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved } from './back-up.ts';
 import { workLostMs } from './lost.ts';
-import { checkRestore, planRestore } from './restore.ts';
+import { checkRestore, isInPlace, planRestore } from './restore.ts';
 import { backupMB, STREAM_MBS } from './work.ts';
 
 const copyText = (world: ReadWorld, vm: Machine, host: HostId, direction: 'read' | 'write'): string => {
@@ -38,8 +38,12 @@ const backupText = (world: ReadWorld, vm: Machine): string => {
 };
 
 const restoreText = (world: ReadWorld, vm: Machine): string => {
-  const { to } = planRestore(world, { vm: vm.id, lun: null, newLunMB: null });
-  return `A restore loses ${workText(workLostMs(vm))}. ${copyText(world, vm, to, 'write')}; then ${vm.name} boots.`;
+  const choice = { vm: vm.id, lun: null, newLunMB: null };
+  return sentences(
+    isInPlace(world, choice) && `The files of ${vm.name} are not lost, and the backup will replace them.`,
+    `A restore loses ${workText(workLostMs(vm))}${vm.phase.kind === 'saved' ? ', and the saved state' : ''}.`,
+    `${copyText(world, vm, planRestore(world, choice).to, 'write')}; then ${vm.name} boots.`,
+  );
 };
 
 const reasonOf = (refusal: Refusal | null): string | null => refusal && refusalText(refusal).reason;

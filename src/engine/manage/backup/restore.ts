@@ -1,4 +1,4 @@
-/** Restores a virtual machine whose LUN is gone, to another LUN of its host or cluster (R-1124). */
+/** Restores a virtual machine over its own files (R-1126), or to another LUN of its host or cluster (R-1124). */
 import { formatDuration } from '../../../format/format.ts';
 import type { BackupWork, RestoreChoice } from '../../../domain/backup/backup.ts';
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
@@ -19,6 +19,7 @@ import type { Machine } from '../moving/route.ts';
 import { applySettings, settingsOf } from '../moving/settings.ts';
 import { filesMB } from '../moving/storage.ts';
 import { checkHostInService } from '../moving/target.ts';
+import { filesReached } from '../../checks/checkpoint-checks.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { unwant } from '../machines/stop.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
@@ -44,11 +45,18 @@ const asMove = (choice: RestoreChoice) => ({ ...choice, to: null, transfer: 'net
 export const planRestore = (world: ReadWorld, choice: RestoreChoice): MovePlan =>
   planMove(world, asMove(choice));
 
-const needsRestore = (world: ReadWorld, machine: Machine): Check => {
+/** Whether the backup replaces the files where they are: they are not lost, and no other LUN was chosen. */
+export const isInPlace = (world: ReadWorld, { vm, lun, newLunMB }: RestoreChoice): boolean =>
+  newLunMB === null &&
+  (lun === null || world.vms[vm].luns.includes(lun)) &&
+  !hasLostFiles(world, world.vms[vm]);
+
+const canBeReplaced = (world: ReadWorld, machine: Machine): Check => {
   const { name: vm, lastBackup, phase } = machine;
   if (lastBackup === null) return refuse('no-backup', 'vm', { vm });
-  if (!hasLostFiles(world, machine)) return refuse('restore-not-needed', 'vm', { vm });
-  return isActive(phase) ? refuse('restore-while-running', 'vm', { vm, state: vmStatus(phase) }) : null;
+  if (!isActive(phase)) return null;
+  const because = hasLostFiles(world, machine) ? 'restore-while-running' : 'restore-not-needed';
+  return refuse(because, 'vm', { vm, state: vmStatus(phase) });
 };
 
 export const checkRestore = (world: ReadWorld, choice: RestoreChoice): Check => {
@@ -57,7 +65,7 @@ export const checkRestore = (world: ReadWorld, choice: RestoreChoice): Check => 
   const vm = world.vms[choice.vm];
   return (
     checkChoice(vm, asMove(choice)) ??
-    needsRestore(world, vm) ??
+    canBeReplaced(world, vm) ??
     hasNoPassThrough(world, vm) ??
     vmChecks(
       world,
@@ -67,7 +75,8 @@ export const checkRestore = (world: ReadWorld, choice: RestoreChoice): Check => 
       () => {
         const plan = planRestore(world, choice);
         const refusal = checkHostInService(world, vm, plan.to, plan.clustered);
-        return refusal ? { ...refusal, field: 'vm' } : checkCopy(world, vm, plan);
+        if (refusal) return { ...refusal, field: 'vm' };
+        return isInPlace(world, choice) ? filesReached(world, vm.id) : checkCopy(world, vm, plan);
       },
     )
   );
@@ -83,13 +92,19 @@ export const restoreVm: CommandRule<'restoreVm'> = (ctx, choice) => {
   const plan = planRestore(world, choice);
   const { cause, job } = accept(ctx, 'restoreVm', { vm: vm.id, steps: STEPS });
   const resumes = vm.resource !== null && world.resources[vm.resource].wanted;
-  const [lun, reservedMB] = [takeReceiver(ctx, plan, cause), filesMB(vm)];
+  const [lun, reservedMB] = isInPlace(world, choice)
+    ? [null, 0]
+    : [takeReceiver(ctx, plan, cause), filesMB(vm)];
   unwant(ctx, vm.id, cause);
-  reserveSpace(ctx, vm.id, lun, reservedMB, cause);
+  if (lun !== null) reserveSpace(ctx, vm.id, lun, reservedMB, cause);
   const work = newWork(world, { job, host: plan.to, stage: 'writing', resumes });
   ctx.edit('vms', vm.id).backupWork = { ...work, lun, reservedMB };
   const data = { megabytes: Math.round(backupMB(world, vm)) };
-  startCopy(ctx, vm.id, ctx.tell('restoreWriting', { vm: vm.id, host: plan.to, lun }, { data, cause }));
+  startCopy(
+    ctx,
+    vm.id,
+    ctx.tell('restoreWriting', { vm: vm.id, host: plan.to, lun: lun ?? vm.luns[0] }, { data, cause }),
+  );
   return { ok: true, value: { job } };
 };
 
@@ -100,24 +115,30 @@ const dropLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   unpresentLun(ctx, id, cause);
 };
 
+/** Its disks in the cluster change with its LUN, so it leaves the cluster and joins it again. */
+const changeLun = (ctx: Ctx, id: VmId, { host, lun, reservedMB }: BackupWork, cause: CauseId): void => {
+  const [settings, emptied] = [settingsOf(ctx.world, id), lunsOwnedBy(ctx.world, [id])];
+  leaveCluster(ctx, id, cause);
+  releaseSpace(ctx, id, lun!, reservedMB, cause);
+  switchFiles(ctx, id, lun!, cause);
+  for (const it of emptied) dropLun(ctx, it, cause);
+  Object.assign(ctx.edit('vms', id), { lastHost: host, lastFact: cause });
+  if (!settings) return;
+  joinCluster(ctx, id, cause);
+  applySettings(ctx, id, settings, cause);
+};
+
 /** The one instant at which the virtual machine becomes the one of its backup. */
-const arrive = (ctx: Ctx, id: VmId, { job, host, lun, reservedMB }: BackupWork): void => {
+const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
   const { world } = ctx;
+  const { job, lun } = work;
   const lostMs = workLostMs(world.vms[id]);
   const data = { lost: workText(lostMs), workLostMs: lostMs };
-  const told = ctx.tell('backupRestored', { vm: id, lun: lun! }, { data });
-  const [settings, emptied] = [settingsOf(world, id), lunsOwnedBy(world, [id])];
+  const told = ctx.tell('backupRestored', { vm: id, lun: lun ?? world.vms[id].luns[0] }, { data });
   discardState(ctx, id, told);
-  leaveCluster(ctx, id, told);
-  releaseSpace(ctx, id, lun!, reservedMB, told);
-  switchFiles(ctx, id, lun!, told);
-  for (const it of emptied) dropLun(ctx, it, told);
   const lastRestore = { at: world.now, workLostMs: lostMs, downtimeMs: null };
-  Object.assign(ctx.edit('vms', id), { lastHost: host, lastFact: told, lastRestore });
-  if (settings) {
-    joinCluster(ctx, id, told);
-    applySettings(ctx, id, settings, told);
-  }
+  Object.assign(ctx.edit('vms', id), { lastFact: told, lastRestore });
+  if (lun !== null) changeLun(ctx, id, work, told);
   completeStep(ctx, job, told);
   update(ctx, id, { stage: 'starting', since: world.now, lun: null, reservedMB: 0, resumes: false });
   resume(ctx, id, told);
@@ -132,7 +153,7 @@ const finishWriting = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
   const refusal =
     sourceLetsGo(world, vm, job) ??
     checkHostInService(world, vm, host, clustered) ??
-    storageStillFits(world, vm, { from: host, to: host, lun, clustered, reservedMB });
+    (lun && storageStillFits(world, vm, { from: host, to: host, lun, clustered, reservedMB }));
   if (refusal?.because === 'operation-pending' || refusal?.because === 'quorum-undecided')
     return lookAgain(ctx, vm.id);
   return refusal ? giveUp(ctx, vm.id, clauseOf(refusal)) : arrive(ctx, vm.id, work);

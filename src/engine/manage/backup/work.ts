@@ -50,15 +50,17 @@ export const lookAgain = (ctx: Ctx, vm: VmId, cause = ctx.cause): void => {
   ctx.after(SECOND, 'backup.goesOn', { vm }, { class: 8, cause });
 };
 
-/** The LUNs that are read, or the one that is written. */
+/** Its own LUNs, unless it is restored to another one. */
 const lunsOf = ({ luns, backupWork }: Machine): readonly LunId[] =>
   backupWork!.lun ? [backupWork!.lun] : luns;
 
 const wayOf = (world: ReadWorld, vm: Machine) => {
-  const { host, lun } = vm.backupWork!;
+  const { host, stage } = vm.backupWork!;
   const luns = lunsOf(vm).map((id) => world.luns[id]);
   return {
-    links: [...new Set(luns.flatMap((it) => transferPath(world, host, it, lun ? 'write' : 'read')))],
+    links: [
+      ...new Set(luns.flatMap((it) => transferPath(world, host, it, stage === 'writing' ? 'write' : 'read'))),
+    ],
     stalled: luns.some((it) => isStalled(world, host, it)),
   };
 };

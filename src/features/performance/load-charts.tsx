@@ -1,5 +1,5 @@
 /** The load of a virtual machine, a host or a LUN, from the last hour to the last year. */
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { useLoadHistory } from '../../client/load.ts';
 import {
   PERIOD_NAMES,
@@ -18,6 +18,7 @@ import type { ChartSpec } from './chart-specs.ts';
 import { ChartTable } from './chart-table.tsx';
 import { averageOf, loadSpecs, pointText, staysText } from './load-specs.ts';
 import { SeriesChart } from './series-chart.tsx';
+import { Swatch } from './swatch.tsx';
 import { useSampledNow } from './use-sampled-now.ts';
 import { valueText } from './value-text.ts';
 import './performance.css';
@@ -34,23 +35,37 @@ const isPeriod = (value: unknown): value is Period => PERIOD_NAMES.some((name) =
 /** A chart is calculated again when this part of one of its points has passed. */
 const RENEWALS_PER_POINT = 60;
 
-/** `lastHour`: further charts, which exist only for that period. */
-export function LoadCharts({ of, lastHour }: { of: LoadSubject; lastHour: ReactNode }) {
+type LoadChartsProps = {
+  of: LoadSubject;
+  /** Is drawn into the same charts, so that both have one scale. */
+  other: LoadSubject | undefined;
+  tools: ReactNode;
+  /** Further charts, which exist only for that period. */
+  lastHour: ReactNode;
+};
+
+export function LoadCharts({ of, other, tools, lastHour }: LoadChartsProps) {
   const [period, setPeriod] = useStored<Period>('failover-lab.load-period', 'hour', isPeriod);
   const fresh = Math.ceil((useSampledNow() * RENEWALS_PER_POINT) / PERIODS[period].stepMs);
   const { data, error } = useLoadHistory(of, period, fresh);
+  const theirs = useLoadHistory(other ?? of, period, fresh).data;
+  const beside =
+    other && theirs && theirs.period === data?.period ? { of: other, history: theirs } : undefined;
   return (
     <div className="performance-load">
-      <div className="performance-periods" role="group" aria-label="Period of the charts">
-        {PERIOD_NAMES.map((name) => (
-          <ToolButton
-            key={name}
-            action={{ id: name, label: LABELS[name], checked: name === period, run: () => setPeriod(name) }}
-          />
-        ))}
+      <div className="performance-tools">
+        <div className="performance-periods" role="group" aria-label="Period of the charts">
+          {PERIOD_NAMES.map((name) => (
+            <ToolButton
+              key={name}
+              action={{ id: name, label: LABELS[name], checked: name === period, run: () => setPeriod(name) }}
+            />
+          ))}
+        </div>
+        {tools}
       </div>
       {data ? (
-        <Cards of={of} history={data} period={data.period} />
+        <Cards of={of} history={data} period={data.period} beside={beside} />
       ) : (
         <EmptyState title={error ? 'The load could not be loaded' : 'Calculating the load…'}>
           {error?.detail}
@@ -61,9 +76,10 @@ export function LoadCharts({ of, lastHour }: { of: LoadSubject; lastHour: ReactN
   );
 }
 
-type CardsProps = { of: LoadSubject; history: LoadHistory; period: Period };
+type Load = { of: LoadSubject; history: LoadHistory };
+type CardsProps = Load & { period: Period; beside: Load | undefined };
 
-function Cards({ of, history, period }: CardsProps) {
+function Cards({ of, history, period, beside }: CardsProps) {
   const nameOf = useNameOf();
   const startsAt = useDatacenter(({ datacenter }) => datacenter!.startsAt);
   const timeText = (at: number) => pointText(startsAt, at, period);
@@ -76,7 +92,10 @@ function Cards({ of, history, period }: CardsProps) {
   return (
     <>
       <div className="performance">
-        {loadSpecs(history).map(({ spec, values }) => (
+        {loadSpecs(
+          history,
+          beside && { names: [nameOf(of), nameOf(beside.of)], history: beside.history },
+        ).map(({ spec, values }) => (
           <Part key={spec.id} name={`The chart "${spec.title}"`}>
             <LoadCard spec={spec} values={values} history={history} timeText={timeText} />
           </Part>
@@ -84,6 +103,7 @@ function Cards({ of, history, period }: CardsProps) {
       </div>
       <p className="ui-muted">
         {staysText(of, history.stays, nameOf, exact)}{' '}
+        {beside && staysText(beside.of, beside.history.stays, nameOf, exact)}{' '}
         {isAssumed &&
           `The pale part before ${exact(history.knownFrom)}, ${why}, assumes that everything ran as it did then.`}
       </p>
@@ -93,27 +113,34 @@ function Cards({ of, history, period }: CardsProps) {
 
 type LoadCardProps = {
   spec: ChartSpec;
-  values: number[];
+  /** For each line. */
+  values: number[][];
   history: LoadHistory;
   timeText: (at: number) => string;
 };
 
 function LoadCard({ spec, values, history, timeText }: LoadCardProps) {
   const { at, to, knownFrom } = history;
-  const rows = at.map((instant, i) => ({ at: instant, values: [values[i]] }));
-  const drawn = [...rows, { at: to, values: values.slice(-1) }];
+  const rows = at.map((instant, i) => ({ at: instant, values: values.map((line) => line[i]) }));
+  const drawn = [...rows, { at: to, values: values.map((line) => line.at(-1)!) }];
   return (
     <ChartFrame
       title={spec.title}
       chart={<SeriesChart spec={spec} rows={drawn} from={at[0]} to={to} long={{ timeText, knownFrom }} />}
       table={<ChartTable spec={spec} rows={rows.toReversed()} to={to} timeText={timeText} />}
     >
-      <li>
-        Average: <strong>{valueText(spec.unit, averageOf(values, history))}</strong>
-      </li>
-      <li>
-        Highest: <strong>{valueText(spec.unit, Math.max(...values))}</strong>
-      </li>
+      {spec.lines.map((line, i) => (
+        <Fragment key={line.name}>
+          <li>
+            {values.length > 1 && <Swatch line={line} look="lines" />}
+            {values.length > 1 ? `${line.name}, average` : 'Average'}:{' '}
+            <strong>{valueText(spec.unit, averageOf(values[i], history))}</strong>
+          </li>
+          <li>
+            Highest: <strong>{valueText(spec.unit, Math.max(...values[i]))}</strong>
+          </li>
+        </Fragment>
+      ))}
     </ChartFrame>
   );
 }

@@ -3,7 +3,7 @@ import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { LoadHistory, LoadSubject, Period, Stay } from '../../domain/load/history.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatQuantity } from '../../format/format.ts';
-import type { ChartSpec, Unit } from './chart-specs.ts';
+import type { ChartLine, ChartSpec, Unit } from './chart-specs.ts';
 
 const QUANTITIES: readonly ['cpuPercent' | 'memoryMB' | 'iops' | 'networkMbps', title: string, Unit][] = [
   ['cpuPercent', 'CPU', '%'],
@@ -12,12 +12,29 @@ const QUANTITIES: readonly ['cpuPercent' | 'memoryMB' | 'iops' | 'networkMbps', 
   ['networkMbps', 'Network', 'Mbit/s'],
 ];
 
-export const loadSpecs = (history: LoadHistory): { spec: ChartSpec; values: number[] }[] =>
-  QUANTITIES.flatMap(([id, title, unit]) => {
-    const values = history[id];
-    const lines = [{ name: 'Average', colour: 'var(--fill-load)', keys: [] }];
-    return values ? [{ spec: { id, title, unit, look: 'lines', lines }, values }] : [];
+/** The load of a second host, and the names of both. */
+type Beside = { history: LoadHistory; names: readonly [string, string] };
+
+/** Returns each chart, with the values of its lines at the points of `history`. */
+export const loadSpecs = (
+  history: LoadHistory,
+  beside?: Beside,
+): { spec: ChartSpec; values: number[][] }[] => {
+  // The two were loaded one after the other, so one may have moved on by a point.
+  const places = history.at.map((at) =>
+    Math.max(0, beside?.history.at.findLastIndex((its) => its <= at) ?? 0),
+  );
+  return QUANTITIES.flatMap(([id, title, unit]) => {
+    const [own, theirs] = [history[id], beside?.history[id]];
+    if (!own) return [];
+    const lines: ChartLine[] = [
+      { name: beside?.names[0] ?? 'Average', colour: 'var(--fill-load)', keys: [] },
+    ];
+    if (theirs) lines.push({ name: beside!.names[1], colour: 'var(--accent)', dash: '5 3', keys: [] });
+    const values = theirs ? [own, places.map((place) => theirs[place])] : [own];
+    return [{ spec: { id, title, unit, look: 'lines', lines }, values }];
   });
+};
 
 /** The last point is shorter than the others. */
 export const averageOf = (values: readonly number[], { at, to }: LoadHistory): number =>

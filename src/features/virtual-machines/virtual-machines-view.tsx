@@ -15,6 +15,7 @@ import { later } from '../../ui/later.tsx';
 import { AboutProvider, DialogPart } from '../../ui/part.tsx';
 import { ColumnsButton, GroupButton, PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { SearchBox } from '../../ui/search-box.tsx';
+import { ToolButton } from '../../ui/tool-button.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
@@ -45,6 +46,12 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
   const { selection, revealId, change: setSelection } = useSelection(selected, onSelect);
   const [dialog, setDialog] = useState<VmDialogOf | null>(null);
   const [shown, setShown] = useState(0);
+  const [isFiltered, setFiltered] = useState(false);
+  const filter = (checked: boolean) => {
+    setFiltered(checked);
+    // An action must not reach rows that the list no longer shows.
+    if (checked) setSelection(new Set());
+  };
   const hasRoles = useDatacenter(({ tables }) => tables.guestClusters.size > 0);
   const columns = vmColumns(useClockText(), useDatacenter(largestVmMB), hasRoles, useCpuColumn());
   const memory = useCpuOrder(useGridMemory('virtual-machines', columns));
@@ -67,6 +74,14 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
         tools={
           <>
             <SearchBox value={query} onChange={onQuery} />
+            <ToolButton
+              action={{
+                id: 'not-running',
+                label: 'Not running',
+                checked: isFiltered,
+                run: () => filter(!isFiltered),
+              }}
+            />
             <GroupButton memory={memory} />
             <ColumnsButton memory={memory} />
           </>
@@ -76,6 +91,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             label="Virtual machines"
             memory={memory}
             rowsIn={rowsIn}
+            isFiltered={isFiltered}
             getRowId={rowId}
             selection={selection}
             onSelectionChange={setSelection}
@@ -88,7 +104,17 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             selectFirst
             draggable
             onActivate={({ id }) => setDialog({ vms: [id], properties: true })}
-            emptyText={<NoMachines where={where} goTo={goTo} onCreate={() => onCommand('createVm', null)} />}
+            emptyText={
+              isFiltered && count > 0 ? (
+                <EmptyState
+                  icon="vm"
+                  title={`All virtual machines ${where === '' ? '' : `of ${where} `}are running`}
+                  action={{ label: 'Show them', run: () => filter(false) }}
+                />
+              ) : (
+                <NoMachines where={where} goTo={goTo} onCreate={() => onCommand('createVm', null)} />
+              )
+            }
           />
         }
         details={
@@ -130,11 +156,16 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
   );
 }
 
-type LiveGridProps = Omit<ComponentProps<typeof PersistentGrid<VmRow>>, 'rows'> & Pick<Scope, 'rowsIn'>;
+type LiveGridProps = Omit<ComponentProps<typeof PersistentGrid<VmRow>>, 'rows'> &
+  Pick<Scope, 'rowsIn'> & { isFiltered: boolean };
+
+/** One that is migrated live has another status, and runs all the same. */
+const isNotRunning = ({ status, serving }: VmRow): boolean => status !== 'Running' && !serving;
 
 /** Rows change with nearly every frame. Only this part follows them, so the panes around it are not drawn again. */
-function LiveGrid({ rowsIn, ...props }: LiveGridProps) {
-  return <PersistentGrid {...props} rows={useDerived(rowsIn)} />;
+function LiveGrid({ rowsIn, isFiltered, ...props }: LiveGridProps) {
+  const rows = useDerived(rowsIn);
+  return <PersistentGrid {...props} rows={isFiltered ? rows.filter(isNotRunning) : rows} />;
 }
 
 type DetailsProps = Pick<VirtualMachinesProps, 'tab' | 'onTab' | 'goTo' | 'slots'> & {

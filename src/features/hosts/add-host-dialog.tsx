@@ -1,5 +1,6 @@
 /** Add Host: a new server that is like one of the others, unless something is changed. */
 import { useState } from 'react';
+import { nameMistake } from '../../client/field-text.ts';
 import { OS_NAMES } from '../../domain/cluster-os.ts';
 import { FABRIC_NAMES } from '../../domain/storage/fabric-names.ts';
 import { hostGroupPath, ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
@@ -70,7 +71,13 @@ export function AddHostDialog({ on, onClose }: AddHostDialogProps) {
     >
       <div className="hosts-setup-columns">
         <div className="hosts-setup-column">
-          <TextRow label="Name" value={name} onChange={setName} longest={63} problem={problemAt('name')} />
+          <TextRow
+            label="Name"
+            value={name}
+            onChange={setName}
+            longest={63}
+            problem={nameMistake(name) ?? problemAt('name')}
+          />
           <ChoiceRow
             label="Like"
             hint="Fills in the other fields. The new host has the same type of processor."

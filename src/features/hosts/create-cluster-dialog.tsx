@@ -1,5 +1,6 @@
 /** Create Cluster: hosts that are in no cluster, their validation, their networks and the witness. */
 import { useState } from 'react';
+import { nameMistake } from '../../client/field-text.ts';
 import { useClusterProposal } from '../../client/cluster-proposal.ts';
 import { NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
 import type { HostId } from '../../domain/ids.ts';
@@ -85,7 +86,13 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
     >
       <div className="hosts-setup-columns">
         <div className="hosts-setup-column">
-          <TextRow label="Name" value={name} onChange={setName} longest={63} problem={problemAt('name')} />
+          <TextRow
+            label="Name"
+            value={name}
+            onChange={setName}
+            longest={63}
+            problem={nameMistake(name) ?? problemAt('name')}
+          />
           <Nodes
             hosts={hosts.filter(({ id, cluster, esx }) => (cluster === null && !esx) || nodes.includes(id))}
             nodes={nodes}

@@ -1,5 +1,6 @@
 /** Starts the action of a dialog, and keeps a refusal for the field that it names. */
 import { useCommand } from '../../client/commands.ts';
+import { fieldText } from '../../client/field-text.ts';
 import type { ScriptOrder } from '../../client/view-script.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 
@@ -11,10 +12,10 @@ export const useSubmit = <Field extends string>(
 ) => {
   const { mutate, error, isPending, reset } = useCommand();
   const notify = useNotify();
-  const text = error ? `${error.detail} ${error.next}` : undefined;
+  const text = error?.message;
   const field = fields.find((one) => one === error?.field?.split('.')[0]);
   return {
-    problemAt: (at: Field) => (at === field ? text : undefined),
+    problemAt: (at: Field) => (error && at === field ? fieldText(error) : undefined),
     otherProblem: field === undefined ? text : undefined,
     isRefused: error !== null,
     clearProblem: () => error && reset(),

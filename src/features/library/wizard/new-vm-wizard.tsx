@@ -49,7 +49,9 @@ export function NewVmWizard({ item, earlier, onDone, onClose }: WizardProps) {
   const wrongPage = PAGES.findIndex(({ fields }) => fields.includes(problem?.field ?? ''));
   const obstacle =
     blocked ?? (wrongPage < 0 ? undefined : `Correct the ${PAGES[wrongPage].title} page first.`);
-  const goOn = () => (page < LAST ? setPage(page + 1) : obstacle === undefined && send());
+  const badName = page === 0 && problem?.field === 'name' ? 'Correct the name first.' : undefined;
+  const stop = page === LAST ? obstacle : badName;
+  const goOn = () => stop === undefined && (page < LAST ? setPage(page + 1) : send());
   const props = { draft, onChange, problem };
   return (
     <Dialog
@@ -62,7 +64,7 @@ export function NewVmWizard({ item, earlier, onDone, onClose }: WizardProps) {
         <>
           <Button onClick={onClose}>Cancel</Button>
           {page > 0 && <Button onClick={() => setPage(page - 1)}>Previous</Button>}
-          <ConfirmButton disabled={page === LAST ? obstacle : undefined} onClick={goOn}>
+          <ConfirmButton disabled={stop} onClick={goOn}>
             {page === LAST ? `Create ${draft.name}` : 'Next'}
           </ConfirmButton>
         </>

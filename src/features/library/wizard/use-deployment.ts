@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { call } from '../../../client/call.ts';
 import { useClient } from '../../../client/client.tsx';
 import { useCommand } from '../../../client/commands.ts';
+import { fieldText, nameMistake } from '../../../client/field-text.ts';
 import { usePacedForecast } from '../../../client/paced-forecast.ts';
 import { useRatings } from '../../../client/placement.ts';
 import type { ApiProblem } from '../../../client/problem.ts';
@@ -35,9 +36,9 @@ export type Earlier = Partial<CreateVm>;
 
 export type FieldProblem = { field: string | null; text: string };
 
-const problemOf = ({ field, detail, next }: ApiProblem): FieldProblem => ({
-  field,
-  text: `${detail} ${next}`,
+const problemOf = (problem: ApiProblem): FieldProblem => ({
+  field: problem.field,
+  text: fieldText(problem),
 });
 
 type Foretold = Omit<DeploymentForecast, 'refusal'> & { problem: FieldProblem | null };
@@ -121,6 +122,8 @@ export const useDeployment = (
   const { mutate, error, variables, isPending } = useCommand();
   const isRefused = error !== null && JSON.stringify(variables) === JSON.stringify(order);
   const readOnly = useReadOnly();
+  const mistake = nameMistake(wanted.args.name ?? '');
+  const refusal = isRefused ? problemOf(error) : (forecast?.problem ?? null);
   return {
     placement,
     host,
@@ -147,7 +150,7 @@ export const useDeployment = (
     setStart,
     forecast,
     order,
-    problem: isRefused ? problemOf(error) : (forecast?.problem ?? null),
+    problem: mistake === undefined ? refusal : { field: 'name', text: mistake },
     blocked: readOnly ?? (isPending ? 'Starting…' : undefined),
     send: () => mutate(order, { onSuccess: (answer) => 'job' in answer && onDone(answer.job) }),
   };

@@ -1,4 +1,5 @@
 /** What a person has entered in the Properties dialog, and the request that it stands for. */
+import { fieldText } from '../../../client/field-text.ts';
 import type { ApiProblem } from '../../../client/problem.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { same } from '../../../domain/same.ts';
@@ -40,11 +41,7 @@ export const typingMistake = (draft: Draft): Problem | null => {
   return field === undefined ? null : { field, text: 'Enter a whole number.' };
 };
 
-/** The API names a malformed field by its path, which means nothing beside the field itself. */
-export const problemOf = ({ field, detail, next }: ApiProblem): Problem => {
-  const path = `"${field}"`;
-  return {
-    field: (field ?? '').replaceAll(/\[(\d+)\]/g, '.$1'),
-    text: detail.startsWith(path) ? `The value${detail.slice(path.length)}` : `${detail} ${next}`.trim(),
-  };
-};
+export const problemOf = (problem: ApiProblem): Problem => ({
+  field: (problem.field ?? '').replaceAll(/\[(\d+)\]/g, '.$1'),
+  text: fieldText(problem),
+});

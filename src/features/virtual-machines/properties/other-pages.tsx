@@ -1,4 +1,5 @@
 /** The short pages of the Properties dialog. */
+import { nameMistake } from '../../../client/field-text.ts';
 import type { ReactNode } from 'react';
 import { OFFLINE_ACTIONS } from '../../../domain/clusters/group-settings.ts';
 import { INTEGRATION_SERVICES, integrationOf, SERVICE_LOSSES } from '../../../domain/machines/integration.ts';
@@ -25,7 +26,7 @@ export function GeneralPage({
 }: WithMenu & Pick<ViewProps, 'goTo'>) {
   return (
     <>
-      <FormRow label="Name" problem={problemAt('name')}>
+      <FormRow label="Name" problem={nameMistake(values.name) ?? problemAt('name')}>
         {(control) => (
           <input
             {...control}

@@ -2,7 +2,8 @@ import { useState } from 'react';
 import { useAll, useDatacenter } from '../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableValue } from '../store/stable-rows.ts';
-import { allVmsIn, availableText } from '../store/vm-rows.ts';
+import { availableIn } from '../store/never-started.ts';
+import { availableText } from '../store/vm-rows.ts';
 import { formatQuantity } from '../format/format.ts';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
@@ -18,7 +19,7 @@ import './status-bar.css';
 const TimeStrip = later(async () => (await import('../features/time/time-strip.tsx')).TimeStrip);
 
 const machinesNote = stableValue((state): { status: Status; text: string } => {
-  const count = allVmsIn(state);
+  const count = availableIn(state);
   const text = availableText(count, ' virtual machines');
   if (count.failed + count.frozen > 0) return { status: 'error', text };
   // A virtual machine that was stopped on purpose needs no color.

@@ -8,8 +8,7 @@ import { isVmotion } from '../domain/vmware/esx.ts';
 import { clusterHealthIn, type ClusterHealth } from '../store/cluster-health.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { missingIn, neverStartedIn } from '../store/never-started.ts';
-import { allVmsIn } from '../store/vm-rows.ts';
+import { availableIn, missingIn, neverStartedIn } from '../store/never-started.ts';
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { downIn, reasonsIn } from './down.ts';
 import { esxPeersOf } from './esx-kill.ts';
@@ -111,10 +110,9 @@ const ofEnded = (last: Migration, { tables }: DatacenterState): Headline => {
 };
 
 const availability = (state: DatacenterState): string => {
-  const { vms, serving } = allVmsIn(state);
+  const { vms, serving } = availableIn(state);
   if (vms === 0) return 'There are no virtual machines.';
-  const off = neverStartedIn(state).length;
-  if (serving > 1 && off > 0 && serving + off === vms)
+  if (serving > 1 && serving === vms && neverStartedIn(state).length > 0)
     return `All ${formatCount(serving)} running virtual machines are available.`;
   return vms === serving && vms > 1
     ? `All ${formatCount(vms)} virtual machines are available.`

@@ -2,7 +2,7 @@
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 import { recordsWhere } from './records-where.ts';
-import { allVmsIn } from './vm-rows.ts';
+import { allVmsIn, type VmCount } from './vm-rows.ts';
 
 export const isNeverStarted = ({ phase, outage, fileWork }: Vm): boolean =>
   (phase.kind === 'off' || phase.kind === 'saved') && phase.since === 0 && !outage && !fileWork;
@@ -13,4 +13,10 @@ export const neverStartedIn = recordsWhere('vms', isNeverStarted);
 export const missingIn = (state: DatacenterState): number => {
   const { vms, serving, frozen } = allVmsIn(state);
   return vms - serving - frozen - neverStartedIn(state).length;
+};
+
+/** The count that every "12 of 16 available" shows: of the machines that should run, or of all if none was ever started. */
+export const availableIn = (state: DatacenterState): VmCount => {
+  const all = allVmsIn(state);
+  return { ...all, vms: all.vms - neverStartedIn(state).length || all.vms };
 };

@@ -17,7 +17,8 @@ import { askFiles } from '../../runs/files/file-worker.ts';
 import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { allVmsIn, availableText } from '../../store/vm-rows.ts';
+import { availableIn } from '../../store/never-started.ts';
+import { availableText } from '../../store/vm-rows.ts';
 import { readStored } from '../../ui/stored.ts';
 
 export type Listed = Kept & { isOpen: boolean };
@@ -215,6 +216,6 @@ export class MyDatacenters {
   #stateLine(): string {
     const state = this.#store.getState();
     const time = momentText(state.datacenter?.startsAt ?? '', state.at, 0);
-    return `${availableText(allVmsIn(state), ' virtual machines')} at ${time}`;
+    return `${availableText(availableIn(state), ' virtual machines')} at ${time}`;
   }
 }

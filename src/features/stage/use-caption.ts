@@ -6,7 +6,8 @@ import type { Incident } from '../../domain/outages/incidents.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
-import { allVmsIn, type VmCount } from '../../store/vm-rows.ts';
+import { availableIn } from '../../store/never-started.ts';
+import type { VmCount } from '../../store/vm-rows.ts';
 import { formatCount } from '../../format/format.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };
@@ -33,7 +34,7 @@ export const useCaption = (): { sentence: string; detail: string; figures: Shown
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const figures = [
     ...(incident ? [{ label: labelOf(incident), value: incident.text, isBad: incident.to === null }] : []),
-    countFigure(allVmsIn(state)),
+    countFigure(availableIn(state)),
   ];
   if (outage?.state === 'deciding')
     return {

@@ -3,7 +3,8 @@ import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type 
 import { useSwitchBranch } from '../../client/timeline.ts';
 import { momentText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { allVmsIn, availableText } from '../../store/vm-rows.ts';
+import { availableIn } from '../../store/never-started.ts';
+import { availableText } from '../../store/vm-rows.ts';
 import { formatDuration } from '../../format/format.ts';
 import { ClosedDrawing, LANES_HEIGHT, LANES_TOP, OpenDrawing } from './drawing.tsx';
 import { narrowOutageAt, roundStep, timeAt, xOf, type Scale } from './scale.ts';
@@ -24,7 +25,7 @@ const useValueText = ({ marks }: Strip): string =>
     return [
       time,
       marks.find((mark) => mark.at === at)?.text,
-      availableText(allVmsIn(state), ' virtual machines'),
+      availableText(availableIn(state), ' virtual machines'),
     ]
       .filter(Boolean)
       .join('. ');

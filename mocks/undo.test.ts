@@ -68,7 +68,7 @@ it('given a recovery plan with a step for later, when it is undone after a reloa
   await lab.advance(MINUTE);
   await lab.send('POST /recovery-plan/carry-out', { body: {} });
   expect((await undo(await lab.reload())).text).toBe(
-    'The recovery plan was stopped. The simulation is paused just before “Heal a fault”.',
+    `The recovery plan was stopped. The simulation is paused just before “Restore power to ${fiveHosts.hosts[3].name}”.`,
   );
 });
 

@@ -1,8 +1,9 @@
 /** The instants worth going to: faults, actions, and the turning points of an outage. */
+import { repairText } from '../../domain/diagnosis/plan-text.ts';
 import { faultSubject, type NameOf } from '../../domain/outages/fact-text.ts';
 import type { FactName } from '../../domain/facts.ts';
-import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import type { AnyId } from '../../domain/ids.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
+import type { AnyId, FaultId } from '../../domain/ids.ts';
 import type { Mark, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
@@ -24,8 +25,13 @@ const VERBS: Partial<Record<JournalEntry['name'], string>> = {
   saveVm: 'Save state',
 };
 
-/** Such as `Quick migrate: VM-SQL01`. */
-export const actionText = (entry: JournalEntry, nameOf: NameOf): string => {
+/** Finds a fault that was active: the action that heals it has only its id. */
+export type FaultOf = (id: FaultId) => Fault | undefined;
+
+/** Such as `Quick migrate: VM-SQL01`, or `Restore power to HVNODE02`. */
+export const actionText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultOf): string => {
+  const healed = entry.name === 'healFault' && faultOf?.(entry.args.fault);
+  if (healed) return repairText(healed, { nameOf });
   if (entry.name === 'injectFault')
     return `${FAULT_CATALOGUE[entry.args.fault.kind].label}: ${faultSubject(entry.args.fault, nameOf)}`;
   const words = entry.name.replace(/Vm$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

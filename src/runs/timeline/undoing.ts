@@ -1,8 +1,10 @@
 /** Where Undo goes back to, and what it tells the user. */
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
 import { gestureIn } from '../../protocol/gesture.ts';
-import { actionText } from './marks.ts';
+import { actionText, type FaultOf } from './marks.ts';
 import { placeIn } from './order-key.ts';
 import type { Begun, Position, StoredEntry } from './timeline.ts';
 
@@ -67,32 +69,46 @@ export const undoingOf = (
 
 const NAMED = 3;
 
+type TextOf = (entry: JournalEntry) => string;
+
+/** A fault that was healed was active before the lost actions, or one of them injected it. */
+const faultIn =
+  (lost: readonly StoredEntry[], before: World['faults']): FaultOf =>
+  (id) => {
+    const own = lost.find(
+      ({ reply }) => reply?.ok && 'fault' in reply.value && reply.value.fault === id,
+    )?.entry;
+    return own?.name === 'injectFault' ? own.args.fault : before[id]?.fault;
+  };
+
 /** Only the first few get a text: a gesture can have thousands. */
-const quoted = (entries: readonly StoredEntry[], nameOf: NameOf): string =>
+const quoted = (entries: readonly StoredEntry[], textOf: TextOf): string =>
   listed(
-    entries.map(({ entry }, place) => (place < NAMED ? `“${actionText(entry, nameOf)}”` : '')),
+    entries.map(({ entry }, place) => (place < NAMED ? `“${textOf(entry)}”` : '')),
     NAMED,
   );
 
-const ownText = (own: readonly StoredEntry[], nameOf: NameOf): string => {
+const ownText = (own: readonly StoredEntry[], textOf: TextOf): string => {
   if (own.length === 0) return 'The simulation is paused at the time when you started it.';
-  if (own.length === 1) return `The simulation is paused just before ${quoted(own, nameOf)}.`;
-  return `The simulation is paused just before these ${own.length} actions: ${quoted(own, nameOf)}.`;
+  if (own.length === 1) return `The simulation is paused just before ${quoted(own, textOf)}.`;
+  return `The simulation is paused just before these ${own.length} actions: ${quoted(own, textOf)}.`;
 };
 
-/** `action` is the first action of the gesture, and `text` says all that Undo did. */
-export const undoingText = ({ own, others, stopped }: Undoing, nameOf: NameOf) => {
+/** `action` is the first action of the gesture, and `text` says all that Undo did. `faults`: those before it. */
+export const undoingText = ({ own, others, stopped }: Undoing, nameOf: NameOf, faults: World['faults']) => {
+  const faultOf = faultIn([...own, ...others], faults);
+  const textOf: TextOf = (entry) => actionText(entry, nameOf, faultOf);
   const scripts = stopped.filter(({ kind }) => kind === 'script').length;
   const sentences = [
     scripts > 0 && (scripts === 1 ? 'The script was stopped.' : `${scripts} scripts were stopped.`),
     stopped.length > scripts && 'The recovery plan was stopped.',
-    ownText(own, nameOf),
+    ownText(own, textOf),
     others.length > 0 &&
-      `This also took back ${counted(others.length, 'action')} that followed: ${quoted(others, nameOf)}.`,
+      `This also took back ${counted(others.length, 'action')} that followed: ${quoted(others, textOf)}.`,
   ];
   const waiting = scripts > 0 ? 'Run a script' : 'Carry out the plan';
   return {
-    action: own.length > 0 ? actionText(own[0].entry, nameOf) : waiting,
+    action: own.length > 0 ? textOf(own[0].entry) : waiting,
     text: sentences.filter(Boolean).join(' '),
   };
 };

@@ -131,7 +131,7 @@ const undo = async (asker: Asker): Promise<TimelineValue<'undo'>> => {
       asker.session.undone.add(gesture);
       asker.scripts.delete(gesture);
     }
-    told = undoingText(undoing, nameIn(present.world));
+    told = undoingText(undoing, nameIn(present.world), cursor.engine.world.faults);
     return undone(present, cursor);
   };
   const tree = await moveTo(asker, {

@@ -18,7 +18,7 @@ import {
   type Mistake,
   type Variant,
 } from './check-parts.ts';
-import { DOWNTIME_OF, FIGURES, IN_BRACES } from './figure-names.ts';
+import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts';
 import type { ReadFile } from './schema.ts';
 
 const MOST_DAYS = 7;
@@ -69,6 +69,10 @@ const checkVariant = ({ hidden, answers, solution, expect }: Variant, path: Path
 
 const checkFigures = (feedback: string, path: Path, { names, tell }: Context): void => {
   for (const [, figure] of feedback.matchAll(IN_BRACES)) {
+    if (figure.startsWith(MACHINES_ON)) {
+      known(figure.slice(MACHINES_ON.length), names.of('host'), 'host', path, tell);
+      continue;
+    }
     const of = figure.startsWith(DOWNTIME_OF) ? figure.slice(DOWNTIME_OF.length) : null;
     if (of !== null && !names.of('guestCluster').has(of))
       known(of, names.of('vm'), 'virtual machine', path, tell);
@@ -76,7 +80,7 @@ const checkFigures = (feedback: string, path: Path, { names, tell }: Context): v
       tell(
         path,
         `There is no figure ${shown(figure)}.`,
-        `Use one of: ${FIGURES.join(', ')}, ${DOWNTIME_OF}NAME.`,
+        `Use one of: ${FIGURES.join(', ')}, ${DOWNTIME_OF}NAME, ${MACHINES_ON}HOST.`,
       );
   }
 };

@@ -11,7 +11,8 @@ import { formatDuration } from '../../format/format.ts';
 import { totalOf } from './figures.ts';
 import type { Run } from './run.ts';
 
-type Cost = { root: Fact; sentence: string; ms: SimMs };
+/** `until`: when the last of its outages ended. */
+type Cost = { root: Fact; sentence: string; ms: SimMs; until: SimMs };
 
 const isAction = ({ kind }: Fact): boolean => kind !== 'faultInjected' && FACTS[kind].area === 'order';
 
@@ -33,8 +34,9 @@ const costsOf = ({ world, tally }: Run): Cost[] => {
       root,
       sentence: isAction(root) ? factSentence(root, nameOf) : causeOf([root], nameOf)!.text,
       ms: 0,
+      until: 0,
     };
-    costs.set(root.id, { ...cost, ms: cost.ms + ms });
+    costs.set(root.id, { ...cost, ms: cost.ms + ms, until: Math.max(cost.until, to) });
   }
   return [...costs.values()];
 };
@@ -52,11 +54,18 @@ const whenText = ({ world }: Run, at: SimMs): string => {
   return `${world.now > DAY ? `On ${day} at` : 'At'} ${timeText(startsAt, at)}`;
 };
 
+/** The solution has the same outage, so its cause is not what the learner did wrong. */
+const delayText = ({ world }: Run, { until }: Cost, par: Cost): string => {
+  const clock = (at: SimMs) => timeText(world.datacenter.startsAt, at);
+  const yours = until < world.now ? `you ended it at ${clock(until)}` : 'you did not end it';
+  return `The solution ends this outage at ${clock(par.until)}, and ${yours}.`;
+};
+
 export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => {
   const extra = totalOf(run, 'downtime') - totalOf(solution, 'downtime');
-  const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost.ms]));
+  const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost]));
   const [worst] = costsOf(run)
-    .map((cost) => ({ ...cost, ms: cost.ms - (needed.get(keyOf(run, cost)) ?? 0) }))
+    .map((cost) => ({ ...cost, ms: cost.ms - (needed.get(keyOf(run, cost))?.ms ?? 0) }))
     .toSorted((a, b) => b.ms - a.ms);
   const costMs = Math.min(extra, worst?.ms ?? 0);
   if (costMs < SECOND) return null;
@@ -65,14 +74,20 @@ export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => 
   const isOwn = keyOf(run, worst) === sentence;
   const what = !isAction(root) ? sentence : `${isOwn ? 'you' : 'an administrator'} chose "${sentence}"`;
   const more = `${formatDuration(costMs)} more downtime`;
-  const effect =
-    isOwn && needed.has(sentence)
-      ? `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`
-      : `What followed cost ${more} than the solution.`;
+  const par = needed.get(keyOf(run, worst));
+  const effect = (): string => {
+    if (isOwn && par)
+      return `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`;
+    if (par && par.until < worst.until) return `${delayText(run, worst, par)} The delay cost ${more}.`;
+    return `What followed cost ${more} than the solution.`;
+  };
+  // The learner could do nothing before the takeover.
+  const at = Math.max(root.at, takeover);
+  const began = root.at < takeover ? `you took over an outage that began when ${what}` : what;
   return {
-    at: root.at,
+    at,
     event: root.id,
-    text: `${whenText(run, root.at)}, ${what}. ${effect}`,
+    text: `${whenText(run, at)}, ${began}. ${effect()}`,
     costMs,
     // A fault may have needed precautions long before it came.
     retryAt: isOwn ? Math.max(takeover, root.at - SECOND) : takeover,

@@ -1,11 +1,15 @@
 /** The figures that feedback takes from a run, such as `{longest}` or `{downtime of SQL01}`. */
+import { isActive, vmHost } from '../../domain/machines/vm-status.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { named } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import { ofAll } from '../conditions/readings.ts';
 import { sumsOf } from '../conditions/tally.ts';
-import { DOWNTIME_OF, IN_BRACES, type Figure } from './figure-names.ts';
+import { DOWNTIME_OF, IN_BRACES, MACHINES_ON, type Figure } from './figure-names.ts';
 import type { Run } from './run.ts';
+
+const MOST_NAMED = 6;
 
 export const totalOf = ({ world, tally }: Run, field: 'downtime' | 'longest' | 'lostMemory'): number =>
   Number(ofAll(world, tally)[field]());
@@ -43,9 +47,20 @@ const downtimeOf = ({ world, tally }: Run, name: string): string => {
   return lengthText(sumsOf(world, tally, service ? [service] : []).downtime, Boolean(service?.outage));
 };
 
-export const filled = (text: string, run: Run, solution: Run): string =>
-  text.replaceAll(IN_BRACES, (_, figure: string) =>
-    figure.startsWith(DOWNTIME_OF)
-      ? downtimeOf(run, figure.slice(DOWNTIME_OF.length))
-      : MEASURES[figure as Figure](run, solution),
+const machinesOn = ({ world }: Run, name: string): string => {
+  const host = named(world, 'hosts', name)?.id;
+  const vms = Object.values(world.vms).filter(({ phase }) => isActive(phase) && vmHost(phase) === host);
+  return (
+    listed(
+      vms.map((vm) => vm.name),
+      MOST_NAMED,
+    ) || 'no virtual machine'
   );
+};
+
+export const filled = (text: string, run: Run, solution: Run): string =>
+  text.replaceAll(IN_BRACES, (_, figure: string) => {
+    if (figure.startsWith(DOWNTIME_OF)) return downtimeOf(run, figure.slice(DOWNTIME_OF.length));
+    if (figure.startsWith(MACHINES_ON)) return machinesOn(run, figure.slice(MACHINES_ON.length));
+    return MEASURES[figure as Figure](run, solution);
+  });

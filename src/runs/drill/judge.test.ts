@@ -23,6 +23,27 @@ describe('given a host that is to be emptied', () => {
     expect(pointsOf(emptyAHost, [{ ...evacuate, do: 'pauseNode' }])).toEqual([20, 0, 10, 6, 4]);
   });
 
+  it('when the node is paused and only some machines are moved, then the feedback names those that stayed', () => {
+    const here = ['VM-DC02', 'VM-SQL01', 'VM-WEB02', 'VM-LGY01'];
+    const targets = ['HVNODE03', 'HVNODE04', 'HVNODE01'];
+    const moves = targets.map((to, i): Move => ({
+      at: (1 + 2 * i) * MINUTE,
+      do: 'quickMigrate',
+      vm: here[i],
+      to,
+    }));
+    for (const moved of [0, 1, 3]) {
+      const [{ title, feedback }] = verdictOn(emptyAHost, [
+        { ...evacuate, do: 'pauseNode' },
+        ...moves.slice(0, moved),
+      ]).mistakes;
+      expect([title, here.filter((name) => feedback.includes(name))]).toEqual([
+        'The node was paused, but not emptied',
+        here.slice(moved),
+      ]);
+    }
+  });
+
   it('when it is evacuated and then shut down, then that way scores 100 too, without feedback', () => {
     const moves: Move[] = [evacuate, { ...evacuate, at: 4 * MINUTE, do: 'shutDownHost' }];
     expect(verdictOn(emptyAHost, moves)).toMatchObject({ score: 100, mistakes: [] });
@@ -164,4 +185,24 @@ describe('given a check on the values of an action', () => {
 it('given memory that was lost before the takeover, when nothing more is lost, then the limit is kept', () => {
   const drill = bundledDrill('sql-does-not-start');
   expect(createJudge(drill).live(newAttempt(0), 5 * MINUTE).checks[4].state).toBe('met');
+});
+
+it('given an outage from before the takeover, when the solution comes late or never, then the costliest moment is the delay', () => {
+  const { takeoverMs, variants } = unreachable;
+  const late = variants[0].solution.map((move) => ({ ...move, at: move.at + 3 * MINUTE }));
+  const [slow, idle] = [late, []].map((moves) => verdictOn(unreachable, moves).costliest!);
+  expect(slow).toMatchObject({ at: takeoverMs, retryAt: takeoverMs });
+  expect(slow.text).toMatch(
+    /^At 02:08:00, you took over an outage .* and you ended it at 02:1\d:\d\d\. The delay cost 3 min/,
+  );
+  expect(idle.text).toContain('and you did not end it.');
+});
+
+it('given drills whose feedback was reworded, then results that were saved for them still name them', () => {
+  const ids = ['empty-a-host', 'four-minutes-of-battery', 'two-interruptions'];
+  expect(ids.map((id) => bundledDrill(id).identity)).toEqual([
+    '85871a0476685164',
+    'b1afed7551c19699',
+    'acd1c22b68f1a4a6',
+  ]);
 });

@@ -25,6 +25,13 @@ export const isDrill = (file: unknown): boolean =>
   isRecord(file) &&
   ('checks' in file || (typeof file.format === 'string' && file.format.startsWith('failover-lab-drill/')));
 
+/** Bundled drills in which only the words of the feedback have changed keep their identity, so that saved results still count. */
+const REWORDED: Partial<Record<string, string>> = {
+  b461e3b40c27e9b8: '85871a0476685164',
+  '66bd696ead1aabc4': 'b1afed7551c19699',
+  '42f1f925d734c40f': 'acd1c22b68f1a4a6',
+};
+
 /** The layout of a file and the order of its fields make no difference. */
 const identityOf = (file: Record<string, unknown>): string => {
   const text = JSON.stringify({ ...file, $schema: undefined }, (_key, value: unknown) =>
@@ -32,9 +39,10 @@ const identityOf = (file: Record<string, unknown>): string => {
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
       : value,
   );
-  return [FNV_START, mix(text.length)]
+  const hash = [FNV_START, mix(text.length)]
     .map((start) => mix(fold(text, start)).toString(16).padStart(8, '0'))
     .join('');
+  return REWORDED[hash] ?? hash;
 };
 
 /** A move is an action or a request for a repair. Only the problems of the one that was meant are of use. */

@@ -114,7 +114,7 @@ const mistake = z.strictObject({
   title: oneLine(200, 'What went wrong'),
   feedback: prose(
     2_000,
-    'With the figures {longest}, {longest of}, {best}, {downtime}, {downtime of NAME} and {lost}',
+    'With the figures {longest}, {longest of}, {best}, {downtime}, {downtime of NAME}, {machines on HOST} and {lost}',
   ),
   ...criterion.shape,
   variants: list(variantPlace, MOST_VARIANTS, 1).optional().meta({ description: 'Default: all' }),

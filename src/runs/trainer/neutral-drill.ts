@@ -7,7 +7,7 @@ import { renamer, type Rename, type Replacement } from '../../format/renamer.ts'
 import { formatDuration } from '../../scenario/duration.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { expectationIn, orderIn, toFile, withTimes } from '../../scenario/to-file.ts';
-import { DOWNTIME_OF, IN_BRACES } from '../drill/figure-names.ts';
+import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../files/neutral/renamed-design.ts';
@@ -33,8 +33,9 @@ const proseRenamer = ({ table }: Design, title: string): Rename => {
   // A trainer's datacenter is named after the drill.
   const rename = renamer([...names, ...others.filter(({ before }) => before !== title)]);
   const figure = (whole: string, inner: string) => {
-    const named = names.find(({ before }) => inner === DOWNTIME_OF + before);
-    return named ? `{${DOWNTIME_OF}${named.after}}` : whole;
+    const start = inner.startsWith(MACHINES_ON) ? MACHINES_ON : DOWNTIME_OF;
+    const named = names.find(({ before }) => inner === start + before);
+    return named ? `{${start}${named.after}}` : whole;
   };
   return (text) =>
     text

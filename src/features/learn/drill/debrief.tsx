@@ -121,8 +121,8 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
             </Button>
           </div>
           <p className="drill-detail">
-            The try begins at {clockText(costliest.retryAt)}, while this can still be avoided. Its score is
-            not recorded.
+            The try begins at {clockText(costliest.retryAt)}, while this extra downtime can still be avoided.
+            Its score is not recorded.
           </p>
         </Section>
       )}

@@ -64,8 +64,8 @@ export type StepState =
   | { kind: 'done'; result: StepResult }
   /** `hasTried`: the learner has done something else since the step began. */
   | { kind: 'to-do'; hasTried: boolean }
-  /** Not even Do it for me would lead to the result any more. */
-  | { kind: 'astray' };
+  /** Not even Do it for me would lead to the result any more. `text`: what the learner did, and what follows from it. */
+  | { kind: 'astray'; text: string };
 
 /** `isCopy`: the virtual machine ran in the other half before. */
 export type PlayedHalf = { label: string; running: { vm: string; isCopy: boolean }[] };

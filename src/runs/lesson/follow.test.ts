@@ -102,7 +102,12 @@ describe('a learner who does something else', () => {
       kill('HVNODE03'),
       kill('HVNODE04'),
     );
-    expect(learner.wait(MINUTE).state.kind).toBe('astray');
+    expect(learner.wait(MINUTE).state).toEqual({
+      kind: 'astray',
+      text: expect.stringMatching(
+        /^You chose “Node power loss: HVNODE01”, .*HVNODE04”\. As a result, .* more stay unavailable\.$/,
+      ),
+    });
   });
 
   it('given the wrong network was taken down, then the text about the right one is not shown', () => {

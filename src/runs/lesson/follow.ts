@@ -16,6 +16,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import { named } from '../../engine/checks/names.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
+import { astrayText } from './astray.ts';
 import { isReached, resultOf } from './result.ts';
 import { runOf, type History, type LessonRun } from './run.ts';
 
@@ -41,7 +42,8 @@ export const stateOf = (step: LessonStep, history: History, since: SimMs): StepS
   const [from, to] = isLook ? [now, now] : [since, Math.max(now, since) + HORIZON_MS];
   const result = resultIn(runOf(history), step, from, to);
   if (result) return { kind: 'done', result };
-  if (!resultIn(runOf(history, timed(step, Math.max(now, from))), step, from, to)) return { kind: 'astray' };
+  if (!resultIn(runOf(history, timed(step, Math.max(now, from))), step, from, to))
+    return { kind: 'astray', text: astrayText(history, since, to) };
   return { kind: 'to-do', hasTried: actions.some(({ at }) => at > since) };
 };
 

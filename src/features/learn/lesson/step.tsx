@@ -77,9 +77,10 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
   if (state?.kind === 'astray')
     return frame(
       <Stage title="Something else happened">
+        <p>{state.text}</p>
         <p>
-          The datacenter is no longer as this step needs it. Look around for as long as you like. Then start
-          the step again, with the datacenter as it should be.
+          This step needs something else, and the datacenter can no longer show it. Look around for as long as
+          you like. Then start the step again, with the datacenter as it should be.
         </p>
       </Stage>,
       <Button look="primary" onClick={startAgain}>

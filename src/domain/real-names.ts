@@ -1,7 +1,7 @@
 import type { Scenario } from './scenario.ts';
 
 /** Earlier versions of the assessment left no other mark on their datacenters than this title. */
-const ASSESSED = /^[\d,]+\sconverted\sservers? on [\d,]+ hosts/;
+export const ASSESSED = /^[\d,]+\sconverted\sservers? on [\d,]+ hosts/;
 
 /**
  * Whether a datacenter holds the user's own data, so that every export of it offers neutral names first. Unless its file

@@ -400,6 +400,8 @@ export type Scenario = {
   assumptions?: Assumption[];
   /** Whether it holds the user's own data. Read it with `hasRealNames`. */
   realNames?: boolean;
+  /** Whether its hosts were sized from measurements, as the assessment does. */
+  baseline?: true;
   orders: ScenarioOrder[];
   randomFaults: ScenarioRandomFault[];
   expect: ScenarioExpectation[];

@@ -90,6 +90,7 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   addLibrary(world, scenario.library);
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
+  if (scenario.baseline) world.datacenter.baseline = true;
   if (scenario.customers) world.customers = scenario.customers;
   startSeries(world);
   awaitWindows(world);

@@ -461,6 +461,9 @@ export const datacenterFile = z.strictObject({
     description:
       'Whether it holds your own data, so that the console offers neutral names for every export; default: true if it has "assumptions"',
   }),
+  baseline: z.boolean().optional().meta({
+    description: 'Whether the hosts were sized from measurements of the servers, which validation asks for',
+  }),
   library: list(libraryItem, LIMITS.library).optional().meta({
     description:
       'Templates, profiles, disks, ISO images and stored virtual machines, besides those that every datacenter has',

@@ -145,6 +145,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.realNames !== undefined && { realNames: file.realNames }),
+  ...(file.baseline && { baseline: true }),
   orders: file.orders.map(toOrder),
   randomFaults: file.randomFaults.map(
     ({ fault, on = null, perYear, repair = 0, spread, from, ...fields }) => ({

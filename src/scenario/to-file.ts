@@ -94,6 +94,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),
+  ...(scenario.baseline && { baseline: true }),
   orders: scenario.orders.map(orderIn),
   randomFaults: scenario.randomFaults.map(({ fields, on, repairMs, from, ...fault }) => ({
     ...fields,

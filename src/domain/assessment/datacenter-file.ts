@@ -97,6 +97,7 @@ export const datacenterFileOf = (clusters: readonly Cluster[], choice: HostChoic
   return {
     format: 'failover-lab/1',
     name,
+    baseline: true,
     networks: networksOf(values),
     hosts,
     arrays: parts.map(({ array }) => array),

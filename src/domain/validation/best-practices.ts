@@ -18,7 +18,6 @@ export const BEST_PRACTICES = {
   },
   'Baseline of performance': {
     why: 'Measure the physical servers before you convert them, so that you know what their virtual machines need.',
-    lacks: 'no record of how these hosts were sized: to take a baseline, use Plan, Assessment',
   },
   'Latest updates': {
     why: 'Updates for Hyper-V and failover clustering correct defects and raise limits that may matter only during a failover.',

@@ -5,6 +5,7 @@ import { USUAL_HOSTS } from '../../domain/assessment/clusters.ts';
 import { workingOf } from '../../domain/assessment/words.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
+import { reportOf, testIn } from '../../testing/validated.ts';
 import { kill } from '../../engine/testing/run.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { problemText } from '../tables/sheet.ts';
@@ -52,6 +53,11 @@ describe('given the twenty sample servers', async () => {
   const plan = assessment.plan!;
   const reasons = (is: string) =>
     servers.filter((it) => it.is === is).map((it) => `${it.name}: ${it.reason}`);
+
+  it('then validation of their datacenter finds a baseline, also under another name', async () => {
+    const engine = createEngine({ ...(await scenarioOf(findings)), name: 'Branch office' });
+    expect(testIn(reportOf(engine), 'Baseline of performance').result).toBe('Success');
+  });
 
   it('then 17 are candidates, three are refused with their reasons, and all are 11.6 % busy', () => {
     expect(plan.candidates).toBe(17);

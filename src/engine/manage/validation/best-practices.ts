@@ -1,3 +1,4 @@
+import { ASSESSED } from '../../../domain/real-names.ts';
 import type { ServerRole } from '../../../domain/records/hardware.ts';
 import { answers, isController, needsDirectory } from '../../hardware/directory.ts';
 import { supportedApplications } from './esx.ts';
@@ -16,7 +17,7 @@ import {
 import { clustersOfGuests } from './guest-clusters.ts';
 import { integrationComponents, vmsOf } from './machines.ts';
 import { quorum } from './quorum.ts';
-import { names, seen, verb, warning, type Look, type Looks, type Site } from './site.ts';
+import { names, notApplicable, seen, verb, warning, type Look, type Looks, type Site } from './site.ts';
 import { clusterStorage, driveLetters, fileSharing, fixedDisks, ownLuns } from './storage-practices.ts';
 
 /** The servers with this role, if all of them are virtual machines of the cluster; otherwise none. */
@@ -66,10 +67,18 @@ const directoryOutside: Look = (site) => {
   ]);
 };
 
+const baseline: Look = ({ world: { datacenter } }) =>
+  datacenter.baseline || ASSESSED.test(datacenter.name)
+    ? seen('This datacenter was sized from measurements of its servers.')
+    : notApplicable(
+        'The simulation has no record of how these hosts were sized: to take a baseline, use Plan, Assessment.',
+      );
+
 export const bestPractices: Looks<'Best practices'> = {
   'Number of nodes': nodeCount,
   'Edition of Windows Server': edition,
   'Certified servers': certifiedServers,
+  'Baseline of performance': baseline,
   'Latest updates': latestUpdates,
   'Management by one console': ({ cluster }) =>
     seen(`This console manages ${cluster.name} and all of its virtual machines.`),

@@ -18,9 +18,15 @@ type Row = {
   says: string;
 };
 
-/** Lists never fail, architectures never differ, and this console manages all; the rest fails when something is wrong. */
+/** Lists never fail, architectures never differ, this console manages all, and a missing baseline is no fault; the rest fails when something is wrong. */
 type Judges =
-  | Exclude<LookedAt, `List ${string}` | 'Validate Same Processor Architecture' | 'Management by one console'>
+  | Exclude<
+      LookedAt,
+      | `List ${string}`
+      | 'Validate Same Processor Architecture'
+      | 'Management by one console'
+      | 'Baseline of performance'
+    >
   | 'List All Disks';
 
 const none = () => {};

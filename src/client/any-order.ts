@@ -4,7 +4,7 @@ import type { OperationName } from '../api/contract/operations.ts';
 import { ACTIONS } from '../domain/actions.ts';
 import { call, type CallOptions } from './call.ts';
 import { useClient } from './client.tsx';
-import { clockOf, newKey } from './commands.ts';
+import { clockOf, newKey, renewing } from './commands.ts';
 import type { ApiProblem } from './problem.ts';
 
 export type AnyOrder = CallOptions<OperationName> & { name: OperationName };
@@ -20,6 +20,6 @@ export const useAnyOrder = () => {
         idempotencyKey: newKey(),
       });
     },
-    onSettled: () => queries.invalidateQueries(),
+    onSettled: renewing(queries),
   });
 };

@@ -235,6 +235,16 @@ describe('orders', () => {
       for (const key of keys) expect(key).toMatch(/^[0-9a-f]{24}$/);
     },
   );
+
+  it('given a question that takes long to answer, then an action is done without waiting for it', async () => {
+    const transporter: Transporter = async (_, init) =>
+      init?.method === 'GET' ? new Promise<never>(() => {}) : new Response(JSON.stringify(ANYTHING));
+    const { result } = renderHook(() => [useCommand(), useReproduction()] as const, {
+      wrapper: around(transporter),
+    });
+    act(() => result.current[0].mutate({ name: 'startVm', args: { vm: 'vm:1' } }));
+    await waitFor(() => expect(result.current[0].isSuccess).toBe(true));
+  });
 });
 
 describe('questions', () => {

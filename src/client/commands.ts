@@ -23,6 +23,15 @@ export { newKey };
 /** The name of a command and its arguments. Commands with the same `gesture` are one Undo. */
 type Ordered = { name: CommandName; args: CommandArgs[CommandName]; gesture?: string };
 
+/**
+ * Asks all queries again after a request. A mutation waits for what this returns, and a dialog for its mutation, so it waits
+ * only where a form has to show settings that somebody else changed: forecasts can take seconds.
+ */
+export const renewing = (queries: QueryClient) => (_: unknown, problem: ApiProblem | null) => {
+  const renewed = queries.invalidateQueries();
+  return problem?.status === 412 ? renewed : undefined;
+};
+
 /** Sends a command with its own idempotency key, so that it is carried out only once, even if it is sent again. */
 export const useCommand = () => {
   const { transporter, beforeAction } = useClient();
@@ -34,7 +43,7 @@ export const useCommand = () => {
       const fields = fieldsOf({ name, args } as Paired);
       return call(transporter, name, { fields, gesture, idempotencyKey: newKey() });
     },
-    onSettled: () => queries.invalidateQueries(),
+    onSettled: renewing(queries),
   });
 };
 
@@ -48,7 +57,7 @@ const useLabOrder = <N extends OperationName, V>(
     mutationFn: (value) => call(transporter, name, parts(value)),
     // Only a drill refuses the clock.
     onError: (problem) => problem.status === 409 && report?.(problem),
-    onSettled: () => queries.invalidateQueries(),
+    onSettled: renewing(queries),
   });
 };
 

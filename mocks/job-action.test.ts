@@ -6,7 +6,7 @@ import { openLab } from './testing/api-lab.ts';
 it('given jobs of the same instant, then each has its own action, also in a file that is opened again', async () => {
   const lab = await openLab();
   const checkpoint = (vm: number, name: string) =>
-    lab.send(`POST /virtual-machines/vm:${vm}/checkpoints`, { body: { checkpoint: name } });
+    lab.send(`POST /virtual-machines/vm:${vm}/create-checkpoint`, { body: { checkpoint: name } });
   await lab.advance(MINUTE);
   await checkpoint(1, 'First');
   await lab.send('POST /faults', { body: { kind: 'vmWorkerCrash', vm: 'vm:1' } });

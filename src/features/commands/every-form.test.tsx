@@ -9,6 +9,8 @@ import type { ClusterOs } from '../../domain/cluster-os.ts';
 import { eachNth } from '../../testing/sample-size.ts';
 import { Script } from '../scripts/script-view.tsx';
 import { HOLES } from '../scripts/testing/holes.ts';
+import { readForm } from './read-form.ts';
+import { initialValues, valuesOf } from './start-values.ts';
 import { fillInAll, fillInThose, isNeeded, labelled, openForm } from './testing/fill-in.tsx';
 
 afterEach(cleanup);
@@ -98,7 +100,12 @@ describe.each(orderForms().map((form) => [form.id, form] as const))('the form of
     expect(sent[0].body).toMatchObject(form.fixed);
     if (operation.answer.status !== 202) return;
     await waitFor(() => expect(onDone).toHaveBeenCalledTimes(1), { interval: 1 });
-    expect(onDone.mock.calls[0][0]).toMatchObject({ text: 'Job 7 started.' });
+    expect(onDone.mock.calls[0][0]).toMatchObject({ text: 'Job 7 started.', about: 'job:7' });
+    // When its job is restarted, the form begins with values that make the same request.
+    const given = { ...paramsIn(operation, sent[0].path), ...(sent[0].body as object) };
+    expect(readForm(form, { ...initialValues(form), ...valuesOf(form, given) })).toMatchObject({
+      parts: { params: paramsIn(operation, sent[0].path), body: sent[0].body },
+    });
   });
 });
 

@@ -92,3 +92,16 @@ describe('charts of load', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Hour' }));
   });
 });
+
+it('given a host that is compared with one that is off, then each chart has the load of both', async () => {
+  const { engine, runUntil, render } = openConsole({ nodes: 3, vmsPerNode: 1 });
+  kill(engine, 'NODE2');
+  runUntil(600_000);
+  render(<EntityCharts of="host:1" />);
+  fireEvent.change(screen.getByLabelText(/^Compare with/), { target: { value: 'host:2' } });
+  await screen.findAllByText(/^NODE2, average/);
+  const [titles, newest] = await tableOf(/^CPU$/);
+  expect(titles).toEqual(['Time', 'NODE1', 'NODE2']);
+  expect(newest.slice(1).map((cell) => Number.parseFloat(cell) > 0)).toEqual([true, false]);
+  await figure(/Memory of virtual machines on NODE2/);
+});

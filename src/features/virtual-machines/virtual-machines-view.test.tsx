@@ -41,6 +41,13 @@ describe('the grid', () => {
     expect(screen.getByText('1 of 4')).toBeTruthy();
   });
 
+  it('given machines that are stopped and saved, then Not running lists both, and no other', () => {
+    opened({ vm: (i) => (i === 1 ? { state: 'off' } : i === 3 ? { state: 'saved' } : {}) });
+    fireEvent.click(screen.getByText('Not running'));
+    expect(names()).toEqual(['VM02', 'VM04']);
+    expect(screen.getByText('2 of 4')).toBeTruthy();
+  });
+
   it('given a filter without a match, when it is cleared with the button, then all rows are back', () => {
     opened();
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'exchnage' } });

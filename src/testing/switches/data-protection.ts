@@ -7,7 +7,7 @@ const BEHIND = 'a-copy-falls-behind';
 const FIRST = 'a-first-copy-crosses-the-link';
 const BACKUPS = 'backups-from-the-host';
 
-export const DATA_PROTECTION_offES: readonly SwitchedOff[] = [
+export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
   off('R-1100', 'no LUN is replicated', BEHIND, ['hardware/array-pair.ts', 'replicatedLuns'], always([])),
   off('R-1102', 'the backlog stands still', BEHIND, ['load/past.ts', 'spellsOn'], always([])),
   off('R-1104', 'nothing interrupts it', BEHIND, ['hardware/array-pair.ts', 'whyApart'], always(null)),

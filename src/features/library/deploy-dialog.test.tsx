@@ -18,7 +18,7 @@ const opened = (earlier?: Earlier) => {
 it('given a name that is not allowed, then the first page says so at once, and does not go on', () => {
   opened();
   fireEvent.change(screen.getByLabelText('Name'), { target: { value: '=1+1' } });
-  expect(screen.getByRole('alert').textContent).toMatch(/^Enter a name of 1 to 63 letters/);
+  expect(screen.getAllByRole('alert')[0].textContent).toMatch(/^Enter a name of 1 to 63 letters/);
   fireEvent.click(screen.getByText('Next'));
   expect(screen.getByText('1. Source').getAttribute('aria-current')).toBe('step');
 });

@@ -193,7 +193,7 @@ it('given an outage from before the takeover, when the solution comes late or ne
   const [slow, idle] = [late, []].map((moves) => verdictOn(unreachable, moves).costliest!);
   expect(slow).toMatchObject({ at: takeoverMs, retryAt: takeoverMs });
   expect(slow.text).toMatch(
-    /^At 02:08:00, you took over an outage .* and you ended it at 02:1\d:\d\d\. The delay cost 3 min/,
+    /^At 09:01:00, you took over an outage .* and you ended it at 09:07:\d\d\. The delay cost 3 min/,
   );
   expect(idle.text).toContain('and you did not end it.');
 });

@@ -7,7 +7,6 @@ import { availableText } from '../store/vm-rows.ts';
 import { formatQuantity } from '../format/format.ts';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
-import { NoticeBar } from '../ui/notices.tsx';
 import { Part } from '../ui/part.tsx';
 import { StatusBadge, type Status } from '../ui/status-badge.tsx';
 import { ClockBar } from './clock-bar.tsx';
@@ -16,6 +15,7 @@ import type { Opened } from './dialogs.tsx';
 import '../ui/explained.css';
 import './status-bar.css';
 
+const StatusLines = later(async () => (await import('./status-lines.tsx')).StatusLines);
 const TimeStrip = later(async () => (await import('../features/time/time-strip.tsx')).TimeStrip);
 
 const machinesNote = stableValue((state): { status: Status; text: string } => {
@@ -40,13 +40,9 @@ export function StatusBar({ onOpen }: { onOpen: (dialog: Opened) => void }) {
   const isOpen = isPast || isPointedAt || isFocused;
   return (
     <footer className="app-bottom" aria-label="Status">
-      <Part name="A notice" look="line">
-        <NoticeBar />
+      <Part name="The notices" look="line" loading={null}>
+        <StatusLines />
       </Part>
-      <ConnectionNotice />
-      <div role="status">
-        <PastNotice />
-      </div>
       <div
         className={isOpen ? 'app-bar app-bar-open' : 'app-bar'}
         role="presentation"
@@ -103,46 +99,5 @@ function Summary({ onFaults }: { onFaults: () => void }) {
       </LinkButton>
       <StatusBadge {...useDerived(machinesNote)} />
     </div>
-  );
-}
-
-const MAY_DIFFER =
-  'An earlier version wrote this part of the history, or some of it was lost. It is replayed from what was stored, and may differ from what happened.';
-
-/** Says what the blue frame shows, for screen readers, and warns everybody of a replay that may differ. */
-function PastNotice() {
-  const mayDiffer = useDatacenter(({ past }) => past?.mayDiffer);
-  const name = useDatacenter(({ branch, branches }) => branches.find(({ id }) => id === branch)?.name);
-  return (
-    <>
-      <p className="ui-visually-hidden">
-        {name && `Showing the ${mayDiffer === undefined ? 'present' : 'past'} of the branch ${name}`}
-      </p>
-      {mayDiffer && (
-        <p className="app-notice">
-          <StatusBadge status="warning" text={MAY_DIFFER} />
-        </p>
-      )}
-    </>
-  );
-}
-
-/** Has a line of its own, since it must be read to its end. */
-function ConnectionNotice() {
-  const text = useDatacenter(({ status }) => {
-    if (status.kind === 'read-only') return `Read-only: ${status.reason}`;
-    if (status.kind === 'connecting') return 'Connecting to the simulation';
-    return status.kind === 'live' ? status.notice : null;
-  });
-  const isLive = useDatacenter(({ status }) => status.kind === 'live');
-  const [hidden, hide] = useState<string | null>(null);
-  return (
-    text !== null &&
-    text !== hidden && (
-      <p className="app-notice">
-        <StatusBadge status="warning" text={text} />
-        {isLive && <LinkButton onClick={() => hide(text)}>Hide this message</LinkButton>}
-      </p>
-    )
   );
 }

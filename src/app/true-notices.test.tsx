@@ -6,7 +6,8 @@ import { accepted, inject } from '../engine/testing/run.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import type { Frame } from '../protocol/frames.ts';
 import { Dialog } from '../ui/dialog.tsx';
-import { NoticeBar, NoticesProvider, useNotify, type Notice } from '../ui/notices.tsx';
+import { NoticeBar } from '../ui/notice-lines.tsx';
+import { NoticesProvider, useNotify, type Notice } from '../ui/notices.tsx';
 import type { Place } from './routing.ts';
 import { useTrueNotices } from './true-notices.ts';
 

@@ -3,7 +3,8 @@ import { useEffect, useRef, useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
-import { NoticeBar, NoticesProvider, useNotify, type Notice } from './notices.tsx';
+import { NoticeBar } from './notice-lines.tsx';
+import { NoticesProvider, useNotify, type Notice } from './notices.tsx';
 import { ProgressBar } from './progress-bar.tsx';
 import { Tabs } from './tabs.tsx';
 

@@ -1,7 +1,7 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
 import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
-import { DialogNotices } from './dialog-notices.tsx';
 import type { ExplainedWord } from './explained.tsx';
+import { DialogNotices } from './notice-lines.tsx';
 import { InDialogContext } from './popup-layer.ts';
 import { DiscardQuestion, useUnsavedInput } from './unsaved-input.tsx';
 import './dialog.css';

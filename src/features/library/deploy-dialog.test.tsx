@@ -28,7 +28,7 @@ it('given the settings of a job, then the wizard creates the same virtual machin
   const { engine, onClose } = opened({
     ...settings,
     source: null,
-    diskMB: 3_000,
+    diskMB: 12_000,
     host: 'host:3',
     start: false,
   });
@@ -40,6 +40,6 @@ it('given the settings of a job, then the wizard creates the same virtual machin
     ...settings,
     lastHost: 'host:3',
     phase: { kind: 'off' },
-    disks: [{ sizeMB: 3_000 }],
+    disks: [{ sizeMB: 12_000 }],
   });
 });

@@ -1,0 +1,59 @@
+/** The lines above the status bar: the connection, the past, and notices. */
+import { useState } from 'react';
+import { useDatacenter } from '../store/hooks.tsx';
+import { LinkButton } from '../ui/link-button.tsx';
+import { NoticeBar } from '../ui/notice-lines.tsx';
+import { StatusBadge } from '../ui/status-badge.tsx';
+
+export function StatusLines() {
+  return (
+    <>
+      <ConnectionNotice />
+      <div role="status">
+        <PastNotice />
+      </div>
+      <NoticeBar />
+    </>
+  );
+}
+
+const MAY_DIFFER =
+  'An earlier version wrote this part of the history, or some of it was lost. It is replayed from what was stored, and may differ from what happened.';
+
+/** Says what the blue frame shows, for screen readers, and warns everybody of a replay that may differ. */
+function PastNotice() {
+  const mayDiffer = useDatacenter(({ past }) => past?.mayDiffer);
+  const name = useDatacenter(({ branch, branches }) => branches.find(({ id }) => id === branch)?.name);
+  return (
+    <>
+      <p className="ui-visually-hidden">
+        {name && `Showing the ${mayDiffer === undefined ? 'present' : 'past'} of the branch ${name}`}
+      </p>
+      {mayDiffer && (
+        <p className="app-notice">
+          <StatusBadge status="warning" text={MAY_DIFFER} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Has a line of its own, since it must be read to its end. */
+function ConnectionNotice() {
+  const text = useDatacenter(({ status }) => {
+    if (status.kind === 'read-only') return `Read-only: ${status.reason}`;
+    if (status.kind === 'connecting') return 'Connecting to the simulation';
+    return status.kind === 'live' ? status.notice : null;
+  });
+  const isLive = useDatacenter(({ status }) => status.kind === 'live');
+  const [hidden, hide] = useState<string | null>(null);
+  return (
+    text !== null &&
+    text !== hidden && (
+      <p className="app-notice">
+        <StatusBadge status="warning" text={text} />
+        {isLive && <LinkButton onClick={() => hide(text)}>Hide this message</LinkButton>}
+      </p>
+    )
+  );
+}

@@ -1,5 +1,5 @@
 /** The load of a virtual machine, a host or a LUN, from the last hour to the last year. */
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useLoadHistory } from '../../client/load.ts';
 import {
   PERIOD_NAMES,
@@ -130,16 +130,14 @@ function LoadCard({ spec, values, history, timeText }: LoadCardProps) {
       table={<ChartTable spec={spec} rows={rows.toReversed()} to={to} timeText={timeText} />}
     >
       {spec.lines.map((line, i) => (
-        <Fragment key={line.name}>
-          <li>
-            {values.length > 1 && <Swatch line={line} look="lines" />}
+        <li key={line.name}>
+          {values.length > 1 && <Swatch line={line} look="lines" />}
+          <span>
             {values.length > 1 ? `${line.name}, average` : 'Average'}:{' '}
-            <strong>{valueText(spec.unit, averageOf(values[i], history))}</strong>
-          </li>
-          <li>
-            Highest: <strong>{valueText(spec.unit, Math.max(...values[i]))}</strong>
-          </li>
-        </Fragment>
+            <strong>{valueText(spec.unit, averageOf(values[i], history))}</strong>, highest:{' '}
+            <strong>{valueText(spec.unit, Math.max(...values[i]))}</strong>
+          </span>
+        </li>
       ))}
     </ChartFrame>
   );

@@ -30,7 +30,7 @@ export const loadSpecs = (
     const lines: ChartLine[] = [
       { name: beside?.names[0] ?? 'Average', colour: 'var(--fill-load)', keys: [] },
     ];
-    if (theirs) lines.push({ name: beside!.names[1], colour: 'var(--accent)', dash: '5 3', keys: [] });
+    if (theirs) lines.push({ name: beside!.names[1], colour: 'var(--text-muted)', dash: '5 3', keys: [] });
     const values = theirs ? [own, places.map((place) => theirs[place])] : [own];
     return [{ spec: { id, title, unit, look: 'lines', lines }, values }];
   });

@@ -78,6 +78,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
               action={{
                 id: 'not-running',
                 label: 'Not running',
+                icon: 'stopped',
                 checked: isFiltered,
                 run: () => filter(!isFiltered),
               }}

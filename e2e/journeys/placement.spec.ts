@@ -17,7 +17,7 @@ test('given a surge of load, then the list and the chart show it, and the stars 
     await expect(lab.grid(VIEW).getByRole('row').nth(1)).toContainText(/VM-EX01.*100 %/);
     await lab.select(VIEW, 'VM-EX01');
     await lab.openTab('Performance');
-    await expect(lab.details.getByRole('figure', { name: 'CPU' })).toContainText('Highest: 100 %');
+    await expect(lab.details.getByRole('figure', { name: 'CPU' })).toContainText('highest: 100 %');
   });
 
   await test.step('the menu rates the nodes, and the dialog explains the rating', async () => {

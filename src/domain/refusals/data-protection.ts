@@ -36,7 +36,7 @@ export const dataProtectionRefusals = {
     title: 'The virtual machine is in use',
     reason:
       '{vm} is {state}, and its files are not lost. Only a virtual machine that has stopped can be restored.',
-    next: 'To go back to the backup, shut down the virtual machine first.',
+    next: 'Shut down the virtual machine first, if you want to go back to its backup.',
   },
   'restore-while-running': {
     title: 'The virtual machine has not stopped',

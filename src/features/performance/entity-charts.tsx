@@ -10,11 +10,8 @@ import { LoadCharts } from './load-charts.tsx';
 
 const hasLoad = (id: string): id is LoadSubject => /^(vm|host|lun):/.test(id);
 
-/** The charts of one host, virtual machine, LUN, array or cluster, by its id. A host can be compared with another. */
-export function EntityCharts({ of }: { of: string }) {
-  const [chosen, choose] = useState('');
-  const others = useAll('hosts').filter(({ id }) => of.startsWith('host:') && id !== of);
-  const other: HostId | undefined = others.find(({ id }) => id === chosen)?.id;
+/** Each chart of the last hour, followed by the same one of the other host. */
+const useRecorded = (of: string, other: HostId | undefined) => {
   const specs = useMemo(
     () =>
       stableValue(({ tables }) => {
@@ -25,7 +22,15 @@ export function EntityCharts({ of }: { of: string }) {
       }),
     [of, other],
   );
-  const recorded = useDerived(specs);
+  return useDerived(specs);
+};
+
+/** The charts of one host, virtual machine, LUN, array or cluster, by its id. A host can be compared with another. */
+export function EntityCharts({ of }: { of: string }) {
+  const [chosen, choose] = useState('');
+  const others = useAll('hosts').filter(({ id }) => of.startsWith('host:') && id !== of);
+  const other: HostId | undefined = others.find(({ id }) => id === chosen)?.id;
+  const recorded = useRecorded(of, other);
   if (!hasLoad(of)) return <Charts specs={recorded} />;
   const tools = others.length > 0 && (
     <label>

@@ -4,7 +4,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatDuration } from '../../format/format.ts';
-import { actionText } from '../timeline/marks.ts';
+import { actionText } from '../play/action-text.ts';
 import { runOf, type History } from './run.ts';
 
 const effectText = ({ vms }: World, since: SimMs): string => {

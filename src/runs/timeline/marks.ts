@@ -1,46 +1,17 @@
 /** The instants worth going to: faults, actions, and the turning points of an outage. */
-import { repairText } from '../../domain/diagnosis/plan-text.ts';
-import { faultSubject, type NameOf } from '../../domain/outages/fact-text.ts';
+import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { FactName } from '../../domain/facts.ts';
-import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
-import type { AnyId, FaultId } from '../../domain/ids.ts';
 import type { Mark, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
+import { actionText } from '../play/action-text.ts';
 import type { Period } from './stretches.ts';
 import type { StoredEntry } from './timeline.ts';
 
 /** An action gets its text only if it is shown: there can be tens of thousands. */
 type Found = Omit<Mark, 'text'> & { what: JournalEntry | string };
-
-const SUBJECTS = ['vm', 'host', 'group', 'resource', 'guestCluster', 'cluster', 'lun', 'array'];
-/** The commands whose names do not read as words. */
-const VERBS: Partial<Record<JournalEntry['name'], string>> = {
-  healFault: 'Heal a fault',
-  offlineGroup: 'Take offline',
-  onlineGroup: 'Bring online',
-  rebalanceLuns: 'Rebalance LUNs',
-  saveVm: 'Save state',
-};
-
-/** Finds a fault that was active: the action that heals it has only its id. */
-export type FaultOf = (id: FaultId) => Fault | undefined;
-
-/** Such as `Quick migrate: VM-SQL01`, or `Restore power to HVNODE02`. */
-export const actionText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultOf): string => {
-  const healed = entry.name === 'healFault' && faultOf?.(entry.args.fault);
-  if (healed) return repairText(healed, { nameOf });
-  if (entry.name === 'injectFault')
-    return `${FAULT_CATALOGUE[entry.args.fault.kind].label}: ${faultSubject(entry.args.fault, nameOf)}`;
-  const words = entry.name.replace(/Vm$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  const verb = VERBS[entry.name] ?? words[0].toUpperCase() + words.slice(1);
-  const subject = SUBJECTS.map((field) => (entry.args as Partial<Record<string, AnyId>>)[field]).find(
-    Boolean,
-  );
-  return subject ? `${verb}: ${nameOf(subject)}` : verb;
-};
 
 const TURNING_POINTS: Partial<Record<FactName, string>> = {
   groupTakenOver: 'Failover began',

@@ -4,7 +4,7 @@ import { counted, listed } from '../../domain/text/listed.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { gestureIn } from '../../protocol/gesture.ts';
-import { actionText, type FaultOf } from './marks.ts';
+import { actionText, type FaultOf } from '../play/action-text.ts';
 import { placeIn } from './order-key.ts';
 import type { Begun, Position, StoredEntry } from './timeline.ts';
 

@@ -18,7 +18,7 @@ test('given a template, when a highly available machine is made from it, then it
     await click(page.getByRole('link', { name: 'Virtual Machines' }));
     await click(lab.actions.getByRole('button', { name: 'New virtual machine' }));
     await dialog.getByRole('textbox', { name: 'Name' }).fill('VM-SQL01');
-    await expect(dialog.getByRole('alert')).toHaveText(/already a virtual machine named VM-SQL01/);
+    await expect(dialog.getByRole('alert').first()).toHaveText(/already a virtual machine named VM-SQL01/);
     await dialog.getByRole('textbox', { name: 'Name' }).fill('VM-SHOP01');
     await click(next);
     await expect(dialog.getByRole('checkbox', { name: /highly available/ })).toBeChecked();

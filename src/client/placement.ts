@@ -34,6 +34,8 @@ export const useRatings = (request: RatingRequest | null, fresh: string | number
   const subject = `${client.scope} ${JSON.stringify(request)}`;
   const { data, error } = useQuery<Ratings, ApiProblem>({
     queryKey: [client.scope, 'ratings', subject, goal, fresh],
+    // A dialog proposes the best host of its first answer, which must not be one from an earlier dialog.
+    gcTime: 0,
     queryFn: ({ signal }) => load(client, { goal, ...request! }, signal),
     placeholderData: (previous, query) => (query?.queryKey[2] === subject ? previous : undefined),
     enabled: request !== null,

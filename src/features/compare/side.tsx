@@ -1,15 +1,16 @@
 import type { ReactNode } from 'react';
 import { useHeadline, useIncident } from '../../explain/headline-band.tsx';
+import { availableIn } from '../../store/never-started.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
-import { allVmsIn, availableText } from '../../store/vm-rows.ts';
+import { availableText } from '../../store/vm-rows.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
 export const SIDE_NAMES = { left: 'Left', right: 'Right' };
 
 type SideProps = { side: keyof typeof SIDE_NAMES; name: string; map: ReactNode };
 
-const vmCount = stableValue(allVmsIn);
+const vmCount = stableValue(availableIn);
 
 /**
  * The time that Overview shows as the wait of users. It names the machines, because the application of a guest cluster is

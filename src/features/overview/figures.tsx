@@ -7,10 +7,9 @@ import { useClockText } from '../../store/clock.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { neverStartedIn } from '../../store/never-started.ts';
+import { availableIn, missingIn, neverStartedIn } from '../../store/never-started.ts';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
-import { allVmsIn } from '../../store/vm-rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
 import { formatCount } from '../../format/format.ts';
@@ -59,13 +58,14 @@ function Figure({ name, value, unit, tone, children }: FigureProps) {
   );
 }
 
-const vmCount = stableValue(allVmsIn);
+const vmCount = stableValue(availableIn);
 const comingCount = stableValue(
   ({ diagnosis }) =>
     diagnosis.machines.find(({ blocker }) => blocker.kind === 'stopped' && blocker.state === 'being created')
       ?.vms.length ?? 0,
 );
 const offCount = stableValue((state) => neverStartedIn(state).length);
+const missingCount = stableValue(missingIn);
 const downCount = stableValue((state) => downIn(state).length);
 
 function Available() {
@@ -73,7 +73,7 @@ function Available() {
   const failed = useDerived(downCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
-  const planned = vms - serving - frozen - failed - coming - off;
+  const planned = useDerived(missingCount) - failed - coming;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
@@ -105,6 +105,12 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     return Boolean(migration && tables.migrations.get(migration)?.live === null);
   });
   const clock = useClockText();
+  if (useDerived(vmCount).frozen > 0 && incident?.to !== null)
+    return (
+      <Figure name="Users are waiting" value="Frozen" tone="error">
+        an outage unless disks return
+      </Figure>
+    );
   if (incident === null)
     return (
       <Figure name="Users have been waiting" value="0 s">

@@ -7,8 +7,8 @@ import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { formatDuration } from '../../format/format.ts';
-import { totalOf } from './figures.ts';
+import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { stillDownIn, totalOf } from './figures.ts';
 import type { Run } from './run.ts';
 
 /** `until`: when the last of its outages ended. */
@@ -75,7 +75,11 @@ export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => 
   const what = !isAction(root) ? sentence : `${isOwn ? 'you' : 'an administrator'} chose "${sentence}"`;
   const more = `${formatDuration(costMs)} more downtime`;
   const par = needed.get(keyOf(run, worst));
+  const left = stillDownIn(run) - stillDownIn(solution);
   const effect = (): string => {
+    // What is still down has no duration.
+    if (left > 0 && worst.until === run.world.now)
+      return `${par && par.until < worst.until ? `${delayText(run, worst, par)} ` : ''}At the end, ${formatQuantity(left, 'virtual machine was', 'virtual machines were')} still down, unlike in the solution.`;
     if (isOwn && par)
       return `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`;
     if (par && par.until < worst.until) return `${delayText(run, worst, par)} The delay cost ${more}.`;

@@ -133,7 +133,10 @@ describe('given a LUN that is gone', () => {
     inject(engine, { kind: 'secondDiskFailure', array: 'array:1' });
     engine.runUntil(10 * MINUTE);
     const { stages, backAt } = answer(engine, 'recoveryPlan', {});
-    expect(stages.map(({ text }) => text)).toEqual(['Restore VM01, VM02 and VM03 from backup']);
+    expect(stages.map(({ text }) => text)).toEqual([
+      'Restore VM01, VM02 and VM03 from backup',
+      expect.stringMatching(/^Replace the disks/),
+    ]);
     for (const { name, args } of stages[0].steps) accepted(engine, name, args);
     engine.runUntil(backAt);
     expect(Object.values(engine.world.vms).map(isServing)).toEqual([true, true, true]);

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type BuildOptions, type Plugin } from 'vite';
 import { listFiles } from './scripts/list-files.ts';
+import { manual } from './scripts/manual/plugin.ts';
 import { separateWorkerEntry } from './scripts/worker-entry.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
@@ -98,6 +99,7 @@ export default defineConfig({
     firstDatacenter(),
     relaxPolicyInDevelopment(),
     fetchAgainAfterFailure(),
+    manual(),
     listFiles(),
   ],
   resolve: {

@@ -79,7 +79,7 @@ addEventListener('message', (event) => {
 
 const copyOf = (url) => {
   const { origin, pathname } = new URL(url);
-  return caches.match(origin + (pathname === folder ? `${folder}index.html` : pathname)).catch(() => {});
+  return caches.match(origin + pathname.replace(/\/$/, '/index.html')).catch(() => {});
 };
 
 /** The server wins, so that an update is shown at once. A proxy answers with 5xx for a server that is gone. */

@@ -136,6 +136,7 @@ const checkApp = async (): Promise<void> => {
     const [line] = (await Promise.race([once(output, 'line'), once(output, 'close')])) as string[];
     const address = /http:\S+/.exec(line ?? '')?.[0];
     assert.ok(address, `the command prints its address, not: ${line}`);
+    assert.match(await (await fetch(`${address}manual/`)).text(), /<h1 id="manual">/);
     await failOver(address);
   } finally {
     server.kill();

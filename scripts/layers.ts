@@ -104,6 +104,7 @@ const layers: Record<string, Layer> = {
   client: { folders: ['api', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
   store: { folders: ['protocol', 'domain'], packages: ['react', 'zustand'] },
   ui: { folders: [], packages: [...components, 'papaparse', 'zustand'] },
+  manual: { folders: ['ui'], packages: [] },
   explain: { folders: ['store', 'ui', 'domain'], packages: ['react'] },
   features: {
     folders: [

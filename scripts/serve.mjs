@@ -5,15 +5,16 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, resolve, sep } from 'node:path';
+import { basename, extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-const types = {
+export const types = {
   '.css': 'text/css; charset=utf-8',
+  '.gif': 'image/gif',
   '.html': 'text/html; charset=utf-8',
   '.ico': 'image/x-icon',
   '.js': 'text/javascript; charset=utf-8',
@@ -123,6 +124,8 @@ function answerFrom(dir, base) {
     if (`${path}/` === base) return send(308, { location: base });
     if (!path.startsWith(base)) return say(404, 'Not found.');
     const file = fileFor(dir, path.slice(base.length));
+    if (!file && fileFor(dir, `${path.slice(base.length)}/`))
+      return send(308, { location: `./${encodeURIComponent(basename(path))}/` });
     if (!file) return say(404, 'Not found.');
 
     const content = readFileSync(file);

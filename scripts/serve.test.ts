@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,6 +15,8 @@ afterEach(() => {
 const served = async (page: string): Promise<string> => {
   const dir = mkdtempSync(join(tmpdir(), 'failover-lab-serve-'));
   writeFileSync(join(dir, 'index.html'), page);
+  mkdirSync(join(dir, 'manual'));
+  writeFileSync(join(dir, 'manual', 'index.html'), 'The manual');
   // npm gives this date to every file of every package.
   utimesSync(join(dir, 'index.html'), 499_162_500, 499_162_500);
   const { server, port } = await serve({ host: '127.0.0.1', port: 0, base: '/', dir });
@@ -31,6 +33,13 @@ it('given a page from the package before, when the next one has the same size an
   const headers = { 'if-none-match': before.headers.get('etag')! };
   expect((await fetch(await served('<p>1</p>'), { headers })).status).toBe(304);
   expect(await (await fetch(await served('<p>2</p>'), { headers })).text()).toBe('<p>2</p>');
+});
+
+it('given the address of a folder without its slash, then the browser is sent to the one with it', async () => {
+  const address = await served('');
+  const response = await fetch(`${address}manual`);
+  expect([response.url, await response.text()]).toEqual([`${address}manual/`, 'The manual']);
+  expect((await fetch(`${address}manuals`)).status).toBe(404);
 });
 
 it.each([

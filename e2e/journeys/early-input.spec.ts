@@ -49,7 +49,7 @@ test('given menus that are still loading, when one is clicked and a key follows,
   const release = await holdBack(page, 'menu-parts');
   await Lab.visit(page);
   await page.getByText('Help', { exact: true }).click();
-  await pressAll(page, 'ArrowDown', 'Enter');
+  await pressAll(page, 'ArrowDown', 'ArrowDown', 'Enter');
   release();
   await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });

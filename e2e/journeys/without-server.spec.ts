@@ -81,6 +81,15 @@ test('given a visit, when the server is stopped, updated and replaced, then each
     expect(await statusOf('stories/a-dead-node/story.json')).toBe(200);
   });
 
+  await test.step('stopped: the manual opens, too, with its search', async () => {
+    const manual = await context.newPage();
+    await manual.goto(new URL('manual/?view=Map', page.url()).href);
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('The Map');
+    await manual.getByRole('searchbox').fill('quorum');
+    await manual.getByRole('search').getByRole('link').first().waitFor();
+    await manual.close();
+  });
+
   const next = test.info().outputPath('next');
   const html = readFileSync(join(DIST, 'index.html'), 'utf8');
   await test.step('updated: the first reload shows the new build, and the old copy goes', async () => {

@@ -1,5 +1,6 @@
 /** The dialogs that open from anywhere in the window, one at a time. Each is a chunk of its own. */
 import { useEffect, useState } from 'react';
+import manualPages from 'virtual:manual-titles';
 import type { CommandName } from '../api/contract/commands.ts';
 import type { OpenOther } from '../client/opening.ts';
 import type { CompareRequest } from '../domain/runs/comparison.ts';
@@ -150,6 +151,7 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
   const showMap = () => goTo('map');
   const { go } = usePlace();
   const help = {
+    manualPages,
     onWord: (asked: string) => onOpen({ kind: 'glossary', asked }),
     onLearn: (asked: string) => onOpen({ kind: 'learn', asked }),
     onEvents: (query: string) => {

@@ -76,6 +76,14 @@ describe('the search', () => {
     await waitFor(() => expect(onLearn).toHaveBeenCalledWith(id));
   });
 
+  it('given the title of a page of the manual, then it opens that page in another tab', async () => {
+    const open = vi.spyOn(window, 'open').mockReturnValue(null);
+    opened(SEARCH);
+    const options = await found('going back in time');
+    fireEvent.click(options.find(({ textContent }) => textContent.startsWith('Manual: Going back'))!);
+    await waitFor(() => expect(open).toHaveBeenCalledWith('manual/going-back.html', '_blank', 'noopener'));
+  });
+
   it('given an unfinished drill, then it offers no fault', async () => {
     opened(SEARCH, true);
     expect((await found('')).filter(({ textContent }) => textContent.endsWith('Fault'))).toEqual([]);

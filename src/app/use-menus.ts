@@ -155,6 +155,7 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
     },
   ];
   const help: Action[] = [
+    { id: 'manual', label: 'Manual', run: () => open('manual/', '_blank', 'noopener') },
     { id: 'learn', label: 'Learn…', icon: 'book', run: () => onOpen({ kind: 'learn' }) },
     { id: 'glossary', label: 'Glossary…', run: () => onOpen({ kind: 'glossary' }) },
     {

@@ -3,3 +3,8 @@ declare module 'virtual:first-datacenter' {
   const scenario: Scenario;
   export default scenario;
 }
+
+declare module 'virtual:manual-titles' {
+  const pages: readonly { title: string; page: string }[];
+  export default pages;
+}

@@ -36,6 +36,7 @@ export function ActionsPane({ sections, isFolded, onToggle }: ActionsPaneProps) 
 }
 
 function Icons({ title, actions }: ActionListProps) {
+  'use no memo'; // The pane remembers it already, and everybody waits for its code.
   const shown = withIcons({ actions });
   if (shown.length === 0) return null;
   return (

@@ -1,6 +1,7 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
 import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
 import type { ExplainedWord } from './explained.tsx';
+import { manualPageOf, type ManualTopic } from './manual-pages.ts';
 import { DialogNotices } from './notice-lines.tsx';
 import { InDialogContext } from './popup-layer.ts';
 import { DiscardQuestion, useUnsavedInput } from './unsaved-input.tsx';
@@ -21,6 +22,8 @@ type DialogProps = {
   wide?: boolean;
   /** What the dialog is about: F1 explains it, wherever the focus is. */
   word?: ExplainedWord;
+  /** Finds the dialog's page of the manual, where its title does not. */
+  topic?: ManualTopic;
   /** The user has changed something that is not in a text field on screen, and closing would lose it. */
   hasDraft?: boolean;
 };
@@ -58,7 +61,11 @@ type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
   onChange: FormEventHandler;
 };
 
-function Content({ title, description, children, buttons, wide, word, question, onChange }: ContentProps) {
+function Content(props: ContentProps) {
+  const { title, description, children, buttons, wide, word, topic, question, onChange } = props;
+  const page = manualPageOf(topic ?? title);
+  // The link must not get the first focus, even in a dialog that has no other control yet.
+  const [hadFocus, setHadFocus] = useState(false);
   // Before anything inside takes the focus: what does so by itself would be taken for where it came from.
   const [opener] = useState(() => document.activeElement);
   const isThere = () => opener instanceof HTMLElement && opener !== document.body && opener.isConnected;
@@ -67,6 +74,7 @@ function Content({ title, description, children, buttons, wide, word, question, 
       className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
       finalFocus={() => (isThere() ? (opener as HTMLElement) : true)}
       onChange={onChange}
+      onFocus={() => setHadFocus(true)}
     >
       <BaseDialog.Title className="ui-dialog-title">
         <span data-word={word}>{title}</span>
@@ -84,6 +92,16 @@ function Content({ title, description, children, buttons, wide, word, question, 
       )}
       {question}
       <DialogNotices />
+      {page && (
+        <a
+          className="ui-manual"
+          href={`manual/${page}`}
+          target="_blank"
+          aria-label="Manual"
+          title="Manual"
+          tabIndex={hadFocus ? 0 : -1}
+        />
+      )}
     </BaseDialog.Popup>
   );
 }

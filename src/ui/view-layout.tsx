@@ -74,6 +74,15 @@ export function ViewLayout(props: ViewLayoutProps) {
             {tabs && !hasSheets && <ViewTabs tabs={tabs} current={title} />}
             <span className="ui-view-count">{typeof count === 'number' ? formatCount(count) : count}</span>
             {tools}
+            {!band && (
+              <a
+                className="ui-manual"
+                href={`manual/?view=${title}`}
+                target="_blank"
+                aria-label="Manual"
+                title="Manual"
+              />
+            )}
           </header>
           {band && (
             <Part name="The headline" look="line" loading={null}>

@@ -8,6 +8,7 @@ export const ViewTabsContext = createContext<readonly ViewTab[] | null>(null);
 
 /** They are links, because each view has its own address. */
 export function ViewTabs({ tabs, current }: { tabs: readonly ViewTab[]; current: string }) {
+  'use no memo'; // It is drawn only when the view changes, and everybody waits for its code.
   return (
     <nav className="ui-view-tabs" aria-label="Related views">
       {tabs.map(({ title, href }) => (

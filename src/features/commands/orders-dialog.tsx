@@ -102,6 +102,7 @@ export function OrdersDialog(props: OrdersDialogProps) {
   return (
     <Dialog
       title={step?.form.title ?? (search.faultsOnly ? 'Inject a fault' : 'Search')}
+      topic={step?.form.fault ? 'Inject a fault' : undefined}
       word={step ? orderWord(step.form) : undefined}
       open
       wide

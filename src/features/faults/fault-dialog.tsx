@@ -42,6 +42,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
   return (
     <Dialog
       title={only ? `Kill node ${only.name}` : inject}
+      topic="Inject a fault"
       open
       wide
       onClose={onClose}

@@ -25,6 +25,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
   return (
     <Dialog
       title={title}
+      topic="Evacuate node"
       word="evacuateNode"
       open
       wide

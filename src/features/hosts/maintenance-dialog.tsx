@@ -45,6 +45,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
   return (
     <Dialog
       title={`Start maintenance mode on ${host.name}`}
+      topic="Start maintenance mode"
       word="maintenanceMode"
       open
       wide

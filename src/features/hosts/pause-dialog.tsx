@@ -26,6 +26,7 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
   return (
     <Dialog
       title={`Pause ${host.name}`}
+      topic="Pause node"
       word="pauseNode"
       open
       onClose={onClose}

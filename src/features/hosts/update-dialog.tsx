@@ -53,6 +53,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   return (
     <Dialog
       title={`Update ${name}`}
+      topic="Update cluster"
       word="rollingUpdate"
       open
       wide

@@ -92,6 +92,7 @@ export function MapPane({
             }}
           />
         )}
+        <a className="ui-manual" href="manual/?view=Map" target="_blank" aria-label="Manual" title="Manual" />
       </div>
       <div className="map-pane" ref={ref}>
         {pane && (

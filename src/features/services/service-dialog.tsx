@@ -73,6 +73,7 @@ export function ServiceDialog({ service, all, fromRoles, onDone, onClose }: Serv
   return (
     <Dialog
       title={title}
+      topic="Change service"
       description={fromRoles ? FROM_ROLES : undefined}
       open
       wide

@@ -73,6 +73,7 @@ export function FailoverDialog({ site, to, onClose }: Props) {
   return (
     <Dialog
       title={`Fail over ${nameOf(site)}`}
+      topic="Fail over site"
       open
       onClose={onClose}
       description="The copies of its LUNs become writable in the other site. The virtual machines start there in order: domain controllers, databases, mail and files, applications, web."

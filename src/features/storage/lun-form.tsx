@@ -53,6 +53,7 @@ export function LunForm({
   return (
     <Dialog
       title={title}
+      topic="Storage"
       description={description}
       word="lun"
       open

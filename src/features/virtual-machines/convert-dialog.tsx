@@ -64,6 +64,7 @@ export function ConvertDialog({ vm, onClose }: { vm: VmId; onClose: () => void }
   return (
     <Dialog
       title={`Convert ${nameOf(vm)} to Hyper-V`}
+      topic="Convert to Hyper-V"
       description="Its disks are copied to a Hyper-V host and converted from VMDK to VHD, while it is off."
       open
       wide

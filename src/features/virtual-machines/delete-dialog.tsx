@@ -37,6 +37,7 @@ export function DeleteDialog({ vms, onClose, onDeleted }: DeleteDialogProps) {
   return (
     <Dialog
       title={`Delete ${named(vms)}`}
+      topic="Delete virtual machine"
       open
       onClose={onClose}
       buttons={

@@ -95,6 +95,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
   return (
     <Dialog
       title={`Migrate ${what}`}
+      topic="Migrate virtual machine"
       open
       wide
       onClose={onClose}

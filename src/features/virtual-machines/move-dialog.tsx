@@ -79,6 +79,7 @@ export function MoveDialog({ vm, toHost, scopes, onClose }: MoveDialogProps) {
   return (
     <Dialog
       title={`Migrate ${nameOf(vm)}`}
+      topic="Move virtual machine"
       open
       wide
       onClose={onClose}

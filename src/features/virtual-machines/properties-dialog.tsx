@@ -98,6 +98,7 @@ function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm
   return (
     <Dialog
       title={`Properties of ${vm.name}`}
+      topic="Change properties"
       open
       wide
       hasDraft={isChanged}

@@ -58,6 +58,7 @@ export function VmotionDialog({ vms, to: first, onClose }: VmotionDialogProps) {
   return (
     <Dialog
       title={`Migrate ${who} with VMotion`}
+      topic="Migrate with VMotion"
       description="Memory is copied to another ESX host while the guest keeps running."
       open
       wide

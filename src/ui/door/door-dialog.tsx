@@ -82,6 +82,7 @@ export function DoorDialog({ parcel, startsNeutral = false, onChoose, onCopied, 
   return (
     <Dialog
       title={title}
+      topic="Save"
       open
       onClose={onClose}
       description={[contains, parcel.also].filter(Boolean).join(' ')}

@@ -1,4 +1,4 @@
-/** What the search knows besides actions and objects: words, lessons, drills and Windows event IDs. */
+/** What the search knows besides actions and objects: words, lessons, drills, pages of the manual and Windows event IDs. */
 import { EVENT_MEANINGS } from '../../../domain/outages/event-meanings.ts';
 import { eventsOf, type Fact } from '../../../domain/facts.ts';
 import { COURSE } from '../../../domain/learn/course.ts';
@@ -10,6 +10,7 @@ import type { Result } from './entries.ts';
 import { scoreOf, splitWords, typedWord } from './matching.ts';
 
 export type HelpDoors = {
+  manualPages: readonly { title: string; page: string }[];
   onWord: (title: string) => void;
   /** Begins a lesson or a drill. */
   onLearn: (id: string) => void;
@@ -27,7 +28,7 @@ const KINDS = new Set(splitWords('glossary lesson lessons drill drills'));
 
 type Topic = Omit<Result, 'target'> & { names: readonly string[]; context: string; run: () => void };
 
-const topicsOf = ({ onWord, onLearn }: HelpDoors): Topic[] => [
+const topicsOf = ({ manualPages, onWord, onLearn }: HelpDoors): Topic[] => [
   ...Object.entries(WORDS).map(([id, { title, text, also = [] }]): Topic => ({
     id: `word-${id}`,
     icon: 'book',
@@ -57,6 +58,16 @@ const topicsOf = ({ onWord, onLearn }: HelpDoors): Topic[] => [
     names: [title],
     context: 'drill drills',
     run: () => onLearn(id),
+  })),
+  ...manualPages.map(({ title, page }): Topic => ({
+    id: `manual-${page}`,
+    icon: 'book',
+    title: `Manual: ${title}`,
+    summary: '',
+    note: page.startsWith('rules/') ? 'Rules' : 'Manual',
+    names: [title],
+    context: 'manual',
+    run: () => open(`manual/${page}`, '_blank', 'noopener'),
   })),
 ];
 

@@ -32,6 +32,7 @@ export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   max: 'fastest',
   inject: 'break, chaos',
   learn: 'course, lessons, drills, training, tutorial, practice, progress',
+  manual: 'documentation, docs, handbook, user guide',
   keys: 'help, shortcuts, hotkeys',
   glossary: 'words, terms, dictionary, event ids',
   about: 'about, openapi, report a bug',

@@ -70,6 +70,7 @@ export function CopyDialog({ original, earlier, onDone, onClose }: CopyDialogPro
   return (
     <Dialog
       title={title}
+      topic="Clone virtual machine"
       description={isClone ? CLONE_TEXT : DEPLOY_TEXT}
       open
       wide

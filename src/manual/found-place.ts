@@ -1,0 +1,22 @@
+/** A section can be many screens long, so a result of the search leads on to the paragraph or row that has its words. */
+import { bestOf } from './find.ts';
+
+export const WORDS_PARAMETER = 'find';
+
+const BLOCKS = 'p, li, tr, pre';
+
+const blocksBelow = (heading: Element | null): Element[] => {
+  const blocks: Element[] = [];
+  for (let next = heading?.nextElementSibling; next && !next.id; next = next.nextElementSibling)
+    blocks.push(...(next.matches(BLOCKS) ? [next] : next.querySelectorAll(BLOCKS)));
+  return blocks;
+};
+
+export const showFoundPlace = (): void => {
+  const words = new URLSearchParams(location.search).get(WORDS_PARAMETER)?.split(' ');
+  if (!words) return;
+  const blocks = blocksBelow(document.querySelector('main > :target') ?? document.querySelector('h1'));
+  const block = bestOf(blocks, ({ textContent }) => textContent, words);
+  block?.classList.add('manual-place');
+  block?.scrollIntoView({ block: 'center' });
+};

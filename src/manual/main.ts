@@ -1,0 +1,29 @@
+/** The script of every page of the manual. It runs before the page is drawn. `scripts/manual` builds the pages. */
+import { manualPageOf } from '../ui/manual-pages.ts';
+import { startTheme } from '../ui/theme.ts';
+import { showFoundPlace } from './found-place.ts';
+import { startSearch } from './search-box.ts';
+import './manual.css';
+
+const folder = new URL('.', (document.currentScript as HTMLScriptElement).src);
+
+// A view links here with its title, so that the console's first view need not load the table of pages.
+const page = manualPageOf(new URLSearchParams(location.search).get('view') ?? '');
+if (page) location.replace(new URL(page, folder));
+
+let stopTheme = startTheme();
+// The theme was changed in the console's tab.
+addEventListener('storage', () => {
+  stopTheme();
+  stopTheme = startTheme();
+});
+
+addEventListener('DOMContentLoaded', () => {
+  startSearch(document.querySelector('[role=search]')!, folder);
+  // Not `scrollIntoView`, which would scroll the page, too.
+  const current = document.querySelector<HTMLElement>('[aria-current]');
+  if (current && current.offsetTop > innerHeight * 0.7)
+    current.closest('nav')!.scrollTop = current.offsetTop - innerHeight / 2;
+});
+// Only now has the browser gone to the heading.
+addEventListener('load', showFoundPlace);

@@ -1,10 +1,11 @@
 /** The drill panel as a learner handles it. */
 import type { Locator, Page } from '@playwright/test';
+import { beginItem } from './learn.ts';
 
-/** Opens a drill of the course at its briefing, and returns its panel. */
+/** Opens a drill of Learn at its briefing, and returns its panel. */
 export const openDrill = async (page: Page, title: string): Promise<Locator> => {
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await page.getByRole('button', { name: new RegExp(`^Drill: ${title}`) }).click();
+  await beginItem(page, title);
   const panel = page.getByRole('complementary', { name: title });
   await panel.getByRole('button', { name: 'Start', exact: true }).waitFor();
   return panel;

@@ -11,7 +11,7 @@ const OFFERED = /\/(let-out|use-let-out|copy-out|door-dialog|parcel|open-source)
 const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
   'src/features/assessment/assessment-view.tsx': 'the sample table',
   'src/features/import/collector.tsx': 'the collector script',
-  'src/features/learn/course/progress-tools.ts': 'the ids of lessons and drills, and scores',
+  'src/features/learn/topics/progress-tools.ts': 'the ids of the items of Learn, and scores',
 };
 
 /** Files that use one of the names below for something else. */

@@ -52,7 +52,11 @@ const result = writeResult({
 });
 writeCopy(release, 'learner-files', {
   result: JSON.stringify(result),
-  progress: progressText({ lessons: ['why-quorum'], drills: { 'empty-a-host': 90 } }),
+  progress: progressText({
+    lessons: ['why-quorum'],
+    drills: { 'empty-a-host': 90 },
+    watched: ['story-a-dead-node'],
+  }),
 });
 
 const datacenters = [

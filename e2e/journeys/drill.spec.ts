@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { finishDrill, openDrill } from '../drills.ts';
+import { chooseTopic, learnOf } from '../learn.ts';
 
 test('given a drill, when it is solved with a hint and a reload, then nothing is lost and it scores 90 @main', async ({
   page,
@@ -58,8 +59,9 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
     await button('Skip to the end').press('Enter');
     await expect(panel).toContainText('The solution has ended.');
     await button('Back to the debrief').click();
-    await button('Show the course').click();
-    await expect(page.getByRole('button', { name: /^Drill: Users cannot reach/ })).toContainText(
+    await button('Continue in Learn').click();
+    await chooseTopic(page, 'The cluster is fine');
+    await expect(learnOf(page).getByRole('listitem').filter({ hasText: 'Users cannot reach' })).toContainText(
       'Best: 90 of 100',
     );
   });

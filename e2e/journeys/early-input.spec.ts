@@ -51,7 +51,7 @@ test('given menus that are still loading, when one is clicked and a key follows,
   await page.getByText('Help', { exact: true }).click();
   await pressAll(page, 'ArrowDown', 'ArrowDown', 'Enter');
   release();
-  await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
 });
 
 test('given a link, when a view is chosen before the rest of the window has loaded, then the link still opens', async ({
@@ -61,5 +61,5 @@ test('given a link, when a view is chosen before the rest of the window has load
   await Lab.visit(page, '#question=unknown');
   await page.getByRole('link', { name: 'Jobs' }).click();
   release();
-  await expect(page.getByRole('dialog', { name: 'Questions' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
 });

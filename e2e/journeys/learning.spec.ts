@@ -1,11 +1,13 @@
 import { expect, test, type FileChooser } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { beginItem, chooseTopic, learnOf } from '../learn.ts';
+import { Stage } from '../stage.ts';
 
-test('given a datacenter with work in it, when a lesson is taken, then it is completed and the datacenter comes back', async ({
+test('given a datacenter with work in it, when a story is watched and a lesson is taken, then both count and the datacenter comes back', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
-  const course = page.getByRole('dialog', { name: 'Learn' });
+  const learn = learnOf(page);
   const panel = page.getByRole('complementary', { name: 'What a failover costs' });
   const heading = (name: string) => panel.getByRole('heading', { name, exact: true });
   const press = async (...keys: string[]) => {
@@ -15,9 +17,18 @@ test('given a datacenter with work in it, when a lesson is taken, then it is com
   await lab.pause();
   const before = await lab.hash();
 
-  await test.step('the keys alone begin the lesson and answer its first question', async () => {
+  await test.step('the keys alone play the first story, whose end leads back to Learn', async () => {
     await page.getByRole('button', { name: 'Learn' }).press('Enter');
-    await expect(course.getByRole('button', { name: 'Start with lesson 1' })).toBeFocused();
+    await expect(learn.getByRole('button', { name: 'Watch the story' })).toBeFocused();
+    await press('Enter');
+    const stage = new Stage(page);
+    await expect(stage.sentence).toContainText('Four servers run');
+    for (let beat = 0; beat < 5; beat += 1) await stage.skip();
+    await learn.getByRole('button', { name: 'Watch the story again' }).waitFor();
+  });
+
+  await test.step('the keys alone begin the lesson and answer its first question', async () => {
+    await expect(learn.getByRole('button', { name: 'Start the lesson' })).toBeFocused();
     await press('Enter');
     await expect(heading('Think first')).toBeFocused();
     await press('Tab', 'Tab', 'Enter');
@@ -56,7 +67,9 @@ test('given a datacenter with work in it, when a lesson is taken, then it is com
   });
 
   await test.step('leaving the next lesson brings the datacenter back', async () => {
-    await panel.getByRole('button', { name: 'Start lesson 2' }).click();
+    await panel.getByRole('button', { name: 'Continue in Learn' }).click();
+    await learn.getByRole('heading', { name: 'How do I move a running machine?' }).waitFor();
+    await beginItem(page, 'Quick migration and live migration');
     await page.getByRole('complementary', { name: /^Quick migration/ }).waitFor();
     await page.getByRole('button', { name: 'Leave the lesson' }).click();
     await lab
@@ -68,7 +81,7 @@ test('given a datacenter with work in it, when a lesson is taken, then it is com
 
   await test.step('progress is saved, reset, and loaded only from a sound file', async () => {
     const choose = async (entry: RegExp) => {
-      await course.getByRole('button', { name: 'Progress' }).click();
+      await learn.getByRole('button', { name: 'Progress' }).click();
       await page.getByRole('menuitem', { name: entry }).click();
     };
     const load = async (file: Parameters<FileChooser['setFiles']>[0]) => {
@@ -76,13 +89,28 @@ test('given a datacenter with work in it, when a lesson is taken, then it is com
       await chooser.setFiles(file);
     };
     await page.getByRole('button', { name: 'Learn' }).click();
-    await course.getByRole('button', { name: /What a failover costs Completed/ }).waitFor();
+    const standing = learn.getByRole('button', { name: /host dies\? 2\sof\s3/ });
+    await standing.waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), choose(/^Save/)]);
     await choose(/^Reset/);
-    await course.getByRole('button', { name: 'Start with lesson 1' }).waitFor();
+    await standing.waitFor({ state: 'hidden' });
     await load({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from('{"format":') });
-    await expect(course.getByRole('alert')).toContainText('cut.json was not loaded. The file is incomplete');
+    await expect(learn.getByRole('alert')).toContainText('cut.json was not loaded. The file is incomplete');
     await load(await download.path());
-    await course.getByRole('button', { name: 'Continue with lesson 2' }).waitFor();
+    await standing.waitFor();
+  });
+
+  await test.step('a question counts at its result, and a sample opens', async () => {
+    await beginItem(page, 'The switch failed: why did everything stop?');
+    await page.getByRole('region', { name: 'Question' }).waitFor();
+    await lab.pause();
+    await lab.advance(6_000);
+    await page.getByRole('button', { name: 'More in Learn…' }).click();
+    await chooseTopic(page, 'network or storage');
+    await expect(learn.getByRole('listitem').filter({ hasText: 'The switch failed' })).toContainText(
+      'Watched',
+    );
+    await beginItem(page, 'Two nodes with a cloud witness');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two nodes with a cloud witness');
   });
 });

@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { Lab } from '../console.ts';
+import { beginItem } from '../learn.ts';
 import { layoutFaults, settled } from '../layout.ts';
 import { brokenWords, fingerOn, middleOf, showView } from '../phone.ts';
 import { PHONE, TABLET } from '../screens/windows.ts';
@@ -72,7 +73,7 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
 
       await test.step('a question stops on its result, and Try opens where the sides differ', async () => {
         await page.goto('./#question=');
-        await dialog.getByRole('link', { name: QUESTION.title }).tap();
+        await beginItem(page, QUESTION.title);
         await expect(headline).toContainText('CLUSTER1 is down');
         await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
         expect(await lab.read('/datacenter/reproduction')).toMatchObject({ at: QUESTION.resultAt });

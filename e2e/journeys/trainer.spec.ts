@@ -69,6 +69,7 @@ test('given a drill that a trainer made in the console, when it is solved in ano
       await panel.getByLabel('Your name').fill('Ada');
       const saved = await savedBy(panel, 'Save result');
       await press(other, 'Learn');
+      await press(other, 'My drills');
       await expect(other.getByRole('listitem', { name: TITLE })).toContainText('Best score: 100');
       await other.close();
       return saved;

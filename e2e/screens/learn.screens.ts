@@ -1,8 +1,10 @@
 import { test } from '@playwright/test';
+import { TOPICS } from '../../src/domain/learn/topics.ts';
+import { beginItem, chooseTopic } from '../learn.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
-const lessonThree =
+const quorumLesson =
   (prefix: string) =>
   async ({ page, lab, look }: Tour) => {
     const panel = page.locator('.learn-panel');
@@ -13,9 +15,9 @@ const lessonThree =
     };
     const click = (name: string | RegExp) => panel.getByRole('button', { name }).click();
     await page.goto('./#/learn');
-    await page.getByRole('button', { name: 'Start with lesson 1' }).waitFor();
-    await look(`${prefix}-course`);
-    await page.getByRole('button', { name: /Why a cluster needs quorum/ }).click();
+    await page.getByRole('button', { name: 'Watch the story' }).waitFor();
+    await look(`${prefix}-topics`);
+    await beginItem(page, 'Why a cluster needs quorum');
     await lookAt('Think first', 'think');
     await click(/^Both continue/);
     await lookAt('Do', 'do');
@@ -30,11 +32,22 @@ const lessonThree =
     await panel.getByText('Not right.').waitFor();
     await click(/^Room A continues/);
     await lookAt('Lesson completed', 'check');
+    await click('Continue in Learn');
+    await chooseTopic(page, 'need a witness');
+    await look(`${prefix}-progress`);
   };
 
-tour('learn: the course and a lesson', lessonThree('learn'));
+tour('learn: the topics and a lesson', quorumLesson('learn'));
+
+tour('learn: every topic', async ({ page, look }) => {
+  await page.goto('./#/learn');
+  for (const { id, title } of TOPICS.slice(1)) {
+    await chooseTopic(page, title);
+    await look(`learn-topic-${id}`);
+  }
+});
 
 test.describe(() => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
-  tour('phone: the course and a lesson', lessonThree('phone-learn'));
+  tour('phone: the topics and a lesson', quorumLesson('phone-learn'));
 });

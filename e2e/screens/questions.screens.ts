@@ -2,19 +2,19 @@ import { expect, test } from '@playwright/test';
 import { questionFile, QUESTIONS } from '../../src/features/questions/questions.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
+import { beginItem } from '../learn.ts';
 import { PICTURES } from './contact-sheet.ts';
 import { tour } from './tour.ts';
 
-tour('questions: list, answer and change', async ({ page, lab, look }) => {
+tour('questions: answer and change', async ({ page, lab, look }) => {
   const band = page.getByRole('region', { name: 'Question' });
-  const ask = async (title: RegExp) => {
-    await page.getByRole('link', { name: title }).click();
+  const ask = async (asked: string) => {
+    const { title } = QUESTIONS.find(({ id }) => id === asked)!;
+    await beginItem(page, title);
     await band.getByRole('heading', { name: title }).waitFor();
   };
-  await lab.choose('File', /^Questions/);
-  await page.getByRole('link', { name: /no witness/ }).waitFor();
-  await look('questions-list');
-  await ask(/no witness/);
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await ask('no-witness');
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor({ timeout: 60_000 });
   await page.reload();
   await band.waitFor();
@@ -24,7 +24,7 @@ tour('questions: list, answer and change', async ({ page, lab, look }) => {
   await look('questions-change');
   await page.keyboard.press('Escape');
   await band.getByRole('button', { name: /^More/ }).click();
-  await ask(/guest hangs/);
+  await ask('guest-hangs');
 
   // A design of the user's own has no answer, even with the name of a question, and only this one is kept.
   await lab.runFile({ ...questionFile(QUESTIONS[1]), orders: [] }, 60_000);
@@ -32,7 +32,7 @@ tour('questions: list, answer and change', async ({ page, lab, look }) => {
   await page.getByRole('dialog').getByRole('alert').waitFor();
   await look('questions-unknown');
   await expect(page.getByText(QUESTIONS[1].remedy)).toBeHidden();
-  await ask(/power is back/);
+  await ask('power-is-back');
   await band.getByRole('button', { name: 'Hide answer' }).click();
   await lab.choose('File', /^My datacenters/);
   const kept = page.getByRole('dialog').getByRole('listitem');

@@ -1,5 +1,6 @@
 import { test } from '@playwright/test';
 import { finishDrill } from '../drills.ts';
+import { chooseTopic } from '../learn.ts';
 import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedBy } from '../trainer.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
@@ -88,6 +89,7 @@ tour('trainer: make, send and collect', async (given) => {
   await look('trainer-received');
   await press(page, 'Cancel');
   await press(page, 'Learn');
+  await chooseTopic(page, 'My drills');
   await press(page, 'Send');
   await page.getByRole('button', { name: 'Copy link' }).waitFor();
   await look('trainer-my-drills');
@@ -97,6 +99,7 @@ tour('trainer: make, send and collect', async (given) => {
   await look('phone-trainer-results');
   await press(page, 'Close');
   await page.goto('./#/learn');
+  await chooseTopic(page, 'My drills');
   await press(page, 'Edit');
   await press(editorOf(page, 'Try out'), 'Back');
   await press(editorOf(page, 'Write the texts'), 'Back');

@@ -19,10 +19,10 @@ import { useDatacenter } from '../store/hooks.tsx';
 import { DialogPart } from '../ui/part.tsx';
 
 const FaultsPanel = later(async () => (await import('../features/faults/faults-panel.tsx')).FaultsPanel);
-const OrdersDialog = later(async () => (await import('../features/commands/orders-dialog.tsx')).OrdersDialog);
 const RestartDialog = later(
   async () => (await import('../features/commands/restart-dialog.tsx')).RestartDialog,
 );
+const OrdersDialog = later(async () => (await import('./orders-dialog.tsx')).OrdersDialog);
 const Compare = later(async () => (await import('./compare.tsx')).Compare);
 const BranchesDialog = later(
   async () => (await import('../features/time/branches-dialog.tsx')).BranchesDialog,
@@ -49,7 +49,6 @@ const openFileOf =
 const Import = later(async () => (await import('./datacenters/import.tsx')).Import);
 const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.tsx')).KeptDialog);
 const Report = later(async () => (await import('./report.tsx')).Report);
-const Questions = later(async () => (await import('./questions.tsx')).Questions);
 const OnCall = later(async () => (await import('./learn/on-call.tsx')).OnCall);
 const Results = later(async () => (await import('./learn/trainer/results.tsx')).Results);
 const Learn = later(async () => (await import('./learn/learn.tsx')).Learn);
@@ -81,8 +80,7 @@ export type Opened =
   | { kind: 'kept' }
   | { kind: 'link' }
   | { kind: 'report'; at?: number }
-  | { kind: 'questions'; asked?: string }
-  /** `asked`: a lesson or a drill that begins at once. */
+  /** `asked`: the key of an item that begins at once. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }
   | { kind: 'results' }
@@ -109,7 +107,6 @@ const TITLES: Record<Opened['kind'], string> = {
   kept: 'My datacenters',
   link: 'Copy link',
   report: 'Report',
-  questions: 'Questions',
   learn: 'Learn',
   'on-call': 'On call',
   results: 'Results',
@@ -148,12 +145,11 @@ export function Dialogs({ opened, ...props }: DialogsProps) {
 
 function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsProps) {
   const onClose = () => onOpen(null);
-  const showMap = () => goTo('map');
   const { go } = usePlace();
   const help = {
     manualPages,
     onWord: (asked: string) => onOpen({ kind: 'glossary', asked }),
-    onLearn: (asked: string) => onOpen({ kind: 'learn', asked }),
+    onLearn: (asked?: string) => onOpen({ kind: 'learn', asked }),
     onEvents: (query: string) => {
       onClose();
       go({ view: 'events', selected: null, tab: null, within: null, query });
@@ -227,20 +223,10 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       return <LinkDialog files={files} onClose={onClose} />;
     case 'report':
       return <Report files={files} at={opened.at} onClose={onClose} />;
-    case 'questions':
-      return (
-        <Questions
-          key={opened.asked}
-          asked={opened.asked}
-          files={files}
-          showMap={showMap}
-          onClose={onClose}
-        />
-      );
     case 'on-call':
       return <OnCall files={files} onClose={onClose} />;
     case 'learn':
-      return <Learn key={opened.asked} asked={opened.asked} files={files} onOpen={onOpen} />;
+      return <Learn key={opened.asked} asked={opened.asked} files={files} goTo={goTo} onOpen={onOpen} />;
     case 'results':
       return <Results onClose={onClose} />;
     case 'read':

@@ -4,10 +4,13 @@ import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EVENT_MEANINGS } from '../domain/outages/event-meanings.ts';
 import { FACTS } from '../domain/facts.ts';
+import type { Item } from '../domain/learn/item.ts';
 import { kill } from '../engine/testing/run.ts';
+import { helpFor } from '../features/commands/search/help.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import { NoticesProvider } from '../ui/notices.tsx';
 import { Dialogs, type Opened } from './dialogs.tsx';
+import { ITEMS } from './learn/catalog.ts';
 
 afterEach(cleanup);
 
@@ -70,6 +73,7 @@ describe('the search', () => {
     ['lesson 3', 'why-quorum'],
     ['quorum lesson', 'why-quorum'],
     ['drill electrician', 'the-electrician'],
+    ['story quick migration', 'story-quick-migration'],
   ])('given "%s", then the first result begins %s', async (text, id) => {
     const onLearn = opened(SEARCH);
     fireEvent.click((await found(text))[0]);
@@ -84,6 +88,21 @@ describe('the search', () => {
     await waitFor(() => expect(open).toHaveBeenCalledWith('manual/going-back.html', '_blank', 'noopener'));
   });
 
+  const doors = { items: ITEMS, manualPages: [], onWord: () => {}, onLearn: () => {}, onEvents: () => {} };
+
+  it.each(['Learn', 'Questions', 'Lessons', 'Drills'])('given "%s", then Learn comes first', (text) => {
+    const { results, isAsked } = helpFor(text, [], doors);
+    expect([results[0].title, isAsked]).toEqual(['Learn', true]);
+  });
+
+  it('given the title of any item of Learn, then it is among the first three results of Help', () => {
+    const isFound = ({ kind, id, title }: Item) =>
+      helpFor(title, [], doors)
+        .results.slice(0, 3)
+        .some((result) => result.id === `${kind}-${id}`);
+    expect(ITEMS.filter((item) => !isFound(item))).toEqual([]);
+  });
+
   it('given an unfinished drill, then it offers no fault', async () => {
     opened(SEARCH, true);
     expect((await found('')).filter(({ textContent }) => textContent.endsWith('Fault'))).toEqual([]);
@@ -96,7 +115,7 @@ describe('the glossary', () => {
     const onLearn = opened({ kind: 'glossary' });
     fireEvent.change(await screen.findByRole('searchbox'), { target: { value: 'split brain' } });
     expect(screen.getAllByRole('term').map(({ textContent }) => textContent)).toEqual(['Quorum']);
-    fireEvent.click(screen.getByRole('button', { name: /^Start lesson 3/ }));
+    fireEvent.click(screen.getByRole('button', { name: /^Start the lesson: Why a cluster/ }));
     expect(onLearn).toHaveBeenCalledWith('why-quorum');
   });
 

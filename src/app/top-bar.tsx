@@ -35,7 +35,10 @@ export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
           label="Main menu"
           icon="menu"
           iconOnly
-          actions={menus.map(({ id, label, actions }) => ({ id, label, items: actions }))}
+          actions={[
+            ...menus.map(({ id, label, actions }) => ({ id, label, items: actions })),
+            { id: 'learn', label: 'Learn…', run: onLearn },
+          ]}
         />
       ) : (
         <MenuBar menus={menus} />

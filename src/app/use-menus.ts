@@ -55,7 +55,6 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
       disabled: readOnly,
       run: () => onOpen({ kind: 'datacenters' }),
     },
-    { id: 'questions', label: 'Questions…', disabled: readOnly, run: () => onOpen({ kind: 'questions' }) },
     { id: 'save', label: 'Save…', icon: 'saved', separatorBefore: true, run: onSave },
     { id: 'neutral', label: 'Save with neutral names…', run: () => onOpen({ kind: 'save' }) },
     { id: 'link', label: 'Copy link…', run: () => onOpen({ kind: 'link' }) },
@@ -156,14 +155,7 @@ export function useMenus({ goTo, onOpen, onFile, onSave, present }: MenuTargets)
   ];
   const help: Action[] = [
     { id: 'manual', label: 'Manual', run: () => open('manual/', '_blank', 'noopener') },
-    { id: 'learn', label: 'Learn…', icon: 'book', run: () => onOpen({ kind: 'learn' }) },
     { id: 'glossary', label: 'Glossary…', run: () => onOpen({ kind: 'glossary' }) },
-    {
-      id: 'help-questions',
-      label: 'Questions…',
-      disabled: readOnly,
-      run: () => onOpen({ kind: 'questions' }),
-    },
     { id: 'keys', label: 'Keyboard', shortcut: 'F1', run: () => onOpen({ kind: 'help', about: 'keys' }) },
     { id: 'about', label: 'About Failover Lab', run: () => onOpen({ kind: 'help', about: 'about' }) },
   ];

@@ -216,7 +216,12 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
             </Part>
             {isPresenting && (
               <DialogPart title="The stage" onClose={present.run}>
-                <Present files={files} selected={place.selected ?? place.within} onClose={present.run} />
+                <Present
+                  files={files}
+                  selected={place.selected ?? place.within}
+                  onOpen={open}
+                  onClose={present.run}
+                />
               </DialogPart>
             )}
             <StatusBar onOpen={open} />

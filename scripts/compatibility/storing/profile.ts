@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { Lab } from '../../../e2e/console.ts';
 import { finishDrill } from '../../../e2e/drills.ts';
+import { beginItem } from '../../../e2e/learn.ts';
 import { MEASURED, send, VINFO } from '../../../e2e/inventories.ts';
 import { dropFiles, editorOf, forTrainers, healEverything, press, savedBy } from '../../../e2e/trainer.ts';
 import type { Profile } from '../../../src/worker/testing/stored-database.ts';
@@ -13,7 +14,7 @@ const completeFirstLesson = async (lab: Lab): Promise<void> => {
   const { page } = lab;
   const panel = page.getByRole('complementary', { name: 'What a failover costs' });
   await press(page, 'Learn');
-  await press(page, 'Start with lesson 1');
+  await beginItem(page, 'What a failover costs');
   await panel.getByRole('button', { name: 'About 10 seconds.' }).click();
   await lab.killNode('HVNODE02');
   await panel.getByRole('button', { name: 'Skip to the result' }).click();
@@ -112,7 +113,7 @@ export const storeProfile = async (page: Page): Promise<Profile> => {
   const imported = await readShown((path) => lab.read(path));
   // A lesson puts the imported datacenter into My datacenters, and sets it aside.
   await press(page, 'Learn');
-  await press(page, 'Continue with lesson 2');
+  await beginItem(page, 'Quick migration and live migration');
   await page.getByRole('heading', { name: 'Think first' }).waitFor();
   const local = await page.evaluate(() => Object.fromEntries(Object.entries<string>(localStorage)));
   return { databases: await dumpLists(page), local, drillLink, imported };

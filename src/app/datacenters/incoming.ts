@@ -25,10 +25,10 @@ export const useDroppedFile = (take: (...files: File[]) => void): void => {
 
 const dialogFor = (hash: string): Opened | null => {
   if (isLink(hash)) return { kind: 'read', from: { type: 'link', hash } };
-  if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] };
+  if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] || undefined };
   if (!hash.startsWith(QUESTION_START)) return null;
   // Forums often include the punctuation after a link in its address.
-  return { kind: 'questions', asked: hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0] };
+  return { kind: 'learn', asked: `question-${hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0]}` };
 };
 
 export const useOpenedLink = (take: (dialog: Opened) => void): void => {
@@ -36,7 +36,7 @@ export const useOpenedLink = (take: (dialog: Opened) => void): void => {
     const dialog = dialogFor(location.hash);
     if (dialog === null) return;
     // A reload must not ask again, and the address is for the console's own places.
-    history.replaceState(null, '', dialog.kind === 'questions' ? '#/map' : '#/overview');
+    history.replaceState(null, '', location.hash.startsWith(QUESTION_START) ? '#/map' : '#/overview');
     take(dialog);
   });
   useEffect(() => {

@@ -43,7 +43,7 @@ export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { o
         next={
           drill.title.startsWith(NIGHT_TITLE)
             ? { label: 'Next night…', run: () => onOpen({ kind: 'on-call' }) }
-            : { label: 'Show the course', run: () => onOpen({ kind: 'learn' }) }
+            : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) }
         }
         onLeave={onLeave}
       >

@@ -1,13 +1,17 @@
-/** The lessons and drills that come with the app: loads their files, and begins them. */
+/** The items that come with the app: loads their files, and begins them. */
 import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { ShownExercise } from '../../domain/learn/exercise.ts';
+import type { Item } from '../../domain/learn/item.ts';
 import { RIGHT_ANSWER } from '../../domain/learn/lesson.ts';
 import { newSitting } from '../../domain/learn/sitting.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { Item } from '../../features/learn/course/next-up.ts';
+import { legsOf } from '../../features/questions/pace.ts';
+import { QUESTIONS } from '../../features/questions/questions.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { readStored, writeStored } from '../../ui/stored.ts';
-import type { Begun, Exercises, ToBegin } from './exercises.ts';
+import type { DatacenterFiles } from '../datacenters/datacenter-files.ts';
+import { fetchSample } from '../datacenters/datacenters.ts';
+import type { Begun, ToBegin } from './exercises.ts';
 
 const fetched = async (path: string): Promise<unknown> => {
   const response = await fetch(path);
@@ -54,9 +58,27 @@ const drillNamed = async (id: string): Promise<ToBegin> => {
   return newSitting(read.drill, id, nextTurn(id));
 };
 
-export const beginItem = async (exercises: Exercises, item: Item, keep: boolean): Promise<Begun> => {
-  const next = await (item.kind === 'lesson' ? lessonNamed(item.id) : drillNamed(item.id)).catch(() => null);
-  if (next) return exercises.begin(next, keep);
+/** Loads what an item needs, and returns the function that opens its datacenter. */
+const openerOf = async (
+  files: DatacenterFiles,
+  { kind, id }: Item,
+): Promise<(keep: boolean) => Promise<Begun>> => {
+  if (kind === 'sample') {
+    const bytes = await fetchSample(`${id}.json`, document.baseURI);
+    return (keep) => files.openFile(bytes, keep);
+  }
+  if (kind === 'question') {
+    const question = QUESTIONS.find((one) => one.id === id)!;
+    const { scenarioOf } = await import('../datacenters/bundled.ts');
+    return (keep) => files.playLegs(scenarioOf(question), legsOf(question), keep);
+  }
+  const next = await (kind === 'lesson' ? lessonNamed(id as LessonId) : drillNamed(id));
+  return (keep) => files.exercises.begin(next, keep);
+};
+
+export const beginItem = async (files: DatacenterFiles, item: Item, keep: boolean): Promise<Begun> => {
+  const open = await openerOf(files, item).catch(() => null);
+  if (open) return open(keep);
   return {
     ok: false,
     message: `The ${item.kind} could not be loaded. Check that the server is running, and try again.`,

@@ -1,31 +1,51 @@
-/** The course, with the means to begin its lessons and drills. */
+/** The topics, with the means to begin their items. */
 import { use } from 'react';
-import { CourseDialog } from '../../features/learn/course/course-dialog.tsx';
+import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs.tsx';
+import { ITEMS } from './catalog.ts';
 import { beginItem, unfinishedTitle } from './items.ts';
-import { OwnDrills } from './trainer/own-drills.tsx';
+import { watchStory } from './story-address.ts';
+import { OwnDrills, useOwnDrills } from './trainer/own-drills.tsx';
 import { useTrainerActions } from './trainer/use-trainer-actions.ts';
 
-type LearnProps = { asked?: string; files: FilesLater; onOpen: (dialog: Opened | null) => void };
+type LearnProps = Pick<ViewProps, 'goTo'> & {
+  asked?: string;
+  files: FilesLater;
+  onOpen: (dialog: Opened | null) => void;
+};
 
-export function Learn({ asked, files, onOpen }: LearnProps) {
-  const { exercises } = use(files());
+export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
+  const files = use(load());
   const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
-  const { actions: forTrainers, showEditor } = useTrainerActions(exercises, onOpen);
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const { actions: forTrainers, showEditor } = useTrainerActions(files.exercises, onOpen);
+  const hasOwnDrills = Boolean(useOwnDrills().data?.length);
+  const onClose = () => onOpen(null);
   return (
-    <CourseDialog
+    <TopicsDialog
+      items={ITEMS}
       asked={asked}
       openTitle={openTitle}
-      begin={(item, keep) => beginItem(exercises, item, keep)}
+      begin={(item, keep) => {
+        if (item.kind === 'question') goTo('map');
+        return beginItem(files, item, keep);
+      }}
+      onStory={(id) => {
+        if (isVeiled) return onOpen({ kind: 'present' });
+        onClose();
+        watchStory(id);
+      }}
       onCall={() => onOpen({ kind: 'on-call' })}
       forTrainers={forTrainers}
       chooseFile={chooseFile}
-      onClose={() => onOpen(null)}
-    >
-      <OwnDrills exercises={exercises} onEdit={showEditor} onClose={() => onOpen(null)} />
-    </CourseDialog>
+      ownDrills={
+        hasOwnDrills && <OwnDrills exercises={files.exercises} onEdit={showEditor} onClose={onClose} />
+      }
+      onClose={onClose}
+    />
   );
 }

@@ -9,12 +9,14 @@ export type Progress = {
   lessons: readonly string[];
   /** The best score, by the id of the drill. */
   drills: Readonly<Record<string, number>>;
+  /** The keys of the stories and questions that were watched. Files may lack this field. */
+  watched: readonly string[];
 };
 
-export const NO_PROGRESS: Progress = { lessons: [], drills: {} };
+export const NO_PROGRESS: Progress = { lessons: [], drills: {}, watched: [] };
 
-export const isBlank = ({ lessons, drills }: Progress): boolean =>
-  lessons.length + Object.keys(drills).length === 0;
+export const isBlank = ({ lessons, drills, watched }: Progress): boolean =>
+  lessons.length + watched.length + Object.keys(drills).length === 0;
 
 export const bestScore = ({ drills }: Progress, id: string): number | null =>
   Object.hasOwn(drills, id) ? drills[id] : null;
@@ -24,13 +26,18 @@ export const withLesson = (progress: Progress, id: string): Progress => ({
   lessons: [...new Set([...progress.lessons, id])],
 });
 
+export const withWatched = (progress: Progress, key: string): Progress => ({
+  ...progress,
+  watched: [...new Set([...progress.watched, key])],
+});
+
 export const withScore = (progress: Progress, id: string, score: number): Progress => ({
   ...progress,
   drills: { ...progress.drills, [id]: Math.max(score, bestScore(progress, id) ?? 0) },
 });
 
-export const progressText = ({ lessons, drills }: Progress): string =>
-  `${JSON.stringify({ format: PROGRESS_FORMAT, lessons, drills }, null, 2)}\n`;
+export const progressText = ({ lessons, drills, watched }: Progress): string =>
+  `${JSON.stringify({ format: PROGRESS_FORMAT, lessons, drills, watched }, null, 2)}\n`;
 
 export type ReadProgress = { ok: true; progress: Progress } | { ok: false; reason: string };
 
@@ -43,18 +50,23 @@ const isScore = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= FULL_SCORE;
 
 const progressIn = (file: unknown): ReadProgress => {
-  const { format, lessons, drills } = isObject(file) ? file : ({} as Record<string, unknown>);
+  const { format, lessons, drills, watched = [] } = isObject(file) ? file : ({} as Record<string, unknown>);
   if (typeof format !== 'string' || !format.startsWith('failover-lab-progress/'))
     return refused('The file does not contain the progress of a learner.');
   if (format !== PROGRESS_FORMAT) return refused('The file was saved by a newer version of Failover Lab.');
   if (!Array.isArray(lessons) || !lessons.every(isId))
     return refused('The file is damaged: "lessons" must be a list of lessons.');
+  if (!Array.isArray(watched) || !watched.every(isId))
+    return refused('The file is damaged: "watched" must be a list of stories and questions.');
   if (!isObject(drills) || !Object.keys(drills).every(isId))
     return refused('The file is damaged: "drills" must name drills with their scores.');
   const wrong = Object.keys(drills).find((id) => !isScore(drills[id]));
   if (wrong !== undefined)
     return refused(`The file is damaged: "drills.${wrong}" must be a whole number from 0 to ${FULL_SCORE}.`);
-  return { ok: true, progress: { lessons: [...new Set(lessons)], drills: drills as Progress['drills'] } };
+  return {
+    ok: true,
+    progress: { lessons: [...new Set(lessons)], drills: drills as Progress['drills'], watched },
+  };
 };
 
 export const readProgress = (text: string): ReadProgress => {

@@ -1,6 +1,5 @@
 /** All words that the console explains, and all Windows event IDs that it logs. */
 import { useState } from 'react';
-import { lessonNumber } from '../../domain/learn/course.ts';
 import { lessonOf } from '../../domain/learn/word-lessons.ts';
 import { WORDS, type Word } from '../../domain/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -68,9 +67,7 @@ function Entry({ word, onLesson }: { word: Word } & Pick<Doors, 'onLesson'>) {
           <em>Example:</em> {example} {today}
         </p>
         {lesson && (
-          <LinkButton onClick={() => onLesson(lesson.id)}>
-            Start lesson {lessonNumber(lesson.id)}: {lesson.title}
-          </LinkButton>
+          <LinkButton onClick={() => onLesson(lesson.id)}>Start the lesson: {lesson.title}</LinkButton>
         )}
       </dd>
     </div>

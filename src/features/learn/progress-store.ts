@@ -1,11 +1,13 @@
 /** The learner's progress in this browser. All windows share it; without storage, it lasts as long as the page. */
 import { useSyncExternalStore } from 'react';
+import { keyOf } from '../../domain/learn/item.ts';
 import {
   NO_PROGRESS,
   progressText,
   readProgress,
   withLesson,
   withScore,
+  withWatched,
   type Progress,
 } from '../../domain/learn/progress.ts';
 
@@ -49,6 +51,12 @@ export const setProgress = (progress: Progress): void => {
 };
 
 export const recordLesson = (id: string): void => setProgress(withLesson(current().progress, id));
+
+/** Watching happens outside Learn, which is the place to report damaged progress, so it does not overwrite that. */
+export const recordWatched = (kind: 'story' | 'question', id: string): void => {
+  const { progress, trouble } = current();
+  if (trouble !== 'damaged') setProgress(withWatched(progress, keyOf({ kind, id })));
+};
 
 /** Keeps the score if it is the best one for this drill. */
 export const recordScore = (id: string, score: number): void =>

@@ -23,3 +23,10 @@ export const legsOf = ({ sentencesAt, resultAt }: Question): Leg[] => {
   const lastInstants = [...sentencesAt.map((at) => at - 1), resultAt];
   return lastInstants.flatMap((to, i) => legsOfSentence(lastInstants[i - 1] ?? 0, to));
 };
+
+/** How long a question plays on the screen. */
+export const playingMs = (question: Question): number =>
+  legsOf(question).reduce(
+    (sum, { to, speed, leastMs }, i, legs) => sum + Math.max(leastMs, (to - (legs[i - 1]?.to ?? 0)) / speed),
+    0,
+  );

@@ -34,7 +34,7 @@ export function QuestionBand({ question, onCompare, onMore, onHide }: QuestionBa
         >
           Try: {CHANGES[change.kind].label}
         </Button>
-        <Button onClick={onMore}>{isColumn ? 'More…' : 'More questions…'}</Button>
+        <Button onClick={onMore}>{isColumn ? 'More…' : 'More in Learn…'}</Button>
         {!isColumn && <Button onClick={onHide}>Hide answer</Button>}
       </div>
       {isColumn && (

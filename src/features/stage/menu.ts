@@ -3,7 +3,7 @@ import type { Command, Commands } from './use-commands.ts';
 import type { Show } from './use-show.ts';
 import { chooseFiles } from './windows.ts';
 
-export type Entry = Command & { id: string; about?: string };
+export type Entry = Command & { id: string; about?: string; topic?: string };
 export type Section = { title: string; entries: Entry[] };
 
 /** The room asks when it likes, so all questions of the story are offered. Those of this beat come first. */
@@ -61,8 +61,9 @@ const storyEntries = (show: Show): Entry[] => {
 
 export const menuOf = (show: Show, commands: Commands): Section[] => {
   const { talk, story, library, attempt, screen } = show;
-  const stories = library.stories.map(({ id, title, takes, shows }) => ({
+  const stories = library.stories.map(({ id, title, takes, shows, topic }) => ({
     id,
+    topic,
     label: title,
     about: `${shows} (${takes})`,
     run: () => attempt(() => story.open(id)),

@@ -24,21 +24,31 @@ export function StageMenu({
         {menu.map(({ title, entries }) => (
           <section key={title} aria-label={title}>
             <h2>{title}</h2>
-            {entries.map(({ id, label, key, run }) => (
-              <button
-                key={id}
-                type="button"
-                ref={id === current.id ? focus : null}
-                className={id === current.id ? 'ui-selected' : undefined}
-                aria-keyshortcuts={key}
-                aria-describedby="stage-about"
-                onFocus={() => setCursor(id)}
-                onPointerMove={() => setCursor(id)}
-                onClick={run}
-              >
-                {label} {key && <kbd aria-hidden="true">{key}</kbd>}
-              </button>
-            ))}
+            <div className={entries[0].topic && 'stage-topics'}>
+              {Array.from(
+                Map.groupBy(entries, ({ topic }) => topic),
+                ([topic = '', members]) => (
+                  <div key={topic}>
+                    {topic && <h3>{topic}</h3>}
+                    {members.map(({ id, label, key, run }) => (
+                      <button
+                        key={id}
+                        type="button"
+                        ref={id === current.id ? focus : null}
+                        className={id === current.id ? 'ui-selected' : undefined}
+                        aria-keyshortcuts={key}
+                        aria-describedby="stage-about"
+                        onFocus={() => setCursor(id)}
+                        onPointerMove={() => setCursor(id)}
+                        onClick={run}
+                      >
+                        {label} {key && <kbd aria-hidden="true">{key}</kbd>}
+                      </button>
+                    ))}
+                  </div>
+                ),
+              )}
+            </div>
           </section>
         ))}
       </nav>

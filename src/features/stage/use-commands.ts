@@ -61,11 +61,11 @@ const useLiveClock = ({ isFilm, setFilm, isReadOnly }: Show): Clock => {
 const storyClock = (
   talk: Talk,
   { isPlaying, at, scene }: Position,
-  { library: { stories }, openMenu }: Show,
+  { library: { stories, onEnd }, openMenu }: Show,
 ): Clock => {
   const following =
     stories[(stories.findIndex(({ title }) => title === talk.story.title) + 1) % stories.length];
-  const next = () => talk.next() || openMenu(following.id);
+  const next = () => talk.next() || (onEnd ? onEnd() : openMenu(following.id));
   return {
     back: { label: 'Back', key: 'PageUp', run: () => talk.back() },
     pause: {

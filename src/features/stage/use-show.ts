@@ -49,6 +49,10 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   const [problem, setProblem] = useState<string | null>(null);
   const live = useStore();
 
+  const { onWatched } = library;
+  const watched = talk && position?.beat === talk.story.beats.length - 1 ? story.id : null;
+  useEffect(() => void (watched !== null && onWatched(watched)), [watched, onWatched]);
+
   const isRunning = position?.isPlaying && cover === null;
   useEffect(() => {
     if (!isRunning) return;

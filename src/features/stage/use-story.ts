@@ -17,11 +17,16 @@ export type OpenedStory = {
 
 /** Its functions fail with a message for the presenter. */
 export type Library = {
-  stories: readonly (StoryCard & { id: string })[];
+  /** In the order of their topics. */
+  stories: readonly (StoryCard & { id: string; topic: string })[];
   /** A story of the list by its id, or the files of another one. */
   open: (source: string | readonly File[]) => Promise<OpenedStory>;
   /** Opens a scenario at its end, and keeps the datacenter that was open. */
   toConsole: (scenario: Scenario) => Promise<void>;
+  /** A story of the list has reached its last beat. */
+  onWatched: (id: string) => void;
+  /** Follows the last beat, in place of the menu. */
+  onEnd?: () => void;
 };
 
 /** `id` is null for a story from files. */

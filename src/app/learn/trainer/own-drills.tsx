@@ -11,13 +11,16 @@ import { SendDrill } from './send.tsx';
 type OwnDrillsProps = { exercises: Exercises; onEdit: () => void; onClose: () => void };
 
 /** The drills that were made or received in this browser. */
-export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
-  const { data = [], refetch } = useQuery({
+export const useOwnDrills = () =>
+  useQuery({
     queryKey: ['kept drills'],
     queryFn: keptDrills.list,
     refetchInterval: ({ state }) => state.data?.some(isUnstored) === true && LOOK_AGAIN_MS,
     ...OWN_QUERY,
   });
+
+export function OwnDrills({ exercises, onEdit, onClose }: OwnDrillsProps) {
+  const { data = [], refetch } = useOwnDrills();
   return (
     <OwnDrillList
       drills={data.map((drill) => ({ ...drill, isStored: !isUnstored(drill) }))}

@@ -1,8 +1,8 @@
-/** What the search knows besides actions and objects: words, lessons, drills, pages of the manual and Windows event IDs. */
+/** What the search knows besides actions and objects: words, the items of Learn, pages of the manual and Windows event IDs. */
 import { EVENT_MEANINGS } from '../../../domain/outages/event-meanings.ts';
 import { eventsOf, type Fact } from '../../../domain/facts.ts';
 import { COURSE } from '../../../domain/learn/course.ts';
-import { DRILLS } from '../../../domain/learn/drills.ts';
+import { keyOf, KIND_NAMES, type Item } from '../../../domain/learn/item.ts';
 import { LESSON_WORDS } from '../../../domain/learn/word-lessons.ts';
 import { WORDS } from '../../../domain/words.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -12,8 +12,9 @@ import { scoreOf, splitWords, typedWord } from './matching.ts';
 export type HelpDoors = {
   manualPages: readonly { title: string; page: string }[];
   onWord: (title: string) => void;
-  /** Begins a lesson or a drill. */
-  onLearn: (id: string) => void;
+  items: readonly Item[];
+  /** Opens Learn, or begins the item with this key. */
+  onLearn: (key?: string) => void;
   onEvents: (id: string) => void;
 };
 
@@ -24,11 +25,32 @@ const MOST = 6;
 const QUESTION = new Set(
   splitWords('what whats s is are does mean means meaning explain define definition why about'),
 );
-const KINDS = new Set(splitWords('glossary lesson lessons drill drills'));
+const KINDS = new Set(splitWords('glossary learn lesson lessons drill drills question questions'));
 
 type Topic = Omit<Result, 'target'> & { names: readonly string[]; context: string; run: () => void };
 
-const topicsOf = ({ manualPages, onWord, onLearn }: HelpDoors): Topic[] => [
+/** A lesson is also found by its number and by the words that it teaches. */
+const otherNamesOf = ({ kind, id }: Item): string[] =>
+  COURSE.flatMap((lesson, index) =>
+    kind === 'lesson' && lesson.id === id
+      ? [`lesson ${index + 1}`, ...LESSON_WORDS[lesson.id].map((word) => `${WORDS[word].title} lesson`)]
+      : [],
+  );
+
+const LEARN_NAMES =
+  'learn topics questions lessons drills course faq answers training tutorial practice progress';
+
+const topicsOf = ({ items, manualPages, onWord, onLearn }: HelpDoors): Topic[] => [
+  {
+    id: 'learn',
+    icon: 'book',
+    title: 'Learn',
+    summary: 'Stories, questions, lessons, samples and drills, by topic.',
+    note: 'Topics',
+    names: LEARN_NAMES.split(' '),
+    context: '',
+    run: () => onLearn(),
+  },
   ...Object.entries(WORDS).map(([id, { title, text, also = [] }]): Topic => ({
     id: `word-${id}`,
     icon: 'book',
@@ -39,25 +61,15 @@ const topicsOf = ({ manualPages, onWord, onLearn }: HelpDoors): Topic[] => [
     context: 'glossary',
     run: () => onWord(title),
   })),
-  ...COURSE.map(({ id, title }, index): Topic => ({
-    id: `lesson-${id}`,
+  ...items.map((item): Topic => ({
+    id: `${item.kind}-${item.id}`,
     icon: 'hint',
-    title: `Lesson ${index + 1}: ${title}`,
-    summary: '',
-    note: 'Lesson',
-    names: [`lesson ${index + 1}`, title, ...LESSON_WORDS[id].map((word) => `${WORDS[word].title} lesson`)],
-    context: 'lessons',
-    run: () => onLearn(id),
-  })),
-  ...DRILLS.map(({ id, title, level, takes }): Topic => ({
-    id: `drill-${id}`,
-    icon: 'hint',
-    title: `Drill: ${title}`,
-    summary: `Level ${level} of 3. Takes ${takes}.`,
-    note: 'Drill',
-    names: [title],
-    context: 'drill drills',
-    run: () => onLearn(id),
+    title: item.title,
+    summary: item.facts,
+    note: KIND_NAMES[item.kind],
+    names: [item.title, ...otherNamesOf(item)],
+    context: `${item.kind} ${item.kind}s`,
+    run: () => onLearn(keyOf(item)),
   })),
   ...manualPages.map(({ title, page }): Topic => ({
     id: `manual-${page}`,

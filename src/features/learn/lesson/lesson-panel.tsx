@@ -1,13 +1,14 @@
 /** A lesson beside the console. Its pages are Think first, the steps, Why and Check; `place.step` counts them from 0. */
 import { useEffect, useEffectEvent } from 'react';
-import { COURSE, lessonNumber, type LessonId } from '../../../domain/learn/course.ts';
+import { COURSE, type LessonId } from '../../../domain/learn/course.ts';
+import { DRILLS } from '../../../domain/learn/drills.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
 import { RIGHT_ANSWER, type Spot } from '../../../domain/learn/lesson.ts';
 import { LESSONS } from '../../../domain/learn/lessons/all.ts';
+import { TOPICS } from '../../../domain/learn/topics.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
-import { drillsOf } from '../course/next-up.ts';
 import { LearnPanel } from '../panel.tsx';
 import { recordLesson } from '../progress-store.ts';
 import { Prose } from '../prose.tsx';
@@ -24,13 +25,14 @@ type LessonPanelProps = {
   /** The view that the console shows. */
   view: string;
   onShow: (spot: Spot) => void;
-  /** Opens the course, or begins one of its lessons or drills. */
+  /** Opens Learn, or begins a drill. */
   onLearn: (id?: string) => void;
   onLeave: () => void;
 };
 
-function Completed({ number, onLearn }: { number: number; onLearn: (id: string) => void }) {
-  const drills = drillsOf(number);
+function Completed({ lesson, onLearn }: { lesson: LessonId; onLearn: (id: string) => void }) {
+  const topic = TOPICS.find((one) => one.lesson?.includes(lesson));
+  const drills = DRILLS.filter(({ id }) => topic?.drill?.includes(id));
   return (
     <section className="lesson-stage">
       <h3>Lesson completed</h3>
@@ -45,7 +47,6 @@ function Completed({ number, onLearn }: { number: number; onLearn: (id: string) 
 
 export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }: LessonPanelProps) {
   const lesson = LESSONS[id];
-  const number = lessonNumber(id);
   const notify = useNotify();
   const move = (change: Partial<LessonPlace>) =>
     void guide
@@ -57,8 +58,8 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
 
   const frame: Frame = (content, footer) => (
     <LearnPanel
-      kicker={`Lesson ${number} of ${COURSE.length}, page ${Math.min(place.step, why + 1) + 1} of ${why + 2}`}
-      title={COURSE[number - 1].title}
+      kicker={`Lesson, page ${Math.min(place.step, why + 1) + 1} of ${why + 2}`}
+      title={COURSE.find((one) => one.id === id)!.title}
       leaveLabel="Leave the lesson"
       onLeave={onLeave}
       footer={footer}
@@ -99,16 +100,15 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
     move({ answers: [...place.answers, given] });
   };
   const isCompleted = place.answers.includes(RIGHT_ANSWER);
-  const next = COURSE.at(number);
   return frame(
     <>
       <Check check={lesson.check} given={place.answers} onAnswer={answer} />
-      {isCompleted && <Completed number={number} onLearn={onLearn} />}
+      {isCompleted && <Completed lesson={id} onLearn={onLearn} />}
       {back('Back to the explanation', why)}
     </>,
     isCompleted && (
-      <Button look="primary" onClick={() => onLearn(next?.id)}>
-        {next ? `Start lesson ${number + 1}` : 'Show the course'}
+      <Button look="primary" onClick={() => onLearn()}>
+        Continue in Learn
       </Button>
     ),
   );

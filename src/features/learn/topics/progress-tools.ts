@@ -58,7 +58,7 @@ export const useProgressTools = (progress: Progress, chooseFile: (take: (file: F
       new Blob([progressText(progress)], { type: 'application/json' }),
       'json',
     );
-  const disabled = isBlank(progress) ? 'No lesson or drill has been completed yet.' : undefined;
+  const disabled = isBlank(progress) ? 'Nothing has been watched or completed yet.' : undefined;
   const actions: Action[] = [
     { id: 'save', label: 'Save to a file', disabled, run: save },
     { id: 'load', label: 'Load from a file…', run: () => chooseFile((file) => void load(file)) },

@@ -1,0 +1,80 @@
+/** The bars beside the short answers of the topics, measured in the stories, questions and lessons that show them. */
+import { expect, it } from 'vitest';
+import { countVotes } from '../../domain/clusters/quorum.ts';
+import { TOPICS, type TopicId } from '../../domain/learn/topics.ts';
+import { SECOND } from '../../domain/units.ts';
+import { ANSWERS } from '../../features/learn/topics/answers.ts';
+import { questionFile, QUESTIONS, type Question } from '../../features/questions/questions.ts';
+import { Learner } from '../../runs/lesson/testing/learner.ts';
+import { played } from '../../runs/story/testing/files.ts';
+import { plansOf } from '../../runs/what-if/history.ts';
+import { Replay } from '../../runs/what-if/replay.ts';
+import { finished } from '../../runs/what-if/testing/histories.ts';
+import { scenarioIn } from '../../testing/case-file.ts';
+
+const question = (id: string): Question => QUESTIONS.find((one) => one.id === id)!;
+
+const outagesIn = (asked: Question, isChanged = false) => {
+  const scenario = scenarioIn(questionFile(asked));
+  const plans = plansOf({ scenario, actions: [], at: 0, shown: '' });
+  // The changed run repeats the actions that the original has taken.
+  const original = finished(new Replay(plans.original).run(scenario.untilMs));
+  const plan = isChanged && plans.changed(asked.change);
+  if (plan && 'reason' in plan) throw new Error(plan.reason);
+  const { world, outages } = plan ? finished(new Replay(plan).run(scenario.untilMs)) : original;
+  return outages.map((outage) => ({ ...outage, name: world.vms[outage.vm].name }));
+};
+
+const secondsDown = (vm: string, ...run: Parameters<typeof outagesIn>): number =>
+  outagesIn(...run).reduce((sum, { name, from, to }) => sum + (name === vm ? to! - from : 0), 0) / SECOND;
+
+const figuresOf = (story: string, beat: number) =>
+  played(story).beats[beat].figures.map(({ amount }) => amount);
+const inSeconds = (ms: number) => ms / SECOND;
+
+const mayFail = (model: 'NM' | 'NDM', nodes: number): number => {
+  const { votes, need } = countVotes(model, nodes, nodes, model === 'NDM');
+  return votes - need;
+};
+
+const MEASURED: Record<TopicId, () => number[]> = {
+  failover: () => ['failover-time', 'four-minutes'].map((id) => secondsDown('FILE01', question(id))),
+  moving: () =>
+    [false, true].map((isChanged) => secondsDown('SQL01', question('quick-migration'), isChanged)),
+  patching: () =>
+    [false, true].map((isOfToday) =>
+      secondsDown('SQL01', {
+        ...question('four-minutes'),
+        design: { isOfToday },
+        orders: [
+          { at: '1s', do: 'evacuateNode', host: 'NODE1' },
+          { at: '3m', do: 'resumeNode', host: 'NODE1' },
+          { at: '4m', do: isOfToday ? 'liveMigrate' : 'quickMigrate', vm: 'SQL01', to: 'NODE1' },
+        ],
+      }),
+    ),
+  building: () => [2, 4, 8].map((hosts) => (hosts - 1) / hosts),
+  witness: () =>
+    [false, true].map(
+      (isChanged) => outagesIn(question('no-witness'), isChanged).filter(({ to }) => to === null).length,
+    ),
+  reserve: () => [mayFail('NM', 4), mayFail('NDM', 4), mayFail('NDM', 12)],
+  paths: () => [false, true].map((isChanged) => outagesIn(question('switch-failed'), isChanged).length),
+  guests: () => figuresOf('host-and-guest-clustering', 3).map(inSeconds),
+  diagnosis: () =>
+    new Learner('what-a-failover-costs')
+      .solve()
+      .next()
+      .outages[0].phases.map(({ ms }) => inSeconds(ms)),
+  sites: () => {
+    const { beats } = played('the-second-site');
+    return [beats[3], beats[5]].map(({ figures }) => inSeconds(figures[0].amount));
+  },
+  vmware: () => figuresOf('vmware-beside-hyper-v', 1).map(inSeconds),
+  cost: () => figuresOf('ten-workloads-on-one-server', 5),
+};
+
+it.each(TOPICS)('given the picture of "$title", then its bars are those of the simulation', ({ id }) => {
+  const { bars, format } = ANSWERS[id].picture;
+  expect(Object.values(bars).map(format)).toEqual(MEASURED[id]().map(format));
+});

@@ -1,0 +1,101 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
+import { COURSE } from '../../domain/learn/course.ts';
+import { keyOf, type Item } from '../../domain/learn/item.ts';
+import { LESSONS } from '../../domain/learn/lessons/all.ts';
+import { NO_PROGRESS } from '../../domain/learn/progress.ts';
+import { TOPICS, type ItemKind } from '../../domain/learn/topics.ts';
+import { itemNamed, nextUp, pathThrough, standingIn } from '../../features/learn/topics/path.ts';
+import { questionFile, QUESTIONS } from '../../features/questions/questions.ts';
+import { scenarioIn } from '../../testing/case-file.ts';
+import { ITEMS } from './catalog.ts';
+
+const idsIn = (folder: string) => readdirSync(`public/${folder}`).map((name) => name.replace('.json', ''));
+const json = (path: string) => JSON.parse(readFileSync(`public/${path}.json`, 'utf8'));
+
+it.each<[ItemKind, string[]]>([
+  ['story', idsIn('stories')],
+  ['question', QUESTIONS.map(({ id }) => id)],
+  ['lesson', idsIn('lessons')],
+  ['sample', idsIn('datacenters')],
+  ['drill', idsIn('drills')],
+])('given every %s that exists, then it is in exactly one topic', (kind, ids) => {
+  expect(TOPICS.flatMap((topic) => topic[kind] ?? []).toSorted()).toEqual(ids.toSorted());
+});
+
+it('given the key of an item, or the number that a lesson had in released addresses, then it names that item', () => {
+  expect(ITEMS.map((item) => itemNamed(ITEMS, keyOf(item)))).toEqual(ITEMS);
+  expect(['1', '3', '7', '13', '0', '99'].map((name) => itemNamed(ITEMS, name)?.id)).toEqual([
+    'what-a-failover-costs',
+    'why-quorum',
+    'maintenance-and-patching',
+    'votes-that-adapt',
+    undefined,
+    undefined,
+  ]);
+});
+
+const datacenterOf = ({ kind, id }: Item) => {
+  if (kind === 'question') return questionFile(QUESTIONS.find((one) => one.id === id)!);
+  if (kind === 'story') return json(`stories/${id}/datacenter`);
+  if (kind === 'drill') return json(`drills/${id}`).datacenter;
+  return json(`${kind === 'lesson' ? 'lessons' : 'datacenters'}/${id}`);
+};
+
+it('given the file of an item, then the item names the versions that its clusters run', () => {
+  const items = ITEMS.filter(({ kind }) => kind !== 'night');
+  const versionsOf = (item: Item) => {
+    const { clusters, hosts } = scenarioIn(datacenterOf(item));
+    const all = (clusters.length > 0 ? clusters : hosts).map(({ os }) => os ?? DEFAULT_OS);
+    return [...new Set(all)].map((os) => OS_NAMES[os].replace('Windows Server ', '')).join(' and ');
+  };
+  expect(items.map((item) => `${keyOf(item)}: ${item.facts.split('Server ')[1]}`)).toEqual(
+    items.map((item) => `${keyOf(item)}: ${versionsOf(item)}`),
+  );
+});
+
+it('given a lesson, then its length is that of reading 150 words a minute, and a minute for each step', () => {
+  const minutesOf = ({ id }: (typeof COURSE)[number]) =>
+    Math.ceil(JSON.stringify(LESSONS[id]).split(' ').length / 150) + LESSONS[id].steps.length;
+  expect(COURSE.map(({ minutes }) => minutes)).toEqual(COURSE.map(minutesOf));
+});
+
+const path = pathThrough(ITEMS);
+
+it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
+  expect(path.slice(0, 13).map(keyOf)).toEqual([
+    'story-a-dead-node',
+    'what-a-failover-costs',
+    'story-quick-migration',
+    'quick-and-live-migration',
+    'maintenance-and-patching',
+    'empty-a-host',
+    'story-a-whole-cluster-in-an-afternoon',
+    'restart-two-hosts',
+    'question-not-highly-available',
+    'a-new-virtual-machine',
+    'building-a-cluster',
+    'place-a-new-server',
+    'build-a-cluster',
+  ]);
+  const second = path.slice(path.findIndex(({ topic }) => topic === 'cost') + 1);
+  expect(second[0].id).toBe('four-minutes-too-long');
+  expect(second.map(({ level }) => level).join('')).toMatch(/^2+3+$/);
+  const scored = path.filter(({ kind }) => kind === 'lesson' || kind === 'drill').map(({ id }) => id);
+  expect(scored.toSorted()).toEqual([...idsIn('lessons'), ...idsIn('drills')].toSorted());
+});
+
+it('given all is done but a drill with 69 points, then that drill is next, and after it nothing', () => {
+  const drills = Object.fromEntries(idsIn('drills').map((id) => [id, 70]));
+  const all = { lessons: idsIn('lessons'), drills, watched: path.map(keyOf) };
+  const failed = { ...all, drills: { ...drills, 'empty-a-host': 69 } };
+  expect(nextUp(path, failed)?.id).toBe('empty-a-host');
+  expect(standingIn(path, failed, 'moving')).toEqual({ isBegun: true, done: 2, total: 3 });
+  expect([nextUp(path, failed, 'witness'), nextUp(path, all)]).toEqual([undefined, undefined]);
+});
+
+it('given a watched question, then the story with the same id is still to be watched', () => {
+  const progress = { ...NO_PROGRESS, watched: ['question-quick-migration'] };
+  expect(nextUp(path, progress, 'moving')).toMatchObject({ kind: 'story', id: 'quick-migration' });
+});

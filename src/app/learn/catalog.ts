@@ -1,0 +1,68 @@
+/** The items of all topics, in the order of the table, with what their own lists say about them. */
+import { DEFAULT_OS, OS_NAMES, type ClusterOs } from '../../domain/cluster-os.ts';
+import { COURSE } from '../../domain/learn/course.ts';
+import { DRILLS } from '../../domain/learn/drills.ts';
+import { keyOf, type Item } from '../../domain/learn/item.ts';
+import { TOPICS, type ItemKind } from '../../domain/learn/topics.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { playingMs } from '../../features/questions/pace.ts';
+import { QUESTIONS } from '../../features/questions/questions.ts';
+import { STORIES } from '../../runs/story/catalog.ts';
+import { DATACENTERS } from '../datacenters/datacenters.ts';
+
+/** By the key of the item, where it is not the default. The files load on demand, so a test compares this with them. */
+const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
+  'story-2008-beside-2008-r2': ['2008', '2008R2'],
+  'question-four-minutes': ['2022'],
+  'question-storage-timeout': ['2022'],
+  'question-two-at-once': ['2022'],
+  'quick-and-live-migration': ['2008', '2008R2'],
+  'votes-that-adapt': ['2022'],
+  'sample-cloud-witness': ['2022'],
+  'sample-four-in-two-sites': ['2022'],
+  'sample-r2-shared-volumes': ['2008R2'],
+  'sample-three-nodes': ['2022'],
+  'four-minutes-of-battery': ['2008R2'],
+  'four-minutes-too-long': ['2022'],
+  'the-wrong-node-first': ['2022'],
+};
+
+const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
+
+type Card = Pick<Item, 'id' | 'title' | 'level'> & { length: string };
+
+/** Returns "8 min" for "8 minutes, most of them in fast forward". */
+const lengthOf = (takes: string): string => takes.replace(/ minute.*/, ' min').replace(/ second.*/, ' s');
+
+const CARDS: Record<ItemKind, readonly Card[]> = {
+  story: STORIES.map(({ id, title, takes }) => ({ id, title, length: lengthOf(takes) })),
+  question: QUESTIONS.map((one) => ({
+    id: one.id,
+    title: one.title,
+    length: `${Math.ceil(playingMs(one) / MINUTE)} min`,
+  })),
+  lesson: COURSE.map(({ id, title, minutes }) => ({ id, title, length: `${minutes} min` })),
+  sample: DATACENTERS.map(({ file, name }) => ({
+    id: file.replace('.json', ''),
+    title: name,
+    length: 'Sample',
+  })),
+  drill: DRILLS.map(({ id, title, level, takes }) => ({ id, title, level, length: lengthOf(takes) })),
+  night: [{ id: 'on-call', title: 'On call', length: 'Hidden faults in a datacenter of your choice' }],
+};
+
+const versionOf = (kind: ItemKind, id: string): string | false =>
+  kind !== 'night' &&
+  `Server ${(VERSIONS[keyOf({ kind, id })] ?? [DEFAULT_OS])
+    .map((os) => OS_NAMES[os].replace('Windows Server ', ''))
+    .join(' and ')}`;
+
+export const ITEMS: readonly Item[] = TOPICS.flatMap((topic) =>
+  (Object.keys(CARDS) as ItemKind[]).flatMap((kind) =>
+    (topic[kind] ?? []).map((id) => {
+      const { length, ...card } = CARDS[kind].find((one) => one.id === id)!;
+      const facts = [length, card.level && LEVELS[card.level], versionOf(kind, id)];
+      return { ...card, kind, topic: topic.id, facts: facts.filter(Boolean).join(' · ') };
+    }),
+  ),
+);

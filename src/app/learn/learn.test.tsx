@@ -1,0 +1,137 @@
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Item } from '../../domain/learn/item.ts';
+import { NO_PROGRESS, progressText } from '../../domain/learn/progress.ts';
+import { openConsole } from '../../features/faults/testing/console.tsx';
+import {
+  recordLesson,
+  recordScore,
+  recordWatched,
+  setProgress,
+} from '../../features/learn/progress-store.ts';
+import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
+import { readHistory, remember } from '../../ui/input-history.ts';
+import { ITEMS } from './catalog.ts';
+
+const KEY = 'failover-lab progress /';
+
+beforeEach(() => setProgress(NO_PROGRESS));
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+type Begin = (item: Item, keep: boolean) => Promise<{ ok: true }>;
+
+const OPENED = Promise.resolve({ ok: true } as const);
+const nothing = () => {};
+
+const show = (asked?: string, open: Begin = () => OPENED) => {
+  const begin = vi.fn<Begin>(open);
+  const doors = { begin, onStory: nothing, onCall: nothing, onClose: nothing, chooseFile: nothing };
+  openConsole({ nodes: 2, vmsPerNode: 1 }).render(
+    <TopicsDialog
+      {...doors}
+      items={ITEMS}
+      asked={asked}
+      openTitle={null}
+      forTrainers={[]}
+      ownDrills={null}
+    />,
+  );
+  return begin;
+};
+
+const choose = async (name: RegExp) =>
+  fireEvent.click(within(await screen.findByRole('navigation')).getByRole('button', { name }));
+const blue = () => [...document.querySelectorAll('.ui-primary')];
+
+const storedByAnotherWindow = (text: string) =>
+  act(() => {
+    localStorage.setItem(KEY, text);
+    dispatchEvent(new StorageEvent('storage', { key: KEY }));
+  });
+
+it('given a lesson that another window completed, when a drill is scored here, then both are kept', async () => {
+  show();
+  storedByAnotherWindow(progressText({ ...NO_PROGRESS, lessons: ['maintenance-and-patching'] }));
+  act(() => recordScore('empty-a-host', 80));
+  await choose(/move a running/);
+  expect(screen.getByRole('article').textContent).toMatch(
+    /and patching .*Completed.*Empty a host.*Best: 80 of 100/,
+  );
+});
+
+it('given commands of a learner who completed nothing, when progress is reset, then they are gone until Undo', async () => {
+  remember('Get-VM');
+  show();
+  fireEvent.click(screen.getByRole('button', { name: 'Progress' }));
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'Reset' }));
+  const undo = await screen.findByRole('button', { name: 'Undo' });
+  expect(readHistory()).toEqual([]);
+  fireEvent.click(undo);
+  expect(readHistory()).toEqual(['Get-VM']);
+});
+
+it('given a browser that stores nothing, then Learn says so, and progress lasts as long as the page', async () => {
+  vi.stubGlobal('localStorage', undefined);
+  recordLesson('what-a-failover-costs');
+  show();
+  expect((await screen.findByRole('alert')).textContent).toContain('your progress is lost when you close it');
+  screen.getByRole('button', { name: 'Start the lesson again' });
+});
+
+it('given damaged progress, then Learn says so instead of failing', async () => {
+  show();
+  storedByAnotherWindow('{"lessons":');
+  expect((await screen.findByRole('alert')).textContent).toContain('damaged');
+  recordWatched('story', 'a-dead-node');
+  expect(localStorage.getItem(KEY)).toBe('{"lessons":');
+});
+
+it('given an address with an unknown lesson, then Learn says so and begins nothing', async () => {
+  const begin = show('99');
+  expect((await screen.findByRole('alert')).textContent).toContain('does not exist');
+  expect(begin).not.toHaveBeenCalled();
+});
+
+it('given the first story is watched, then the lesson of its topic has the only blue button, and Enter begins it', async () => {
+  recordWatched('story', 'a-dead-node');
+  const begin = show();
+  await waitFor(() => expect(blue()).toEqual([document.activeElement]));
+  screen.getByRole('button', { name: /host dies\? 1 of 3/ });
+  screen.getByRole('button', { name: 'Watch the story again' });
+  fireEvent.click(blue()[0]);
+  await waitFor(() => expect(begin.mock.calls[0][0].id).toBe('what-a-failover-costs'));
+});
+
+it('given the first lesson of a topic is completed, then the second one takes its button', async () => {
+  setProgress({ ...NO_PROGRESS, lessons: ['why-quorum'], watched: ['story-quorum-and-the-witness'] });
+  show();
+  await choose(/need a witness/);
+  const part = screen.getByRole('region', { name: 'Try' });
+  expect(part.textContent).toMatch(
+    /^TryThe witness .*Start the lessonWhy a cluster needs quorum .*Completed/,
+  );
+  expect(within(part).queryByText(/dynamic quorum/)).toBeNull();
+  fireEvent.click(within(part).getByRole('button', { name: 'More (2)' }));
+  within(part).getByRole('button', { name: 'Three nodes with dynamic quorum' });
+});
+
+it('given the list, when the arrow keys are pressed, then the topic follows, and parts without an item are left out', async () => {
+  show();
+  fireEvent.keyDown(await screen.findByRole('button', { name: /host dies\?/ }), { key: 'ArrowUp' });
+  expect(document.activeElement?.textContent).toContain('Does a cluster pay?');
+  expect(screen.getAllByRole('heading', { level: 4 }).map((one) => one.textContent)).toEqual([
+    'Watch',
+    'Try',
+  ]);
+});
+
+it('given a browser that cannot keep the datacenter, when a sample is opened, then it opens only after a warning', async () => {
+  const begin = show('sample-two-node', (_, keep) => (keep ? Promise.reject(new Error('full')) : OPENED));
+  expect((await screen.findByRole('alert')).textContent).toContain('cannot store the open datacenter');
+  expect(blue().map((one) => one.textContent)).toEqual(['Open the sample anyway']);
+  fireEvent.click(blue()[0]);
+  await waitFor(() => expect(begin.mock.calls.map(([, keep]) => keep)).toEqual([true, false]));
+});

@@ -1,0 +1,117 @@
+/** The topics of Learn in their order. Every story, question, lesson, sample and drill belongs to exactly one. */
+import type { LessonId } from './course.ts';
+
+export type ItemKind = 'story' | 'question' | 'lesson' | 'sample' | 'drill' | 'night';
+
+type Row = { id: string; title: string; lesson?: readonly LessonId[] } & {
+  [Kind in ItemKind]?: readonly string[];
+};
+
+const GROUPS = {
+  'Everyday work': [
+    {
+      id: 'failover',
+      title: 'What happens when a host dies?',
+      story: ['a-dead-node', 'server-core-or-full'],
+      question: ['failover-time', 'four-minutes'],
+      lesson: ['what-a-failover-costs'],
+      sample: ['reference', 'three-demonstrations'],
+      drill: ['four-minutes-too-long'],
+    },
+    {
+      id: 'moving',
+      title: 'How do I move a running machine?',
+      story: ['quick-migration', '2008-beside-2008-r2'],
+      question: ['quick-migration'],
+      lesson: ['quick-and-live-migration', 'maintenance-and-patching'],
+      sample: ['r2-shared-volumes'],
+      drill: ['empty-a-host', 'four-minutes-of-battery'],
+    },
+    {
+      id: 'patching',
+      title: 'How do I patch without downtime?',
+      story: ['a-whole-cluster-in-an-afternoon'],
+      drill: ['restart-two-hosts'],
+    },
+    {
+      id: 'building',
+      title: 'How do I build and grow a cluster?',
+      question: ['not-highly-available'],
+      lesson: ['a-new-virtual-machine', 'building-a-cluster'],
+      sample: ['two-node', 'four-nodes-and-a-spare'],
+      drill: ['place-a-new-server', 'build-a-cluster'],
+    },
+  ],
+  'When more fails': [
+    {
+      id: 'witness',
+      title: 'Why does a cluster need a witness?',
+      story: ['quorum-and-the-witness'],
+      question: ['no-witness', 'two-at-once'],
+      lesson: ['why-quorum', 'the-witness', 'votes-that-adapt'],
+      sample: ['cloud-witness', 'three-nodes'],
+      drill: ['the-electrician', 'the-wrong-node-first'],
+    },
+    {
+      id: 'reserve',
+      title: 'How many hosts may fail?',
+      story: ['half-of-the-servers'],
+      question: ['how-many-hosts', 'not-enough-memory'],
+      lesson: ['how-many-nodes-may-fail'],
+      sample: ['half-of-the-nodes-fail', 'twelve-nodes'],
+      drill: ['sql-does-not-start', 'before-the-weekend', 'two-hosts-left'],
+    },
+    {
+      id: 'paths',
+      title: 'What if the network or storage fails?',
+      story: ['one-lun-or-many'],
+      question: ['switch-failed', 'shared-lun', 'storage-timeout'],
+      lesson: ['two-of-everything', 'one-disk-one-owner'],
+      drill: ['the-file-server-froze', 'the-file-server-is-paused'],
+    },
+    {
+      id: 'guests',
+      title: 'The cluster is fine: why are users waiting?',
+      story: ['host-and-guest-clustering'],
+      question: ['guest-hangs'],
+      lesson: ['guest-clusters'],
+      drill: ['the-active-node', 'sql-is-unreachable'],
+    },
+    {
+      id: 'diagnosis',
+      title: 'How do I find out what happened?',
+      drill: ['two-interruptions'],
+      night: ['on-call'],
+    },
+    {
+      id: 'sites',
+      title: 'What if a whole site goes dark?',
+      story: ['the-second-site'],
+      question: ['power-is-back'],
+      lesson: ['domain-controllers'],
+      sample: ['four-in-two-sites', 'two-sites'],
+      drill: ['after-the-blackout', 'the-other-room-is-silent', 'site-a-is-silent'],
+    },
+  ],
+  'Choosing a design': [
+    {
+      id: 'vmware',
+      title: 'How does VMware compare?',
+      story: ['vmware-beside-hyper-v'],
+      sample: ['vmware-beside-hyper-v'],
+    },
+    {
+      id: 'cost',
+      title: 'Does a cluster pay?',
+      story: ['ten-workloads-on-one-server'],
+      sample: ['one-server-and-a-cluster', 'fuel-company', 'software-company'],
+    },
+  ],
+} as const satisfies Record<string, readonly Row[]>;
+
+export type TopicId = (typeof GROUPS)[keyof typeof GROUPS][number]['id'];
+export type Topic = Row & { id: TopicId; group: string };
+
+export const TOPICS: readonly Topic[] = Object.entries(GROUPS).flatMap(([group, rows]) =>
+  rows.map((row) => ({ ...row, group })),
+);

@@ -1,0 +1,126 @@
+/** The short answer of each topic, and its picture. `app/learn/answers.test.ts` measures every bar in the simulation. */
+import type { TopicId } from '../../../domain/learn/topics.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { formatCount, formatDuration, formatPercent } from '../../../format/format.ts';
+
+export type Picture = {
+  caption: string;
+  /** Red is down, violet is moving, and grey is neither. */
+  tone: 'error' | 'busy' | 'load';
+  format: (amount: number) => string;
+  bars: Record<string, number>;
+};
+
+const seconds = (amount: number) => (amount === 0 ? 'None' : formatDuration(amount * SECOND));
+const ofFour = (count: number) => `${count} of 4`;
+
+export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
+  failover: {
+    text: 'Its virtual machines lose their memory and boot again on the other hosts. From Windows Server 2016, the cluster first waits four minutes for the host to return.',
+    picture: {
+      caption: 'Downtime of a file server whose host loses power',
+      tone: 'error',
+      format: seconds,
+      bars: { 'Server 2008': 78, 'Server 2022': 307 },
+    },
+  },
+  moving: {
+    text: 'Quick migration saves its memory to disk, and users wait. Live migration, from Windows Server 2008 R2, copies the memory while the machine runs.',
+    picture: {
+      caption: 'Downtime of a SQL Server with 4 GB',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Quick migration (2008)': 51, 'Live migration (2008 R2)': 1 },
+    },
+  },
+  patching: {
+    text: 'Move the machines off one host, patch and restart it, and go on to the next. On Windows Server 2008, every move interrupts users. From 2008 R2, live migration shortens that to a pause.',
+    picture: {
+      caption: 'Downtime of a SQL Server with 4 GB that is moved away and back',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Server 2008': 98, 'Server 2022': 2 },
+    },
+  },
+  building: {
+    text: 'Validate the hosts, create the cluster, and make each virtual machine highly available: only those fail over. Keep the memory of one host free. The more hosts share that reserve, the less it costs.',
+    picture: {
+      caption: 'Share of the memory that is left when one of the equal hosts fails',
+      tone: 'load',
+      format: (share) => formatPercent(share),
+      bars: { '2 hosts': 1 / 2, '4 hosts': 3 / 4, '8 hosts': 7 / 8 },
+    },
+  },
+  witness: {
+    text: 'A cluster runs only with more than half of its votes, so that two halves never run the same machine. The witness adds the vote that breaks a tie. From Windows Server 2012 R2, the votes adapt after each loss that leaves a majority.',
+    picture: {
+      caption: 'Machines that stay down after one of two hosts fails, on Server 2008',
+      tone: 'error',
+      format: ofFour,
+      bars: { 'Without a witness': 4, 'With a witness': 0 },
+    },
+  },
+  reserve: {
+    text: 'As many as leave a majority of the votes, and enough memory for every machine. From Windows Server 2012 R2, the votes allow more losses if they come one after another.',
+    picture: {
+      caption: 'Hosts that may fail before the votes run out, on Server 2008',
+      tone: 'load',
+      format: formatCount,
+      bars: { '4 hosts': 1, '4 hosts and a witness': 2, '12 hosts and a witness': 6 },
+    },
+  },
+  paths: {
+    text: 'A second cluster network and a second storage path take over when the first one fails. Without them, machines go down although their hosts are running. From Windows Server 2016, machines that lose a shared volume pause for up to 30 minutes first.',
+    picture: {
+      caption: 'Machines that go down when the switch of a cluster network fails, on Server 2008',
+      tone: 'error',
+      format: ofFour,
+      bars: { 'One cluster network': 4, 'Two cluster networks': 0 },
+    },
+  },
+  guests: {
+    text: 'The cluster watches the virtual machine, not the application in it. Windows Server 2008 does not even notice a guest that hangs. A guest cluster watches from inside, and has a partner that is already running.',
+    picture: {
+      caption: 'Downtime of a database whose host loses power, on Server 2008',
+      tone: 'error',
+      format: seconds,
+      bars: { 'One virtual machine': 93, 'Guest cluster': 23 },
+    },
+  },
+  diagnosis: {
+    text: 'Begin with the outage of the machine: it shows when users lost it, and where the time went. Then read the events around that moment, and look for the first one that reports a failure.',
+    picture: {
+      caption: 'Where the time of one failover went, on Server 2008',
+      tone: 'busy',
+      format: seconds,
+      bars: { Detection: 7, Disk: 4.1, Boot: 66, App: 20 },
+    },
+  },
+  sites: {
+    text: 'The other site needs a majority of the votes, and a copy of the disks. Work since the last copy is lost. From Windows Server 2016, a cluster fails synchronous storage over by itself.',
+    picture: {
+      caption: 'Work that is lost if a site fails halfway between two copies, on Server 2008',
+      tone: 'error',
+      format: seconds,
+      bars: { 'A copy every hour': 1_800, 'A synchronous copy': 0 },
+    },
+  },
+  vmware: {
+    text: 'In 2008, VMotion moves a running machine with a short pause, which Hyper-V can do from 2008 R2. When a host dies, both boot its machines again on another host.',
+    picture: {
+      caption: 'Downtime of a SQL Server that is moved',
+      tone: 'busy',
+      format: seconds,
+      bars: { 'Hyper-V (2008)': 50, 'ESX 3.5 (2008)': 0.5 },
+    },
+  },
+  cost: {
+    text: 'A cluster shortens the outage after a host failure from hours to minutes. It pays if the downtime that it avoids costs more than the extra hosts, storage and licenses.',
+    picture: {
+      caption: 'Cost of one host failure for ten workloads, with example amounts and a repair of 4 hours',
+      tone: 'error',
+      format: (dollars) => `$${formatCount(dollars)}`,
+      bars: { 'One server': 71_957, 'Cluster of three': 225 },
+    },
+  },
+};

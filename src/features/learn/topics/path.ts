@@ -1,0 +1,71 @@
+/** The way through the topics: what counts as done, and what comes next. */
+import { COURSE } from '../../../domain/learn/course.ts';
+import { PASSING_SCORE } from '../../../domain/learn/drill.ts';
+import { keyOf, type Item } from '../../../domain/learn/item.ts';
+import { bestScore, type Progress } from '../../../domain/learn/progress.ts';
+import { TOPICS, type ItemKind, type TopicId } from '../../../domain/learn/topics.ts';
+
+export type Part = 'Watch' | 'Try' | 'Test yourself';
+
+const PARTS: Record<ItemKind, Part> = {
+  story: 'Watch',
+  question: 'Watch',
+  lesson: 'Try',
+  sample: 'Try',
+  drill: 'Test yourself',
+  night: 'Test yourself',
+};
+
+/** A beginner meets no medium drill in this many topics. */
+const GENTLE_TOPICS = 3;
+
+export const partsOf = (items: readonly Item[]) => [...Map.groupBy(items, ({ kind }) => PARTS[kind])];
+
+/** A sample and a night on call have no end, so they are never done. */
+export const isDone = (progress: Progress, item: Item): boolean => {
+  if (item.kind === 'lesson') return progress.lessons.includes(item.id);
+  if (item.kind === 'drill') return (bestScore(progress, item.id) ?? 0) >= PASSING_SCORE;
+  return progress.watched.includes(keyOf(item));
+};
+
+const firstRoundOf = (items: readonly Item[], takesMedium: boolean): Item[] => {
+  const watch = items.find(({ kind }) => PARTS[kind] === 'Watch');
+  const medium = takesMedium && items.find(({ level }) => level === 2);
+  return items.filter((one) => one === watch || one.kind === 'lesson' || one.level === 1 || one === medium);
+};
+
+/**
+ * The items that Learn proposes, in order. The first round takes from each topic its first Watch, its lessons, its easy
+ * drills and, after the gentle topics, one medium drill. The second takes the other drills, the hard ones last.
+ */
+export const pathThrough = (items: readonly Item[]): Item[] => {
+  const first = TOPICS.flatMap(({ id }, place) =>
+    firstRoundOf(
+      items.filter(({ topic }) => topic === id),
+      place >= GENTLE_TOPICS,
+    ),
+  );
+  const second = [2, 3].flatMap((level) => items.filter((one) => one.level === level));
+  return [...new Set([...first, ...second])];
+};
+
+/** The first item of the path that is not done, in one topic or in all. */
+export const nextUp = (path: readonly Item[], progress: Progress, topic?: TopicId): Item | undefined =>
+  path.find((one) => (topic ?? one.topic) === one.topic && !isDone(progress, one));
+
+/** Counts the parts of a topic. A part is done when the path has nothing left in it. */
+export const standingIn = (path: readonly Item[], progress: Progress, topic: TopicId) => {
+  const steps = path.filter((one) => one.topic === topic);
+  const parts = partsOf(steps);
+  return {
+    isBegun: steps.some((one) => isDone(progress, one)),
+    done: parts.filter(([, items]) => items.every((one) => isDone(progress, one))).length,
+    total: parts.length,
+  };
+};
+
+/** The item that an address names by its key. A lesson also has a number there. */
+export const itemNamed = (items: readonly Item[], name: string): Item | undefined => {
+  const key = COURSE.find((_, index) => String(index + 1) === name)?.id ?? name;
+  return items.find((one) => keyOf(one) === key);
+};

@@ -1,0 +1,129 @@
+/** One topic: its short answer, its picture, and a card each for Watch, Try and Test yourself. */
+import { useId, useState } from 'react';
+import { FULL_SCORE } from '../../../domain/learn/drill.ts';
+import { keyOf, type Item } from '../../../domain/learn/item.ts';
+import { bestScore, type Progress } from '../../../domain/learn/progress.ts';
+import type { ItemKind, Topic } from '../../../domain/learn/topics.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Icon, type IconName } from '../../../ui/icons.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { ANSWERS, type Picture } from './answers.ts';
+import { isDone, partsOf, type Part } from './path.ts';
+
+const ICONS: Record<Part, IconName> = { Watch: 'play', Try: 'hint', 'Test yourself': 'jobs' };
+
+const VERBS: Record<ItemKind, string> = {
+  story: 'Watch the story',
+  question: 'Watch the answer',
+  lesson: 'Start the lesson',
+  sample: 'Open the sample',
+  drill: 'Start the drill',
+  night: 'Choose a night',
+};
+
+const LINKS_IN_SIGHT = 2;
+/** In percent. An amount that is not zero stays visible beside a much larger one. */
+const SHORTEST_BAR = 0.8;
+
+function Lengths({ caption, tone, format, bars }: Picture) {
+  const most = Math.max(...Object.values(bars));
+  const lengthOf = (amount: number) => `${amount && Math.max(SHORTEST_BAR, (100 * amount) / most)}%`;
+  return (
+    <figure className="topic-lengths" data-tone={tone}>
+      <figcaption>{caption}</figcaption>
+      {Object.entries(bars).map(([label, amount]) => (
+        <p key={label}>
+          <span>{label}</span>{' '}
+          <svg role="img" aria-label={format(amount)}>
+            <rect width={lengthOf(amount)} height="100%" rx="3" />
+            <text x={lengthOf(amount)} dx={amount && 10} y="50%">
+              {format(amount)}
+            </text>
+          </svg>
+        </p>
+      ))}
+    </figure>
+  );
+}
+
+function Facts({ item, progress }: { item: Item; progress: Progress }) {
+  const best = item.kind === 'drill' ? bestScore(progress, item.id) : null;
+  const score = best !== null && `Best: ${best} of ${FULL_SCORE}`;
+  const done = item.kind === 'lesson' ? 'Completed' : 'Watched';
+  return (
+    <small>
+      <span>{item.facts}</span>{' '}
+      {isDone(progress, item) ? <StatusBadge status="good" text={score || done} /> : <span>{score}</span>}
+    </small>
+  );
+}
+
+type PageProps = {
+  items: readonly Item[];
+  /** The item that has the blue button. */
+  next: Item | undefined;
+  progress: Progress;
+  onBegin: (item: Item) => void;
+};
+
+/** The next item has the button, or else the first one. */
+function Way({ part, items, next, progress, onBegin }: PageProps & { part: Part }) {
+  const id = useId();
+  const [showsAll, showAll] = useState(false);
+  const lead = items.find((one) => one === next) ?? items[0];
+  const others = items.filter((one) => one !== lead);
+  return (
+    <section className="topic-way" data-next={lead === next || undefined} aria-label={part}>
+      <h4>
+        <Icon name={ICONS[part]} />
+        {part}
+      </h4>
+      <p id={id}>
+        <b>{lead.title}</b> <Facts item={lead} progress={progress} />
+      </p>
+      <Button look={lead === next ? 'primary' : 'plain'} aria-describedby={id} onClick={() => onBegin(lead)}>
+        {VERBS[lead.kind]}
+        {isDone(progress, lead) && ' again'}
+      </Button>
+      {others.length > 0 && (
+        <ul>
+          {(showsAll ? others : others.slice(0, LINKS_IN_SIGHT)).map((item) => (
+            <li key={keyOf(item)}>
+              <LinkButton onClick={() => onBegin(item)}>{item.title}</LinkButton>{' '}
+              <Facts item={item} progress={progress} />
+            </li>
+          ))}
+          {others.length > LINKS_IN_SIGHT && (
+            <li>
+              <button
+                type="button"
+                className="ui-link"
+                aria-expanded={showsAll}
+                onClick={() => showAll(!showsAll)}
+              >
+                {showsAll ? 'Less' : `More (${others.length - LINKS_IN_SIGHT})`}
+              </button>
+            </li>
+          )}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+export function TopicPage({ topic, ...props }: PageProps & { topic: Topic }) {
+  const { text, picture } = ANSWERS[topic.id];
+  return (
+    <>
+      <h3 className="topic-title">{topic.title}</h3>
+      <p className="topic-answer">{text}</p>
+      <Lengths {...picture} />
+      <div className="topic-ways">
+        {partsOf(props.items).map(([part, items]) => (
+          <Way key={part} {...props} part={part} items={items} />
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,148 @@
+/** Learn: the topics with the learner's progress. It opens at the next thing to do. */
+import { useState, type ReactNode } from 'react';
+import type { Item } from '../../../domain/learn/item.ts';
+import type { Progress } from '../../../domain/learn/progress.ts';
+import { TOPICS } from '../../../domain/learn/topics.ts';
+import type { Action } from '../../../ui/action.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { MenuButton } from '../../../ui/menu.tsx';
+import { ToolButton } from '../../../ui/tool-button.tsx';
+import { useProgress } from '../progress-store.ts';
+import { itemNamed, nextUp, pathThrough, standingIn } from './path.ts';
+import { useProgressTools, type Outcome } from './progress-tools.ts';
+import { DONE, TopicList, type Choice } from './topic-list.tsx';
+import { TopicPage } from './topic-page.tsx';
+import { useBeginning, type Doors } from './use-beginning.ts';
+import './topics.css';
+
+type TopicsDialogProps = Doors & {
+  items: readonly Item[];
+  /** The key of the item that an address or the search named. */
+  asked?: string;
+  /** The title of the lesson or drill that is in progress. */
+  openTitle: string | null;
+  forTrainers: readonly Action[];
+  chooseFile: (take: (file: File) => void) => void;
+  /** The list of the user's own drills, if there are any. */
+  ownDrills: ReactNode;
+};
+
+const OWN: Choice = { id: 'own', group: 'Made or received', title: 'My drills' };
+
+const KEPT =
+  'Your datacenter comes back after a lesson or a drill. A question or a sample keeps it in My datacenters.';
+const UNKNOWN = 'The address names something that does not exist in Learn. Choose from the topics.';
+const TROUBLES = {
+  blocked:
+    'This browser cannot store data for this page, so your progress is lost when you close it. To keep it, choose Progress, then Save to a file.',
+  damaged: 'The progress that was stored in this browser is damaged. Load it from a file, or begin again.',
+};
+
+const choicesOf = (path: readonly Item[], progress: Progress): Choice[] =>
+  TOPICS.map(({ id, group, title }, place) => {
+    const { isBegun, done, total } = standingIn(path, progress, id);
+    const count = done === 0 ? 'Begun' : `${done} of ${total}`;
+    const standing = done === total ? DONE : count;
+    return { id, group, title, number: place + 1, standing: isBegun ? standing : undefined };
+  });
+
+function Messages({ problems, outcome }: { problems: (string | null)[]; outcome: Outcome | null }) {
+  return (
+    <div className="topics-messages">
+      {problems.map(
+        (text) =>
+          text && (
+            <p key={text} role="alert">
+              {text}
+            </p>
+          ),
+      )}
+      {outcome && (
+        <p role={outcome.isProblem ? 'alert' : 'status'}>
+          {outcome.text} {outcome.undo && <LinkButton onClick={outcome.undo}>Undo</LinkButton>}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Enter then does the next thing. */
+const focusNext = (page: HTMLElement | null) =>
+  page?.closest('[role=dialog]')?.querySelector<HTMLElement>('.ui-primary')?.focus({ preventScroll: true });
+
+export function TopicsDialog(props: TopicsDialogProps) {
+  const { items, asked, openTitle, forTrainers, chooseFile, ownDrills, onCall, onClose } = props;
+  const { progress, trouble } = useProgress();
+  const { actions, outcome } = useProgressTools(progress, chooseFile);
+  const wanted = asked === undefined ? undefined : itemNamed(items, asked);
+  const { chosen, onBegin, problem, isLost, isPending } = useBeginning(wanted, props);
+  const path = pathThrough(items);
+  const [picked, pick] = useState<string | null>(null);
+  const proposed = wanted ?? items.find(({ kind, title }) => kind !== 'story' && title === openTitle);
+  const shown = picked ?? (proposed ?? nextUp(path, progress) ?? items[0]).topic;
+  const topic = TOPICS.find(({ id }) => id === shown) ?? (ownDrills ? undefined : TOPICS[0]);
+
+  if (wanted && problem === null)
+    return (
+      <Dialog title="Learn" open onClose={onClose} buttons={<Button onClick={onClose}>Close</Button>}>
+        <p role="status">Opening “{wanted.title}”…</p>
+      </Dialog>
+    );
+
+  const urgent =
+    chosen && problem !== null
+      ? { label: isLost ? `Open the ${chosen.kind} anyway` : 'Try again', run: () => onBegin(chosen) }
+      : openTitle !== null && { label: `Continue with “${openTitle}”`, run: onClose };
+  return (
+    <Dialog
+      title="Learn"
+      open
+      onClose={onClose}
+      buttons={
+        <>
+          <p className="topics-note" aria-live="polite">
+            {isPending ? `Opening “${chosen?.title}”…` : !isLost && KEPT}
+          </p>
+          <ToolButton action={{ id: 'on-call', label: 'On call…', run: onCall }} />
+          <MenuButton label="Progress" actions={actions} />
+          <MenuButton label="For trainers" actions={forTrainers} />
+          {urgent && (
+            <Button look="primary" aria-disabled={isPending} onClick={urgent.run}>
+              {urgent.label}
+            </Button>
+          )}
+        </>
+      }
+    >
+      <TopicList
+        choices={[...choicesOf(path, progress), ...(ownDrills ? [OWN] : [])]}
+        chosen={topic?.id ?? OWN.id}
+        onChoose={pick}
+      />
+      <div className="topics" ref={focusNext}>
+        <Messages
+          problems={[asked !== undefined && !chosen ? UNKNOWN : problem, trouble && TROUBLES[trouble]]}
+          outcome={outcome}
+        />
+        <article key={shown}>
+          {topic ? (
+            <TopicPage
+              topic={topic}
+              items={items.filter((one) => one.topic === topic.id)}
+              next={urgent ? undefined : nextUp(path, progress, topic.id)}
+              progress={progress}
+              onBegin={onBegin}
+            />
+          ) : (
+            ownDrills
+          )}
+        </article>
+      </div>
+      <div className="topics-close">
+        <ToolButton iconOnly action={{ id: 'close', label: 'Close', icon: 'close', run: onClose }} />
+      </div>
+    </Dialog>
+  );
+}

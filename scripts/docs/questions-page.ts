@@ -27,7 +27,7 @@ export const questionsPage = (): string => `<!doctype html>
     <main>
       <h1>Questions about Hyper-V failover clusters</h1>
       <p>Choose a question to watch it happen in <a href="./">Failover Lab</a>, a simulation that runs in your browser. Each link opens a small cluster with the virtual machines SQL01, FILE01, DC01 and WEB01, one second before the failure.</p>
-      <p>The answers apply to Windows Server 2008 and 2008 R2. Later versions differ, and all times are simulated.</p>${QUESTIONS.map(sectionOf).join('')}
+      <p>Unless an answer names another version, it applies to Windows Server 2008 and 2008 R2. All times are simulated.</p>${QUESTIONS.map(sectionOf).join('')}
     </main>
   </body>
 </html>

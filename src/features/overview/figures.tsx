@@ -79,7 +79,7 @@ function Available() {
     frozen > 0 && `${formatCount(frozen)} frozen`,
     planned > 0 && `${formatCount(planned)} in planned downtime`,
     coming > 0 && `${formatCount(coming)} being created`,
-    off > 0 && `${formatCount(off)} not started`,
+    off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
   ];
   return (
     <Figure

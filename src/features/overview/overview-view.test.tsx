@@ -68,7 +68,7 @@ describe('before anything happened', () => {
       vmsPerNode: 2,
       vm: (i) => (i === 0 ? { state: 'off' } : {}),
     });
-    expect(figures()[0]).toBe('7 of 8 1 not started');
+    expect(figures()[0]).toBe('7 of 7 1 more not started');
     expect(region('Current problems').getByText('None')).toBeTruthy();
     killNode('NODE2');
     runUntil(3_900);

@@ -43,6 +43,8 @@ type Context = {
   elsewhere: Elsewhere;
   readOnly: string | undefined;
   /** In a context menu, Migrate lists the nodes. */
+  /** The first selected machine, so that entries are made again when it changes. */
+  selected?: Vm | undefined;
   isMenu: boolean;
 };
 
@@ -114,7 +116,7 @@ export const selectionActions = (
   const { goTo, onTab, onInject, onCommand, onDialog } = elsewhere;
   const tables = context.tables();
   const [first] = ids;
-  const vm = tables.vms.get(first as VmId);
+  const vm = context.selected?.id === first ? context.selected : tables.vms.get(first as VmId);
   if (!vm) return [];
   const entry = (name: VmOrder): Action => {
     const action = entryOf(offers.find(({ order }) => order === name)!);

@@ -1,7 +1,8 @@
 import { useMemo, useSyncExternalStore } from 'react';
 
 import { useOrder } from '../../client/order.tsx';
-import { useStore } from '../../store/hooks.tsx';
+import type { VmId } from '../../domain/ids.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/action.ts';
@@ -33,13 +34,15 @@ export const useVmActions = (selection: ReadonlySet<string>, elsewhere: Elsewher
   const offers = useOffers(selection, entries);
   const readOnly = useReadOnly();
   const tables = () => store.getState().tables;
+  // Entries also depend on what no offer tells, such as a backup or a checkpoint.
+  const selected = useDatacenter((state) => state.tables.vms.get(selection.values().next().value as VmId));
 
   /** A context menu stands on the selection, except at the very instant at which it opens. */
   const isSelection = (ids: readonly string[]) =>
     ids.length === selection.size && ids.every((id) => selection.has(id));
 
   const build = (of: readonly Offer[], ids: ReadonlySet<string>, isMenu = false): Action[] | null =>
-    entries && entries.selectionActions(of, ids, { tables, order, elsewhere, readOnly, isMenu });
+    entries && entries.selectionActions(of, ids, { tables, order, elsewhere, readOnly, isMenu, selected });
 
   return {
     actions: selection.size === 0 ? [] : build(offers, selection),

@@ -168,11 +168,11 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
     case 'migrate':
       return <MigrateDialog vms={opened.vms} to={opened.to} onClose={onClose} />;
     case 'orders': {
-      const props = { ...opened, goTo, actions, help, forecast, onClose };
+      const props = { ...opened, goTo, actions, forecast, onClose };
       return opened.on?.startsWith('job:') && opened.command && opened.command !== 'cancelJob' ? (
         <RestartDialog {...props} job={opened.on as JobId} />
       ) : (
-        <OrdersDialog key={opened.what} {...props} />
+        <OrdersDialog key={opened.what} {...props} help={help} />
       );
     }
     case 'faults':

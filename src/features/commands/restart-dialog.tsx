@@ -5,7 +5,7 @@ import { useEntity } from '../../store/hooks.tsx';
 import { HoldInput } from '../../ui/waiting-input.ts';
 import { OrdersDialog, type OrdersDialogProps } from './orders-dialog.tsx';
 
-export function RestartDialog({ job: id, ...props }: OrdersDialogProps & { job: JobId }) {
+export function RestartDialog({ job: id, ...props }: Omit<OrdersDialogProps, 'help'> & { job: JobId }) {
   const { data, isPending } = useAsked('jobAction', { params: { job: id } });
   const job = useEntity('jobs', id);
   if (isPending) return <HoldInput kind="dialog" />;

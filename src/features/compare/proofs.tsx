@@ -70,7 +70,7 @@ export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
       </p>
     );
   if (state.value.length === 0)
-    return <p className="ui-muted">None of the changes that Failover Lab can test applies here.</p>;
+    return <p className="ui-muted">No single change that Failover Lab can test applies here.</p>;
   return (
     <>
       <ul className="proofs">

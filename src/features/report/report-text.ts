@@ -155,7 +155,7 @@ const savingText = (saving: TotalSaving): string =>
 
 const helped = (savings: readonly TotalSaving[]): Omit<Section, 'title'> => {
   if (savings.length === 0)
-    return { note: 'None of the changes that Failover Lab can test addresses these causes.' };
+    return { note: 'No single change that Failover Lab can test addresses these causes.' };
   const useful = savings.filter(helps);
   const useless = new Set(savings.map(({ change }) => change.kind));
   for (const { change } of useful) useless.delete(change.kind);

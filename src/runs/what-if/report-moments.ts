@@ -39,7 +39,10 @@ const returnsOf = (machines: readonly MachineDowntime[]): Moment[] => {
   const [first, last] = [back[0], back.at(-1)!];
   return [
     { at: first.at, text: `${first.name} was available again` },
-    { at: last.at, text: `${last.name} was available again, as the last of ${back.length}` },
+    {
+      at: last.at,
+      text: `${last.name} was available again, as the last of ${back.length}${back.length < machines.length ? ' that came back' : ''}`,
+    },
   ];
 };
 

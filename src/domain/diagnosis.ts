@@ -197,6 +197,7 @@ export type Blocker =
       kind: 'idle';
       why:
         | 'failed'
+        | 'failedWhileStopping'
         | 'noAutoStart'
         | 'notClustered'
         | 'hostDidNotFail'

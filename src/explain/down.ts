@@ -51,10 +51,12 @@ export const shownIn = ({ machines }: Diagnosis): Blocked[] =>
 const keyOf = ({ vms, blocker, behind }: Blocked): string => {
   if (behind) return vms[0];
   if (blocker.kind === 'noVirtualNetwork') return blocker.kind;
-  if (blocker.kind === 'obstacle' && EVERYWHERE.has(blocker.obstacle.kind))
-    return JSON.stringify(blocker.obstacle);
-  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'noPath')
-    return JSON.stringify(blocker.obstacle);
+  // Only those that are paused still have their memory.
+  if (
+    blocker.kind === 'obstacle' &&
+    (EVERYWHERE.has(blocker.obstacle.kind) || blocker.obstacle.kind === 'noPath')
+  )
+    return JSON.stringify([blocker.obstacle, !blocker.offAt]);
   if (blocker.kind === 'unmonitored') return `${blocker.until} ${blocker.isPaused}`;
   if (blocker.kind === 'noLink') return blocker.network;
   if (blocker.kind === 'deciding') return blocker.cluster;

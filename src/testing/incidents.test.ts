@@ -9,6 +9,8 @@ import { createEngine, type Engine } from '../engine/engine.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { ORDERS } from '../engine/testing/random-orders.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
+import { vmNamed } from '../engine/testing/run.ts';
+import { reasonsIn } from '../explain/down.ts';
 import { waitText } from '../explain/recovery.ts';
 import { consoleOf, openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
 import { firstChoice, periodOf } from '../features/report/periods.ts';
@@ -144,6 +146,45 @@ it('given a node that is quarantined, then the cause of its planned migrations i
   }
   const [{ planned, cause }] = answer(engine, 'incidents', {});
   expect([planned, cause]).toEqual([true, expect.stringContaining('is quarantined')]);
+});
+
+it('given a machine that is off, when a node fails, then its services are not among those that were interrupted', () => {
+  const { engine, after, inject } = openDatacenter('reference');
+  engine.order('turnOffVm', { vm: vmNamed(engine, 'VM-FS01') });
+  after(2 * MINUTE);
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  after(10 * MINUTE);
+  expect(answer(engine, 'currentIncident', {})?.services.toSorted()).toEqual([
+    'Intranet',
+    'Order database',
+    'Order processing',
+  ]);
+});
+
+it('given a machine whose host loses power while it is saved, then it is down and not stopped on purpose', () => {
+  const { engine, after, inject, headline } = openDatacenter('reference');
+  const vm = vmNamed(engine, 'VM-EX01');
+  engine.order('saveVm', { vm });
+  after(10 * SECOND);
+  inject({ kind: 'nodePowerLoss', host: engine.world.vms[vm].lastHost });
+  after(7 * MINUTE);
+  expect(Object.values(headline()).join(' ')).toContain('It failed while being saved');
+  expect(answer(engine, 'recoveryPlan', {}).back).toEqual([vm]);
+});
+
+it('given machines that died with their host and others that are paused for the same volume, then only these are promised to continue', () => {
+  const { engine, after, inject, state } = openDatacenter('cloud-witness');
+  inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  after(100 * SECOND);
+  inject({ kind: 'arrayDown', array: 'array:1' });
+  after(10 * MINUTE);
+  const paused = Object.values(engine.world.vms).filter(({ phase }) => phase.kind === 'paused');
+  expect(paused.length).toBeGreaterThan(0);
+  expect(
+    reasonsIn(state())
+      .map(({ next }) => next.includes('without a restart'))
+      .sort(),
+  ).toEqual([false, true]);
 });
 
 /** Actions on the machines of an incident, which are drawn more often than the others. */

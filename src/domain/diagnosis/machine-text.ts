@@ -136,6 +136,11 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
         reason: `${who} ${v.is} still in the Failed state, although ${v.it} could ${isPast ? 'have started' : 'start now'}.`,
         next: `Start ${v.them}.`,
       };
+    case 'failedWhileStopping':
+      return {
+        reason: `${who} failed while being saved or shut down, and the cluster ${one.does} not restart what was told to stop.`,
+        next: start,
+      };
     case 'noAutoStart':
       return { reason: `${who} ${v.is} not set to start automatically after a failover.`, next: start };
     case 'notClustered':

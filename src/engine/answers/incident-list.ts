@@ -1,9 +1,10 @@
 /** Incidents with their causes in words: all that are listed, and the one that views tell, with its services and cost. */
 import { formatQuantity } from '../../format/format.ts';
 import { waitIn, type ListedIncident, type ToldIncident } from '../../domain/outages/incidents.ts';
+import { isUnavailable } from '../../domain/services/stretches.ts';
 import { allIncidents, incidentOf, shownOutages, type AnyOutage } from '../business/incidents.ts';
 import { periodCost } from '../business/money/cost.ts';
-import { serviceOutages } from '../business/services/outages.ts';
+import { expectedStretches } from '../business/services/states.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { causeIn } from './outage-list.ts';
@@ -52,6 +53,10 @@ export const currentIncident = (world: World): ToldIncident | null => {
   const outages = planned ?? failure;
   if (outages === undefined) return null;
   const cost = periodCost(world, {});
-  const hit = serviceOutages(world, cost.from, cost.to).filter(({ unavailableMs }) => unavailableMs > 0);
-  return { ...listing(world)(outages), services: [...new Set(hit.map(({ name }) => name))], cost };
+  const listed = listing(world)(outages);
+  // One that was unavailable already was not interrupted.
+  const hit = expectedStretches(world, cost.from, cost.to + Number(cost.to === world.now)).filter(
+    (stretch) => isUnavailable(stretch) && stretch.cause.since >= listed.outagesFrom[0],
+  );
+  return { ...listed, services: [...new Set(hit.map(({ service }) => service))], cost };
 };

@@ -35,6 +35,13 @@ export const maintainedVolume = (world: ReadWorld, { outage }: Machine): LunId |
     ? chainOf(world.history, outage.because).find(({ kind }) => kind === 'volumeMaintenanceStarting')?.ids.lun
     : undefined;
 
+/** Whether it failed while an administrator was saving it or shutting it down. */
+export const failedWhileStopping = (world: ReadWorld, vm: Machine): boolean => {
+  const { failedAt, stoppedAt } = world.outages.turns?.[vm.id] ?? {};
+  const asked = failedAt === undefined || stoppedAt !== undefined ? undefined : lastAsked(world, vm);
+  return asked !== undefined && STOPS[asked.kind]! && asked.startedAt >= vm.outage!.from;
+};
+
 /**
  * For a virtual machine that is off or saved. One that stopped for maintenance, or with a host that was shut down, is meant to
  * stay so only until its host is back in service.
@@ -42,6 +49,7 @@ export const maintainedVolume = (world: ReadWorld, { outage }: Machine): LunId |
 export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
   const { resource, outage } = vm;
   if (vm.esx?.restart || (resource !== null && world.resources[resource].wanted)) return false;
+  if (failedWhileStopping(world, vm)) return false;
   const asked = lastAsked(world, vm);
   if (asked !== undefined && asked.startedAt >= (outage?.from ?? 0)) return STOPS[asked.kind]!;
   if (outage === null) return true;

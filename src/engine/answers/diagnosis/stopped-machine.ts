@@ -10,7 +10,7 @@ import { roleBlocker } from './roles.ts';
 import { esxBlocker } from './esx.ts';
 import { homesOf } from '../../manage/vmware/hosts.ts';
 import { absentHost, hostAbsence, memberAbsence } from '../../checks/absence.ts';
-import { isStoppedOnPurpose, maintainedVolume } from './intent.ts';
+import { failedWhileStopping, isStoppedOnPurpose, maintainedVolume } from './intent.ts';
 import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
 import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
 import { ofIsolation } from './waiting.ts';
@@ -80,6 +80,7 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   if (state === 'Online') return { kind: 'unnoticed' };
   const isBySetting =
     vm.outage?.planned === false && !(group.autoStart && group.persistent && group.role?.priority !== 'none');
+  if (!wanted && failedWhileStopping(world, vm)) return { kind: 'idle', why: 'failedWhileStopping' };
   if (!wanted && maintainedVolume(world, vm)) return { kind: 'idle', why: 'volumeMaintenance' };
   if (!wanted) return { kind: 'idle', why: isBySetting ? 'noAutoStart' : 'hostStopped' };
   if (isBusy(world, group)) return null;

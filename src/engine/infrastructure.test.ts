@@ -187,7 +187,7 @@ describe('a created cluster', () => {
     engine.runUntil(5 * CREATION_MS);
     const { diagnosis, orders } = answer(engine, 'diagnosis', {});
     expect(diagnosis.clusters).toMatchObject([{ cluster: 'cluster:2' }]);
-    expect(orders).toMatchObject([{ do: 'healFault', fault: 'nodePowerLoss' }]);
+    expect(orders).toMatchObject(['ALONE', 'BARE1'].map((host) => ({ do: 'healFault', host })));
     expect(planRecovery(engine.world).back).toEqual(['vm:2']);
   });
 });

@@ -22,7 +22,9 @@ export const addEsxHosts = (scenario: Scenario, dice: Dice): void => {
   arrays[0]!.luns.push({ name: 'Datastore', sizeMB: 204_800, letter: null, kind: 'vmfs' });
   for (let i = 1; i <= count; i += 1) {
     const name = `ESX${i}`;
-    const esx = { ...settings, credentials: dice.roll() < 0.8 };
+    // In the order in which a file is read.
+    const { ha, ...rest } = settings;
+    const esx = { ...rest, credentials: dice.roll() < 0.8, ha };
     hosts.push({
       name,
       model,

@@ -76,8 +76,9 @@ export const watchIntents = (world: World): Intents => {
           const resource = world.vms[ids.vm!]?.resource;
           stopped[resource && world.resources[resource]!.wanted ? 'delete' : 'add'](ids.vm!);
         }
-        // Whoever starts a group asks for those that it needs, too.
-        if (kind === 'vmStartedForSet') for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
+        // Whoever starts a group asks for those that it needs, too. A restore ends with a start.
+        if (kind === 'vmStartedForSet' || kind === 'backupRestored')
+          for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
         if (kind === 'clusterDown') down.add(ids.cluster);
         // Beside a membership that has quorum a forced one starts nothing.
         if (kind === 'clusterFormed' || (kind === 'clusterForced' && down.has(ids.cluster))) {

@@ -183,7 +183,7 @@ it('given machines that died with their host and others that are paused for the 
   expect(
     reasonsIn(state())
       .map(({ next }) => next.includes('without a restart'))
-      .sort(),
+      .sort((a, b) => Number(a) - Number(b)),
   ).toEqual([false, true]);
 });
 
@@ -262,17 +262,19 @@ const checkHistory = (seed: string): number => {
           .filter((one) => !one.planned)
           .map(outline)
           .toReversed(),
-        where,
+        `in ${where}`,
       ).toEqual(spans.filter(({ from, to }) => from !== to));
     // The longest outage so far can change between two events.
-    expect({ ...shownIncident(sent), longest: null }, where).toEqual({ ...shown, longest: null });
+    expect({ ...shownIncident(sent), longest: null }, `in ${where}`).toEqual({ ...shown, longest: null });
 
     const figures = told(opened);
-    expect(figures.report, where).toEqual(shown ? { from: shown.from, planned: shown.planned } : undefined);
+    expect(figures.report, `in ${where}`).toEqual(
+      shown ? { from: shown.from, planned: shown.planned } : undefined,
+    );
     const headline = opened.outage();
-    if (headline?.hit.length) expect(headline.since, where).toBe(failure?.from);
+    if (headline?.hit.length) expect(headline.since, `in ${where}`).toBe(failure?.from);
     if (shown && (shown.to === null || answer(engine, 'cost', {}).perHour === 0))
-      expect(figures.cost, where).toEqual({
+      expect(figures.cost, `in ${where}`).toEqual({
         from: shown.from,
         total: answer(engine, 'cost', periodOf({ ...listed[0], ...shown }, now)).total,
       });
@@ -286,7 +288,7 @@ const checkHistory = (seed: string): number => {
       const { to, total } = answer(engine, 'cost', { from: incident.from, to: incident.to });
       if (to < now) present.set(`cost of ${key}`, { total: Math.round(total * 100) });
     }
-    expect(Object.fromEntries(present), where).toMatchObject(Object.fromEntries(ended));
+    expect(Object.fromEntries(present), `in ${where}`).toMatchObject(Object.fromEntries(ended));
     for (const [key, value] of present) ended.set(key, value);
   }
   return ended.size;

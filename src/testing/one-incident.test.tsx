@@ -112,22 +112,22 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   const { items: rows } = await call(transporter, 'outages', { query: { limit: 1_000 } });
   const outline = (all: readonly { vm: string; from: number; to: number | null }[]) =>
     all.map(({ vm, from, to }) => `${vm} ${from} ${to}`).sort();
-  expect(outline(rows), where).toEqual(outline(gaps));
+  expect(outline(rows), `in ${where}`).toEqual(outline(gaps));
 
   const perHour = (vm: VmId) => (numberOf(vm) <= file.vms.length ? 1_000 * numberOf(vm) : 0);
   const expected = incidentByHand(gaps, now, perHour);
   const { incident } = await call(transporter, 'currentIncident', {});
-  expect(incident === null, where).toBe(expected === null);
+  expect(incident === null, `in ${where}`).toBe(expected === null);
   if (!incident || !expected) return false;
   const { from, isOver, planned, machines, waitMs } = expected;
-  expect({ ...incident, vms: incident.vms.length }, where).toMatchObject({
+  expect({ ...incident, vms: incident.vms.length }, `in ${where}`).toMatchObject({
     from,
     planned,
     waitMs,
     vms: machines,
   });
   if (file.money?.employees === 0)
-    expect(incident.cost.total, where).toBeCloseTo(expected.costUntil(incident.cost.to), 1);
+    expect(incident.cost.total, `in ${where}`).toBeCloseTo(expected.costUntil(incident.cost.to), 1);
 
   const { headline, figures, line, stage, report } = await drawn(look);
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
@@ -138,34 +138,35 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  expect(figures, where).toContain(`${isOver ? 'Users waited' : 'Users have been waiting'}${wait} `);
-  expect(figures, where).toContain(`Cost of downtime${amount} `);
-  expect(stage, where).toContain(
+  expect(figures, `in ${where}`).toContain(`${isOver ? 'Users waited' : 'Users have been waiting'}${wait} `);
+  expect(figures, `in ${where}`).toContain(`Cost of downtime${amount} `);
+  expect(stage, `in ${where}`).toContain(
     `${planned ? 'planned downtime' : isOver ? 'last outage' : 'outage'}: ${wait};`,
   );
-  expect(line, where).toContain(began);
+  expect(line, `in ${where}`).toContain(began);
   for (const text of [line, diagnosed]) {
-    expect(/^(Last planned|Planned)/.test(text), where).toBe(planned);
+    expect(/^(Last planned|Planned)/.test(text), `in ${where}`).toBe(planned);
     for (const part of [
       `. ${formatQuantity(machines, 'virtual machine')} `,
       waited,
       `: ${amount}${incident.cost.total > 0 ? '.' : ''}`,
     ])
-      expect(text, where).toContain(part);
+      expect(text, `in ${where}`).toContain(part);
   }
-  expect(report, where).toContain(`${began} to `);
+  expect(report, `in ${where}`).toContain(`${began} to `);
   // A report leaves out an outage that has no length yet.
   if (now > from) {
-    expect(report, where).toContain(`Failover Lab. ${machines} of `);
-    expect(report, where).toContain(isOver ? `unavailable for ${waited}` : waited);
+    expect(report, `in ${where}`).toContain(`Failover Lab. ${machines} of `);
+    expect(report, `in ${where}`).toContain(isOver ? `unavailable for ${waited}` : waited);
   }
-  if (incident.cost.total > 0) expect(report, where).toContain(`The downtime cost ${amount}`);
+  if (incident.cost.total > 0) expect(report, `in ${where}`).toContain(`The downtime cost ${amount}`);
   // Without machines that were deleted or left stopped, the headline has the same result.
   const recap = /(\d+|\S+)(?: virtual machines are| is) available again after (?:up to )?(.+?)\.(?!\d)/.exec(
     headline,
   );
-  if (recap && isOver && !planned && (Number(recap[1]) || 1) === machines) expect(recap[2], where).toBe(wait);
-  if (!isOver) expect(headline, where).not.toContain('All is well');
+  if (recap && isOver && !planned && (Number(recap[1]) || 1) === machines)
+    expect(recap[2], `in ${where}`).toBe(wait);
+  if (!isOver) expect(headline, `in ${where}`).not.toContain('All is well');
   return true;
 };
 
@@ -208,7 +209,7 @@ const checkHistory = async (number: number): Promise<number> => {
     const before = [...known].filter(([, { settledAt }]) => settledAt < look.world.now);
     expect(
       before.map(([key]) => ended.get(key)),
-      where,
+      `in ${where}`,
     ).toEqual(before.map(([, value]) => value));
     known = ended;
     if (step === 16 || dice.roll() < 0.12) told += Number(await checkViews(file, look, where));

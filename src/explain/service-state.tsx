@@ -1,7 +1,7 @@
 /** The state of a service, as every view shows it. */
 import type { ServiceState } from '../domain/services/service.ts';
 import type { ServiceOutage } from '../domain/services/status.ts';
-import { formatDuration } from '../format/format.ts';
+import { formatDuration, formatElapsed } from '../format/format.ts';
 import { StatusBadge, type Status } from '../ui/status-badge.tsx';
 
 /** Planned downtime has the color of work in progress. */
@@ -20,7 +20,7 @@ export const lengthText = ({ unavailableMs, degradedMs, state, to }: ServiceOuta
   const ms = state === 'Unavailable' ? unavailableMs : degradedMs;
   const more =
     state === 'Unavailable' && degradedMs >= 1_000 ? `, degraded for ${formatDuration(degradedMs)}` : '';
-  return `${state} for ${formatDuration(ms)}${more}${to === null ? ' so far' : ''}`;
+  return `${state} for ${(to === null ? formatElapsed : formatDuration)(ms)}${more}${to === null ? ' so far' : ''}`;
 };
 
 /** The first cause as a sentence of its own, without a period. */

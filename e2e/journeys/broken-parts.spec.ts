@@ -22,17 +22,8 @@ const startServer = async (dir = DIST, port = 0): Promise<{ port: number; stop: 
   return { port: started.port, stop };
 };
 
-/** What is loaded last after the first picture: parts of parts. */
-const LAST = ['migrate-dialog', 'vm-details', 'host-details', 'lun-details', 'job-details', 'script-view'];
-
-// A browser lists only the first 250 resources by default.
-test.beforeEach(({ page }) => page.addInitScript(() => performance.setResourceTimingBufferSize(5_000)));
-
 const allLoaded = (page: Page) =>
-  page.waitForFunction((names) => {
-    const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
-    return names.every((part) => loaded.some((name) => name.includes(`/${part}-`)));
-  }, LAST);
+  page.waitForFunction(() => performance.getEntriesByName('all parts requested').length > 0);
 
 test('given a view that was not loaded when the server is gone, when it is opened, then only that view is missing until the server is back', async ({
   page,

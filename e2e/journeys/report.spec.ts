@@ -16,7 +16,9 @@ test('given the link of a question, when its failure is reported, then the repor
 
   const report = await openReport(lab);
   await expect(report).toContainText('4 of 4 virtual machines were unavailable');
-  await expect(report).toContainText(/With one more cluster network in CLUSTER1: .* \(none instead of/);
+  await expect(report).toContainText(
+    /With one more cluster network in CLUSTER1: 4\svirtual machines do not stay down/,
+  );
   expect(pagesIn(await page.pdf())).toBe(1);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();

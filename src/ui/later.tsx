@@ -108,6 +108,7 @@ export const laterValue = <T extends object>(load: () => Promise<T>) => {
 export const loadTheRest = async (): Promise<void> => {
   const failures: unknown[] = [];
   for (const load of loaders) await load().catch((error: unknown) => failures.push(error));
+  performance.mark('all parts requested');
   if (failures.length > 0) throw failures[0];
 };
 

@@ -33,7 +33,7 @@ export const withBuiltApp = async (
 export const labOn = async (page: Page, url: string): Promise<Lab> => {
   await page.goto(url);
   const lab = new Lab(page);
-  await lab.strip.waitFor();
+  await lab.clock.waitFor();
   return lab;
 };
 

@@ -1,5 +1,6 @@
 /** The console as a person handles it: everything by role and label. Reading what it shows is here, expecting is not. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
+import { FIRST_SAMPLES } from '../src/app/datacenters/datacenters.ts';
 import { timeText } from '../src/domain/text/clock-text.ts';
 
 export type ViewTitle =
@@ -12,7 +13,7 @@ export type ViewTitle =
   | 'Map'
   | 'Jobs'
   | 'Services'
-  | 'Weak points'
+  | 'Risks'
   | 'Cost'
   | 'Validation'
   | 'Events'
@@ -25,7 +26,7 @@ type Reproduction = { at: number; commands: unknown[]; datacenter: { startsAt: s
 /** The views that share an entry of the view bar. */
 const SHARED = {
   'Jobs and Events': ['Jobs', 'Events', 'Outages'],
-  Plan: ['Weak points', 'Validation', 'Cost', 'Assessment'],
+  Plan: ['Risks', 'Cost'],
 };
 
 const GRIDS = {
@@ -75,13 +76,30 @@ export class Lab {
     await this.page.getByRole('menuitem', { name: entry }).click();
   }
 
+  /** Chooses the first result of the search. */
+  async find(words: string): Promise<void> {
+    await this.page.keyboard.press('Control+k');
+    await this.search.fill(words);
+    await this.search.press('Enter');
+  }
+
+  async whatIf(entry: RegExp): Promise<void> {
+    await this.statusBar.getByRole('button', { name: 'What if…' }).click();
+    await this.page.getByRole('menuitem', { name: entry }).click();
+  }
+
+  /** The entries of My datacenters in File, Open. */
+  get kept(): Locator {
+    return this.page.getByRole('region', { name: 'My datacenters' }).getByRole('listitem');
+  }
+
   /** One of those that come with the app, by its title. */
   async openDatacenter(title: string): Promise<void> {
-    await this.choose('File', /Sample datacenters/);
-    const dialog = this.page.getByRole('dialog', { name: /datacenter/ });
-    await dialog.getByRole('radio', { name: new RegExp(`^${title}`) }).check();
-    await dialog.getByRole('button', { name: 'Open' }).click();
-    await dialog.waitFor({ state: 'hidden' });
+    if (FIRST_SAMPLES.some(({ name }) => name === title)) {
+      await this.choose('File', /^Open/);
+      await this.page.getByRole('button', { name: `Open the sample ${title}` }).click();
+    } else await this.find(title);
+    await this.page.getByRole('dialog').waitFor({ state: 'hidden' });
     await this.page.getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
   }
 
@@ -99,6 +117,15 @@ export class Lab {
   }
 
   async show(view: ViewTitle): Promise<void> {
+    if (view === 'Validation') {
+      await this.page.keyboard.press('Alt+7');
+      return this.details.getByRole('article').waitFor();
+    }
+    if (view === 'Assessment') {
+      await this.choose('File', /^Import/);
+      await this.page.getByRole('button', { name: 'Physical servers' }).click();
+      return this.page.getByRole('heading', { level: 2, name: view }).waitFor();
+    }
     const link = (bar: string, name: string) =>
       this.page.getByRole('navigation', { name: bar }).getByRole('link', { name, exact: true });
     const [entry, [first]] = Object.entries(SHARED).find(([, views]) => views.includes(view)) ?? [
@@ -162,6 +189,11 @@ export class Lab {
     return this.page.getByRole('contentinfo', { name: 'Status' });
   }
 
+  /** Has the count of available virtual machines: the first figure of the Overview, or in other views the bottom bar. */
+  get available(): Locator {
+    return this.page.locator('.overview-figures > :first-child, .app-summary > :last-child');
+  }
+
   // ------------------------------------------------------------------------------------------------- grids
 
   grid(view: keyof typeof GRIDS): Locator {
@@ -212,8 +244,8 @@ export class Lab {
   // ------------------------------------------------------------------------------------------------- orders
 
   async killNode(name: string): Promise<void> {
-    await this.choose('Faults', /Kill a node/);
-    const dialog = this.page.getByRole('dialog', { name: /Kill node/ });
+    await this.find(`kill ${name}`);
+    const dialog = this.page.getByRole('dialog', { name: /^Kill / });
     await dialog.getByRole('button', { name: `Kill ${name}` }).click();
     await dialog.waitFor({ state: 'hidden' });
   }

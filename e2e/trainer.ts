@@ -35,7 +35,7 @@ export const edited = (result: string, changes: object): string =>
   JSON.stringify({ ...(JSON.parse(result) as object), ...changes });
 
 export const healEverything = async (lab: Lab): Promise<void> => {
-  await lab.choose('Faults', /^Active faults/);
+  await lab.find('active faults');
   await press(lab.page, 'Heal everything');
   // The button goes with the faults, and the dialog then moves the focus.
   const dialog = lab.page.getByRole('dialog');

@@ -89,7 +89,7 @@ const addBranch = async (lab: Lab, asOf: number): Promise<Shown> => {
 const copyLinks = async (lab: Lab): Promise<Released['links']> => {
   const { page } = lab;
   const hashOf = (link: string) => new URL(link).hash;
-  await lab.choose('File', /^Copy link/);
+  await lab.choose('File', /^Share/);
   await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Copied').waitFor();
   const present = hashOf(await page.evaluate(() => navigator.clipboard.readText()));

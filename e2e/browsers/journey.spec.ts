@@ -79,7 +79,7 @@ const confirm = async (tab: Tab, button: string) => {
 
 /** Expects a page that has this state, may change it, and is told of the change. Returns the state after that. */
 const expectToContinue = async (tab: Tab, from: Reproduction): Promise<Reproduction> => {
-  await tab.expectText(STATUS).toContain('1 active fault');
+  await tab.expectText(STATUS).toContain('Undo');
   await tab.expectText('.app-notice').toBe('');
   expect((await stateOf(tab)).hash).toBe(from.hash);
   await advance(tab, 60_000);
@@ -94,7 +94,7 @@ const expectToContinue = async (tab: Tab, from: Reproduction): Promise<Reproduct
 const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
   await test.step('the first picture', async () => {
     await tab.go(address);
-    await tab.expectText(STATUS).toContain('16 of 16 virtual machines available');
+    await tab.expectText('main').toMatch(/16\s*of\s16/);
     await tab.expectText('[role=timer]').toMatch(/08:0\d:(?!00)/);
     await tab.click(`${STATUS} button`, 'Pause');
     await tab.expectText(STATUS).toContain('paused');
@@ -102,7 +102,8 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
   });
 
   await test.step('a killed node fails over', async () => {
-    await choose(tab, 'Faults', 'Kill a node');
+    await show(tab, 'Hosts');
+    await tab.click('aside button', 'Kill a node');
     await tab.expectText(DIALOG).toMatch(/^(?!.*Calculating).*Kill HVNODE02/);
     await confirm(tab, 'Kill HVNODE02');
     await show(tab, 'Map');
@@ -156,6 +157,7 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.expectText('[data-saved$=".failover-lab"]').not.toBe('');
     await advance(tab, 60_000);
     await choose(tab, 'File', 'Open…');
+    await tab.click(`${DIALOG} button`, 'Open a file');
     await confirm(tab, 'Open Dell');
     state = await expectToContinue(tab, state);
     expect(state.hash).toBe(hashInNode(state));

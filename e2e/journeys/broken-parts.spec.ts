@@ -90,8 +90,8 @@ test('given a page that was loaded, when its server is gone, then every view and
   stop();
   for (const view of VIEWS) await lab.show(view);
   await lab.quickMigrate('VM-SQL01', 'HVNODE03');
-  await openDialog(page, 'Faults', /^Kill a node/);
-  await openDialog(page, 'Actions', /^Find a machine/);
+  await lab.killNode('HVNODE02');
+  await openDialog(page, 'File', /^Open/);
   await openDialog(page, 'Help', /^About/);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });

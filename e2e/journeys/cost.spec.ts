@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
-import { openReport, pagesIn } from '../report.ts';
+import { openReport, pagesIn, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
 test('given an outage, then its cost is the same everywhere, and the figures behind it are kept @main', async ({
@@ -31,7 +31,13 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
     await page.getByLabel('Online sales per day').fill('$48m');
     await page.keyboard.press('Enter');
     await expect(verdict).toContainText('The cluster pays');
+    await page.getByRole('button', { name: 'Report…' }).first().click();
+    await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
     for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(1);
+    await page.getByRole('checkbox', { name: 'Incident' }).check();
+    await readyReport(page);
+    expect(pagesIn(await page.pdf({ format: 'A4' }))).toBe(2);
+    await page.keyboard.press('Escape');
   });
 
   await test.step('a reload keeps the beat and the amounts of a story, and the typed figure', async () => {

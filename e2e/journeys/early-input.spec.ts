@@ -30,16 +30,16 @@ test('given a search that is still loading, when a command is typed and correcte
   await expect(page.getByRole('dialog', { name: /HVNODE03/ })).toBeVisible();
 });
 
-test('given a view and a time strip that are still loading, when keys are pressed, then each reaches its part in order', async ({
+test('given a view that is still loading, when keys are pressed, then each reaches its part in order', async ({
   page,
 }) => {
-  const release = await holdBack(page, 'time-strip', 'hosts-view');
+  const release = await holdBack(page, 'hosts-view');
   const lab = await Lab.visit(page);
   await pressAll(page, 'Alt+2', 'Control+f');
   await page.keyboard.type('NODE03');
   await pressAll(page, 'Tab', 'Enter', 'Escape', 'Shift+F6', 'Shift+F6');
   release();
-  await expect(lab.strip).toBeFocused();
+  await expect(lab.statusBar.getByRole('button', { name: 'Pause' })).toBeFocused();
   await expect(page).toHaveURL(/#\/hosts.*q=NODE03/);
 });
 

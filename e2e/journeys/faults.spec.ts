@@ -16,13 +16,13 @@ test('given only a keyboard, when a fault is injected through the form, then it 
   await tabTo(page, ({ text }) => text === 'Kill HVNODE03');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Node power loss: HVNODE03');
-  await expect(lab.statusBar.getByRole('button', { name: '1 active fault' })).toBeVisible();
 
   await page.keyboard.press('Control+k');
   await lab.search.fill('node3');
   await page.keyboard.press('Enter');
   await expect(lab.row('Hosts', 'HVNODE03')).toHaveAttribute('aria-selected', 'true');
   await expect(lab.healthyHosts).toHaveCount(3);
+  await expect(lab.statusBar.getByRole('button', { name: '1 active fault' })).toBeVisible();
 
   await lab.grid('Hosts').focus();
   await page.keyboard.press('Control+k');
@@ -82,8 +82,7 @@ test('given the form of commands and faults, when it is used with a pointer, the
   });
 
   await test.step('two faults happen at once, and nothing is left of them after healing', async () => {
-    await page.getByRole('menuitem', { name: 'Faults' }).click();
-    await page.getByRole('menuitem', { name: 'Inject a fault' }).click();
+    await page.keyboard.press('Control+i');
     await lab.injectChosen('power loss', { Node: 'HVNODE02' }, 'Inject and add another');
     await lab.injectChosen('power loss', { Node: 'HVNODE03' }, 'Kill HVNODE03');
     const [first, second] = (await lab.read<{ items: { since: number }[] }>('/faults')).items;
@@ -95,7 +94,7 @@ test('given the form of commands and faults, when it is used with a pointer, the
     await expect(panel).toContainText('2 faults healed.');
     await expect(panel.getByRole('listitem')).toHaveCount(0);
     await page.keyboard.press('Escape');
-    await expect(lab.statusBar.getByRole('button', { name: 'No active faults' })).toBeVisible();
+    await expect(lab.statusBar.getByRole('button', { name: 'active fault' })).toBeHidden();
     await lab.advance(600_000);
     await expect(lab.healthyHosts).toHaveCount(4);
   });

@@ -11,6 +11,7 @@ test('given a failover, when it is followed again by keyboard and continued othe
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 180_000);
   const main = await lab.hash();
 
+  await lab.strip.waitFor();
   await press('Shift+F6');
   await expect(lab.strip).toBeFocused();
   await press('Home');
@@ -38,7 +39,8 @@ test('given a failover, when it is followed again by keyboard and continued othe
   expect(await lab.grid('Outages').getByText('Ongoing').count()).toBe(0);
   const before = await lab.read<{ hash: string }>('/datacenter/reproduction?asOf=3000');
 
-  await lab.choose('Faults', /Kill a node/);
+  await lab.show('Hosts');
+  await lab.act(/^Kill a node/);
   const kill = page.getByRole('button', { name: 'Kill HVNODE04' });
   const name = page.getByRole('textbox', { name: 'Name of the new branch' });
   await kill.press('Enter');
@@ -63,7 +65,7 @@ test('given a failover, when it is followed again by keyboard and continued othe
 
   await page.reload();
   await lab.openDatacenter('Two nodes on a shared SAS array');
-  await lab.choose('File', /My datacenters/);
+  await lab.choose('File', /^Open/);
   await page
     .getByRole('button', { name: /^Open Dell/ })
     .first()

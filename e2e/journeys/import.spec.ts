@@ -46,6 +46,6 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
     await page.getByRole('button', { name: 'Cut the power to 10.0.0.12' }).click();
     await page.getByRole('heading', { name: /^10\.0\.0\.12 lost power/ }).waitFor();
     await lab.advance(600_000);
-    await expect(lab.statusBar).toContainText(/4\sof\s4/);
+    await expect(lab.available).toContainText(/4\s*of\s4/);
   });
 });

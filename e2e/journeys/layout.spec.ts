@@ -67,7 +67,7 @@ test('given the dark theme, when menus and dialogs are open, then all of them ca
   await page.getByRole('button', { name: /^Migrate.* to HVNODE03/ }).waitFor();
   await check(page, 'migrate');
   for (const [menu, entry] of [
-    ['Faults', /^Kill a node/],
+    ['File', /^Open/],
     ['Help', /^Keyboard/],
     ['Help', /^About/],
   ] as const) {

@@ -5,7 +5,7 @@ import { Lab } from '../console.ts';
 
 const openForm = async (page: Page) => {
   await page.getByRole('menuitem', { name: 'File' }).click();
-  await page.getByRole('menuitem', { name: /^New datacenter/ }).click();
+  await page.getByRole('menuitem', { name: /^New…/ }).click();
   const dialog = page.getByRole('dialog', { name: 'New datacenter' });
   await expect(dialog.getByRole('textbox', { name: 'Name' })).toBeFocused();
   return dialog;
@@ -31,7 +31,7 @@ test('given a new user, when three hosts, ten machines and Fibre Channel are ope
   await dialog.getByRole('button', { name: 'Open Branch office' }).click();
   await dialog.waitFor({ state: 'hidden' });
   await expect(page.getByRole('heading', { level: 1, name: 'Branch office' })).toBeVisible();
-  await expect(lab.statusBar.getByText(/^10 of 10 virtual machines/)).toBeVisible();
+  await expect(lab.available).toContainText(/10\s*of\s10/);
 
   await lab.pause();
   await lab.show('Virtual Machines');
@@ -69,8 +69,8 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
 
   await test.step('without any action, it is kept and the sample is not', async () => {
     await lab.openDatacenter('Two nodes on a shared SAS array');
-    await lab.choose('File', /^My datacenters/);
-    await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/^Keys/]);
+    await lab.choose('File', /^Open/);
+    await expect(lab.kept).toHaveText([/^Keys/]);
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   });

@@ -16,7 +16,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await expect(page.getByText(/available again after/)).toBeVisible();
     await expect(cluster.getByText(votes)).toBeVisible();
     await expect(page.getByRole('treeitem', { name: sentence })).toBeVisible();
-    await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
+    await expect(lab.available).toContainText(/16\s*of\s16/);
   };
 
   await test.step('the VMs of the first node boot elsewhere and carry the mark', async () => {
@@ -55,7 +55,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await lab.killNode('HVNODE03');
     await lab.advance(60_000);
     await expect(page.getByRole('treeitem', { name: /HVCLUSTER01 is down:/ })).toBeVisible();
-    await expect(lab.statusBar.getByText('0 of 16 virtual machines available')).toBeVisible();
+    await expect(lab.available).toContainText(/(?<!\d)0\s*of\s16/);
     await lab.show('Hosts');
     await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
     await lab.openTab('Events');
@@ -82,16 +82,18 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     );
     await expect(plan).toContainText('will be back');
     await lab.advance(minutes * 60_000);
-    await expect(lab.statusBar.getByText('16 of 16 virtual machines available')).toBeVisible();
+    await expect(lab.available).toContainText(/16\s*of\s16/);
     await expect(plan).toContainText(
       'No virtual machine is waiting for a repair. Protection will be restored',
     );
   });
 
   await test.step('the dialog and the plan restore power', async () => {
-    await lab.choose('Faults', /Kill a node/);
+    await lab.show('Hosts');
+    await lab.act(/^Kill a node/);
     await lab.ordered(() => dialog.getByRole('button', { name: 'Restore power: HVNODE03' }).click());
     await dialog.getByRole('button', { name: 'Close' }).click();
+    await lab.show('Overview');
     await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE01/]);
     await plan.getByRole('button', { name: 'Carry out the plan' }).click();
     await expect(plan).toBeHidden();

@@ -23,13 +23,13 @@ test.describe('where site data is blocked', () => {
   });
 
   /** Nothing is replaced by the first press, and the second one says what it costs. */
-  const expectQuestion = async (lab: Lab, dialog: Locator, button: string) => {
+  const expectQuestion = async (lab: Lab, dialog: Locator, button: string, anyway = `${button} anyway`) => {
     const heading = lab.page.getByRole('heading', { level: 1, includeHidden: true });
     const before = await heading.innerText();
     await dialog.getByRole('button', { name: button, exact: true }).click();
     await expect(dialog.getByRole('alert')).toContainText('This browser cannot store the open datacenter.');
     await expect(heading).toHaveText(before);
-    await dialog.getByRole('button', { name: `${button} anyway` }).click();
+    await dialog.getByRole('button', { name: anyway }).click();
     await dialog.waitFor({ state: 'hidden' });
   };
 
@@ -59,17 +59,21 @@ test.describe('where site data is blocked', () => {
         'HVNODE02 lost power',
       );
 
-      await lab.choose('File', /Sample datacenters/);
-      const other = page.getByRole('dialog', { name: 'Sample datacenters' });
-      await other.getByRole('radio', { name: /^Two nodes on a shared SAS array/ }).check();
-      await expectQuestion(lab, other, 'Open Two nodes on a shared SAS array');
+      await lab.choose('File', /^Open/);
+      const other = page.getByRole('region', { name: 'Samples' });
+      await expectQuestion(
+        lab,
+        other,
+        'Open the sample Two nodes on a shared SAS array',
+        'Open anyway the sample Two nodes on a shared SAS array',
+      );
       await expect(
         page.getByRole('heading', { level: 1, name: 'Two nodes on a shared SAS array' }),
       ).toBeVisible();
 
       await lab.pause();
       await lab.killNode('NODE1');
-      await lab.choose('File', /New datacenter/);
+      await lab.choose('File', /^New/);
       const made = page.getByRole('dialog', { name: 'New datacenter' });
       await made.getByRole('textbox', { name: 'Name', exact: true }).fill('Branch');
       await expectQuestion(lab, made, 'Open Branch');

@@ -60,7 +60,7 @@ test('given the drawer, when commands are typed and a script is run, then they a
     await field.fill("'VM-WEB01', 'VM-WEB02' | % { $null = Stop-VM $_ -TurnOff -AsJob }; Start-Sleep 60");
     await field.press('Enter');
     await expect(drawer).toContainText('Start-Sleep. The simulation is paused.');
-    await lab.choose('Actions', /^Undo/);
+    await lab.statusBar.getByRole('button', { name: 'Undo' }).click();
     await expect(page.getByText(/^The script was stopped\..* these 2\sactions/)).toBeVisible();
     await expect(output).toContainText('Undo stopped the command.');
     expect(await lab.hash()).toBe(before);

@@ -11,7 +11,7 @@ test('given the link of a question, when its failure is reported, then the repor
   const lab = await Lab.open(page, '#question=switch-failed');
   await expect(page.getByRole('region', { name: 'Question' })).toContainText('The switch failed');
   await lab.advance(125_000);
-  await expect(lab.statusBar).toContainText('0 of 4');
+  await expect(lab.available).toContainText(/0\s*of\s4/);
   const hash = await lab.hash();
 
   const report = await openReport(lab);

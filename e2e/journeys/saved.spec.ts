@@ -69,6 +69,7 @@ test('given a datacenter in which something was done, when it is saved, sent as 
     const other = await Lab.open(await browser.newPage());
     const chooser = other.page.waitForEvent('filechooser');
     await choose(other.page, 'Open…');
+    await other.page.getByRole('button', { name: 'Open a file…' }).click();
     await (await chooser).setFiles(path);
     await confirmOpening(other);
     await expect(other.healthyHosts).toHaveCount(3);
@@ -80,8 +81,8 @@ test('given a datacenter in which something was done, when it is saved, sent as 
   await test.step('a link to a later state asks first, and shows that state', async () => {
     await lab.advance(120_000);
     expect(await there.hash()).not.toBe(await lab.hash());
-    await choose(page, 'Copy link…');
-    const shown = page.getByRole('dialog', { name: 'Copy link' });
+    await choose(page, 'Share…');
+    const shown = page.getByRole('dialog', { name: 'Share' });
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await shown.getByRole('button', { name: 'Copy link' }).click();
     await expect(shown.getByText('Copied')).toBeVisible();
@@ -97,8 +98,8 @@ test('given a datacenter in which something was done, when it is saved, sent as 
   await test.step('it is kept when another one is opened, and can be opened, renamed, copied and deleted', async () => {
     const hash = await lab.hash();
     await lab.openDatacenter('Two nodes on a shared SAS array');
-    await choose(page, 'My datacenters…');
-    const kept = page.getByRole('dialog', { name: 'My datacenters' }).getByRole('listitem');
+    await choose(page, 'Open…');
+    const { kept } = lab;
     await expect(kept).toContainText('virtual machines available at 08:0');
     await kept.getByRole('button', { name: 'Open' }).click();
     await expect(lab.healthyHosts).toHaveCount(3);
@@ -106,7 +107,7 @@ test('given a datacenter in which something was done, when it is saved, sent as 
 
     await lab.pauseVm('VM-FS01');
     const later = await lab.hash();
-    await choose(page, 'My datacenters…');
+    await choose(page, 'Open…');
     await expect(kept).toContainText('(currently open)');
     await kept.getByRole('button', { name: 'Rename' }).click();
     await kept.getByRole('textbox').fill('Rehearsal');
@@ -117,7 +118,7 @@ test('given a datacenter in which something was done, when it is saved, sent as 
     expect(await lab.hash()).toBe(later);
 
     await page.reload();
-    await choose(page, 'My datacenters…');
+    await choose(page, 'Open…');
     await kept.getByRole('button', { name: 'Delete Rehearsal', exact: true }).click();
     await kept.getByRole('button', { name: 'Delete permanently' }).click();
     await expect(kept).toHaveText([/^Rehearsal \(copy\) \(currently open\)/]);

@@ -19,7 +19,7 @@ test('given a drill that a trainer made in the console, when it is solved in ano
   await test.step('the trainer breaks and solves', async () => {
     await forTrainers(page, 'New drill');
     await editorOf(page, 'Break something').waitFor();
-    await lab.choose('Faults', /^Inject/);
+    await page.keyboard.press('Control+i');
     await lab.injectChosen(
       'application',
       { 'Virtual machine': 'VM-SQL01' },

@@ -61,7 +61,7 @@ const read = async (lab: Lab, view: 'Virtual Machines' | 'Jobs', columns: readon
 };
 
 const expectShown = async (lab: Lab, { faults, machines, jobs }: ReturnType<typeof expectedOf>) => {
-  await lab.statusBar.getByRole('button', { name: /active fault/ }).click();
+  await lab.find('active faults');
   const dialog = lab.page.getByRole('dialog', { name: 'Faults' });
   await dialog.waitFor();
   const labels = async () =>

@@ -8,13 +8,12 @@ test('given a cluster, when it is validated, then the report is read by keyboard
 }) => {
   const lab = await Lab.open(page);
   await lab.pause();
-  await test.step('it is read, narrowed and printed as one page', async () => {
+  await test.step('it is read, narrowed and printed', async () => {
     await page.keyboard.press('Alt+7');
     const report = page.getByRole('article', { name: 'Validation report of HVCLUSTER01' });
     await report.waitFor();
-    await page.keyboard.press('F6');
-    await page.keyboard.press('F6');
-    await expect(report).toBeFocused();
+    for (const _ of ['tree', 'hosts', 'details']) await page.keyboard.press('F6');
+    await expect(page.getByRole('tab', { name: 'Validation' })).toBeFocused();
     await tabTo(page, ({ text }) => text === 'Network');
     await page.keyboard.press('Enter');
     await expect(page.getByRole('heading', { name: 'Network', exact: true })).toBeFocused();
@@ -24,11 +23,14 @@ test('given a cluster, when it is validated, then the report is read by keyboard
     await page.keyboard.press('Space');
     await expect(report.getByRole('heading', { name: 'Number of nodes' })).toBeVisible();
 
+    await page.getByRole('button', { name: 'Report…' }).click();
+    await page.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
     await page.emulateMedia({ media: 'print' });
-    await expect(page.getByRole('navigation', { name: 'Navigation' })).toBeHidden();
-    await expect(page.getByRole('complementary', { name: 'Actions' })).toBeHidden();
+    await expect(page.locator('.app-window')).toBeHidden();
+    await expect(page.getByRole('checkbox')).toHaveCount(0);
     expect(await report.evaluate((paper) => paper.scrollHeight - paper.clientHeight)).toBe(0);
     await page.emulateMedia({ media: 'screen' });
+    await page.keyboard.press('Escape');
   });
 
   await test.step('Show me plays the failure of a best practice, and leaves the datacenter as it was', async () => {
@@ -53,7 +55,7 @@ test('given a cluster, when it is validated, then the report is read by keyboard
 
     await page.keyboard.press('Control+i');
     await lab.injectChosen('virtual network', { Host: 'HVNODE03' }, 'Delete the virtual network of HVNODE03');
-    await lab.act('Validate again');
+    await page.getByRole('button', { name: 'Validate again' }).click();
     await expect(verdict).toContainText('not suitable for clustering');
     const found = page.getByRole('listitem').filter({
       has: page.getByRole('heading', { name: 'Virtual networks on all nodes' }),
@@ -62,12 +64,11 @@ test('given a cluster, when it is validated, then the report is read by keyboard
     await found.getByRole('button', { name: 'HVNODE03' }).click();
     await expect(lab.row('Hosts', 'HVNODE03')).toHaveAttribute('aria-selected', 'true');
 
-    // Back leads to the report, and that looks anew.
     await lab.statusBar.getByRole('button', { name: '1 active fault' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Heal everything' }).click();
     await page.keyboard.press('Escape');
-    await expect(lab.statusBar).toContainText('No active faults');
-    await page.goBack();
+    await expect(lab.statusBar).not.toContainText('active fault');
+    await lab.act('Validate This Cluster');
     await expect(verdict).toContainText('The configuration is suitable for clustering.');
   });
 });

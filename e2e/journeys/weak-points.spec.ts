@@ -1,4 +1,4 @@
-/** From the page Weak points to a failure on the Map, its remedy in Compare, and a file without names. */
+/** From the page Risks to a failure on the Map, its remedy in Compare, and a file without names. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
@@ -11,7 +11,7 @@ test('given an imported datacenter, when its weak points are watched and it is s
   const lab = await Lab.open(page);
   await lab.runFile({ ...sample('reference'), assumptions: [{ topic: 'hardware' }] }, 1_000);
   const hash = await lab.hash();
-  await lab.show('Weak points');
+  await lab.show('Risks');
   const dialog = page.getByRole('dialog');
   await expect(page.getByText(/^(\d+) of \1 failures played\.$/)).toBeVisible();
   await expect(page.getByRole('heading', { name: /^Survives any one host/ })).toBeVisible();

@@ -39,7 +39,7 @@ tour('compare under strain', async ({ page, lab, look }) => {
     ['many', withOrders(manyMachines(), powerLoss('HVNODE02')), 'One more node'],
   ] as const) {
     await lab.runFile(file, 300_000);
-    await lab.choose('Actions', /^Compare/);
+    await lab.whatIf(/^Compare/);
     await other.selectOption(change);
     await expect(result).toContainText('downtime', RUN);
     await time.fill('60000');
@@ -50,7 +50,7 @@ tour('compare under strain', async ({ page, lab, look }) => {
 
 tour('compare branches', async ({ lab, look }) => {
   await openTwoBranches(lab);
-  await lab.choose('Actions', /^Compare/);
+  await lab.whatIf(/^Compare/);
   await compareIn(lab).time.fill('70000', RUN);
   await look('compare-branches');
 });

@@ -32,7 +32,7 @@ tour('extremes: names of 63 letters', async ({ page, lab, look }) => {
     await lab.show(view);
     await look(`longest-names-${view.toLowerCase()}`);
   }
-  await lab.choose('File', /^Copy link/);
+  await lab.choose('File', /^Share/);
   await page.getByText('too large for a link').waitFor();
   await look('file-link-too-large');
 });

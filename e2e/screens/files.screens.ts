@@ -2,8 +2,11 @@ import { sample } from '../datacenters.ts';
 import { tour } from './tour.ts';
 
 tour('files: dialogs', async ({ page, lab, look }) => {
-  const visit = async (entry: RegExp, button: RegExp, name: string) => {
+  const visit = async (entry: RegExp, button: RegExp, name: string, file?: object) => {
+    if (file) offer(file);
     await lab.choose('File', entry);
+    if (file) await page.getByRole('button', { name: 'Open a file…' }).click();
+    if (file) await page.getByRole('dialog', { name: 'Open', exact: true }).waitFor({ state: 'hidden' });
     await page.getByRole('dialog').getByRole('button', { name: button }).waitFor();
     await look(`file-${name}`);
     await page.keyboard.press('Escape');
@@ -20,23 +23,20 @@ tour('files: dialogs', async ({ page, lab, look }) => {
     );
   await lab.pause();
   await lab.show('Jobs');
-  await visit(/^My datacenters/, /^Open a sample/, 'kept-none');
-  await visit(/^Sample datacenters/, /^Open/, 'samples');
-  await visit(/^Copy link/, /^Copy link/, 'link');
+  await visit(/^Open…/, /^Open a file/, 'samples');
+  await visit(/^Share/, /^Copy link/, 'link');
   await visit(/^Start over/, /start over/, 'start-over');
-  offer(sample('reference'));
-  await visit(/^Open…/, /^Open Dell/, 'open');
-  offer({ ...sample('two-node'), hosts: [{ name: 'HV 1' }] });
-  await visit(/^Open…/, /^Close/, 'refused');
+  await visit(/^Open…/, /^Open Dell/, 'open', sample('reference'));
+  await visit(/^Open…/, /^Close/, 'refused', { ...sample('two-node'), hosts: [{ name: 'HV 1' }] });
   await lab.killNode('HVNODE02');
   await lab.openDatacenter('Two nodes on a shared SAS array');
-  await visit(/^My datacenters/, /^Rename/, 'kept');
+  await visit(/^Open…/, /^Rename/, 'kept');
 });
 
 tour('files: new datacenter', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Jobs');
-  await lab.choose('File', /^New datacenter/);
+  await lab.choose('File', /^New…/);
   await page.getByRole('region', { name: 'Preview' }).waitFor();
   await look('new-form');
   await page.getByRole('tab', { name: 'Virtual machines' }).click();

@@ -21,9 +21,9 @@ tour('phone: views', async ({ page, lab, look }) => {
     ),
     46_000,
   );
-  for (const view of ['Overview', 'Map', 'Weak points', 'Cost', 'Validation']) {
+  for (const view of ['Overview', 'Map', 'Risks', 'Cost']) {
     await showView(page, view);
-    if (view === 'Weak points') await page.getByText(/failures played\.$/).waitFor();
+    if (view === 'Risks') await page.getByText(/failures played\.$/).waitFor();
     await look(`phone-${view.toLowerCase().replace(' ', '-')}`);
   }
   for (const view of LISTS) {
@@ -74,7 +74,8 @@ tour('phone: menus, tree and time', async ({ page, lab, look }) => {
   await look('phone-menu-file');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Tree' }).tap();
+  await page.getByRole('button', { name: /^View: / }).tap();
+  await page.getByRole('menuitem', { name: 'Tree…' }).tap();
   await page.getByRole('tree').waitFor();
   await look('phone-tree');
   await page.getByRole('treeitem', { name: /^HVNODE03/ }).tap();
@@ -100,18 +101,16 @@ tour('phone: dialogs', async ({ page, lab, look }) => {
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   };
-  for (const [menu, entry] of [
-    ['Faults', 'Kill a node'],
-    ['Faults', 'Active faults'],
-    ['Actions', 'Find a machine'],
-    ['Actions', 'Branches'],
-    ['File', 'New datacenter'],
-    ['File', 'My datacenters'],
-    ['File', 'Sample datacenters'],
-    ['File', 'Report'],
-  ]) {
-    await chooseInMenu(page, menu, entry);
-    await lookAtDialog(entry.toLowerCase().replaceAll(' ', '-'));
+  for (const entry of ['New', 'Open', 'Report']) {
+    await chooseInMenu(page, 'File', entry);
+    await lookAtDialog(`file-${entry.toLowerCase()}`);
+  }
+  await chooseInMenu(page, 'Search');
+  await lookAtDialog('search');
+  for (const words of ['kill hvnode03', 'active faults', 'branches']) {
+    await lab.find(words);
+    await lab.search.waitFor({ state: 'hidden' });
+    await lookAtDialog(words.split(' ')[0]);
   }
   for (const words of ['move sql01 to hvnode03', 'drain hvnode03', 'new checkpoint']) {
     await page.keyboard.press('Control+k');
@@ -128,7 +127,7 @@ tour('phone: dialogs', async ({ page, lab, look }) => {
 tour('phone: links', async ({ page, lab, look }) => {
   await lab.runFile(failover, 46_000);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await chooseInMenu(page, 'File', 'Copy link');
+  await chooseInMenu(page, 'File', 'Share');
   await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).tap();
   await look('phone-link-copied');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
@@ -140,13 +139,10 @@ tour('phone: links', async ({ page, lab, look }) => {
 
   const longest = QUESTIONS.toSorted((a, b) => b.answer.length - a.answer.length)[0];
   await page.goto(`./#question=${longest.id}`);
-  await page
-    .getByText(/\b[0-3] of 4 virtual machines available/)
-    .first()
-    .waitFor();
+  await lab.available.filter({ hasText: /[0-3]\s*of\s4/ }).waitFor();
   await lab.advance(1);
   await look('phone-question');
-  await chooseInMenu(page, 'File', 'My datacenters');
+  await chooseInMenu(page, 'File', 'Open');
   await page
     .getByRole('button', { name: /^Rename/ })
     .first()

@@ -34,8 +34,8 @@ tour('questions: answer and change', async ({ page, lab, look }) => {
   await expect(page.getByText(QUESTIONS[1].remedy)).toBeHidden();
   await ask('power-is-back');
   await band.getByRole('button', { name: 'Hide answer' }).click();
-  await lab.choose('File', /^My datacenters/);
-  const kept = page.getByRole('dialog').getByRole('listitem');
+  await lab.choose('File', /^Open/);
+  const { kept } = lab;
   await expect(kept.filter({ hasText: QUESTIONS[1].name })).toHaveCount(1);
   await expect(kept.filter({ hasText: /no witness|Dell/ })).toHaveCount(0);
 

@@ -70,19 +70,19 @@ tour('search: forecasts', async ({ page, lab, look }) => {
 });
 
 tour('search: active faults and help', async ({ page, lab, look }) => {
-  const visit = async (menu: string, title: string, name: string) => {
-    await lab.choose(menu, new RegExp(`^${title}`));
+  const visit = async (title: string, name: string) => {
+    await lab.find(title);
     await page.getByRole('dialog', { name: title }).waitFor();
     await look(name);
     await page.keyboard.press('Escape');
   };
   await lab.pause();
   await lab.show('Jobs');
-  await visit('Faults', 'Active faults', 'faults-none');
+  await visit('Active faults', 'faults-none');
   const stopped = { ...powerLoss('HVNODE03'), fault: 'vmmsStop' };
   await lab.runFile(longNames(withOrders(sample('reference'), powerLoss('HVNODE02'), stopped)), 20_000);
-  await visit('Faults', 'Active faults', 'faults-active');
-  await visit('Help', 'Keyboard', 'help-keyboard');
-  await visit('Help', 'Glossary', 'help-glossary');
-  await visit('Help', 'About', 'help-about');
+  await visit('Active faults', 'faults-active');
+  await visit('Keyboard', 'help-keyboard');
+  await visit('Glossary', 'help-glossary');
+  await visit('About', 'help-about');
 });

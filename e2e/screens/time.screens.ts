@@ -8,12 +8,13 @@ tour('time: the past and a branch', async ({ page, lab, look }) => {
   await lab.show('Map');
   await page.locator('.time-failures .time-area').waitFor();
   await look('time-live');
+  await lab.strip.waitFor();
   await page.keyboard.press('Shift+F6');
   await look('time-open');
   for (const key of ['Home', 'Shift+ArrowRight', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
   await expect(lab.clock).toContainText('08:00:08');
   await look('time-past');
-  await lab.choose('Faults', /Kill a node/);
+  await lab.find('kill HVNODE04');
   await page.getByRole('button', { name: 'Kill HVNODE04' }).click();
   await page.getByRole('textbox').fill('HVNODE04 fails, too');
   await look('time-continue');
@@ -29,7 +30,7 @@ tour('time: the past and a branch', async ({ page, lab, look }) => {
   await page.keyboard.press('Shift');
   await lab.strip.focus();
   await look('time-branch');
-  await page.getByRole('button', { name: 'Branches…' }).click();
+  await lab.whatIf(/^Branches/);
   await look('time-branches');
 });
 
@@ -38,6 +39,7 @@ tour('time: a month, and an earlier version', async ({ page, lab, look }) => {
   await lab.runFile(longNames(file), 30 * DAY);
   await lab.show('Map');
   await page.locator('.time-failures .time-area').waitFor();
+  await lab.strip.waitFor();
   await page.keyboard.press('Shift+F6');
   await look('time-month');
   await lab.strip.hover();

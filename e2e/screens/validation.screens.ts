@@ -1,6 +1,5 @@
 import { test } from '@playwright/test';
 import { longNames, manyMachines, powerLoss, sample, withOrders } from '../datacenters.ts';
-import { showView } from '../phone.ts';
 import { tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
@@ -10,7 +9,7 @@ tour('validation: reports', async ({ page, lab, look }) => {
   await page.getByRole('article').waitFor();
   await look('validation');
   await lab.runFile(longNames(withOrders(manyMachines(), powerLoss('HVNODE02'))), 60_000);
-  await lab.act('Validate again');
+  await lab.show('Validation');
   await page.getByRole('checkbox', { name: 'Show only findings' }).check();
   await look('validation-findings');
 });
@@ -72,8 +71,9 @@ tour('validation: practices in the console', async ({ page, lab, look }) => {
 test.describe(() => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 
-  tour('phone: show me', async ({ page, look }) => {
-    await showView(page, 'Validation');
+  tour('phone: show me', async ({ page, lab, look }) => {
+    await lab.show('Validation');
+    await look('phone-validation');
     await page.getByRole('button', { name: 'Show me: Separate ports' }).tap();
     await page.getByRole('slider', { name: 'Time on both sides' }).fill('60000', { timeout: 30_000 });
     await look('phone-show-me');

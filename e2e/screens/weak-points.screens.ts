@@ -5,7 +5,7 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   const dialog = page.getByRole('dialog');
   const finished = () => page.getByText(/failures played\.$/).waitFor();
   await lab.runFile({ ...sample('reference'), assumptions: [{ topic: 'witness' }, { topic: 'nfs' }] }, 1_000);
-  await lab.show('Weak points');
+  await lab.show('Risks');
   await finished();
   await look('weak-points');
   await page.getByRole('button', { name: 'Play on the Map: Loss of HVNODE02', exact: true }).click();

@@ -8,7 +8,7 @@ import { tour } from './tour.ts';
 tour('window: menus', async ({ page, lab, look }) => {
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
   await lab.show('Virtual Machines');
-  for (const menu of ['File', 'View', 'Actions', 'Faults', 'Help']) {
+  for (const menu of ['File', 'View', 'Help']) {
     await page.getByRole('menuitem', { name: menu, exact: true }).click();
     // In another window, another menu would be under the pointer.
     await page.mouse.move(40, 20);

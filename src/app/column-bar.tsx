@@ -1,7 +1,7 @@
 /** Takes the place of the side panes in one column: the views as a menu, the tree and the actions as sheets. */
 import { use, useRef, useState } from 'react';
 import { Button } from '../ui/button.tsx';
-import { ActionsSheetContext } from '../ui/column.ts';
+import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
 import { MenuButton } from '../ui/menu.tsx';
 import { placeOf } from '../ui/place-of.ts';
 import { Sheet } from '../ui/sheet.tsx';
@@ -17,7 +17,9 @@ export function ColumnBar({ place, go }: ColumnBarProps) {
   const actions = use(ActionsSheetContext);
   const [isTreeOpen, setTreeOpen] = useState(false);
   const current = VIEWS.find(({ name }) => name === place.view)!;
-  const views = VIEWS.map(({ name: view, title, icon }) => ({
+  const isColumn = useIsColumn();
+  const tree = { id: 'tree', label: 'Tree…', separatorBefore: true, run: () => setTreeOpen(true) };
+  const views = VIEWS.filter(({ name }) => name !== 'assessment').map(({ name: view, title, icon }) => ({
     id: view,
     label: title,
     icon,
@@ -29,15 +31,19 @@ export function ColumnBar({ place, go }: ColumnBarProps) {
   };
   return (
     <>
-      <MenuButton label={`View: ${current.title}`} icon={current.icon} actions={views}>
+      <MenuButton label={`View: ${current.title}`} actions={isColumn ? [...views, tree] : views}>
         <strong>{current.title}</strong>
       </MenuButton>
-      <Button aria-haspopup="dialog" onClick={() => setTreeOpen(true)}>
-        Tree
-      </Button>
-      <Button aria-haspopup="dialog" onClick={() => actions.setOpen(true)}>
-        Actions
-      </Button>
+      {!isColumn && (
+        <>
+          <Button aria-haspopup="dialog" onClick={() => setTreeOpen(true)}>
+            Tree
+          </Button>
+          <Button aria-haspopup="dialog" onClick={() => actions.setOpen(true)}>
+            Actions
+          </Button>
+        </>
+      )}
       {isTreeOpen && <TreeSheet place={place} go={go} onClose={closeTree} />}
     </>
   );

@@ -1,5 +1,5 @@
-/** The page Cost, with Years ahead and its workers. */
-import { CostView } from '../features/cost/cost-view.tsx';
+/** Cost as a view and as a section of the Report, with Years ahead and its workers. */
+import { CostSection, CostView } from '../features/cost/cost-view.tsx';
 import { YearsAhead } from '../features/years/years-ahead.tsx';
 import { playYears } from '../runs/years/start.ts';
 import { loadLater } from '../ui/later.tsx';
@@ -15,4 +15,10 @@ const years = (
   </Part>
 );
 
-export const Cost = (props: Pick<ViewProps, 'goTo'>) => <CostView {...props} years={years} />;
+export const Cost = (props: Pick<ViewProps, 'goTo'> & { onReport: () => void }) => (
+  <CostView {...props} years={years} />
+);
+
+export const CostInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
+  <CostSection {...props} years={years} />
+);

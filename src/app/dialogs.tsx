@@ -6,6 +6,7 @@ import type { OpenOther } from '../client/opening.ts';
 import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { HostId, JobId, VmId } from '../domain/ids.ts';
 import type { ForecastRequest } from '../features/commands/steps.ts';
+import type { ReportSection } from '../features/report/sections.ts';
 import type { Action } from '../ui/action.ts';
 import type { ViewProps } from '../ui/view-props.ts';
 import { later } from '../ui/later.tsx';
@@ -32,9 +33,7 @@ const GlossaryDialog = later(
   async () => (await import('../features/glossary/glossary-dialog.tsx')).GlossaryDialog,
 );
 const StartAgainDialog = later(async () => (await import('./start-again-dialog.tsx')).StartAgainDialog);
-const DatacentersDialog = later(
-  async () => (await import('./datacenters/datacenters-dialog.tsx')).DatacentersDialog,
-);
+const OpenDialog = later(async () => (await import('./datacenters/open-dialog.tsx')).OpenDialog);
 
 const NewDatacenterDialog = later(
   async () => (await import('../features/new-datacenter/new-datacenter-dialog.tsx')).NewDatacenterDialog,
@@ -47,13 +46,11 @@ const openFileOf =
   async (...file) =>
     (await files()).openFile(...file);
 const Import = later(async () => (await import('./datacenters/import.tsx')).Import);
-const KeptDialog = later(async () => (await import('./datacenters/kept-dialog.tsx')).KeptDialog);
 const Report = later(async () => (await import('./report.tsx')).Report);
 const OnCall = later(async () => (await import('./learn/on-call.tsx')).OnCall);
 const Results = later(async () => (await import('./learn/trainer/results.tsx')).Results);
 const Learn = later(async () => (await import('./learn/learn.tsx')).Learn);
-const SaveDialog = later(async () => (await import('./datacenters/save-dialog.tsx')).SaveDialog);
-const LinkDialog = later(async () => (await import('./datacenters/link-dialog.tsx')).LinkDialog);
+const ShareDialog = later(async () => (await import('./datacenters/share-dialog.tsx')).ShareDialog);
 const IncomingDialog = later(async () => (await import('./datacenters/incoming-dialog.tsx')).IncomingDialog);
 
 export type Opened =
@@ -63,7 +60,7 @@ export type Opened =
   | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
   | { kind: 'faults' }
-  /** This only says why it is not possible during a drill. */
+  /** These two only say why they are not possible during a drill. */
   | { kind: 'present' }
   | { kind: 'save' }
   | ({ kind: 'compare' } & CompareRequest)
@@ -72,14 +69,13 @@ export type Opened =
   | { kind: 'continue' }
   | { kind: 'branches' }
   | { kind: 'start-again' }
-  | { kind: 'datacenters' }
+  | { kind: 'open' }
   | { kind: 'new' }
   /** The form with the answers of the datacenter that is open. */
   | { kind: 'change' }
   | { kind: 'import'; given?: File[] }
-  | { kind: 'kept' }
-  | { kind: 'link' }
-  | { kind: 'report'; at?: number }
+  | { kind: 'share' }
+  | { kind: 'report'; at?: number; section?: ReportSection }
   /** `asked`: the key of an item that begins at once. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }
@@ -100,12 +96,11 @@ const TITLES: Record<Opened['kind'], string> = {
   continue: 'Continue from here',
   branches: 'Branches',
   'start-again': 'Start over',
-  datacenters: 'Sample datacenters',
+  open: 'Open',
   new: 'New datacenter',
   change: 'Change datacenter',
   import: 'Import',
-  kept: 'My datacenters',
-  link: 'Copy link',
+  share: 'Share',
   report: 'Report',
   learn: 'Learn',
   'on-call': 'On call',
@@ -119,6 +114,7 @@ type DialogsProps = {
   apiMode: () => string;
   files: FilesLater;
   goTo: ViewProps['goTo'];
+  onPresent: () => void;
   /** The menus of the window, whose entries the search finds. */
   actions: readonly Action[];
 };
@@ -138,12 +134,12 @@ export function Dialogs({ opened, ...props }: DialogsProps) {
   useFocusReturned();
   return (
     <DialogPart key={opened.kind} title={TITLES[opened.kind]} onClose={() => props.onOpen(null)}>
-      <OpenDialog {...props} opened={opened} />
+      <Chosen {...props} opened={opened} />
     </DialogPart>
   );
 }
 
-function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsProps) {
+function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: DialogsProps) {
   const onClose = () => onOpen(null);
   const { go } = usePlace();
   const help = {
@@ -160,9 +156,8 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
     case 'present':
-      return null;
     case 'save':
-      return <SaveDialog files={files} onClose={onClose} />;
+      return null;
     case 'kill':
       return <FaultDialog host={opened.host} open onClose={onClose} />;
     case 'migrate':
@@ -172,7 +167,7 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       return opened.on?.startsWith('job:') && opened.command && opened.command !== 'cancelJob' ? (
         <RestartDialog {...props} job={opened.on as JobId} />
       ) : (
-        <OrdersDialog key={opened.what} {...props} help={help} />
+        <OrdersDialog key={opened.what} {...props} help={help} onOpen={onOpen} onPresent={onPresent} />
       );
     }
     case 'faults':
@@ -207,8 +202,8 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       );
     case 'start-again':
       return <StartAgainDialog onClose={onClose} />;
-    case 'datacenters':
-      return <DatacentersDialog files={files} onClose={onClose} />;
+    case 'open':
+      return <OpenDialog files={files} onOpen={onOpen} />;
     case 'new':
       return <NewDatacenterDialog readText={readText} openFile={openFileOf(files)} onClose={onClose} />;
     case 'change':
@@ -217,12 +212,18 @@ function OpenDialog({ opened, onOpen, apiMode, files, goTo, actions }: DialogsPr
       );
     case 'import':
       return <Import files={files} given={opened.given} goTo={goTo} onClose={onClose} />;
-    case 'kept':
-      return <KeptDialog files={files} onSamples={() => onOpen({ kind: 'datacenters' })} onClose={onClose} />;
-    case 'link':
-      return <LinkDialog files={files} onClose={onClose} />;
+    case 'share':
+      return <ShareDialog files={files} onClose={onClose} />;
     case 'report':
-      return <Report files={files} at={opened.at} onClose={onClose} />;
+      return (
+        <Report
+          {...opened}
+          files={files}
+          goTo={goTo}
+          onCompare={(request) => onOpen({ kind: 'compare', ...request })}
+          onClose={onClose}
+        />
+      );
     case 'on-call':
       return <OnCall files={files} onClose={onClose} />;
     case 'learn':

@@ -11,14 +11,13 @@ import { ServerList } from '../features/assessment/server-list.tsx';
 import { EventsView } from '../features/events/events-view.tsx';
 import { saveFile } from '../features/powershell/save-file.ts';
 import { Script } from '../features/scripts/script-view.tsx';
-import { ValidationView } from '../features/validation/validation-view.tsx';
 import { answer as assess } from '../import/assessment/answer.ts';
 import type { Findings } from '../import/assessment/question.ts';
 import { askTrainer } from '../runs/trainer/ask.ts';
 import { CopyReport } from '../ui/copy-report.tsx';
 import { EXPORTS, type ExportKind } from '../ui/door/exports.ts';
 import { Crashed } from './broken-pages.tsx';
-import { LinkDialog } from './datacenters/link-dialog.tsx';
+import { ShareDialog } from './datacenters/share-dialog.tsx';
 import { MARK, openMarkedConsole } from './datacenters/testing/marked-console.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { drawNight, OWN } from './learn/nights.ts';
@@ -60,7 +59,7 @@ beforeEach(() => {
   vi.spyOn(navigator.clipboard, 'writeText').mockImplementation(async (text) => void sent.push(text));
   vi.stubGlobal('print', () => {
     dispatchEvent(new Event('beforeprint'));
-    sent.push(document.querySelector('.ui-printed')!.outerHTML);
+    sent.push(...Array.from(document.querySelectorAll('.ui-printed'), (page) => page.outerHTML));
     dispatchEvent(new Event('afterprint'));
   });
 });
@@ -99,6 +98,7 @@ const through = async (kind: ExportKind, names: 'neutral' | 'real'): Promise<str
 const nothing = () => {};
 const VIEW = { selected: null, tab: null, within: null, query: '' };
 const CALLS = { goTo: nothing, onSelect: nothing, onTab: nothing, onQuery: nothing };
+const REPORT = { goTo: nothing, onCompare: nothing, onClose: nothing };
 
 /** Shows a part of the console once, and returns what starts the export there. */
 type Way = () => Promise<() => Promise<unknown>>;
@@ -115,7 +115,7 @@ const button =
 const report =
   (name: string): Way =>
   async () => {
-    await show(<Report files={lab.later} onClose={nothing} />);
+    await show(<Report {...REPORT} files={lab.later} />);
     await screen.findByText('The report is ready.');
     expect(document.querySelector('.report-sheet a')).toBeNull();
     fireEvent.click(screen.getByLabelText(/^Include the replay link/));
@@ -173,7 +173,7 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
       return () =>
         act(async () => {
           shown?.unmount();
-          shown = lab.show(<LinkDialog files={lab.later} onClose={nothing} />);
+          shown = lab.show(<ShareDialog files={lab.later} onClose={nothing} />);
         });
     },
   },
@@ -182,10 +182,11 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
   reportPrint: { Report: report('Print report') },
   reportCsv: { Report: report('Save as CSV') },
   print: {
-    Validation: async () => {
-      await show(<ValidationView {...VIEW} {...CALLS} onShow={nothing} />);
-      await screen.findByRole('article');
-      return () => press('Print the report…');
+    'Validation and Cost': async () => {
+      await show(<Report {...REPORT} files={lab.later} section="validation" />);
+      fireEvent.click(await screen.findByLabelText('Cost'));
+      await screen.findByRole('article', { name: 'Cost over three years' });
+      return () => press('Print report');
     },
   },
   listCsv: { Events: list(events, 'Save as CSV'), Assessment: list(assessed, 'Save as CSV') },

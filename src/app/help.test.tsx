@@ -21,7 +21,15 @@ function HelpWindow({ first, onLearn }: { first: Opened; onLearn: (asked?: strin
   const [opened, open] = useState<Opened | null>(first);
   const onOpen = (next: Opened | null) => (next?.kind === 'learn' ? onLearn(next.asked) : open(next));
   return (
-    opened && <Dialogs {...{ opened, onOpen, files }} goTo={() => {}} actions={[]} apiMode={() => 'page'} />
+    opened && (
+      <Dialogs
+        {...{ opened, onOpen, files }}
+        goTo={() => {}}
+        onPresent={() => {}}
+        actions={[]}
+        apiMode={() => 'page'}
+      />
+    )
   );
 }
 
@@ -133,7 +141,7 @@ describe('given an unfinished drill', () => {
     { kind: 'kill', host: null },
     { kind: 'compare' },
     { kind: 'report' },
-    { kind: 'link' },
+    { kind: 'share' },
     { kind: 'present' },
     { kind: 'save' },
   ])('when the dialog $kind is opened, then it says that this is hidden', async (dialog) => {

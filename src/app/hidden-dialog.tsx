@@ -11,16 +11,18 @@ const REASONS: Partial<Record<Opened['kind'], string>> = {
   kill: NO_FAULTS,
   faults: `${NO_FAULTS} ${REPAIRS}`,
   compare: HIDDEN.history,
-  report: HIDDEN.history,
-  link: HIDDEN.history,
+  share: HIDDEN.history,
   save: HIDDEN.history,
   change: HIDDEN.history,
   present: 'The stage explains causes, so it is hidden until the drill is finished.',
 };
 
 /** Returns undefined for a dialog that a drill leaves as it is. */
-export const whyHidden = (opened: Opened): string | undefined =>
-  opened.kind === 'orders' && opened.what === 'faults' ? NO_FAULTS : REASONS[opened.kind];
+export const whyHidden = (opened: Opened): string | undefined => {
+  if (opened.kind === 'report')
+    return opened.section === 'validation' || opened.section === 'cost' ? undefined : HIDDEN.history;
+  return opened.kind === 'orders' && opened.what === 'faults' ? NO_FAULTS : REASONS[opened.kind];
+};
 
 export function HiddenDialog({ title, why, onClose }: { title: string; why: string; onClose: () => void }) {
   return (

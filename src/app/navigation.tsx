@@ -86,7 +86,6 @@ export const useTree = (): readonly TreeItem[] => {
 /** A choice in the tree narrows the view; from a view that it says nothing about it leads to one that it does. */
 const viewFor = (id: string, view: ViewName): ViewName => {
   if (id.startsWith('array:')) return 'storage';
-  if (view === 'validation') return id.startsWith('cluster:') ? view : 'hosts';
   return [
     'overview',
     'sites',

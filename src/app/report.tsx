@@ -1,12 +1,38 @@
-/** The report, with its worker and its links. */
+/** The Report, with its worker, its links, and the sections of other features, each of which loads when it is chosen. */
 import { use } from 'react';
-import { ReportDialog } from '../features/report/report-dialog.tsx';
+import type { CompareRequest } from '../domain/runs/comparison.ts';
+import { ReportDialog, type DrawSection } from '../features/report/report-dialog.tsx';
+import type { ReportSection } from '../features/report/sections.ts';
 import { startWhatIf } from '../runs/what-if/start.ts';
+import { later } from '../ui/later.tsx';
+import type { ViewProps } from '../ui/view-props.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 
-export function Report({ files, ...props }: { files: FilesLater; at?: number; onClose: () => void }) {
+const Risks = later(async () => (await import('./weak-points.tsx')).RisksInReport);
+const Validation = later(
+  async () => (await import('../features/validation/validation.tsx')).ValidationSection,
+);
+const Cost = later(async () => (await import('./cost.tsx')).CostInReport);
+
+type ReportProps = Pick<ViewProps, 'goTo'> & {
+  files: FilesLater;
+  at?: number;
+  section?: ReportSection;
+  onCompare: (request: CompareRequest) => void;
+  onClose: () => void;
+};
+
+export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
   const { link, withoutNames } = use(files());
-  return (
-    <ReportDialog {...props} tools={{ start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames }} />
-  );
+  const leaveFor: typeof goTo = (...place) => {
+    props.onClose();
+    goTo(...place);
+  };
+  const draw: DrawSection = (id, onReady) => {
+    if (id === 'risks') return <Risks goTo={leaveFor} onReady={onReady} />;
+    if (id === 'cost') return <Cost goTo={leaveFor} onReady={onReady} />;
+    return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
+  };
+  const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
+  return <ReportDialog {...props} tools={tools} draw={draw} />;
 }

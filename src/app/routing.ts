@@ -8,30 +8,30 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'hosts', title: 'Hosts', key: '2', icon: 'host' },
   { name: 'sites', title: 'Sites', key: 'T', icon: 'network' },
   { name: 'virtual-machines', title: 'Virtual Machines', key: '3', icon: 'vm' },
-  { name: 'services', title: 'Services', key: 'S', icon: 'user' },
   { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
+  { name: 'services', title: 'Services', key: 'S', icon: 'user' },
   { name: 'library', title: 'Library', key: '0', icon: 'library' },
   { name: 'map', title: 'Map', key: '5', icon: 'map' },
   { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
-  { name: 'weak-points', title: 'Weak points', key: 'W', icon: 'chart' },
-  { name: 'validation', title: 'Validation', key: '7', icon: 'ok' },
+  { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart' },
   { name: 'cost', title: 'Cost', key: 'C', icon: 'chart' },
   { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns' },
   { name: 'events', title: 'Events', key: '8', icon: 'book' },
   { name: 'outages', title: 'Outages', key: '9', icon: 'clock' },
 ];
 
-/** Views that share one entry of the view bar, which has room for nine. The entry opens the first. */
+/** Views that share one entry of the view bar. The entry opens the first. */
 const SHARED: readonly { title: string; views: readonly ViewName[] }[] = [
   { title: 'Hosts', views: ['hosts', 'sites'] },
   { title: 'Jobs and Events', views: ['jobs', 'events', 'outages'] },
-  { title: 'Plan', views: ['weak-points', 'validation', 'cost', 'assessment'] },
+  { title: 'Plan', views: ['weak-points', 'cost'] },
 ];
 
 const sharedBy = (view: ViewName) => SHARED.find(({ views }) => views.includes(view));
 
+/** The assessment is a page of File, Import, and has no entry. */
 export const BAR = VIEWS.map((view) => ({ ...view, views: [view.name], ...sharedBy(view.name) })).filter(
-  ({ name, views }) => name === views[0],
+  ({ name, views }) => name === views[0] && name !== 'assessment',
 );
 
 const TABS = new Map(
@@ -59,7 +59,8 @@ const nameIn = (hash: string): string =>
     .split('?', 1)[0]
     .replaceAll(/^\/|\/$/g, '')
     .toLowerCase();
-const viewNamed = (wanted: string): ViewName | undefined => VIEWS.find(({ name }) => name === wanted)?.name;
+const viewNamed = (wanted: string): ViewName | undefined =>
+  wanted === 'validation' ? 'hosts' : VIEWS.find(({ name }) => name === wanted)?.name;
 
 /** Links to a datacenter or a question have the form `name=value`, and name no view. */
 export const isUnknownView = (hash: string): boolean =>
@@ -70,10 +71,12 @@ export const readPlace = (hash: string): Place => {
   const [, search = ''] = hash.split('?', 2);
   const values = new URLSearchParams(search);
   const value = (key: string): string | null => values.get(key)?.slice(0, LONGEST_FILTER) || null;
+  const name = nameIn(hash);
   return {
-    view: viewNamed(nameIn(hash)) ?? 'overview',
+    view: viewNamed(name) ?? 'overview',
     selected: value('selected'),
-    tab: value('tab'),
+    // `#/validation` stands for that tab of a cluster in Hosts.
+    tab: name === 'validation' && value('tab') !== 'findings' ? name : value('tab'),
     query: value('q') ?? '',
     within: value('in'),
   };

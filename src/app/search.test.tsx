@@ -23,24 +23,23 @@ import { NoticesProvider } from '../ui/notices.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
 import { Dialogs, type Opened } from './dialogs.tsx';
 import { useMenus } from './use-menus.ts';
+import { useOtherActions } from './use-other-actions.ts';
 
 afterEach(cleanup);
+
+const onPresent = () => {};
 
 type WindowProps = Pick<ViewProps, 'goTo'> & { onActions: (actions: Action[]) => void };
 
 function SearchWindow({ goTo, onActions }: WindowProps) {
   const [opened, onOpen] = useState<Opened | null>({ kind: 'orders', what: 'everything', on: null });
-  const menus = useMenus({
-    goTo,
-    onOpen,
-    onFile: () => {},
-    onSave: () => {},
-    present: { checked: false, run: () => {} },
-  });
+  const menus = useMenus({ onOpen, onSave: () => {}, panes: [] });
   const actions = menus.map(({ id, label, actions: items }) => ({ id, label, items }));
-  onActions(actions);
+  onActions([...actions, ...useOtherActions({ goTo, onOpen, onPresent })]);
   const files = () => Promise.reject(new Error('not part of these tests'));
-  return opened && <Dialogs {...{ opened, onOpen, goTo, actions, files }} apiMode={() => 'page'} />;
+  return (
+    opened && <Dialogs {...{ opened, onOpen, goTo, onPresent, actions, files }} apiMode={() => 'page'} />
+  );
 }
 
 const opened = () => {

@@ -14,6 +14,7 @@ import { useStep } from './use-step.ts';
 
 type Targets = {
   goTo: (view: ViewName) => void;
+  validate: () => void;
   help: () => void;
   commands: () => void;
   inject: () => void;
@@ -27,7 +28,7 @@ const PANES: readonly { pane: string; places: readonly string[] }[] = [
   { pane: '.ui-actions-pane', places: ['.ui-actions-body button', 'button'] },
   { pane: '.learn-panel', places: ['[tabindex="0"]'] },
   { pane: '.powershell', places: ['textarea'] },
-  { pane: '.app-bottom', places: ['[role=slider]'] },
+  { pane: '.app-bottom', places: ['[role=slider]', 'button'] },
 ];
 
 type Pane = { element: Element; focus: HTMLElement };
@@ -67,6 +68,7 @@ const KEYS = {
   'ctrl+k': 'anywhere',
   'ctrl+i': 'anywhere',
   'alt+p': 'anywhere',
+  'alt+7': 'anywhere',
   Escape: 'anywhere',
 } as const;
 type Key = keyof typeof KEYS;
@@ -84,7 +86,7 @@ export const shortcutOf: ShortcutOf = (event) => {
   return key ? KEYS[key] : viewOf(event) ? 'anywhere' : null;
 };
 
-export const useShortcuts = ({ goTo, help, commands, inject }: Targets): void => {
+export const useShortcuts = ({ goTo, validate, help, commands, inject }: Targets): void => {
   const store = useStore();
   const transport = useTransport();
   const step = useStep();
@@ -105,6 +107,7 @@ export const useShortcuts = ({ goTo, help, commands, inject }: Targets): void =>
       'ctrl+k': commands,
       'ctrl+i': inject,
       'alt+p': toggleDrawer,
+      'alt+7': validate,
       'ctrl+f': () => document.querySelector<HTMLElement>('.ui-search')?.focus(),
     };
     const act = view ? () => goTo(view.name) : key && acts[key];

@@ -1,10 +1,13 @@
-import { useState } from 'react';
+import { use, useState } from 'react';
+import { toggleDrawer, useDrawer } from '../store/drawer.ts';
 import { useAll, useDatacenter } from '../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
 import { stableValue } from '../store/stable-rows.ts';
 import { availableIn } from '../store/never-started.ts';
 import { availableText } from '../store/vm-rows.ts';
 import { formatQuantity } from '../format/format.ts';
+import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
+import { Icon } from '../ui/icons.tsx';
 import { later } from '../ui/later.tsx';
 import { LinkButton } from '../ui/link-button.tsx';
 import { Part } from '../ui/part.tsx';
@@ -12,6 +15,7 @@ import { StatusBadge, type Status } from '../ui/status-badge.tsx';
 import { ClockBar } from './clock-bar.tsx';
 import { clusterNotes } from './cluster-notes.ts';
 import type { Opened } from './dialogs.tsx';
+import { useHistoryActions } from './use-history-actions.ts';
 import '../ui/explained.css';
 import './status-bar.css';
 
@@ -29,11 +33,18 @@ const machinesNote = stableValue((state): { status: Status; text: string } => {
 const isStrip = (target: EventTarget, state = ''): boolean =>
   (target as Element).matches(`[role=slider]${state}`);
 
+type StatusBarProps = {
+  onOpen: (dialog: Opened) => void;
+  /** False in the Overview, which says the same. */
+  hasSummary: boolean;
+};
+
 /**
  * The bottom of the window: the clock with its controls, the time strip, and a summary of the datacenter. The pointer or the
  * keyboard on the strip opens the bar, and it stays open until they leave the bar.
  */
-export function StatusBar({ onOpen }: { onOpen: (dialog: Opened) => void }) {
+export function StatusBar({ onOpen, hasSummary }: StatusBarProps) {
+  const { undo } = useHistoryActions();
   const [isPointedAt, setPointedAt] = useState(false);
   const [isFocused, setFocused] = useState(false);
   const isPast = useDatacenter(({ past }) => past !== null);
@@ -64,16 +75,54 @@ export function StatusBar({ onOpen }: { onOpen: (dialog: Opened) => void }) {
         <Part name="The time strip" look="line" loading={null}>
           <TimeStrip
             isOpen={isOpen}
+            undo={undo}
             onContinue={() => onOpen({ kind: 'continue' })}
             onCompare={(branch) => onOpen({ kind: 'compare', branch })}
             onBranches={() => onOpen({ kind: 'branches' })}
           />
         </Part>
         <Part name="The status bar" look="line">
-          <Summary onFaults={() => onOpen({ kind: 'faults' })} />
+          {hasSummary && <Summary onFaults={() => onOpen({ kind: 'faults' })} />}
+          <LastButtons onLearn={() => onOpen({ kind: 'learn' })} />
         </Part>
       </div>
     </footer>
+  );
+}
+
+/** PowerShell. One column has that in the View menu, and here what the top bar and the side pane have no room for. */
+function LastButtons({ onLearn }: { onLearn: () => void }) {
+  const { isOpen } = useDrawer();
+  const sheet = use(ActionsSheetContext);
+  return (
+    <div className="app-last">
+      {useIsColumn() ? (
+        <>
+          <button type="button" className="ui-tool-button" data-learn onClick={onLearn}>
+            Learn
+          </button>
+          <button
+            type="button"
+            className="ui-tool-button"
+            aria-haspopup="dialog"
+            onClick={() => sheet.setOpen(true)}
+          >
+            Actions
+          </button>
+        </>
+      ) : (
+        <button
+          type="button"
+          className="ui-tool-button"
+          aria-expanded={isOpen}
+          title="PowerShell (Alt+P)"
+          onClick={toggleDrawer}
+        >
+          <Icon name="script" />
+          PowerShell
+        </button>
+      )}
+    </div>
   );
 }
 
@@ -90,13 +139,11 @@ function Summary({ onFaults }: { onFaults: () => void }) {
           </span>
         ))}
       </div>
-      <LinkButton onClick={onFaults}>
-        {veiled
-          ? 'Faults are hidden'
-          : faults === 0
-            ? 'No active faults'
-            : formatQuantity(faults, 'active fault')}
-      </LinkButton>
+      {(veiled || faults > 0) && (
+        <LinkButton onClick={onFaults}>
+          {veiled ? 'Faults are hidden' : formatQuantity(faults, 'active fault')}
+        </LinkButton>
+      )}
       <StatusBadge {...useDerived(machinesNote)} />
     </div>
   );

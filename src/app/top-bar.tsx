@@ -1,4 +1,3 @@
-import { toggleDrawer, useDrawer } from '../store/drawer.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { Button } from '../ui/button.tsx';
 import { useIsColumn } from '../ui/column.ts';
@@ -11,9 +10,6 @@ import './top-bar.css';
 
 const ProButton = later(async () => (await import('../features/pro/pro-button.tsx')).ProButton);
 
-/** The entries of the File menu that lead to another datacenter. */
-const SWITCHES = new Set(['new', 'open-file', 'kept', 'open']);
-
 type TopBarProps = {
   menus: readonly BarMenu[];
   onSearch: () => void;
@@ -21,15 +17,12 @@ type TopBarProps = {
   present: { checked: boolean; run: () => void };
 };
 
-/** The name of the product, the menus, the search, PRO tips, the name of the open datacenter, PowerShell, Learn and Present. */
+/** The product, the menus, the open datacenter, PRO tips, Search, Learn and Present. In one column, one menu has most of them. */
 export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
   const name = useDatacenter((state) => state.datacenter?.name ?? '');
   const isColumn = useIsColumn();
-  const { isOpen } = useDrawer();
   return (
     <>
-      <strong className="app-product">Failover Lab</strong>
-      <span className="app-kind">Simulation</span>
       {isColumn ? (
         <MenuButton
           label="Main menu"
@@ -37,44 +30,44 @@ export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
           iconOnly
           actions={[
             ...menus.map(({ id, label, actions }) => ({ id, label, items: actions })),
-            { id: 'learn', label: 'Learn…', run: onLearn },
+            { id: 'search', label: 'Search…', icon: 'search', separatorBefore: true, run: onSearch },
+            { id: 'present', label: 'Present', icon: 'screen', run: present.run },
           ]}
         />
       ) : (
-        <MenuBar menus={menus} />
+        <>
+          <strong className="app-product">Failover Lab</strong>
+          <span className="app-kind">Simulation</span>
+          <MenuBar menus={menus} />
+        </>
       )}
-      <button type="button" className="app-search" aria-keyshortcuts="Control+K" onClick={onSearch}>
-        <Icon name="search" />
-        <span className={isColumn ? 'ui-visually-hidden' : undefined}>
-          Find<span className="app-search-more"> a machine or a command</span>
-        </span>
-        <kbd aria-hidden="true">Ctrl+K</kbd>
-      </button>
+      <div className="app-datacenter">
+        <h1 className={isColumn ? 'ui-visually-hidden' : 'app-name'} data-may-cut>
+          {name}
+        </h1>
+      </div>
       <Part name="The PRO tips" look="line" loading={null}>
         <ProButton />
       </Part>
-      <h1 className="app-name" data-may-cut>
-        <MenuButton label={name} actions={menus[0].actions.filter(({ id }) => SWITCHES.has(id))} />
-      </h1>
       {!isColumn && (
-        <Button icon="script" aria-expanded={isOpen} title="PowerShell (Alt+P)" onClick={toggleDrawer}>
-          <span className="app-wide-only">PowerShell</span>
-        </Button>
-      )}
-      {!isColumn && (
-        <Button icon="book" data-learn onClick={onLearn}>
-          Learn
-        </Button>
-      )}
-      {!isColumn && (
-        <Button
-          icon="screen"
-          look={present.checked ? 'primary' : 'plain'}
-          aria-pressed={present.checked}
-          onClick={present.run}
-        >
-          Present
-        </Button>
+        <>
+          <button type="button" className="app-search" aria-keyshortcuts="Control+K" onClick={onSearch}>
+            <Icon name="search" />
+            Search
+            <kbd aria-hidden="true">Ctrl+K</kbd>
+          </button>
+          <Button icon="book" data-learn onClick={onLearn}>
+            Learn
+          </Button>
+          <Button
+            icon="screen"
+            look={present.checked ? 'primary' : 'plain'}
+            aria-pressed={present.checked}
+            onClick={present.run}
+          >
+            Present
+          </Button>
+        </>
       )}
     </>
   );

@@ -5,7 +5,7 @@ import { useReadOnly } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
 import { useNotify } from '../ui/notices.tsx';
 
-/** The ways back in time, for the menu and the keyboard. */
+/** The ways back in time, for the bottom bar, the search and the keyboard. */
 export const useHistoryActions = () => {
   const isPast = useDatacenter(({ past }) => past !== null);
   const readOnly = useReadOnly();

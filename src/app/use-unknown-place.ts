@@ -21,7 +21,7 @@ const hasHistory = (tables: Tables, view: Place['view'], id: string | null): boo
 /** The parts of the address to clear, because the view would show something else for them without a word. */
 const unknownIn = (tables: Tables, { view, selected, within }: Place): Partial<Place> => ({
   ...(view !== 'hosts' && isMissing(tables, within) && !hasHistory(tables, view, within) && { within: null }),
-  ...((view === 'map' || view === 'validation') && isMissing(tables, selected) && { selected: null }),
+  ...(view === 'map' && isMissing(tables, selected) && { selected: null }),
 });
 
 const NO_VIEW = {

@@ -1,7 +1,8 @@
 /** One view at a time. Each is a chunk of its own, so that a visit waits only for the view that it opens. */
 import type { CommandName } from '../api/contract/commands.ts';
 import type { CompareRequest } from '../domain/runs/comparison.ts';
-import type { ArrayId, HostId, VmId } from '../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, VmId } from '../domain/ids.ts';
+import type { ReportSection } from '../features/report/sections.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import type { ViewName, ViewProps } from '../ui/view-props.ts';
 import { later } from '../ui/later.tsx';
@@ -24,8 +25,8 @@ const LibraryView = later(async () => (await import('../features/library/library
 const MapView = later(async () => (await import('../features/map/map-view.tsx')).MapView);
 const SmallMap = later(async () => (await import('../features/map/small-map.tsx')).SmallMap);
 const JobsView = later(async () => (await import('../features/jobs/jobs-view.tsx')).JobsView);
-const ValidationView = later(
-  async () => (await import('../features/validation/validation-view.tsx')).ValidationView,
+const ValidationTab = later(
+  async () => (await import('../features/validation/validation.tsx')).ValidationTab,
 );
 const WeakPoints = later(async () => (await import('./weak-points.tsx')).WeakPoints);
 const CostView = later(async () => (await import('./cost.tsx')).Cost);
@@ -59,7 +60,6 @@ const VIEW_PARTS = {
   'weak-points': WeakPoints,
   cost: CostView,
   assessment: AssessmentView,
-  validation: ValidationView,
   map: MapView,
   events: EventsView,
   outages: OutagesView,
@@ -81,6 +81,8 @@ type Doors = {
   onFaults: () => void;
   onImport: (...files: File[]) => void;
   onReport: (at: number) => void;
+  /** Opens the Report with this section. */
+  onPrint: (section: ReportSection) => void;
   onCompare: (request: CompareRequest) => void;
 };
 
@@ -136,6 +138,14 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
       <EventsOf about={about} goTo={props.goTo} />
     </Part>
   );
+  const validation = (cluster: ClusterId) => (
+    <ValidationTab
+      {...props}
+      cluster={cluster}
+      onShow={(practice) => doors.onCompare({ practice })}
+      onReport={() => doors.onPrint('validation')}
+    />
+  );
   const slots = { performance, events };
   switch (name) {
     case 'overview':
@@ -156,7 +166,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
         />
       );
     case 'hosts':
-      return <HostsView {...props} {...doors} slots={{ ...slots, migrate }} />;
+      return <HostsView {...props} {...doors} slots={{ ...slots, migrate, validation }} />;
     case 'virtual-machines':
       return (
         <VirtualMachinesView {...props} onInject={onInject} onCommand={onCommand} slots={{ ...slots, why }} />
@@ -183,13 +193,11 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
         />
       );
     case 'weak-points':
-      return <WeakPoints goTo={props.goTo} />;
+      return <WeakPoints goTo={props.goTo} onReport={() => doors.onPrint('risks')} />;
     case 'cost':
-      return <CostView goTo={props.goTo} />;
+      return <CostView goTo={props.goTo} onReport={() => doors.onPrint('cost')} />;
     case 'assessment':
       return <AssessmentView {...props} files={files} onImport={doors.onImport} />;
-    case 'validation':
-      return <ValidationView {...props} onShow={(practice) => doors.onCompare({ practice })} />;
     case 'events':
       return <EventsView {...props} onKill={doors.onKill} />;
     case 'outages':

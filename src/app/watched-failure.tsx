@@ -1,4 +1,4 @@
-/** A failure of Weak points on the Map, or beside its remedy, with the worker that plays it. */
+/** A failure of Risks on the Map, or beside its remedy, with the worker that plays it. */
 import { FailureDialog } from '../features/compare/failure-dialog.tsx';
 import { RemedyDialog } from '../features/compare/remedy-dialog.tsx';
 import { SmallMap } from '../features/map/small-map.tsx';

@@ -1,5 +1,5 @@
-/** The page Weak points, with its workers, and the Map and Compare for what it finds. */
-import { WeakPointsView, type Watched } from '../features/weak-points/weak-points-view.tsx';
+/** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
+import { RisksSection, WeakPointsView, type Watched } from '../features/weak-points/weak-points-view.tsx';
 import { findWeakPoints } from '../runs/weak-points/start.ts';
 import { later, loadLater } from '../ui/later.tsx';
 import { DialogPart } from '../ui/part.tsx';
@@ -17,6 +17,10 @@ const dialog = (watched: Watched) => (
   </DialogPart>
 );
 
-export const WeakPoints = (props: Pick<ViewProps, 'goTo'>) => (
+export const WeakPoints = (props: Pick<ViewProps, 'goTo'> & { onReport: () => void }) => (
   <WeakPointsView {...props} find={findWeakPoints} dialog={dialog} />
+);
+
+export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
+  <RisksSection {...props} find={findWeakPoints} dialog={dialog} />
 );

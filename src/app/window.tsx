@@ -5,9 +5,11 @@ import type { CommandName } from '../api/contract/commands.ts';
 import type { CompareRequest } from '../domain/runs/comparison.ts';
 import type { HostId } from '../domain/ids.ts';
 import { useOrder } from '../client/order.tsx';
+import type { ReportSection } from '../features/report/sections.ts';
 import { useDrawer } from '../store/drawer.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { ActionsSheetContext, CrowdedContext, useHasSheets } from '../ui/column.ts';
+import type { Action } from '../ui/action.ts';
+import { ActionsSheetContext, CrowdedContext, PaneEntriesContext, useHasSheets } from '../ui/column.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { Panes } from '../ui/panes.tsx';
 import type { ViewProps } from '../ui/view-props.ts';
@@ -16,12 +18,11 @@ import { savesData } from '../link/saves-data.ts';
 import { later, useTheRestLater } from '../ui/later.tsx';
 import { AboutProvider, DialogPart, Part } from '../ui/part.tsx';
 import { HoldInput } from '../ui/waiting-input.ts';
-import { chooseFile } from './datacenters/choose-file.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { useDroppedFile, useOpenedLink } from './datacenters/incoming.ts';
 import type { Opened } from './dialogs.tsx';
 import { Navigation } from './navigation.tsx';
-import { usePlace, writePlace } from './routing.ts';
+import { readPlace, usePlace, writePlace } from './routing.ts';
 import { StatusBar } from './status-bar.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { TopBar } from './top-bar.tsx';
@@ -66,6 +67,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
   useDroppedFile(read);
   useShortcuts({
     goTo: (view) => go({ view, selected: null, tab: null, query: '' }),
+    validate: () => go(readPlace('/validation')),
     help: () => open({ kind: 'help', about: 'keys' }),
     commands: () => open(EVERYTHING),
     inject: () => inject(null),
@@ -77,7 +79,6 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
       .catch((error: Error) =>
         notify({ kind: 'error', title: 'The datacenter could not be saved', text: error.message }),
       );
-  const openFile = () => chooseFile(read, true);
 
   const heal = (host: HostId) => {
     const fault = [...store.getState().tables.faults.values()].find((active) =>
@@ -113,6 +114,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     onFaults: showFaults,
     onImport: (...given: File[]) => open({ kind: 'import', given }),
     onReport: (at: number) => open({ kind: 'report', at }),
+    onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
   };
   const [isPresenting, setPresenting] = useState(false);
@@ -126,11 +128,10 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
       setPresenting(!isPresenting);
     },
   };
+  const [panes, setPanes] = useState<readonly Action[]>([]);
   const menus = useMenus({
-    present,
-    goTo: props.goTo,
+    panes,
     onOpen: open,
-    onFile: openFile,
     onSave: () => (store.getState().veiled ? open({ kind: 'save' }) : save()),
   });
   const crowded = useState(false);
@@ -201,7 +202,9 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
                   pane={hasSheets ? null : navigation}
                 >
                   <main className="app-view">
-                    <View key={run} name={place.view} props={props} doors={doors} files={files} />
+                    <PaneEntriesContext value={setPanes}>
+                      <View key={run} name={place.view} props={props} doors={doors} files={files} />
+                    </PaneEntriesContext>
                   </main>
                 </Panes>
                 <Part name="The panel of Learn" look="line" loading={null}>
@@ -224,7 +227,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
                 />
               </DialogPart>
             )}
-            <StatusBar onOpen={open} />
+            <StatusBar onOpen={open} hasSummary={place.view !== 'overview'} />
             <Part name="Announcements for screen readers" look="line" loading={null}>
               <Announcer />
             </Part>
@@ -239,6 +242,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
             apiMode={apiMode}
             files={files}
             goTo={props.goTo}
+            onPresent={present.run}
             actions={menus.map(({ id, label, actions }) => ({ id, label, items: actions }))}
           />
         </DialogPart>

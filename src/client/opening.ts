@@ -11,7 +11,7 @@ export type OpenOther<Given> = (
   keep: boolean,
 ) => Promise<{ ok: true } | { ok: false; message: string }>;
 
-const KEPT = 'The current datacenter will be kept under File, My datacenters.';
+const KEPT = 'The current datacenter will be kept under File, Open.';
 const NOT_KEPT =
   'This browser cannot store the open datacenter. Save it to a file first, or it will be lost when you open the other one.';
 

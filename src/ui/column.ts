@@ -1,5 +1,6 @@
 /** Below 700 px the window is one column. The style sheets use the same width. */
 import { createContext } from 'react';
+import type { Action } from './action.ts';
 import { useMedia } from './use-media.ts';
 
 export const useIsColumn = (): boolean => useMedia('(max-width: 699.98px)');
@@ -19,3 +20,6 @@ export const ActionsSheetContext = createContext<{ isOpen: boolean; setOpen: (is
 
 /** Whether a panel beside the console takes room from the views, and the function with which the panel says so. */
 export const CrowdedContext = createContext<[boolean, (isCrowded: boolean) => void]>([false, () => {}]);
+
+/** The function with which a view gives the window its entries of the View menu. */
+export const PaneEntriesContext = createContext<(entries: readonly Action[]) => void>(() => {});

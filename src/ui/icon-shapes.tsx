@@ -55,6 +55,7 @@ export const iconShapes = {
   step: <path d="M3 2.5v11l7-5.5zM11 2.5h2.5v11H11z" {...solid} />,
   'step-back': <path d="M13 2.5v11L6 8zM2.5 2.5H5v11H2.5z" {...solid} />,
   rewind: <path d="M8 2.5v11L1 8zM15 2.5v11L8 8z" {...solid} />,
+  undo: <path d="M5.5 2.5l-3 3 3 3m-3-3H10a3.7 3.7 0 0 1 0 7.5H6" />,
   bolt: <path d="M9.5 1 3 9.2h4.2L6 15l7-8.8H8.7z" {...solid} />,
   heal: (
     <>

@@ -27,13 +27,7 @@ export const MANUAL_PAGES = {
   ],
   'console.html#search': ['Search'],
   'console.html#views': ['Jobs', 'Events', 'Outages'],
-  'console.html#your-own-datacenters': [
-    'New datacenter',
-    'Change datacenter',
-    'My datacenters',
-    'Sample datacenters',
-    'Start over',
-  ],
+  'console.html#your-own-datacenters': ['New datacenter', 'Change datacenter', 'Open', 'Start over'],
   'cost.html': ['Cost', 'Change all figures', 'Change the amounts'],
   'customers.html': ['Change the number of customers'],
   'going-back.html#branches': ['Branches', 'Continue from here'],
@@ -118,7 +112,7 @@ export const MANUAL_PAGES = {
   'two-sites.html#failing-over': ['Fail over site', 'Update addresses and DNS'],
   'vmware.html': ['Add VMware VirtualCenter server', 'Enter credentials', 'Migrate with VMotion'],
   'vmware.html#converting-to-hyper-v': ['Convert to Hyper-V'],
-  'weak-points.html': ['Weak points'],
+  'weak-points.html': ['Risks'],
 } as const;
 
 export type ManualTopic = (typeof MANUAL_PAGES)[keyof typeof MANUAL_PAGES][number];

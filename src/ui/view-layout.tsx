@@ -1,7 +1,14 @@
-import { use, useState, type MouseEvent, type ReactNode } from 'react';
+import { use, useEffect, useEffectEvent, useState, type MouseEvent, type ReactNode } from 'react';
 import type { ActionListProps } from './action-list.tsx';
 import { ActionsPane } from './actions-pane.tsx';
-import { ActionsSheetContext, CrowdedContext, useHasSheets, useIsColumn, useIsTouch } from './column.ts';
+import {
+  ActionsSheetContext,
+  CrowdedContext,
+  PaneEntriesContext,
+  useHasSheets,
+  useIsColumn,
+  useIsTouch,
+} from './column.ts';
 import { EmptyState } from './empty-state.tsx';
 import { formatCount } from '../format/format.ts';
 import { later } from './later.tsx';
@@ -58,6 +65,14 @@ export function ViewLayout(props: ViewLayoutProps) {
   const tabs = use(ViewTabsContext);
   const sheet = use(ActionsSheetContext);
   const [isEnlarged, setEnlarged] = useEnlarged(longDetails);
+  const [isShut, setShut] = useState(false);
+  const isLow = useMedia('(max-height: 559px)') || isColumn;
+  const isClosed = (isLow || isShut) && !isEnlarged;
+  usePaneEntries(details === undefined ? null : !isClosed, hasSheets ? null : !isFolded, (pane) => {
+    if (pane === 'actions') return toggle();
+    setShut(!isClosed);
+    setEnlarged(isClosed && isLow);
+  });
   const closeSheet = () => sheet.setOpen(false);
   return (
     <Panes
@@ -67,7 +82,7 @@ export function ViewLayout(props: ViewLayoutProps) {
       fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
       pane={hasSheets ? null : <ActionsPane sections={sections} isFolded={isFolded} onToggle={toggle} />}
     >
-      <WithDetails details={details} rows={rows} isEnlarged={isEnlarged} setEnlarged={setEnlarged}>
+      <WithDetails {...{ details, rows, isClosed, isEnlarged, setEnlarged }}>
         <section className="ui-view-main" aria-label={title}>
           <header className={band ? 'ui-visually-hidden' : 'ui-view-title'}>
             <h2 className={hasSheets || tabs ? 'ui-visually-hidden' : undefined}>{title}</h2>
@@ -111,6 +126,27 @@ export function ViewLayout(props: ViewLayoutProps) {
   );
 }
 
+/** Puts Details and Actions into the View menu. null stands for a pane that the view does not have. */
+function usePaneEntries(
+  hasDetails: boolean | null,
+  hasActions: boolean | null,
+  onToggle: (pane: 'details' | 'actions') => void,
+) {
+  'use no memo'; // It calculates nothing, and everybody waits for its code.
+  const give = use(PaneEntriesContext);
+  const toggle = useEffectEvent(onToggle);
+  useEffect(() => {
+    const entry = (pane: 'details' | 'actions', label: string, checked: boolean | null) => ({
+      id: `${pane}-pane`,
+      label,
+      checked: checked ?? false,
+      disabled: checked === null ? 'This view does not have this pane.' : undefined,
+      run: () => toggle(pane),
+    });
+    give([entry('details', 'Details', hasDetails), entry('actions', 'Actions', hasActions)]);
+  }, [give, hasDetails, hasActions]);
+}
+
 /** Whether the details are expanded. They expand by themselves for a long text that would not fit. */
 function useEnlarged(longDetails = false) {
   const isColumn = useIsColumn();
@@ -125,15 +161,14 @@ function useEnlarged(longDetails = false) {
 }
 
 type WithDetailsProps = Pick<ViewLayoutProps, 'details' | 'rows'> & {
+  isClosed: boolean;
   isEnlarged: boolean;
   setEnlarged: (isEnlarged: boolean) => void;
   children: ReactNode;
 };
 
 /** The pane is there from the start: if it came with the first selection, the row just clicked would move away. */
-function WithDetails({ details, rows = 16, isEnlarged, setEnlarged, children }: WithDetailsProps) {
-  const isColumn = useIsColumn();
-  const isClosed = (useMedia('(max-height: 559px)') || isColumn) && !isEnlarged;
+function WithDetails({ details, rows = 16, isClosed, isEnlarged, setEnlarged, children }: WithDetailsProps) {
   const label = isEnlarged ? 'Collapse the details' : 'Expand the details';
   const pane = (
     <section className="ui-view-details" aria-label="Details">

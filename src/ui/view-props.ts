@@ -12,7 +12,6 @@ export type ViewName =
   | 'weak-points'
   | 'cost'
   | 'assessment'
-  | 'validation'
   | 'events'
   | 'outages';
 

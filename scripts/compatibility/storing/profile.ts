@@ -29,7 +29,7 @@ const makeDrill = async (lab: Lab): Promise<string> => {
   await lab.pause();
   await forTrainers(page, 'New drill');
   await editorOf(page, 'Break something').waitFor();
-  await lab.choose('Faults', /^Inject/);
+  await page.keyboard.press('Control+i');
   await lab.injectChosen(
     'application',
     { 'Virtual machine': 'VM-SQL01' },

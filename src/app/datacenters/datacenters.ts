@@ -93,6 +93,16 @@ export const DATACENTERS: readonly Bundled[] = [
   },
 ];
 
+/** The samples of File, Open. Learn and the search have all of them. */
+export const FIRST_SAMPLES = [
+  'reference',
+  'two-node',
+  'cloud-witness',
+  'four-in-two-sites',
+  'twelve-nodes',
+  'vmware-beside-hyper-v',
+].map((id) => DATACENTERS.find(({ file }) => file === `${id}.json`)!);
+
 export const fetchSample = async (file: string, base: URL | string): Promise<Blob> => {
   const answer = await fetch(new URL(`datacenters/${file}`, base));
   if (!answer.ok) throw new Error(`The server returned status ${answer.status} for ${file}.`);

@@ -59,6 +59,7 @@ export function Import({ files, given = [], first, goTo, onClose }: ImportProps)
       Columns={Columns}
       assessment={{ fits: canAssess, open: assess }}
       openFile={async (...file) => (await files()).openFile(...file)}
+      onAssess={() => leaveFor('assessment')}
       onOpened={() => leaveFor('weak-points')}
       onClose={onClose}
     />

@@ -3,9 +3,11 @@ import { use, useMemo } from 'react';
 import { COURSE, type LessonId } from '../../domain/learn/course.ts';
 import type { OpenLesson } from '../../domain/learn/exercise.ts';
 import type { Spot } from '../../domain/learn/lesson.ts';
+import { isValidationTab } from '../../domain/validation/tab.ts';
 import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { readPlace } from '../routing.ts';
 import { createGuide } from './guide.ts';
 import type { SideProps } from './side.tsx';
 
@@ -33,6 +35,7 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
     const named = [...vms.values(), ...hosts.values(), ...clusters.values()].find(
       ({ name }) => name === object,
     );
+    if (view === 'validation') return go(readPlace('/validation'));
     go({ view, selected: named?.id ?? null, tab: tab ?? null, query: '', within: null });
   };
   return (
@@ -40,7 +43,7 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
       id={id}
       place={at}
       guide={guide}
-      view={place.view}
+      view={place.view === 'hosts' && isValidationTab(place.tab) ? 'validation' : place.view}
       onShow={show}
       onLearn={(asked) => onOpen({ kind: 'learn', asked })}
       onLeave={onLeave}

@@ -1,4 +1,4 @@
-/** Plan, Assessment: which physical servers of a table can become virtual machines, and on how many hosts. */
+/** File, Import, Physical servers: which physical servers of a table can become virtual machines, and on how many hosts. */
 import { useEffect, useRef, useState } from 'react';
 import { formatQuantity } from '../../format/format.ts';
 import type { Question } from '../../import/assessment/question.ts';

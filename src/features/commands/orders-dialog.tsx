@@ -30,7 +30,7 @@ export type OrdersDialogProps = Pick<ViewProps, 'goTo'> & {
   command?: CommandName;
   /** The action of the job that is restarted. */
   again?: { name: string; fields: Settings };
-  /** The menus of the window. */
+  /** The actions of the window, in groups. */
   actions: readonly Action[];
   help?: HelpDoors;
   /** Returns the dialog of another feature, which then replaces this one. */

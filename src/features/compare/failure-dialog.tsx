@@ -1,4 +1,4 @@
-/** One failure of Weak points on the Map. It is played on a copy of the analyzed state, so it ends as its cell says. */
+/** One failure of Risks on the Map. It is played on a copy of the analyzed state, so it ends as its cell says. */
 import type { ReactNode } from 'react';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import type { Case, Cell, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
@@ -62,7 +62,7 @@ export function FailureDialog({ job, failure, cell, start, map, onClose }: Failu
               {caveatsText(cell.caveats)} This is a copy; your datacenter does not change.
             </span>
           </p>
-          <Button onClick={onClose}>Back to Weak points</Button>
+          <Button onClick={onClose}>Back to Risks</Button>
         </div>
         {result ? (
           <DatacenterProvider store={result.player.stores.left}>

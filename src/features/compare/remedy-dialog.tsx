@@ -29,7 +29,7 @@ export function RemedyDialog({ job, failure, cell, remedy, trial, start, map, on
           <p>
             {remedyText(remedy)} <span className="ui-muted">Your datacenter does not change.</span>
           </p>
-          <Button onClick={onClose}>Back to Weak points</Button>
+          <Button onClick={onClose}>Back to Risks</Button>
         </div>
         <div role="status" aria-label="Result" className={result ? 'compare-result' : 'compare-no-result'}>
           <Pending state={state} />

@@ -7,7 +7,7 @@ afterEach(cleanup);
 
 const opened = async () => {
   const console = openConsole({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
-  console.render(<CostView goTo={() => {}} />);
+  console.render(<CostView goTo={() => {}} onReport={() => {}} />);
   await screen.findByRole('heading', { name: /^The cluster does not pay/ });
   return console.engine.world;
 };

@@ -1,11 +1,10 @@
 /** Plan, Cost: what this datacenter costs over three years beside other designs, and whether a cluster pays. */
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useCostPlan, useMoney } from '../../client/money.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
-import { usePrint } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { ViewLayout } from '../../ui/view-layout.tsx';
@@ -18,31 +17,15 @@ import { FirstInputs } from './first-inputs.tsx';
 const freshness = ({ facts, names }: DatacenterState): string =>
   `${facts.findLast(({ kind }) => kind === 'ordered')?.id} ${names}`;
 
-type CostViewProps = Pick<ViewProps, 'goTo'> & { years?: ReactNode };
+type CostProps = Pick<ViewProps, 'goTo'> & { years?: ReactNode };
 
-export function CostView({ goTo, years }: CostViewProps) {
+/** The figures, and the page that shows them or says why there are none. */
+const useCostPage = ({ goTo, years }: CostProps) => {
   const fresh = useDatacenter(freshness);
   const [figures, costs] = [useMoney(fresh), useCostPlan(fresh)];
   const [money, plan] = [figures.data, costs.data?.plan];
   const error = figures.error ?? costs.error;
   const readOnly = useReadOnly();
-  const printPage = usePrint();
-  const [isEditing, setEditing] = useState(false);
-  const missing = money && plan ? undefined : 'There is no comparison yet.';
-  const edit: Action = {
-    id: 'figures',
-    label: 'Change all figures…',
-    icon: 'settings',
-    disabled: readOnly ?? missing,
-    run: () => setEditing(true),
-  };
-  const print: Action = {
-    id: 'print',
-    label: 'Print…',
-    icon: 'print',
-    disabled: missing,
-    run: printPage,
-  };
   const retry = () => void Promise.all([figures.refetch(), costs.refetch()]);
   const main = error ? (
     <EmptyState
@@ -71,20 +54,44 @@ export function CostView({ goTo, years }: CostViewProps) {
   ) : (
     <EmptyState icon="chart" title="Calculating the cost…" />
   );
+  return { main, money, amounts: costs.data?.amounts, isReady: Boolean(money && plan && !error) };
+};
+
+export function CostView({ onReport, ...props }: CostProps & { onReport: () => void }) {
+  const { main, money, amounts, isReady } = useCostPage(props);
+  const readOnly = useReadOnly();
+  const [isEditing, setEditing] = useState(false);
+  const actions: Action[] = [
+    {
+      id: 'figures',
+      label: 'Change all figures…',
+      icon: 'settings',
+      disabled: readOnly ?? (isReady ? undefined : 'There is no comparison yet.'),
+      run: () => setEditing(true),
+    },
+    { id: 'report', label: 'Report…', icon: 'print', run: onReport },
+  ];
   return (
     <>
       <ViewLayout
         title="Cost"
-        tools={[edit, print].map((action) => (
+        tools={actions.map((action) => (
           <ToolButton key={action.id} action={action} />
         ))}
         main={main}
-        sections={[{ title: 'Cost', actions: [edit, print] }]}
+        sections={[{ title: 'Cost', actions }]}
         foldActions
       />
-      {isEditing && money && costs.data && (
-        <FiguresDialog money={money} amounts={costs.data.amounts} onClose={() => setEditing(false)} />
+      {isEditing && money && amounts && (
+        <FiguresDialog money={money} amounts={amounts} onClose={() => setEditing(false)} />
       )}
     </>
   );
+}
+
+/** The section of the Report. */
+export function CostSection({ onReady, ...props }: CostProps & { onReady: (isReady: boolean) => void }) {
+  const { main, isReady } = useCostPage(props);
+  useEffect(() => onReady(isReady), [onReady, isReady]);
+  return main;
 }

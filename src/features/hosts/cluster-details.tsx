@@ -1,4 +1,5 @@
 import type { CommandName } from '../../client/order.tsx';
+import { isValidationTab } from '../../domain/validation/tab.ts';
 import { can } from '../../domain/versions.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useEntity } from '../../store/hooks.tsx';
@@ -23,7 +24,7 @@ export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHe
     <Tabs
       label={`Details of ${cluster.name}`}
       subject={cluster.name}
-      value={tab}
+      value={isValidationTab(tab) ? 'validation' : tab}
       onChange={onTab}
       tabs={[
         {
@@ -46,6 +47,7 @@ export function ClusterDetails(props: ClusterDetailsProps & { cluster: ClusterHe
           title: 'Updates',
           content: () => <ClusterUpdates id={cluster.id} onCommand={onCommand} goTo={goTo} />,
         },
+        { id: 'validation', title: 'Validation', content: () => slots.validation(cluster.id) },
         { id: 'performance', title: 'Performance', content: () => slots.performance(cluster.id) },
         { id: 'events', title: 'Events', content: () => slots.events(cluster.id) },
       ]}

@@ -43,7 +43,7 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
     console.render(
       <HostsView
         {...doors}
-        slots={slots}
+        slots={{ ...slots, validation: (cluster) => <p>Validation of {cluster}</p> }}
         selected={selected ?? null}
         tab={tab ?? null}
         query={query ?? ''}
@@ -215,7 +215,7 @@ describe('actions', () => {
     const { look, host, onCommand, goTo, killNode, runUntil } = opened();
     look({ selected: host('NODE1') });
     fireEvent.click(action('Validate This Cluster'));
-    expect(goTo).toHaveBeenCalledWith('validation', 'cluster:1');
+    expect(goTo).toHaveBeenCalledWith('hosts', null, 'validation', 'cluster:1');
     fireEvent.click(action('Evict node…'));
     expect(onCommand).toHaveBeenCalledWith('evictNode', host('NODE1'));
     expect(reasonOf('Force quorum…')).toBe('CLUSTER1 has quorum, so forcing quorum is not necessary.');

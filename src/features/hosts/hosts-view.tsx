@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import { withSubgroups } from '../../domain/hosts/host-groups.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { isValidationTab } from '../../domain/validation/tab.ts';
 import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useMeasuredHosts, type MeasuredHost } from '../../store/measured-hosts.ts';
@@ -92,6 +93,11 @@ export function HostsView(props: HostsViewProps) {
   const groupSection = useGroupSection(group, host?.id, onCommand);
   useLeaveRemoved(selected, host !== undefined, () => onSelect(null));
   useLeaveRemoved(within, group !== undefined || rows.length > 0, () => goTo('hosts'));
+  const isValidation = host === undefined && isValidationTab(props.tab);
+  // Alt+7 and `#/validation` name no cluster.
+  const first = useAll('clusters').at(0)?.id;
+  const unnamed = isValidation && (selected ?? within) === null ? first : undefined;
+  useEffect(() => unnamed && onSelect(unnamed), [unnamed, onSelect]);
   const [shown, setShown] = useState(rows.length);
   const toPause = all.find(({ id }) => id === pausing);
   const toEvacuate = all.find(({ id }) => id === evacuating);
@@ -123,7 +129,7 @@ export function HostsView(props: HostsViewProps) {
             onClearFilter={() => onQuery('')}
             onCountChange={setShown}
             // A cluster or host group that is chosen in the tree shows its own details.
-            selectFirst={!within?.startsWith('cluster:') && !group}
+            selectFirst={!within?.startsWith('cluster:') && !group && !isValidation}
             draggable={groups.length > 0}
             onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
             emptyText={
@@ -142,6 +148,7 @@ export function HostsView(props: HostsViewProps) {
             <Details {...props} host={host} />
           )
         }
+        longDetails={isValidation}
         sections={[
           {
             title: host?.name ?? 'Host',
@@ -193,6 +200,12 @@ function Details({ host, selected, within, ...props }: HostsViewProps & { host: 
   if (host) return <HostDetails {...props} host={host} />;
   if (cluster) return <ClusterDetails {...props} cluster={cluster} />;
   if (selected !== null) return <NotFound goTo={props.goTo} />;
+  if (clusters.length === 0 && isValidationTab(props.tab))
+    return (
+      <EmptyState title="No cluster to validate">
+        To validate hosts and make them a cluster, choose New, Create cluster.
+      </EmptyState>
+    );
   return <EmptyState title="Nothing selected">Select a host to see its details.</EmptyState>;
 }
 

@@ -48,7 +48,7 @@ export const useClusterSection = (
             id: 'validate',
             label: 'Validate This Cluster',
             icon: 'check',
-            run: () => goTo('validation', cluster.id),
+            run: () => goTo('hosts', null, 'validation', cluster.id),
           },
           {
             id: 'quorum',

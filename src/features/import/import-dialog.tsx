@@ -18,6 +18,7 @@ type ImportDialogProps = Omit<ReviewTools, 'onAdd'> & {
   ask: Ask;
   chooseFiles: (take: (...files: File[]) => void) => void;
   openFile: OpenOther<Blob>;
+  onAssess: () => void;
   onOpened: () => void;
   onClose: () => void;
 };
@@ -28,6 +29,7 @@ export function ImportDialog({
   ask,
   chooseFiles,
   openFile,
+  onAssess,
   onOpened,
   onClose,
   ...tools
@@ -78,7 +80,7 @@ export function ImportDialog({
         ) : isPending ? (
           <p role="status">Reading {sources.length === 1 ? sources[0].name : `${sources.length} files`}…</p>
         ) : (
-          <StartPage onChoose={onAdd} onText={add} />
+          <StartPage onChoose={onAdd} onText={add} onAssess={onAssess} />
         )}
       </div>
     </Dialog>

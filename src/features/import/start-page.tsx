@@ -17,7 +17,9 @@ const FORMS = [
   ],
 ];
 
-export function StartPage({ onChoose, onText }: { onChoose: () => void; onText: (text: File) => void }) {
+type StartPageProps = { onChoose: () => void; onText: (text: File) => void; onAssess: () => void };
+
+export function StartPage({ onChoose, onText, onAssess }: StartPageProps) {
   const [text, setText] = useState('');
   const id = useId();
   return (
@@ -55,6 +57,12 @@ export function StartPage({ onChoose, onText }: { onChoose: () => void; onText: 
           Read this text
         </Button>
       </div>
+      <p className="import-physical">
+        <Button icon="host" onClick={onAssess}>
+          Physical servers
+        </Button>
+        No cluster yet? See how many hosts would replace the servers that you have.
+      </p>
       <Collector />
     </div>
   );

@@ -1,39 +1,47 @@
-/** Report: choose a period, and get one page to print or send. */
-import { useState } from 'react';
+/** Report: choose its sections, and get the pages to print or send. */
+import { useCallback, useState, type ReactNode } from 'react';
+import { HIDDEN } from '../../domain/hidden.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CopyOut } from '../../ui/door/copy-out.tsx';
 import { useLetOut } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
-import { ProgressBar } from '../../ui/progress-bar.tsx';
-import { PeriodFields } from './period-fields.tsx';
+import { Part } from '../../ui/part.tsx';
+import { IncidentSection, useIncidentSection } from './incident-section.tsx';
 import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';
-import { reportText } from './report-text.ts';
-import { Sheet } from './sheet.tsx';
-import { usePeriod } from './use-period.ts';
-import { useReport, type ReportTools } from './use-report.ts';
+import { SECTIONS, type OtherSection, type ReportSection } from './sections.ts';
+import type { ReportTools } from './use-report.ts';
 import './report.css';
 
-const MACHINES_ON_ONE_PAGE = 16;
+/** Draws a section, which calls `onReady` to say whether it can be printed. */
+export type DrawSection = (id: OtherSection, onReady: (isReady: boolean) => void) => ReactNode;
 
-/** `at`: a time in the incident to begin with; without it, the time that the window shows. */
-type ReportDialogProps = { at?: number; tools: ReportTools; onClose: () => void };
+type ReportDialogProps = {
+  /** A time in the incident to begin with; without it, the time that the window shows. */
+  at?: number | undefined;
+  /** The section that is chosen at first. */
+  section?: ReportSection | undefined;
+  tools: ReportTools;
+  draw: DrawSection;
+  onClose: () => void;
+};
 
-export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
-  const { period, incident, fields } = usePeriod(at);
-  const { state, draft } = useReport(period, incident, tools);
-  const savings = 'value' in state ? state.value : null;
+type Ready = Partial<Record<OtherSection, boolean>>;
+
+export function ReportDialog({ at, section = 'incident', tools, draw, onClose }: ReportDialogProps) {
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const offered = SECTIONS.filter(({ isHiddenInDrill }) => !isVeiled || !isHiddenInDrill);
+  const [wanted, setWanted] = useState<readonly ReportSection[]>([section]);
+  const chosen = offered.filter(({ id }) => wanted.includes(id));
+  const others = chosen.filter((one) => one.id !== 'incident');
+  const hasIncident = others.length < chosen.length;
+  const incident = useIncidentSection(hasIncident, at, tools);
+  const { page, whole, link } = incident;
+  const [ready, setReady] = useState<Ready>({});
+  const isReady = chosen.length > 0 && chosen.every(({ id }) => (id === 'incident' ? whole : ready[id]));
   const letOut = useLetOut();
-  // A reader cannot see what a link contains, and the browser's own Print would keep it in a PDF.
-  const isReal = useDatacenter(({ datacenter }) => datacenter?.realNames === true);
-  const [wantsLink, setWantsLink] = useState(false);
-  const page =
-    draft && !('error' in state)
-      ? { ...draft, text: reportText(draft.report, savings), link: isReal && !wantsLink ? null : draft.link }
-      : null;
-  const whole = savings && page;
-  const link = page && typeof draft?.link === 'string' ? draft.link : '';
+  const titles = others.map(({ title }) => title);
   return (
     <Dialog
       title="Report"
@@ -42,63 +50,83 @@ export function ReportDialog({ at, tools, onClose }: ReportDialogProps) {
       onClose={onClose}
       buttons={
         <>
-          <CopyOut
-            kind="replayLink"
-            text={link}
-            disabled={link === ''}
-            neutral={() => neutralReplayLink(page!, tools)}
-          >
-            Copy replay link
-          </CopyOut>
+          {hasIncident && (
+            <CopyOut
+              kind="replayLink"
+              text={link}
+              disabled={link === ''}
+              neutral={() => neutralReplayLink(page!, tools)}
+            >
+              Copy replay link
+            </CopyOut>
+          )}
           <span className="report-gap" />
           <Button onClick={onClose}>Close</Button>
-          <Button disabled={!page} onClick={() => page && letOut(csvParcel(page))}>
-            Save as CSV
-          </Button>
-          <Button disabled={!whole} onClick={() => whole && letOut(markdownParcel(whole, tools))}>
-            Save as Markdown
-          </Button>
-          <Button look="primary" disabled={!whole} onClick={() => whole && letOut(printParcel(whole, tools))}>
+          {hasIncident && (
+            <>
+              <Button disabled={!page} onClick={() => page && letOut(csvParcel(page))}>
+                Save as CSV
+              </Button>
+              <Button disabled={!whole} onClick={() => whole && letOut(markdownParcel(whole, tools))}>
+                Save as Markdown
+              </Button>
+            </>
+          )}
+          <Button
+            look="primary"
+            disabled={!isReady}
+            onClick={() => letOut(printParcel(whole, titles, tools))}
+          >
             Print report
           </Button>
         </>
       }
     >
-      <PeriodFields {...fields} />
-      {isReal && (
-        <label className="report-option">
-          <input
-            type="checkbox"
-            checked={wantsLink}
-            onChange={({ target }) => setWantsLink(target.checked)}
-          />
-          Include the replay link. It contains the whole datacenter, not only this incident.
-        </label>
-      )}
-      <div className="report-page">
-        {page && <Sheet {...page} isOnePage={page.report.machines.length <= MACHINES_ON_ONE_PAGE} />}
-        {'error' in state ? (
-          <div role="alert">
-            <EmptyState
-              icon="error"
-              title="The report could not be created"
-              action={{ label: 'Try again', run: state.retry }}
-            >
-              {state.error.message}
-            </EmptyState>
-          </div>
-        ) : (
-          !page &&
-          !fields.problem && (
-            <EmptyState icon="clock" title="Creating the report…">
-              <ProgressBar fraction={'progress' in state ? state.progress : 0} label="Report progress" />
-            </EmptyState>
-          )
+      <div className="report-sections" role="group" aria-label="Sections">
+        {offered.map(({ id, title }) => (
+          <label key={id} className="report-option">
+            <input
+              type="checkbox"
+              checked={wanted.includes(id)}
+              onChange={({ target }) =>
+                setWanted(target.checked ? [...wanted, id] : wanted.filter((it) => it !== id))
+              }
+            />
+            {title}
+          </label>
+        ))}
+        {isVeiled && <p className="ui-muted">Incident and Risks: {HIDDEN.short}</p>}
+        {hasIncident && others.length > 0 && (
+          <p className="ui-muted">CSV and Markdown contain only the incident.</p>
         )}
       </div>
+      {hasIncident && <IncidentSection {...incident} />}
+      {others.map(({ id, title }) => (
+        <Other key={id} id={id} title={title} draw={draw} setReady={setReady} />
+      ))}
+      {chosen.length === 0 && <EmptyState icon="print" title="Choose at least one section" />}
       <p role="status" className="ui-visually-hidden">
-        {whole && 'The report is ready.'}
+        {isReady && 'The report is ready.'}
       </p>
     </Dialog>
+  );
+}
+
+type OtherProps = {
+  id: OtherSection;
+  title: string;
+  draw: DrawSection;
+  setReady: (change: (ready: Ready) => Ready) => void;
+};
+
+function Other({ id, title, draw, setReady }: OtherProps) {
+  const onReady = useCallback(
+    (isReady: boolean) => setReady((ready) => ({ ...ready, [id]: isReady })),
+    [id, setReady],
+  );
+  return (
+    <section className="report-page" aria-label={`Section ${title}`}>
+      <Part name={`The section ${title}`}>{draw(id, onReady)}</Part>
+    </section>
   );
 }

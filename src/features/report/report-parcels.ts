@@ -1,5 +1,6 @@
 /** The ways in which a report leaves the page. */
 import type { NoLink } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { renamedTexts, type Rename } from '../../format/renamer.ts';
 import { textParcel, type Goods, type NeutralGoods, type Parcel } from '../../ui/door/parcel.ts';
 import { csvOf, markdownOf } from './report-files.ts';
@@ -38,7 +39,7 @@ export const markdownParcel = pageParcel('reportMarkdown', ({ report, text }, re
   extension: 'md',
 }));
 
-export const printParcel = pageParcel('reportPrint', (page, rename, link) => ({
+const incidentPrint = pageParcel('reportPrint', (page, rename, link) => ({
   print: (text) => {
     if (text === page.link) return typeof link === 'string' ? link : '';
     return text === LINK_LABEL && link !== null && typeof link === 'object'
@@ -46,6 +47,14 @@ export const printParcel = pageParcel('reportPrint', (page, rename, link) => ({
       : rename(text);
   },
 }));
+
+/** `page`: the section Incident, if it is printed. `others`: the titles of the other sections. */
+export const printParcel = (page: Page | null, others: readonly string[], tools: ReportTools): Parcel => {
+  if (page === null) return textParcel('print', (rename) => ({ print: rename }));
+  const parcel = incidentPrint(page, tools);
+  const more = others.length > 0 && `It also has ${listed(others)}, with names from the whole datacenter.`;
+  return { ...parcel, also: [parcel.also, more].filter(Boolean).join(' ') };
+};
 
 export const neutralReplayLink = async (
   { replay }: Page,

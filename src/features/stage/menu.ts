@@ -47,7 +47,7 @@ const storyEntries = (show: Show): Entry[] => {
       },
       !show.isReadOnly && {
         label: 'Continue in the console',
-        about: 'Opens this moment in the console. The open datacenter is kept under File, My datacenters.',
+        about: 'Opens this moment in the console. The open datacenter is kept under File, Open.',
         run: () =>
           attempt(() =>
             library

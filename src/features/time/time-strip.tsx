@@ -3,6 +3,7 @@ import { useSwitchBranch } from '../../client/timeline.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
+import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
 import { resultText } from './lanes.ts';
 import { Slider, ZOOM_STEP } from './slider.tsx';
@@ -11,6 +12,7 @@ import './time-strip.css';
 
 type TimeStripProps = {
   isOpen: boolean;
+  undo: Action;
   onContinue: () => void;
   onBranches: () => void;
   onCompare: (branch?: string) => void;
@@ -53,21 +55,31 @@ export function TimeStrip(props: TimeStripProps) {
   return run !== undefined && <Parts key={run} {...props} />;
 }
 
-function Parts({ isOpen, onContinue, onBranches, onCompare }: TimeStripProps) {
+/** Until the first action or outage, the strip would be an empty line. A zoomed strip has only the marks of its period. */
+const hasHistory = ({ marks, current, other, isPast, isZoomed }: Strip): boolean =>
+  marks.length + current.failures.length + current.planned.length > 0 ||
+  other !== undefined ||
+  isPast ||
+  isZoomed;
+
+function Parts({ isOpen, undo, onContinue, onBranches, onCompare }: TimeStripProps) {
   const strip = useStrip(isOpen);
   const switchTo = useSwitchBranch();
   const { isPast, lanes, current, other } = strip;
+  if (!hasHistory(strip)) return null;
+  const actions = strip.marks.filter(({ kind }) => kind !== 'event').length;
+  const runUndo = actions === 1 ? keepingFocus(() => undo.run?.()) : undo.run;
   const branches: Action = {
     id: 'branches',
     label: 'Branches…',
     icon: 'branch',
-    run: keepingFocus(onBranches),
+    run: onBranches,
   };
   const compare: Action = {
     id: 'compare',
     label: other ? `Compare with ${other.name}…` : 'Compare…',
     icon: 'columns',
-    run: keepingFocus(() => onCompare(other?.id)),
+    run: () => onCompare(other?.id),
   };
   return (
     <>
@@ -98,7 +110,7 @@ function Parts({ isOpen, onContinue, onBranches, onCompare }: TimeStripProps) {
       )}
       {isOpen && (
         <div className="time-tools">
-          {[...toolsOf(strip), branches, compare].map((action) => (
+          {toolsOf(strip).map((action) => (
             <ToolButton key={action.id} action={action} iconOnly />
           ))}
         </div>
@@ -108,6 +120,12 @@ function Parts({ isOpen, onContinue, onBranches, onCompare }: TimeStripProps) {
           <ToolButton action={{ ...branches, label: current.name }} />
         </div>
       )}
+      <div className="time-history">
+        {(actions > 0 || strip.isZoomed) && (
+          <ToolButton action={{ ...undo, label: 'Undo', icon: 'undo', run: runUndo }} />
+        )}
+        <MenuButton label="What if…" icon="branch" actions={[compare, branches]} />
+      </div>
     </>
   );
 }

@@ -44,8 +44,7 @@ export function Report({ report, name, short, goTo, onShow }: ReportProps) {
     { title: 'Tests', cell: countsText },
   ];
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, and without findings nothing in it takes the focus.
-    <article className="validation ui-printed" tabIndex={0} aria-label={`Validation report of ${name}`}>
+    <article className="validation ui-printed" aria-label={`Validation report of ${name}`}>
       <header className="validation-head">
         <h3>
           <Explained word="validation">Failover Cluster Validation Report</Explained>: {name}

@@ -28,6 +28,7 @@ const opened = (find: FindWeakPoints) => {
       <WeakPointsView
         find={find}
         goTo={() => {}}
+        onReport={() => {}}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
       />
     </ClientProvider>

@@ -1,15 +1,16 @@
-/** Plan, Weak points: which failures this datacenter survives, and what would remove those that it does not. */
-import { useCallback, useState, type ReactNode } from 'react';
+/** Plan, Risks: which failures this datacenter survives, and what would remove those that it does not. */
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { Case, Cell, FindWeakPoints, Remedy, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { headlineOf } from '../../domain/weak-points/headline.ts';
 import { progressOf } from '../../domain/weak-points/text.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
-import { useLetOut, usePrint } from '../../ui/door/use-let-out.ts';
+import { useLetOut } from '../../ui/door/use-let-out.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { csvParcel } from '../../ui/grid/grid-export.ts';
+import { LinkButton } from '../../ui/link-button.tsx';
 import { ProgressBar } from '../../ui/progress-bar.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
@@ -30,14 +31,17 @@ export type Watched = {
   onClose: () => void;
 };
 
-type WeakPointsViewProps = Pick<ViewProps, 'goTo'> & {
+type RisksProps = Pick<ViewProps, 'goTo'> & {
   find: FindWeakPoints;
   dialog: (watched: Watched) => ReactNode;
 };
 type Run = ReturnType<typeof useAnalysis>;
 
-const useActions = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run, name: string): Action[] => {
-  const printPage = usePrint();
+const useActions = (
+  { result, isRunning, isVeiled, isBegun, start, cancel }: Run,
+  onReport: () => void,
+): Action[] => {
+  const name = useDatacenter(({ datacenter }) => datacenter?.name ?? '');
   const letOut = useLetOut();
   const missing = result ? undefined : 'There is no result yet.';
   return [
@@ -50,7 +54,7 @@ const useActions = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run
           disabled: isVeiled ? HIDDEN.anything : undefined,
           run: start,
         },
-    { id: 'print', label: 'Print…', icon: 'print', disabled: missing, run: printPage },
+    { id: 'report', label: 'Report…', icon: 'print', run: onReport },
     {
       id: 'csv',
       label: 'Save as CSV',
@@ -61,14 +65,42 @@ const useActions = ({ result, isRunning, isVeiled, isBegun, start, cancel }: Run
   ];
 };
 
-export function WeakPointsView({ find, dialog, goTo }: WeakPointsViewProps) {
-  const run = useAnalysis(find);
+export function WeakPointsView({ onReport, ...props }: RisksProps & { onReport: () => void }) {
+  const run = useAnalysis(props.find);
+  const actions = useActions(run, onReport);
+  return (
+    <>
+      <ViewLayout
+        title="Risks"
+        tools={actions.map((action) => (
+          <ToolButton key={action.id} action={action} />
+        ))}
+        main={<Risks {...props} run={run} />}
+        sections={[{ title: 'Risks', actions }]}
+        foldActions
+      />
+      <p role="status" className="ui-visually-hidden">
+        {run.result?.analysis.isComplete && headlineOf(run.result.analysis)}
+      </p>
+    </>
+  );
+}
+
+/** The section of the Report. It shares its analysis with the view, so that nothing is played twice. */
+export function RisksSection({ onReady, ...props }: RisksProps & { onReady: (isReady: boolean) => void }) {
+  const run = useAnalysis(props.find);
+  const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
+  const isReady = hasMachines && run.result !== null && !run.isRunning;
+  useEffect(() => onReady(isReady), [onReady, isReady]);
+  return <Risks {...props} run={run} />;
+}
+
+function Risks({ run, dialog, goTo }: RisksProps & { run: Run }) {
   const { result, isRunning } = run;
   const name = useDatacenter(({ datacenter }) => datacenter?.name ?? '');
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   const [chosen, choose] = useState<{ place: number; remedy: Remedy | null } | null>(null);
   const watch: Watch = useCallback((place, remedy = null) => choose({ place, remedy }), []);
-  const actions = useActions(run, name);
   const main =
     result && hasMachines ? (
       <Sheet
@@ -76,7 +108,12 @@ export function WeakPointsView({ find, dialog, goTo }: WeakPointsViewProps) {
         analysis={result.analysis}
         isRunning={isRunning}
         watch={watch}
-        status={<Status run={run} result={result} />}
+        status={
+          <>
+            <Status run={run} result={result} />
+            <ValidationLinks goTo={goTo} />
+          </>
+        }
       />
     ) : (
       <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />
@@ -84,18 +121,7 @@ export function WeakPointsView({ find, dialog, goTo }: WeakPointsViewProps) {
   const cell = chosen && result?.analysis.cells[chosen.place];
   return (
     <>
-      <ViewLayout
-        title="Weak points"
-        tools={actions.map((action) => (
-          <ToolButton key={action.id} action={action} />
-        ))}
-        main={main}
-        sections={[{ title: 'Weak points', actions }]}
-        foldActions
-      />
-      <p role="status" className="ui-visually-hidden">
-        {result?.analysis.isComplete && headlineOf(result.analysis)}
-      </p>
+      {main}
       {result &&
         chosen &&
         cell &&
@@ -126,6 +152,21 @@ function Status({ run, result: { analysis } }: { run: Run; result: Result }) {
         </>
       )}
     </div>
+  );
+}
+
+function ValidationLinks({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const clusters = useAll('clusters');
+  return (
+    clusters.length > 0 && (
+      <p className="weak-validation">
+        {clusters.map(({ id, name }) => (
+          <LinkButton key={id} onClick={() => goTo('hosts', null, 'findings', id)}>
+            Validation warnings of {name}
+          </LinkButton>
+        ))}
+      </p>
+    )
   );
 }
 

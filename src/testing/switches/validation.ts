@@ -148,7 +148,7 @@ export const VALIDATION_CHECKS: readonly Checked[] = [
     'BP-05',
     'Baseline of performance',
     'notApplicable',
-    'The simulation has no record of how these hosts were sized: to take a baseline, use Plan, Assessment.',
+    'The simulation has no record of how these hosts were sized: to take a baseline, use File, Import, Physical servers.',
   ),
   practice('BP-07', 'Storage made for clusters', [disks, 'clusterStorage'], {
     change: ({ arrays }) => void (arrays[0].persistentReservations = false),

@@ -1,5 +1,5 @@
 /** Says what an export contains, and offers neutral names for it. */
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { formatQuantity } from '../../format/format.ts';
 import type { Replacement } from '../../format/renamer.ts';
 import { Button } from '../button.tsx';
@@ -18,19 +18,20 @@ type Packed = { goods?: Goods | NeutralGoods; failed?: string };
 
 /** Each form is made once, when it is first wanted. */
 const usePacked = (parcel: Parcel, form: 'real' | 'neutral'): Packed => {
-  const [packed, setPacked] = useState<{ real?: Packed; neutral?: Packed }>({});
-  const isMissing = packed[form] === undefined;
+  const [packed, setPacked] = useState<Partial<Record<string, Packed>>>({});
+  const key = `${parcel.kind} ${form}`;
+  const isMissing = packed[key] === undefined;
   useEffect(() => {
     if (!isMissing) return;
-    const keep = (one: Packed) => setPacked((before) => ({ ...before, [form]: one }));
+    const keep = (one: Packed) => setPacked((before) => ({ ...before, [key]: one }));
     Promise.resolve()
       .then<Goods>(parcel[form])
       .then(
         (goods) => keep({ goods }),
         (error: Error) => keep({ failed: error.message }),
       );
-  }, [parcel, form, isMissing]);
-  return packed[form] ?? {};
+  }, [parcel, form, key, isMissing]);
+  return packed[key] ?? {};
 };
 
 const saveNames = (rows: readonly Replacement[]): void => {
@@ -63,25 +64,26 @@ const statusOf = ({ goods, failed }: Packed, isNeutral: boolean, { isReal }: Par
 };
 
 type DoorDialogProps = {
-  /** Must stay the same object. */
+  /** Must stay the same object while its kind stays. */
   parcel: Parcel;
-  /** Whether the option is on at first. It always is for the user's own data. */
-  startsNeutral?: boolean;
+  /** For a dialog in which the user chooses among parcels: its title, and that choice. */
+  title?: string;
+  children?: ReactNode;
   /** Takes a file or a printout. Without it, the dialog sends them itself and closes. */
   onChoose?: (goods: Goods) => void;
   onCopied?: (goods: Goods) => void;
   onClose: () => void;
 };
 
-export function DoorDialog({ parcel, startsNeutral = false, onChoose, onCopied, onClose }: DoorDialogProps) {
-  const [isNeutral, setNeutral] = useState(parcel.isReal || startsNeutral);
+export function DoorDialog({ parcel, title: own, children, onChoose, onCopied, onClose }: DoorDialogProps) {
+  const [isNeutral, setNeutral] = useState(parcel.isReal);
   const packed = usePacked(parcel, isNeutral ? 'neutral' : 'real');
   const { goods, failed } = packed;
   const { title, contains } = EXPORTS[parcel.kind];
   const choose = onChoose ?? ((chosen: Goods) => void deliver(chosen).then(onClose));
   return (
     <Dialog
-      title={title}
+      title={own ?? title}
       topic="Save"
       open
       onClose={onClose}
@@ -104,6 +106,7 @@ export function DoorDialog({ parcel, startsNeutral = false, onChoose, onCopied, 
         </>
       }
     >
+      {children}
       <label className="ui-door-option">
         <input type="checkbox" checked={isNeutral} onChange={({ target }) => setNeutral(target.checked)} />
         Replace all names with neutral ones

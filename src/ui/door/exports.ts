@@ -27,7 +27,11 @@ export const EXPORTS = {
     title: 'Save as CSV',
     contains: 'The file lists each virtual machine that was down, with its times and causes.',
   },
-  print: { title: 'Print', contains: 'The printout shows this page, with the name of the datacenter.' },
+  print: {
+    title: 'Print report',
+    contains:
+      'The printout shows the sections of the report, with the names of the datacenter and its objects.',
+  },
   listCsv: { title: 'Save as CSV', contains: 'The file contains the rows and columns of this list.' },
   listCopy: {
     title: 'Copy list',

@@ -1,6 +1,6 @@
 import { useNotify } from '../notices.tsx';
 import { letOut } from './let-out.ts';
-import { textParcel, type Parcel } from './parcel.ts';
+import type { Parcel } from './parcel.ts';
 
 /** `letOut` for a button or menu entry, which has no place of its own for an error. */
 export const useLetOut = (): ((parcel: Parcel) => void) => {
@@ -14,10 +14,4 @@ export const useLetOut = (): ((parcel: Parcel) => void) => {
         next: 'Check the connection, then try again.',
       }),
     );
-};
-
-/** Prints the part of the view that is marked `ui-printed`. */
-export const usePrint = (): (() => void) => {
-  const send = useLetOut();
-  return () => send(textParcel('print', (rename) => ({ print: rename })));
 };

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { Suspense, type ReactNode } from 'react';
 import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
 import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
+import { OrderProvider } from '../../../client/order.tsx';
 import { LIVE } from '../../../protocol/frames.ts';
 import { savedFile } from '../../../runs/files/saved-file.ts';
 import { DatacenterProvider } from '../../../store/hooks.tsx';
@@ -54,7 +55,9 @@ export const openMarkedConsole = async () => {
           <QueryClientProvider client={createQueryClient()}>
             <ClientProvider client={{ transporter, view: LIVE, run: store.getState().datacenter!.run }}>
               <NoticesProvider>
-                <Suspense>{view}</Suspense>
+                <OrderProvider onProblem={() => {}}>
+                  <Suspense>{view}</Suspense>
+                </OrderProvider>
               </NoticesProvider>
             </ClientProvider>
           </QueryClientProvider>

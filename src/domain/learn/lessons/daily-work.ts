@@ -1,5 +1,6 @@
 /** Lessons about what an administrator does while nothing has failed. */
 import { NEW_CLUSTER, NEW_VM, type Lesson } from '../lesson.ts';
+import { howToKill } from './how-to.ts';
 
 export const maintenanceAndPatching: Lesson = {
   think: {
@@ -147,8 +148,7 @@ export const buildingACluster: Lesson = {
     {
       task: `Test the cluster before users depend on it.
 
-- Open the *Faults* menu, and choose *Kill a node*.
-- Choose *Kill HVNODE01*.`,
+${howToKill('HVNODE01')}`,
       startsAt: { view: 'map' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],

@@ -1,5 +1,6 @@
 /** Lessons about what users notice when a virtual machine changes its host. */
 import type { Lesson } from '../lesson.ts';
+import { howToKill } from './how-to.ts';
 
 export const whatAFailoverCosts: Lesson = {
   think: {
@@ -17,8 +18,7 @@ export const whatAFailoverCosts: Lesson = {
     {
       task: `Cut the power to HVNODE02.
 
-- Open the *Faults* menu, and choose *Kill a node*.
-- Choose *Kill HVNODE02*.`,
+${howToKill('HVNODE02')}`,
       startsAt: { view: 'map' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
@@ -141,8 +141,7 @@ export const guestClusters: Lesson = {
     {
       task: `HVNODE01 runs VM-SQL01, the active node of a guest cluster, and VM-ERP01, which has no partner. Cut its power.
 
-- Open the *Faults* menu, and choose *Kill a node*.
-- Choose *Kill HVNODE01*.`,
+${howToKill('HVNODE01')}`,
       startsAt: { view: 'map' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [

@@ -1,5 +1,6 @@
 /** Lessons about the disks, cables and memory that a cluster depends on. */
 import type { Lesson, LessonOrder } from '../lesson.ts';
+import { howToKill } from './how-to.ts';
 
 const CRASH: LessonOrder = { do: 'injectFault', fault: 'vmWorkerCrash', vm: 'VM-SQL01' };
 
@@ -79,8 +80,7 @@ export const twoOfEverything: Lesson = {
     {
       task: `Let the switch of the heartbeat network fail.
 
-- Open the *Faults* menu, and choose *Inject a fault*.
-- Type *network down*, and choose *Take network down*.
+- Choose *Search*, type *network down*, and choose *Take network down*.
 - Choose the network *Heartbeat*, and confirm.`,
       startsAt: { view: 'map' },
       solution: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
@@ -97,8 +97,7 @@ export const twoOfEverything: Lesson = {
     {
       task: `Now pull one of the two storage cables of HVNODE02.
 
-- Open the *Faults* menu, and choose *Inject a fault*.
-- Type *storage path*, and choose *Cut one storage path*.
+- Choose *Search*, type *storage path*, and choose *Cut one storage path*.
 - Choose *HVNODE02* and the *active* path, and confirm.`,
       startsAt: { view: 'map', object: 'HVNODE02' },
       solution: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
@@ -140,7 +139,7 @@ export const howManyNodesMayFail: Lesson = {
   },
   steps: [
     {
-      task: 'Nothing has failed yet. Let the cluster be tested: open the *View* menu, and choose *Validation*.',
+      task: 'Nothing has failed yet. Let the cluster be tested: choose *Hosts*, and then *Validate This Cluster* under *Actions*.',
       startsAt: { view: 'map' },
       solution: [],
       until: [
@@ -155,8 +154,7 @@ export const howManyNodesMayFail: Lesson = {
     {
       task: `See whether the report is right.
 
-- Open the *Faults* menu, and choose *Kill a node*.
-- Choose *Kill HVNODE03*.`,
+${howToKill('HVNODE03')}`,
       startsAt: { view: 'map' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
       until: [

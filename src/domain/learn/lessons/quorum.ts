@@ -3,8 +3,7 @@ import { SECOND } from '../../units.ts';
 import type { Half, Lesson, LessonOrder } from '../lesson.ts';
 
 const SPLIT: LessonOrder = { do: 'injectFault', fault: 'split', hosts: ['HVNODE03', 'HVNODE04'] };
-const HOW_TO_SPLIT = `- Open the *Faults* menu, and choose *Inject a fault*.
-- Type *split HVNODE03*, and press Enter.
+const HOW_TO_SPLIT = `- Choose *Search*, type *split HVNODE03*, and press Enter.
 - Choose *Add*, and select *HVNODE04* in the new row, so that both are on one side. Then confirm.`;
 
 /** The simulation never lets both halves run, so each is forced to run in a datacenter where the other one is off. */

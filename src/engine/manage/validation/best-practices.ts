@@ -71,7 +71,7 @@ const baseline: Look = ({ world: { datacenter } }) =>
   datacenter.baseline || ASSESSED.test(datacenter.name)
     ? seen('This datacenter was sized from measurements of its servers.')
     : notApplicable(
-        'The simulation has no record of how these hosts were sized: to take a baseline, use Plan, Assessment.',
+        'The simulation has no record of how these hosts were sized: to take a baseline, use File, Import, Physical servers.',
       );
 
 export const bestPractices: Looks<'Best practices'> = {

@@ -117,7 +117,7 @@ describe('a report', () => {
     const of = (name: ValidationTestName) => testIn(reportOf(opened('2008')), name);
     expect(of('Baseline of performance')).toMatchObject({
       result: 'Not applicable',
-      says: 'The simulation has no record of how these hosts were sized: to take a baseline, use Plan, Assessment.',
+      says: 'The simulation has no record of how these hosts were sized: to take a baseline, use File, Import, Physical servers.',
     });
     expect(of('Management by one console')).toMatchObject({
       result: 'Success',

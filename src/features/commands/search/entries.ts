@@ -61,16 +61,11 @@ export const faultEntries = (forms: readonly OrderForm[]): Entry[] =>
     .filter(({ fault }) => fault !== null)
     .map((form) => ({ ...formEntry(form), group: groupOf(form), note: '' }));
 
-/** Entries of the menus that open the search itself, that it lists as a fault, or that two menus have. */
-const LEFT_OUT: ReadonlySet<string> = new Set(['commands', 'kill', 'help-questions']);
-
 const windowEntries = (actions: readonly Action[], path: readonly Action[] = []): Entry[] =>
   actions.flatMap((action) => {
-    if (LEFT_OUT.has(action.id)) return [];
     if (action.items) return windowEntries(action.items, [...path, action]);
     const [menu = 'Window', ...submenus] = path.map(({ label }) => label);
-    // A view keeps its own name, even where it shares a submenu.
-    const title = [...(action.shortcut?.startsWith('Alt+') ? [] : submenus), action.label].join(': ');
+    const title = [...submenus, action.label].join(': ');
     return {
       id: `window-${action.id}`,
       icon: action.icon ?? path.at(-1)?.icon ?? 'chevron-right',

@@ -64,8 +64,8 @@ export const QUERIES: Record<string, Record<string, string>> = {
     export: 'Save…',
     import: 'Import…',
     rvtools: 'Import…',
-    share: 'Copy link…',
-    demo: 'Sample datacenters…',
+    share: 'Share…',
+    demo: 'Open…',
     'new vm': 'New virtual machine',
     help: 'Keyboard',
     'pause simulation': 'Pause the simulation',
@@ -113,6 +113,11 @@ export const QUERIES: Record<string, Record<string, string>> = {
     'cancel job 1': 'Cancel Job 1',
     'restore power': 'Restore power: HVNODE04',
     'heal hvnode04': 'Restore power: HVNODE04',
+  },
+  'what lessons tell the learner to type': {
+    'network down': 'Take network down',
+    'storage path': 'Cut one storage path',
+    'split HVNODE03': 'Split HVNODE03 from the cluster',
   },
   'slips of the finger': {
     migarte: 'Migrate virtual machine',

@@ -32,7 +32,7 @@ type TopicsDialogProps = Doors & {
 const OWN: Choice = { id: 'own', group: 'Made or received', title: 'My drills' };
 
 const KEPT =
-  'Your datacenter comes back after a lesson or a drill. A question or a sample keeps it in My datacenters.';
+  'Your datacenter comes back after a lesson or a drill. A question or a sample keeps it under File, Open.';
 const UNKNOWN = 'The address names something that does not exist in Learn. Choose from the topics.';
 const TROUBLES = {
   blocked:

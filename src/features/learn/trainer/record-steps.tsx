@@ -56,7 +56,7 @@ export function BreakStep({ draft, workshop }: StepProps<Draft>) {
   return (
     <StepPanel
       step="break"
-      intro="Prepare the open datacenter: inject a fault from the Faults menu, and let the clock run until the learner should take over. Faults stay hidden from the learner. A drill about maintenance needs no fault."
+      intro="Prepare the open datacenter: inject a fault (Ctrl+I), and let the clock run until the learner should take over. Faults stay hidden from the learner. A drill about maintenance needs no fault."
       next={{ label: 'The learner takes over here', run: takeOver }}
       error={error}
     >
@@ -126,7 +126,7 @@ export function MistakeStep({ draft, workshop }: StepProps) {
   return (
     <StepPanel
       step="mistake"
-      intro="The datacenter was opened again at the takeover. Do what learners often do wrong. The previous datacenter is under File, My datacenters."
+      intro="The datacenter was opened again at the takeover. Do what learners often do wrong. The previous datacenter is under File, Open."
       next={{ label: 'This is the mistake', run: made }}
       error={error}
     >

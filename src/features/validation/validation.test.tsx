@@ -4,7 +4,7 @@ import type { Fault } from '../../domain/faults.ts';
 import { accepted, inject } from '../../engine/testing/run.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
-import { ValidationView } from './validation-view.tsx';
+import { ValidationSection, ValidationTab } from './validation.tsx';
 
 afterEach(cleanup);
 
@@ -13,19 +13,13 @@ const opened = (...faults: Fault[]) => {
   const ids = faults.map((fault) => inject(console.engine, fault));
   console.show();
   const goTo = vi.fn<ViewProps['goTo']>();
-  const onSelect = vi.fn<ViewProps['onSelect']>();
   const onTab = vi.fn<ViewProps['onTab']>();
   const onShow = vi.fn<(practice: string) => void>();
-  const look = ({ tab = null, selected = null }: Partial<Pick<ViewProps, 'tab' | 'selected'>> = {}) =>
+  const look = ({ tab = 'validation' } = {}) =>
     console.render(
-      <ValidationView
-        {...{ goTo, onSelect, onTab, onShow, tab, selected }}
-        onQuery={vi.fn<ViewProps['onQuery']>()}
-        query=""
-        within={null}
-      />,
+      <ValidationTab {...{ goTo, onTab, onShow, tab }} cluster="cluster:1" onReport={() => {}} />,
     );
-  return { ...console, ids, goTo, onSelect, onTab, onShow, look };
+  return { ...console, ids, goTo, onTab, onShow, look };
 };
 
 const LOST_NETWORK: Fault = { kind: 'virtualNetworkMissing', host: 'host:2' };
@@ -128,38 +122,30 @@ describe('the report', () => {
     expect(headings(5)).not.toContain('Number of nodes');
     expect(screen.getByRole('table', { name: 'Results by category' }).textContent).toContain('Inventory');
   });
-
-  it('given a report, then it can be printed', async () => {
-    const print = vi.fn<() => void>();
-    vi.stubGlobal('print', print);
-    opened().look();
-    await report();
-    act('Print the report…');
-    await expect.poll(() => print).toHaveBeenCalledOnce();
-    vi.unstubAllGlobals();
-  });
 });
 
-describe('which cluster', () => {
-  it('given none, then it says what to do', () => {
-    const { look, show } = opened();
-    show({ removed: { clusters: ['cluster:1'] } });
-    look();
+describe('the section of the Report', () => {
+  const shown = (lab: ReturnType<typeof opened>) => {
+    const onReady = vi.fn<(isReady: boolean) => void>();
+    lab.render(<ValidationSection goTo={lab.goTo} onShow={lab.onShow} onReady={onReady} />);
+    return onReady;
+  };
+
+  it('given no cluster, then it says so, and has nothing to print', () => {
+    const lab = opened();
+    lab.show({ removed: { clusters: ['cluster:1'] } });
+    expect(shown(lab)).toHaveBeenLastCalledWith(false);
     expect(screen.getByText('No cluster to validate')).toBeTruthy();
   });
 
-  it('given several, then one is chosen; given one that is gone by now, then the refusal stands there', async () => {
-    const { engine, look, show, onSelect } = opened();
-    show({
-      changed: { clusters: [{ ...engine.world.clusters['cluster:1'], id: 'cluster:2', name: 'OTHER' }] },
-    });
-    look();
+  it('given two clusters of which one is gone by now, then the refusal stands there, and half a report is not printed', async () => {
+    const lab = opened();
+    const other = { ...lab.engine.world.clusters['cluster:1'], id: 'cluster:2', name: 'OTHER' } as const;
+    lab.show({ changed: { clusters: [other] } });
+    const onReady = shown(lab);
     await report();
-    fireEvent.change(screen.getByRole('combobox', { name: 'Cluster' }), { target: { value: 'cluster:2' } });
-    expect(onSelect).toHaveBeenCalledWith('cluster:2');
-    cleanup();
-    look({ selected: 'cluster:2' });
     expect(await screen.findByText('OTHER could not be validated')).toBeTruthy();
     expect(screen.getByText(/There is no failover cluster cluster:2/)).toBeTruthy();
+    expect(onReady).toHaveBeenLastCalledWith(false);
   });
 });

@@ -1,17 +1,10 @@
 /** Lists the datacenters that this browser keeps, and marks the one that is open. */
-import { use, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useReplacement } from '../../client/commands.ts';
 import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { EmptyState } from '../../ui/empty-state.tsx';
-import type { FilesLater } from './files-later.ts';
-import type { Listed } from './my-datacenters.ts';
-import './datacenters.css';
-import './kept-dialog.css';
+import type { Listed, MyDatacenters } from './my-datacenters.ts';
 
-type Props = { files: FilesLater; onSamples: () => void; onClose: () => void };
-
-const KEPT = 'When you open another datacenter, the current one is kept here, in this browser.';
+type Props = { mine: MyDatacenters; onOpened: () => void };
 
 const STAYS_OPEN = 'Delete removes only this entry. The datacenter stays open with its history.';
 
@@ -21,8 +14,7 @@ const reason = (error: unknown) => (error instanceof Error ? error.message : Str
 const dateText = (keptAt: string): string =>
   new Date(keptAt).toLocaleString('en-US', { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
 
-export function KeptDialog({ files: load, onSamples, onClose }: Props) {
-  const { mine } = use(load());
+export function KeptList({ mine, onOpened }: Props) {
   const [all, setAll] = useState<Listed[] | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const [naming, setNaming] = useState<number | null>(null);
@@ -39,34 +31,20 @@ export function KeptDialog({ files: load, onSamples, onClose }: Props) {
   };
   const open = async (id: number) => {
     const opened = await opening.mutateAsync(id);
-    if (opened.ok) return onClose();
+    if (opened.ok) return onOpened();
     setProblem(opened.message);
   };
 
+  if (problem === null && !all?.length) return null;
   return (
-    <Dialog
-      title="My datacenters"
-      open
-      wide
-      onClose={onClose}
-      description={all?.length === 0 ? undefined : KEPT}
-      buttons={<Button onClick={onClose}>Close</Button>}
-    >
+    <section aria-label="My datacenters">
+      <h3>My datacenters</h3>
       {problem !== null && (
         <p role="alert" className="app-problem">
           {problem}
         </p>
       )}
-      {all?.length === 0 && (
-        <EmptyState
-          icon="folder"
-          title="No other datacenters yet"
-          action={{ label: 'Open a sample datacenter…', run: onSamples }}
-        >
-          {KEPT}
-        </EmptyState>
-      )}
-      <ul className="app-kept">
+      <ul className="app-datacenters">
         {all?.map((one) => (
           <li key={one.id} aria-label={one.name} aria-current={one.isOpen || undefined}>
             {naming === one.id ? (
@@ -117,7 +95,7 @@ export function KeptDialog({ files: load, onSamples, onClose }: Props) {
           </li>
         ))}
       </ul>
-    </Dialog>
+    </section>
   );
 }
 

@@ -1,5 +1,5 @@
-/** Shows a link that opens this datacenter in another browser, or says why there is none and offers the file. */
-import { use, useState } from 'react';
+/** File, Share: the datacenter as a link or a file, with real or neutral names. Where no link is possible, it offers the file. */
+import { use, useId, useState } from 'react';
 import type { NoLink } from '../../domain/outages/report.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { DoorDialog } from '../../ui/door/door-dialog.tsx';
@@ -18,7 +18,7 @@ const linkParcel = (files: DatacenterFiles, hasBranches: boolean): Parcel => {
   return {
     kind: 'link',
     isReal,
-    also: hasBranches ? 'To send all branches, choose File, Save.' : undefined,
+    also: hasBranches ? 'To send all branches, share a file instead.' : undefined,
     real: async () => {
       const link = await files.link();
       return typeof link === 'string'
@@ -33,9 +33,25 @@ const linkParcel = (files: DatacenterFiles, hasBranches: boolean): Parcel => {
   };
 };
 
-export function LinkDialog({ files: load, onClose }: { files: FilesLater; onClose: () => void }) {
+export function ShareDialog({ files: load, onClose }: { files: FilesLater; onClose: () => void }) {
   const files = use(load());
   const hasBranches = useDatacenter(({ branches }) => branches.length > 1);
-  const [parcel] = useState(() => linkParcel(files, hasBranches));
-  return <DoorDialog parcel={parcel} onClose={onClose} />;
+  const [forms] = useState(() => [
+    { label: 'A link', parcel: linkParcel(files, hasBranches) },
+    { label: 'A file', parcel: files.fileParcel() },
+  ]);
+  const [chosen, choose] = useState(forms[0]);
+  const name = useId();
+  return (
+    <DoorDialog title="Share" parcel={chosen.parcel} onClose={onClose}>
+      <div className="ui-door-forms" role="radiogroup" aria-label="Share as">
+        {forms.map((form) => (
+          <label key={form.label} className="ui-door-option">
+            <input type="radio" name={name} checked={form === chosen} onChange={() => choose(form)} />
+            {form.label}
+          </label>
+        ))}
+      </div>
+    </DoorDialog>
+  );
 }

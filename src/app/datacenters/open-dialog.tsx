@@ -1,0 +1,89 @@
+/** File, Open: one of my datacenters, a sample, or a file. */
+import { use, useState } from 'react';
+import { useOpening } from '../../client/opening.ts';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { LinkButton } from '../../ui/link-button.tsx';
+import type { Opened } from '../dialogs.tsx';
+import { chooseFile } from './choose-file.ts';
+import { fetchSample, FIRST_SAMPLES } from './datacenters.ts';
+import type { FilesLater } from './files-later.ts';
+import { KeptList } from './kept-list.tsx';
+import './datacenters.css';
+import './open-dialog.css';
+
+const KEPT = 'When you open another datacenter, the current one is kept here, in this browser.';
+
+type OpenDialogProps = { files: FilesLater; onOpen: (next: Opened | null) => void };
+
+export function OpenDialog({ files: load, onOpen }: OpenDialogProps) {
+  const { openFile, mine } = use(load());
+  const onClose = () => onOpen(null);
+  const { start, problem: refusal, isLost, isPending } = useOpening(openFile, onClose);
+  const [failure, setFailure] = useState<string | null>(null);
+  const open = (file: string) => {
+    setFailure(null);
+    fetchSample(file, document.baseURI).then(start, (cause: Error) =>
+      setFailure(
+        `The datacenter could not be loaded. ${cause.message} Check the connection to the web server for this console, then try again.`,
+      ),
+    );
+  };
+  const read = (bytes: File, ...others: File[]) =>
+    onOpen({ kind: 'read', from: { type: 'read', bytes }, others });
+  const problem = failure ?? refusal;
+  const anyway = isLost ? ' anyway' : '';
+  return (
+    <Dialog
+      title="Open"
+      open
+      wide
+      onClose={onClose}
+      description={isLost ? undefined : KEPT}
+      buttons={
+        <>
+          <span className="app-open-file">
+            <Button icon="folder" onClick={() => chooseFile(read, true)}>
+              Open a file…
+            </Button>
+          </span>
+          <Button onClick={onClose}>Close</Button>
+        </>
+      }
+    >
+      <KeptList mine={mine} onOpened={onClose} />
+      <section aria-label="Samples">
+        <h3>Samples</h3>
+        {problem !== null && (
+          <p
+            role="alert"
+            className="app-problem"
+            ref={(alert) => alert?.scrollIntoView({ block: 'nearest' })}
+          >
+            {problem}
+          </p>
+        )}
+        <ul className="app-datacenters">
+          {FIRST_SAMPLES.map(({ file, name, description }) => (
+            <li key={file}>
+              <div>
+                <strong>{name}</strong>
+                <p className="ui-muted">{description}</p>
+              </div>
+              <Button
+                aria-label={`Open${anyway} the sample ${name}`}
+                disabled={isPending}
+                onClick={() => open(file)}
+              >
+                Open{anyway}
+              </Button>
+            </li>
+          ))}
+        </ul>
+        <LinkButton onClick={() => onOpen({ kind: 'learn' })}>
+          More samples are in the topics of Learn
+        </LinkButton>
+      </section>
+    </Dialog>
+  );
+}

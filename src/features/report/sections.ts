@@ -1,0 +1,11 @@
+/** The sections of the Report, in the order in which they are printed. */
+export const SECTIONS = [
+  { id: 'incident', title: 'Incident', isHiddenInDrill: true },
+  { id: 'risks', title: 'Risks', isHiddenInDrill: true },
+  { id: 'validation', title: 'Validation', isHiddenInDrill: false },
+  { id: 'cost', title: 'Cost', isHiddenInDrill: false },
+] as const;
+
+export type ReportSection = (typeof SECTIONS)[number]['id'];
+/** The sections that other features draw. */
+export type OtherSection = Exclude<ReportSection, 'incident'>;

@@ -18,7 +18,6 @@ const VIEWS: ViewTitle[] = [
   'Hosts',
   'Virtual Machines',
   'Storage',
-  'Map',
   'Jobs',
   'Validation',
   'Events',

@@ -10,7 +10,6 @@ export type ViewTitle =
   | 'Storage'
   | 'Assessment'
   | 'Library'
-  | 'Map'
   | 'Jobs'
   | 'Services'
   | 'Risks'
@@ -235,6 +234,11 @@ export class Lab {
 
   get details(): Locator {
     return this.page.getByRole('region', { name: 'Details' });
+  }
+
+  /** Opens the details below the picture of the Overview. */
+  async lookCloser(link: 'Where the time goes' | 'Events' | 'Charts'): Promise<void> {
+    await this.page.getByRole('region', { name: 'Look closer' }).getByRole('button', { name: link }).click();
   }
 
   async openTab(name: string): Promise<void> {

@@ -26,6 +26,4 @@ const countIn = (root: Element): number => {
 };
 
 /** The shapes and labels of the picture, with the head that has its votes. */
-export const shapesOnMap = async (map: Locator): Promise<number> =>
-  (await map.locator('.map-head > .map-frame-head').evaluate(countIn)) +
-  (await map.locator('.map-stage').evaluate(countIn));
+export const shapesOnMap = (map: Locator): Promise<number> => map.locator('.map-stage').evaluate(countIn);

@@ -40,7 +40,7 @@ test('the animation of the README', async ({ page }) => {
     return instants.map((at) => ({ at, shownMs }));
   });
   const lab = await Lab.visit(page, '#/map');
-  const view = page.getByRole('region', { name: 'Map', exact: true });
+  const view = page.getByRole('region', { name: 'Overview', exact: true });
   const stills: Still[] = [];
   for await (const _ of instantsOnMap(
     lab,

@@ -97,7 +97,7 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.expectText('main').toMatch(/16\s*of\s16/);
     await tab.expectText('[role=timer]').toMatch(/08:0\d:(?!00)/);
     await tab.click(`${STATUS} button`, 'Pause');
-    await tab.expectText(STATUS).toContain('paused');
+    await tab.expectText(STATUS).toContain('Paused');
     await tab.photograph('overview');
   });
 
@@ -106,7 +106,7 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.click('aside button', 'Kill a node');
     await tab.expectText(DIALOG).toMatch(/^(?!.*Calculating).*Kill HVNODE02/);
     await confirm(tab, 'Kill HVNODE02');
-    await show(tab, 'Map');
+    await show(tab, 'Overview');
     await advance(tab, 20_000);
     await tab.expectText(STATUS).toContain('12 of 16 virtual machines available');
     await tab.expectText('main').toContain('VM-SQL01');

@@ -33,7 +33,7 @@ test('given a view that was not loaded when the server is gone, when it is opene
   const file = join(
     dir,
     'assets',
-    readdirSync(join(dir, 'assets')).find((name) => /^map-view-.*js$/.test(name))!,
+    readdirSync(join(dir, 'assets')).find((name) => /^library-view-.*js$/.test(name))!,
   );
   renameSync(file, `${file}.later`);
   const first = await startServer(dir);
@@ -43,19 +43,19 @@ test('given a view that was not loaded when the server is gone, when it is opene
   await lab.show('Virtual Machines');
   await allLoaded(page);
   first.stop();
-  const openMap = () => page.getByRole('link', { name: 'Map', exact: true }).click();
+  const openLibrary = () => page.getByRole('link', { name: 'Library', exact: true }).click();
   const missing = page.getByRole('main').getByRole('alert');
-  await openMap();
-  await expect(missing).toContainText('The Map view could not be loaded.');
+  await openLibrary();
+  await expect(missing).toContainText('The Library view could not be loaded.');
   await expect(missing).toContainText('The web server for this console is not responding.');
   await lab.show('Hosts');
   await lab.select('Hosts', 'HVNODE02');
   await expect(lab.details).toContainText('HVNODE02');
-  await openMap();
+  await openLibrary();
   await expect(missing).toBeVisible();
   renameSync(`${file}.later`, file);
   const second = await startServer(dir, first.port);
-  await expect(page.getByRole('heading', { level: 2, name: 'Map', exact: true })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 2, name: 'Library', exact: true })).toBeVisible();
   second.stop();
 });
 
@@ -64,7 +64,6 @@ const VIEWS: readonly ViewTitle[] = [
   'Virtual Machines',
   'Storage',
   'Library',
-  'Map',
   'Jobs',
   'Validation',
   'Events',

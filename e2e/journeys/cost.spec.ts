@@ -13,7 +13,7 @@ test('given an outage, then its cost is the same everywhere, and the figures beh
 
   await test.step('Overview, report and stage show one amount', async () => {
     await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
-    const figure = page.locator('.overview-figures > div', { hasText: 'Cost of downtime' });
+    const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText('more each hour');
     await lab.advance(300_000);
     await expect(figure).toContainText('services needed 1 min more');

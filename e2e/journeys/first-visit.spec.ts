@@ -25,17 +25,20 @@ test('given a first visit, when its one button is pressed and all is looked at, 
     await expect(
       panel.getByRole('heading', { name: 'A simulated Hyper-V cluster. Break it.' }),
     ).toBeVisible();
-    await lab.pause();
+    const speed = page.getByRole('combobox', { name: 'Speed' });
     await panel.getByRole('button', { name: 'Cut the power to HVNODE02' }).press('Enter');
     await expect(panel.getByText(/^HVNODE02 lost power/)).toBeFocused();
-    await lab.advance(10_000);
+    await expect(speed).toHaveValue('film');
     await expect(panel).toContainText('HVCLUSTER01 kept quorum with 4 of 5 votes');
-    await expect(panel).toContainText('4 virtual machines are restarting on other nodes');
     await lab.advance(300_000);
     await expect(panel.getByText(/^4 virtual machines are available again after/)).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Try next' }).getByRole('button')).toHaveCount(3);
+    await expect(speed).toHaveValue('1');
+    await expect.poll(() => lab.read('/transport')).toMatchObject({ speed: 1 });
   });
 
   await test.step('the charts of the last hour show it, as a table too', async () => {
+    await lab.lookCloser('Charts');
     const hour = page.getByRole('region', { name: 'Last hour' });
     await expect(hour.getByText('Virtual machines by state')).toBeVisible();
     await hour.getByRole('button', { name: 'Table' }).first().click();
@@ -47,7 +50,7 @@ test('given a first visit, when its one button is pressed and all is looked at, 
   });
 
   await test.step('every view and tab is shown', async () => {
-    for (const view of ['Jobs', 'Map'] as const) await lab.show(view);
+    await lab.show('Jobs');
     for (const view of ['Hosts', 'Virtual Machines', 'Storage'] as const) {
       await lab.show(view);
       await lab.grid(view).getByRole('row').nth(1).click();
@@ -62,4 +65,27 @@ test('given a first visit, when its one button is pressed and all is looked at, 
 
   expect(elsewhere).toEqual([]);
   expect(complaints).toEqual([]);
+});
+
+test('given a speed that the API has set, when the first button is pressed, then the clock is left alone', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.read('/transport');
+  await page.evaluate(() =>
+    fetch('./api/v1/transport', {
+      method: 'PUT',
+      headers: { 'Content-Type': 'application/json' },
+      body: '{"kind":"speed","speed":100}',
+    }),
+  );
+  const speed = page.getByRole('combobox', { name: 'Speed' });
+  await expect(speed).toHaveValue('100');
+  await page.getByRole('button', { name: /^Cut the power/ }).click();
+  await page
+    .getByRole('heading', { name: /^HVNODE02/ })
+    .or(page.getByRole('region', { name: 'Try next' }))
+    .first()
+    .waitFor();
+  expect(await speed.inputValue()).toBe('100');
 });

@@ -11,7 +11,7 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
   const result = dialog.getByRole('heading', { level: 3 });
 
   await test.step('the first screen offers the import, and what cannot be read is named', async () => {
-    await page.getByRole('button', { name: 'Import your own cluster' }).click();
+    await page.getByRole('button', { name: 'Import your cluster…' }).click();
     await dialog.getByText('No export at hand?').click();
     await expect(dialog.getByRole('region', { name: /\.ps1$/ })).toContainText('Get-ClusterNode');
     await dialog.getByLabel('Or paste a table').fill('Nothing to see.');

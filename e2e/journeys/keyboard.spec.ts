@@ -7,22 +7,21 @@ test('given only a keyboard, when a node is killed and healed, then it works and
   page,
 }) => {
   await Lab.open(page);
-  await page.getByRole('button', { name: 'Kill a node…' }).waitFor();
+  await page.getByRole('button', { name: /^HVNODE04/ }).waitFor();
   await page.keyboard.press('Control+Space');
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-  await tabTo(page, ({ text, role }) => role === 'BUTTON' && text.startsWith('Kill a node'));
+  await tabTo(page, ({ label }) => label.startsWith('HVNODE01, Up'));
+  await pressTo(page, 'ArrowRight', ({ label }) => label.startsWith('HVNODE04'));
   await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: /Kill node/ });
-  await dialog.waitFor();
-  await tabTo(page, ({ text }) => text === 'Kill HVNODE04');
+  await page.getByRole('toolbar', { name: 'Card of HVNODE04' }).waitFor();
+  await pressTo(page, 'ArrowDown', ({ text }) => text.startsWith('Kill node'));
   await page.keyboard.press('Enter');
-  await dialog.waitFor({ state: 'hidden' });
   await expect(page.getByRole('region', { name: 'What is happening' })).toContainText('HVNODE04 lost power');
-  // The dialog gave the focus back to the button that opened it.
-  await expect.poll(async () => (await focus(page)).text).toBe('Kill a node…');
+  // The card gave the focus back to its host.
+  await expect.poll(async () => (await focus(page)).label).toMatch(/^HVNODE04/);
   await tabTo(page, ({ label }) => label === 'Restore power: HVNODE04');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Current problems' }).getByText('is starting')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'What is wrong' }).getByText('is starting')).toBeVisible();
 });
 
 test('given only a keyboard, when views, panes, time and a context menu are used, then each is reached', async ({
@@ -34,7 +33,8 @@ test('given only a keyboard, when views, panes, time and a context menu are used
       ['2', 'Hosts'],
       ['4', 'Storage'],
       ['6', 'Jobs'],
-      ['5', 'Map'],
+      ['5', 'Overview'],
+      ['2', 'Hosts'],
       ['1', 'Overview'],
     ]) {
       await page.keyboard.press(`Alt+${key}`);

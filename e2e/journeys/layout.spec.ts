@@ -9,7 +9,7 @@ import { WINDOWS } from '../screens/windows.ts';
 test.use({ viewport: WINDOWS.small });
 
 const LISTS = ['Hosts', 'Virtual Machines', 'Storage', 'Jobs', 'Events', 'Outages'] as const;
-const OTHERS = ['Overview', 'Map', 'Validation'] as const;
+const OTHERS = ['Overview', 'Validation'] as const;
 
 const check = async (page: Page, what: string, within?: string) =>
   expect.soft([...(await layoutFaults(page)), ...(await axeFindings(page, { within }))], what).toEqual([]);

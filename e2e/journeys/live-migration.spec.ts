@@ -43,7 +43,7 @@ test('given a cluster of 2008 and one of R2, when a VM is to be live-migrated, t
     await expect(row.getByText(/Copying \d+ %, \d+ MB\/s/)).toBeVisible();
     await expect(row).toContainText('Migrating');
     await expect(row).toContainText('R2NODE01');
-    await lab.show('Map');
+    await lab.show('Overview');
     await expect(
       page.getByRole('main').getByText('R2-TS01 is moving from R2NODE01 to R2NODE03.'),
     ).toBeVisible();

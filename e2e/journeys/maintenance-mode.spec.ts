@@ -22,9 +22,8 @@ test('given nodes of 2008 and of R2, when they are emptied for maintenance, then
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(1_200_000);
     await expect.poll(() => lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('In Maintenance Mode');
-    await lab.show('Map');
-    await expect(page.getByRole('button', { name: /^HVNODE01, In Maintenance Mode/ })).toBeVisible();
     await lab.show('Overview');
+    await expect(page.getByRole('button', { name: /^HVNODE01, In Maintenance Mode/ })).toBeVisible();
     await expect(page.getByText('is in maintenance mode').first()).toBeVisible();
     await lab.show('Hosts');
     await lab.select('Hosts', 'HVNODE01');

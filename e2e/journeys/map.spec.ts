@@ -5,12 +5,11 @@ import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { focus, menuOpened, pressTo, tabTo } from '../keys.ts';
 import { shapesOnMap } from '../shapes.ts';
 
+/** In their order. A notice makes one window lower, so heights are not compared. */
 const placesOn = (page: Page) =>
   page
     .getByRole('button', { name: /^(VM|LUN)-/ })
-    .evaluateAll((all) =>
-      all.map((one) => `${one.textContent} ${JSON.stringify(one.getBoundingClientRect())}`),
-    );
+    .evaluateAll((all) => all.map((one) => `${one.ariaLabel} ${one.getBoundingClientRect().x}`));
 
 test('given a failover paused while tiles travel, then another window shows the same, and one with reduced motion shows them arrived', async ({
   page,
@@ -32,7 +31,8 @@ test('given a failover paused while tiles travel, then another window shows the 
 
   await page.getByRole('treeitem', { name: /^HVNODE03/ }).click();
   await expect(page.getByRole('button', { name: /^HVNODE03/, pressed: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Full screen' }).click();
+  await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Full screen' }).click();
   await expect(page.getByRole('tree')).toBeHidden();
   await page.waitForFunction(() => document.fullscreenElement);
   await page.getByRole('button', { name: /^VM-FS01/ }).dragTo(node, { steps: 3 });
@@ -54,7 +54,7 @@ test('given only a keyboard, when a VM is sent to another node on the map, then 
   const vm = (label || text).split(/[,\s]/)[0];
   await page.keyboard.press('Shift+F10');
   await menuOpened(page);
-  await pressTo(page, 'ArrowDown', ({ role, text: on }) => role === 'menuitem' && on === 'Quick-migrate to');
+  await pressTo(page, 'ArrowDown', ({ role, text: on }) => role === 'menuitem' && on === 'Quick migrate to');
   await page.keyboard.press('ArrowRight');
   // The focus follows a moment after the entries are there.
   await expect.poll(async () => (await focus(page)).text).toMatch(/^HVNODE/);
@@ -65,7 +65,7 @@ test('given only a keyboard, when a VM is sent to another node on the map, then 
   await expect.poll(() => lab.cell('Virtual Machines', vm, 'Host'), { timeout: 30_000 }).toBe('HVNODE04');
 });
 
-/** What each calm Map had in a window of 1280 by 720 before it drew switches and cables. */
+/** The shapes and labels of each calm picture in a window of 1280 by 720. */
 const SHAPES_BEFORE = [
   ['two-node', 50],
   ['r2-shared-volumes', 86],
@@ -85,10 +85,13 @@ test('given a calm Map, then it stays quiet, and a cable is cut and repaired whe
       expect(await shapesOnMap(page.locator('.map')), name).toBeLessThanOrEqual(1.2 * before);
     }
   });
-  const cable = page.getByRole('button', { name: /^Cable from HVNODE01 to / }).last();
+  const cable = page
+    .getByRole('toolbar')
+    .getByRole('button', { name: /^Cable from HVNODE01 to / })
+    .last();
   await test.step('cut by keyboard', async () => {
     await page.getByRole('button', { name: /^HVNODE01/ }).focus();
-    await pressTo(page, 'ArrowUp', ({ text }) => /^(Cable|Switch)/.test(text));
+    await pressTo(page, 'ArrowUp', ({ label }) => /^(Cable|Switch)/.test(label));
     await cable.focus();
     await page.keyboard.press('Shift+F10');
     await menuOpened(page);
@@ -97,7 +100,7 @@ test('given a calm Map, then it stays quiet, and a cable is cut and repaired whe
   });
   await test.step('still selected after a reload, and repaired by pointer', async () => {
     await page.reload();
-    await lab.details.getByRole('button', { name: 'Replace network adapter' }).click();
+    await lab.actions.getByRole('button', { name: 'Replace network adapter', exact: true }).click();
     await expect(cable).toHaveAttribute('data-state', 'fine');
   });
 });

@@ -53,7 +53,7 @@ test('given two added hosts, when they are validated and made a cluster, then it
     await lab.advance(30_000);
     await expect.poll(() => lab.cell('Hosts', 'BRANCH01', 'Node State')).toBe('Down');
     await page.reload();
-    await lab.show('Map');
+    await lab.show('Overview');
     await expect(page.getByRole('button', { name: /^BRANCH02, Up/ })).toBeVisible();
   });
 });

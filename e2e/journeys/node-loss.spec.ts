@@ -9,7 +9,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
-  const cluster = page.getByRole('region', { name: 'Quorum' });
+  const cluster = page.getByRole('button', { name: /^Quorum of/ });
   const plan = page.getByRole('region', { name: 'Recovery plan' });
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
   const expectSurvived = async (votes: string, sentence: string) => {
@@ -41,13 +41,14 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
   });
 
   await test.step('the dialog says what the second loss will do', async () => {
-    await lab.show('Overview');
-    await page.getByRole('button', { name: 'Kill a node…' }).click();
+    await lab.show('Hosts');
+    await lab.act(/^Kill a node/);
     await expect(dialog.getByRole('button', { name: 'Kill HVNODE02' })).toBeDisabled();
     await expect(dialog.getByText(/2 nodes left, 2 of 5 votes, 3 needed|keeps quorum/).first()).toBeVisible();
     await dialog.getByRole('button', { name: 'Kill HVNODE01' }).click();
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(300_000);
+    await lab.show('Overview');
     await expectSurvived('3 of 5 votes, 3 needed', 'HVCLUSTER01 goes down if it loses one more vote');
   });
 
@@ -88,20 +89,19 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     );
   });
 
-  await test.step('the dialog and the plan restore power', async () => {
+  await test.step('the dialog and the remedy restore power', async () => {
     await lab.show('Hosts');
     await lab.act(/^Kill a node/);
     await lab.ordered(() => dialog.getByRole('button', { name: 'Restore power: HVNODE03' }).click());
     await dialog.getByRole('button', { name: 'Close' }).click();
     await lab.show('Overview');
-    await expect(plan.getByRole('listitem')).toHaveText([/^Restore power to HVNODE01/]);
-    await plan.getByRole('button', { name: 'Carry out the plan' }).click();
     await expect(plan).toBeHidden();
+    await lab.restorePower('HVNODE01');
     await lab.advance(1_200_000);
     await expect(lab.healthyHosts).toHaveCount(4);
     await expect(
       page.getByRole('treeitem', { name: 'HVCLUSTER01 can lose 2 more votes and stay up' }),
     ).toBeVisible();
-    await expect(cluster.getByText('5 of 5 votes, 3 needed')).toBeVisible();
+    await expect(cluster.getByText('5 votes')).toBeVisible();
   });
 });

@@ -52,7 +52,7 @@ test.describe('where site data is blocked', () => {
       const size = await bar.getAttribute('aria-valuenow');
       await bar.press('ArrowRight');
       await expect(bar).not.toHaveAttribute('aria-valuenow', size!);
-      for (const view of ['Hosts', 'Storage', 'Map', 'Jobs', 'Validation', 'Overview'] as const)
+      for (const view of ['Hosts', 'Storage', 'Jobs', 'Validation', 'Overview'] as const)
         await lab.show(view);
       await lab.killNode('HVNODE02');
       await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(

@@ -92,6 +92,8 @@ test('given moves that share a link and a node that is paused, when machines are
     // What is told of their jobs stays within the card, on a small screen too.
     await page.setViewportSize({ width: 1280, height: 720 });
     await lab.show('Overview');
+    await lab.lookCloser('Events');
+    await lab.openTab('Jobs');
     const jobs = page.getByRole('region', { name: 'Jobs', exact: true });
     await expect(jobs.getByText(/Save the state/)).toHaveCount(2);
     expect(await jobs.evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);

@@ -32,7 +32,7 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
     await expect(page.getByText('Restart HVNODE01', { exact: true })).toBeVisible();
     await expect(page.getByText(/^about .* left$/)).toBeVisible();
     expect(await lab.cell('Hosts', 'HVNODE01', 'Host Status')).toBe('Updating');
-    await lab.show('Map');
+    await lab.show('Overview');
     await expect(
       page.getByText('HVCLUSTER01 is being updated as planned: node 1 of 4.').first(),
     ).toBeVisible();

@@ -6,18 +6,18 @@ test('given the reference datacenter, when its database fails over, then the ser
   page,
 }) => {
   const lab = await Lab.open(page);
-  const onOverview = page.getByRole('region', { name: 'Services' });
+  const onOverview = page.getByRole('list', { name: 'Services' });
   const graph = page.getByRole('figure', { name: 'Dependencies' });
   const dialog = page.getByRole('dialog');
 
-  await test.step('Overview names the first cause, and leads to the service', async () => {
+  await test.step('Overview names them, and leads to their first cause', async () => {
     await lab.pause();
     await expect(onOverview).toBeHidden();
     await lab.killNode('HVNODE02');
     await lab.advance(20_000);
-    await expect(onOverview).toContainText('Intranet is unavailable: VM-SQL01 is down');
-    await expect(onOverview).toContainText('Also affected: Web shop, Directory and DNS');
-    await onOverview.getByRole('button', { name: 'Intranet' }).click();
+    await expect(onOverview).toContainText(/4 services are unavailable.*Intranet/);
+    await onOverview.getByRole('button', { name: '4 services' }).click();
+    await lab.select('Services', 'Intranet');
     await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is down.');
     await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();

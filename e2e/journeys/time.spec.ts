@@ -23,6 +23,7 @@ test('given a failover, when the clock is stepped, paused, sped up and started o
     await expect(page.getByRole('status').getByText('No event is due')).toBeVisible();
     expect(await lab.seconds()).toBe(at);
     await lab.killNode('HVNODE02');
+    await lab.lookCloser('Events');
     const events = page.getByRole('region', { name: 'Recent events' }).getByRole('listitem');
     await expect(events.first()).toContainText('went down');
     await lab.step();
@@ -46,7 +47,7 @@ test('given a failover, when the clock is stepped, paused, sped up and started o
 
   await test.step('it goes as fast as was chosen', async () => {
     await lab.setSpeed('5');
-    await expect(page.getByLabel('Actual speed')).toHaveText('5×');
+    await expect(lab.clock).toHaveAttribute('title', /^\d{4}-\d\d-\d\d, actual speed 5×$/);
     const before = await momentOf(lab);
     await lab.setSpeed('max');
     await expect.poll(() => momentOf(lab)).toBeGreaterThan(before + 3_600_000);

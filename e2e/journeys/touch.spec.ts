@@ -4,7 +4,7 @@ import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { Lab } from '../console.ts';
 import { beginItem } from '../learn.ts';
 import { layoutFaults, settled } from '../layout.ts';
-import { brokenWords, fingerOn, middleOf, showView } from '../phone.ts';
+import { brokenWords, fingerOn, middleOf } from '../phone.ts';
 import { PHONE, TABLET } from '../screens/windows.ts';
 
 const QUESTION = QUESTIONS.find(({ id }) => id === 'switch-failed')!;
@@ -27,19 +27,18 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
       const expectLegible = async () =>
         expect.soft([...(await layoutFaults(page)), ...(await brokenWords(page))]).toEqual([]);
 
-      await test.step('the first visit leads to the Map', async () => {
+      await test.step('the first visit has the picture', async () => {
         await expect(page.getByRole('button', { name: /^Cut the power/ })).toBeInViewport();
         await expectLegible();
         await page.getByRole('button', { name: 'Pause' }).tap();
-        await showView(page, 'Map');
-        await expect(page.getByText(/^Tap an object/)).toBeVisible();
+        await expect(page.getByText(/tap anything in the picture/)).toBeVisible();
       });
 
       await test.step('a swipe to the right does not go back, and one upward scrolls, also from a machine', async () => {
         const node = await middleOf(onMap('HVNODE01'));
         await finger.swipe(node, { ...node, x: viewport.width - 5 });
         await expectLegible();
-        expect(page.url()).toMatch(/#\/map$/);
+        await expect(onMap('HVNODE01')).toBeVisible();
         if (device === 'tablet') return;
         await page.setViewportSize({ ...viewport, height: 560 });
         await settled(page);
@@ -63,11 +62,15 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
 
       await test.step('a tap on a node names its actions, and one kills it', async () => {
         await onMap('HVNODE02').tap();
-        await dialog.getByRole('button', { name: 'Kill node…' }).waitFor();
+        const kill = page.getByRole('button', { name: 'Kill node (power loss)' });
+        await kill.waitFor();
         await expectLegible();
-        await dialog.getByRole('button', { name: 'Kill node…' }).tap();
-        await dialog.getByRole('button', { name: 'Kill HVNODE02' }).tap();
+        await kill.tap();
         await expect(headline).toContainText('HVNODE02 lost power');
+        await lab.advance(40_000);
+        const restarting = page.locator('[data-kind=vm][data-state=moving]');
+        await expect(restarting).toHaveCount(4);
+        for (const tile of await restarting.all()) await expect(tile).toBeInViewport({ ratio: 0.99 });
         await expectLegible();
       });
 

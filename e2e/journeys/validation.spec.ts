@@ -47,7 +47,7 @@ test('given a cluster, when it is validated, then the report is read by keyboard
   });
 
   await test.step('it leads to a node without its virtual network, and passes once that is healed', async () => {
-    await lab.show('Overview');
+    await lab.show('Hosts');
     const verdict = page.getByRole('article').getByRole('status');
     await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
     await lab.act('Validate This Cluster');

@@ -72,7 +72,7 @@ test('given a visit, when the server is stopped, updated and replaced, then each
     await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     await page.goto(address);
     await lab.openDatacenter('Two nodes on a shared SAS array');
-    await lab.show('Map');
+    await lab.show('Overview');
     await page.reload();
     await lab.clock.waitFor();
     const statusOf = (path: string) =>
@@ -83,8 +83,8 @@ test('given a visit, when the server is stopped, updated and replaced, then each
 
   await test.step('stopped: the manual opens, too, with its search', async () => {
     const manual = await context.newPage();
-    await manual.goto(new URL('manual/?view=Map', page.url()).href);
-    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('The Map');
+    await manual.goto(new URL('manual/?view=Overview', page.url()).href);
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('The Overview');
     await manual.getByRole('searchbox').fill('quorum');
     await manual.getByRole('search').getByRole('link').first().waitFor();
     await manual.close();

@@ -2,6 +2,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
+import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { focus, tabTo } from '../keys.ts';
 
 const explanation = (page: Page): Locator => page.getByRole('tooltip');
@@ -12,6 +13,7 @@ test('given only a keyboard, when words are asked about, then each is explained 
   const lab = await Lab.open(page);
   // They come after the first picture.
   await expect(page.locator('p[role=status][aria-live=polite]').first()).toBeAttached();
+  await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
   await tabTo(page, ({ text }) => text === 'quorum');
   await expect(explanation(page)).toContainText('the changes of one half would be lost');
   await expect(page.getByRole('status').filter({ hasText: 'Quorum: More than half' })).toBeAttached();
@@ -70,7 +72,7 @@ test('given a small window, when the words nearest to its edges are clicked, the
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
-  await lab.pause();
+  await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
   for (const view of ['Overview', 'Hosts', 'Virtual Machines', 'Storage', 'Validation'] as const) {
     await lab.show(view);
     if (view !== 'Overview' && view !== 'Validation') {

@@ -12,7 +12,7 @@ tour('extremes: one empty host', async ({ lab, look }) => {
     hosts: object[];
   };
   await lab.runFile({ format, name: 'One host', networks, hosts: hosts.slice(0, 1) }, 20_000);
-  for (const view of ['Overview', 'Virtual Machines', 'Storage', 'Map', 'Validation'] as const) {
+  for (const view of ['Overview', 'Virtual Machines', 'Storage', 'Validation'] as const) {
     await lab.show(view);
     await look(`one-host-${view.toLowerCase().replace(' ', '-')}`);
   }

@@ -59,7 +59,7 @@ for (const { title, order, changes } of FILMS)
       for await (const at of instantsOnMap(lab, file, instants)) {
         // Opening a file resets the speed. Nothing travels yet in the first picture.
         if (film.length === 0) await lab.setSpeed(speed);
-        const png = await page.getByRole('region', { name: 'Map', exact: true }).screenshot();
+        const png = await page.getByRole('region', { name: 'Overview', exact: true }).screenshot();
         film.push({ title: `${(at / 1_000).toFixed(1)} s`, png });
       }
       await contactSheet(browser, `film ${title} ${speed}x`, inRows(film, IN_A_ROW));

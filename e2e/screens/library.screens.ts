@@ -31,7 +31,7 @@ tour('library: items, the wizard and a clone', async ({ page, lab, look }) => {
   await page.getByRole('button', { name: 'Show VM-NEW01' }).click();
   await lab.details.getByRole('heading', { name: 'VM-NEW01' }).waitFor();
   await look('new-vm-copying');
-  await lab.show('Map');
+  await lab.show('Overview');
   await look('new-vm-map');
   await lab.show('Overview');
   await look('new-vm-overview');

@@ -47,14 +47,18 @@ const clusters = (count: number): object => {
 const lookAtEach = async ({ lab, look }: Tour, screens: [name: string, file: object, at: number][]) => {
   for (const [name, file, at] of screens) {
     await lab.runFile(file, at);
-    await lab.show('Map');
     await look(`map-${name}`);
   }
 };
 
 const toggleLayer = async ({ page }: Tour, name: string) => {
-  await page.getByRole('button', { name: 'Layers' }).click();
+  await page
+    .getByRole('button', { name: /^Quorum of/ })
+    .first()
+    .click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Layers' }).press('ArrowRight');
   await page.getByRole('menuitemcheckbox', { name }).click();
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 };
 
@@ -67,12 +71,13 @@ tour('map: a failover', async (walk) => {
     ['available', FAILOVER, 82_000],
   ]);
   await page.getByRole('button', { name: /^VM-DC01/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Quick-migrate to' }).press('ArrowRight');
+  await page.getByRole('menuitem', { name: 'Quick migrate to' }).press('ArrowRight');
   await look('map-menu');
   await page.mouse.click(640, 700);
   // A window that is really in full screen cannot be resized for the pictures.
   await page.evaluate(() => void Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
-  await page.getByRole('button', { name: 'Full screen' }).click();
+  await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Full screen' }).click();
   await page.getByRole('button', { name: 'Layers' }).click();
   await look('map-full-screen');
   await page.keyboard.press('Escape');
@@ -129,8 +134,6 @@ tour('map: parts that fail', async (walk) => {
   ]);
   await walk.page.getByRole('button', { name: /^Cable from HVNODE02 to LAN/ }).click();
   await walk.look('map-cable');
-  await walk.lab.show('Overview');
-  await walk.look('map-small-parts');
 });
 
 tour('map: large datacenters and long names', async (walk) => {
@@ -146,19 +149,4 @@ tour('map: large datacenters and long names', async (walk) => {
   await toggleLayer(walk, 'Disks');
   await toggleLayer(walk, 'Disks');
   await lookAtEach(walk, [['many-disks', withOrders(manyMachines(), powerLoss('HVNODE05')), 7_500]]);
-});
-
-tour('map: in small', async ({ page, lab, look }) => {
-  for (const [name, file, at] of [
-    ['heartbeats', FAILOVER, 7_500],
-    ['failover', FAILOVER, 82_000],
-    ['long-names', longNames(FAILOVER), 46_000],
-    ['many', withOrders(manyMachines(), powerLoss('HVNODE05')), 46_000],
-    ['clusters', clusters(2), 46_000],
-    ['heat', clusters(6), 46_000],
-  ] as const) {
-    await lab.runFile(file, at);
-    await page.getByRole('link', { name: 'Map of the datacenter' }).waitFor();
-    await look(`map-small-${name}`);
-  }
 });

@@ -40,7 +40,7 @@ tour('moves: a virtual machine with its files', async ({ page, lab, look }) => {
   await look('move-copying');
   await lab.openTab('Why');
   await look('move-why');
-  for (const view of ['Overview', 'Map'] as const) {
+  for (const view of ['Overview'] as const) {
     await lab.show(view);
     await look(`move-${view.toLowerCase()}`);
   }

@@ -13,10 +13,7 @@ const overviews = (title: string, screens: Record<string, [file: object, untilMs
   tour(title, async ({ page, lab, look }) => {
     for (const [name, [file, untilMs]] of Object.entries(screens)) {
       await lab.runFile(file, untilMs);
-      // Charts follow the clock once a second, but are up to date when their view is opened.
-      await lab.show('Jobs');
-      await lab.show('Overview');
-      await page.getByRole('figure').first().waitFor();
+      await page.getByRole('toolbar', { name: 'Map of the datacenter' }).waitFor();
       await look(`overview-${name}`);
     }
   });
@@ -27,6 +24,15 @@ overviews('overview: states', {
   recovered: [failover, 105_000],
   migration: [migration, 215_000],
   calm: [migration, 900_000],
+});
+
+tour('overview: a click', async ({ page, look }) => {
+  await page.getByRole('button', { name: /^VM-SQL01/ }).click();
+  await page
+    .getByText(/of\sdowntime/)
+    .first()
+    .waitFor();
+  await look('overview-click');
 });
 
 overviews('overview: strained', {
@@ -57,11 +63,8 @@ tour('overview: many clusters', async ({ page, lab, look }) => {
   const file = benchFile({ hosts: 80, vms: 480 });
   const { name } = file.hosts.at(-1)!;
   await lab.runFile(withOrders(file, powerLoss(name)), 46_000);
-  const clusters = page.getByRole('region', { name: 'Quorum' }).getByRole('group');
-  await expect(clusters.first()).toContainText(name);
+  await expect(page.getByRole('region', { name: 'What is wrong' })).toContainText(name);
   await look('overview-many-clusters');
-  await page.getByRole('button', { name: /^Show all \d+ clusters/ }).click();
-  await expect(clusters).toHaveCount(file.clusters.length);
 });
 
 tour('history: events and outages', async ({ page, lab, look }) => {
@@ -97,7 +100,10 @@ tour('history: details and charts', async ({ page, lab, look }) => {
     await look(`details-${tab.toLowerCase()}`);
   }
   await lab.show('Overview');
+  await lab.lookCloser('Where the time goes');
+  await page.getByRole('region', { name: 'Where the time goes' }).waitFor();
+  await look('overview-time');
+  await lab.openTab('Charts');
   await page.getByRole('button', { name: 'Table' }).first().click();
-  await page.getByRole('region', { name: 'Where the time goes' }).scrollIntoViewIfNeeded();
   await look('overview-chart-table');
 });

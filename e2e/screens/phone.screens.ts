@@ -21,7 +21,7 @@ tour('phone: views', async ({ page, lab, look }) => {
     ),
     46_000,
   );
-  for (const view of ['Overview', 'Map', 'Risks', 'Cost']) {
+  for (const view of ['Overview', 'Risks', 'Cost']) {
     await showView(page, view);
     if (view === 'Risks') await page.getByText(/failures played\.$/).waitFor();
     await look(`phone-${view.toLowerCase().replace(' ', '-')}`);
@@ -82,7 +82,7 @@ tour('phone: menus, tree and time', async ({ page, lab, look }) => {
   await page.getByRole('dialog').getByRole('button', { name: 'HVNODE03', exact: true }).waitFor();
   await look('phone-host-actions');
   await page.getByRole('button', { name: 'Close' }).tap();
-  await showView(page, 'Map');
+  await showView(page, 'Overview');
   await lab.strip.tap({ position: { x: 40, y: 14 } });
   await page.getByRole('button', { name: /^Back to now/ }).waitFor();
   await look('phone-past');

@@ -12,7 +12,7 @@ const MOVE = 'Get-ClusterNode; Move-ClusterGroup VM-SQL01 -Node HVNODE03';
 
 tour('powershell: the drawer below the Map', async ({ page, lab, look }) => {
   await lab.pause();
-  await lab.show('Map');
+  await lab.show('Overview');
   await page.getByRole('button', { name: 'PowerShell' }).click();
   await enter(page, 'Get-ClusterNode HVNODE09');
   await page.locator('[data-stream=error]').waitFor();

@@ -5,7 +5,7 @@ import { tour } from './tour.ts';
 
 tour('time: the past and a branch', async ({ page, lab, look }) => {
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 130_000);
-  await lab.show('Map');
+  await lab.show('Overview');
   await page.locator('.time-failures .time-area').waitFor();
   await look('time-live');
   await lab.strip.waitFor();
@@ -37,7 +37,7 @@ tour('time: the past and a branch', async ({ page, lab, look }) => {
 tour('time: a month, and an earlier version', async ({ page, lab, look }) => {
   const file = { ...withOrders(sample('reference'), powerLoss('HVNODE02', '360h')), until: '720h' };
   await lab.runFile(longNames(file), 30 * DAY);
-  await lab.show('Map');
+  await lab.show('Overview');
   await page.locator('.time-failures .time-area').waitFor();
   await lab.strip.waitFor();
   await page.keyboard.press('Shift+F6');
@@ -62,6 +62,7 @@ tour('time: from a chart, an event and Why?', async ({ page, lab, look }) => {
     await page.keyboard.press('Escape');
     await expect(lab.clock).toContainText('08:05:00');
   };
+  await lab.lookCloser('Events');
   await page.getByRole('region', { name: 'Recent events' }).locator('time button').first().click();
   await goesTo(/08:02:/);
   await lab.show('Hosts');

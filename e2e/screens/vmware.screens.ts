@@ -46,7 +46,7 @@ tour('vmware: VMotion and conversion', async ({ page, lab, look }) => {
 tour('vmware: VMware HA', async ({ lab, look }) => {
   await lab.runFile(withOrders(mixed, powerLoss('ESX01')), 20_000);
   await look('vmware-ha');
-  await lab.show('Map');
+  await lab.show('Overview');
   await look('vmware-map');
 });
 

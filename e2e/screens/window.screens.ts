@@ -59,9 +59,9 @@ test.describe(() => {
 
   tour('window: errors', async ({ page, lab, look }) => {
     await lab.pause();
-    await page.context().route(/map-view-.*js/, (route) => route.abort());
+    await page.context().route(/library-view-.*js/, (route) => route.abort());
     const say = await speakForWorker(page);
-    await page.getByRole('link', { name: 'Map', exact: true }).click();
+    await page.getByRole('link', { name: 'Library', exact: true }).click();
     await page.getByRole('button', { name: 'Copy report' }).waitFor();
     await look('window-missing-view');
     await lab.show('Hosts');

@@ -117,8 +117,8 @@ describe('the links of the console', () => {
     expect(links.filter((link) => isDead(built, 'manual/', link))).toEqual([]);
   });
 
-  it('are there for every view but the first screen', () => {
-    expect(VIEWS.map(({ title }) => title).filter((title) => !manualPageOf(title))).toEqual(['Overview']);
+  it('are there for every view', () => {
+    expect(VIEWS.map(({ title }) => title).filter((title) => !manualPageOf(title))).toEqual([]);
   });
 
   it('name each title once, and none that the console lacks', () => {

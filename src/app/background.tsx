@@ -14,6 +14,7 @@ import { useReplaced } from './use-replaced.ts';
 import { useUnknownPlace } from './use-unknown-place.ts';
 
 const Answer = later(async () => (await import('./answer.tsx')).Answer);
+const ConsoleFilm = later(async () => (await import('../features/time/console-film.tsx')).ConsoleFilm);
 const Explanations = later(async () => (await import('./explanations.tsx')).Explanations);
 const FocusTip = later(async () => (await import('../ui/focus-tip.tsx')).FocusTip);
 
@@ -38,6 +39,9 @@ export function Background({ place, go, files, onOpen }: BackgroundProps) {
     <>
       <Part name="The answer" look="line" loading={null}>
         <Answer files={files} onOpen={onOpen} />
+      </Part>
+      <Part name="Film speed" look="line" loading={null}>
+        <ConsoleFilm />
       </Part>
       <Part name="The glossary" look="line" loading={null}>
         <Explanations />

@@ -14,11 +14,13 @@ const reachedText = (reached: number): string =>
 
 export function ClockBar() {
   const { play, step, speed } = useClockActions();
+  const isPaused = useDatacenter(({ transport }) => transport.mode !== 'playing');
+  const ago = useDatacenter(({ past, at }) => past && formatDuration(past.now - at));
   return (
     <>
       <div className="app-time" role="group" aria-label="Time">
         <ToolButton action={play} iconOnly />
-        <ToolButton action={step} iconOnly />
+        {isPaused && <ToolButton action={step} iconOnly />}
         <select
           aria-label={speed.label}
           title={speed.label}
@@ -35,26 +37,9 @@ export function ClockBar() {
       </div>
       <div className="app-now">
         <Clock />
-        <Pace />
+        {ago === null ? isPaused && <span className="app-pace">Paused</span> : <span>{ago} ago</span>}
       </div>
     </>
-  );
-}
-
-/** In the present, the speed that is reached; in the past, how long ago it is. */
-function Pace() {
-  const ago = useDatacenter(({ past, at }) => past && formatDuration(past.now - at));
-  const reached = useDatacenter(({ transport }) =>
-    transport.mode === 'playing' ? reachedText(transport.reached) : 'paused',
-  );
-  if (ago !== null) return <span>{ago} ago</span>;
-  return (
-    <span className="app-pace">
-      {reached !== 'paused' && 'Live '}
-      <output aria-label="Actual speed" title="Actual speed">
-        {reached}
-      </output>
-    </span>
   );
 }
 
@@ -62,10 +47,19 @@ function Pace() {
 function Clock() {
   const startsAt = useDatacenter((state) => state.datacenter?.startsAt ?? '1970-01-01T00:00:00');
   const at = useNow();
+  const reached = useDatacenter(({ transport }) =>
+    transport.mode === 'playing' ? `, actual speed ${reachedText(transport.reached)}` : '',
+  );
   return (
-    <div className="app-clock" role="timer" aria-label="Simulated time" aria-live="off">
+    <div
+      className="app-clock"
+      role="timer"
+      aria-label="Simulated time"
+      aria-live="off"
+      title={dateText(startsAt, at) + reached}
+    >
       <time dateTime={`${dateText(startsAt, at)}T${timeText(startsAt, at)}`}>
-        <span>{dateText(startsAt, at)}</span> <strong>{timeText(startsAt, at)}</strong>
+        <strong>{timeText(startsAt, at)}</strong>
       </time>
     </div>
   );

@@ -49,16 +49,16 @@ export function ColumnBar({ place, go }: ColumnBarProps) {
   );
 }
 
-/** The place that has the actions of an object. The Map has those of all objects. */
+/** The place that has the actions of an object. The Overview has those of all objects. */
 const placeFor = (id: string, { view }: Place): Partial<Place> => {
   if (id === EVERYTHING) return NOTHING_CHOSEN;
-  if (view === 'map') return { selected: id };
+  if (view === 'overview') return { selected: id };
   return { ...NOTHING_CHOSEN, view: placeOf(id)[0], within: id };
 };
 
 /** Arrow keys move through the tree. A tap or Enter leads on to the actions of the object. */
 function TreeSheet({ place, go, onClose }: ColumnBarProps & { onClose: (isObjectChosen: boolean) => void }) {
-  const selected = (place.view === 'map' ? place.selected : place.within) ?? EVERYTHING;
+  const selected = (place.view === 'overview' ? place.selected : place.within) ?? EVERYTHING;
   // A click selects and chooses in one event, before the new place is drawn.
   const latest = useRef(selected);
   const select = (id: string) => {

@@ -14,7 +14,7 @@ loadLater(() => import('../runs/files/saved-file.ts'));
 
 const map = (
   <Part name="The Map">
-    <SmallMap whole />
+    <SmallMap />
   </Part>
 );
 

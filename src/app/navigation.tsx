@@ -117,10 +117,10 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
   const notify = useNotify();
   const order = useOrder();
   const store = useStore();
-  // The Map shows everything, so the tree selects there instead of narrowing.
-  const isMap = place.view === 'map';
+  // The Overview shows everything, so the tree selects there instead of narrowing.
+  const isOverview = place.view === 'overview';
   const select = (id: string) => {
-    if (isMap) go({ selected: id === EVERYTHING ? null : id });
+    if (isOverview) go({ selected: id === EVERYTHING ? null : id });
     else if (id === EVERYTHING) go({ within: null });
     else go({ within: id, view: viewFor(id, place.view), selected: null, tab: null });
   };
@@ -148,7 +148,7 @@ function HostTree({ place, go, onMigrate }: TreeProps) {
       <Tree
         label="Hosts and storage"
         items={items}
-        selected={(isMap ? place.selected : place.within) ?? EVERYTHING}
+        selected={(isOverview ? place.selected : place.within) ?? EVERYTHING}
         onSelect={select}
         onOpen={open}
         onDrop={drop}

@@ -11,7 +11,6 @@ export const VIEWS: readonly { name: ViewName; title: string; key: string; icon:
   { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
   { name: 'services', title: 'Services', key: 'S', icon: 'user' },
   { name: 'library', title: 'Library', key: '0', icon: 'library' },
-  { name: 'map', title: 'Map', key: '5', icon: 'map' },
   { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
   { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart' },
   { name: 'cost', title: 'Cost', key: 'C', icon: 'chart' },
@@ -59,8 +58,13 @@ const nameIn = (hash: string): string =>
     .split('?', 1)[0]
     .replaceAll(/^\/|\/$/g, '')
     .toLowerCase();
+/** The Map and Validation were views of their own, and links to them are still around. */
+const FORMER_VIEWS = new Map<string, ViewName>([
+  ['map', 'overview'],
+  ['validation', 'hosts'],
+]);
 const viewNamed = (wanted: string): ViewName | undefined =>
-  wanted === 'validation' ? 'hosts' : VIEWS.find(({ name }) => name === wanted)?.name;
+  FORMER_VIEWS.get(wanted) ?? VIEWS.find(({ name }) => name === wanted)?.name;
 
 /** Links to a datacenter or a question have the form `name=value`, and name no view. */
 export const isUnknownView = (hash: string): boolean =>

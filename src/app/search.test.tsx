@@ -156,7 +156,7 @@ describe('Enter', () => {
     ['md3000i', ['storage', 'array:1']],
     ['private', ['hosts', 'cluster:1', 'networks']],
     ['cluster group', ['hosts', 'cluster:1']],
-    ['map', ['map']],
+    ['map', ['overview']],
   ])('given "%s", then the dialog closes and the view shows it', async (query, place) => {
     const { goTo } = opened();
     await enter(query);

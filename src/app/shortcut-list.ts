@@ -2,7 +2,7 @@
 export const SHORTCUTS: readonly { keys: string; does: string }[] = [
   {
     keys: 'Alt+1 … Alt+9',
-    does: 'Overview, Hosts, Virtual Machines, Storage, Map, Jobs, Validation, Events, Outages',
+    does: 'Overview, Hosts, Virtual Machines, Storage, Overview, Jobs, Validation, Events, Outages',
   },
   { keys: 'Alt+S', does: 'Show the services' },
   { keys: 'Alt+0', does: 'Show the library' },

@@ -78,8 +78,9 @@ const keyOf = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): Key | undefine
   return name in KEYS ? (name as Key) : undefined;
 };
 
-const viewOf = (event: KeyboardEvent) =>
-  event.altKey && !event.ctrlKey ? VIEWS.find(({ key }) => key === event.key.toUpperCase()) : undefined;
+/** Alt+5 was the key of the Map, which is now the Overview. */
+const viewOf = ({ altKey, ctrlKey, key: pressed }: KeyboardEvent) =>
+  altKey && !ctrlKey ? VIEWS.find(({ key }) => key === pressed.toUpperCase().replace(/^5$/, '1')) : undefined;
 
 export const shortcutOf: ShortcutOf = (event) => {
   const key = keyOf(event);

@@ -67,7 +67,7 @@ it.each([
   ['#/nowhere', 'No view found', '#/overview'],
   ['#/storage?in=array:9&q=sql', 'No object found', '#/storage?q=sql'],
   ['#/virtual-machines?in=constructor', 'No object found', '#/virtual-machines'],
-  ['#/map?selected=vm:99', 'No object found', '#/map'],
+  ['#/map?selected=vm:99', 'No object found', '#/overview'],
 ])('given %s, then a notice says "%s", and the address becomes %s', async (hash, title, after) => {
   open(hash);
   expect(await screen.findAllByText(title)).toHaveLength(1);

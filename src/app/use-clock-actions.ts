@@ -1,5 +1,7 @@
+import { useStore } from 'zustand';
 import { useTransport } from '../client/commands.ts';
 import { SPEEDS, type Speed } from '../protocol/frames.ts';
+import { film } from '../store/film.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useReadOnly } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
@@ -11,15 +13,20 @@ const speedText = (speed: Speed): string => (speed === 'max' ? 'Maximum' : `${sp
 export const useClockActions = () => {
   const playing = useDatacenter(({ transport }) => transport.mode === 'playing');
   const chosen = useDatacenter(({ transport }) => transport.speed);
+  const isFilm = useStore(film, ({ mode }) => mode !== 'off');
   const disabled = useReadOnly();
   const { mutate } = useTransport();
   const step = useStep();
-  const speeds = SPEEDS.map((speed) => ({
+  const speeds = [...SPEEDS, 'film' as const].map((speed) => ({
     id: String(speed),
-    label: speedText(speed),
-    checked: speed === chosen,
+    label: speed === 'film' ? 'Film' : speedText(speed),
+    checked: speed === (isFilm ? 'film' : chosen),
     oneOf: true,
-    run: () => mutate({ kind: 'speed', speed }),
+    run: () => {
+      if (speed === 'film') return film.setState({ mode: 'on' });
+      film.setState({ mode: 'off', isChosen: true, after: speed });
+      mutate({ kind: 'speed', speed });
+    },
   }));
   return {
     play: {

@@ -7,7 +7,7 @@ import { tableOf, wasRemoved } from '../store/name-of.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { isUnknownView, type Place } from './routing.ts';
 
-/** A part on the Map, such as a cable, has the id of its record and a suffix after a period. */
+/** A part of the picture, such as a cable, has the id of its record and a suffix after a period. */
 const isMissing = (tables: Tables, id: string | null): boolean => {
   if (id === null) return false;
   const kind = tableOf(id.split(':', 1)[0]);
@@ -21,7 +21,7 @@ const hasHistory = (tables: Tables, view: Place['view'], id: string | null): boo
 /** The parts of the address to clear, because the view would show something else for them without a word. */
 const unknownIn = (tables: Tables, { view, selected, within }: Place): Partial<Place> => ({
   ...(view !== 'hosts' && isMissing(tables, within) && !hasHistory(tables, view, within) && { within: null }),
-  ...(view === 'map' && isMissing(tables, selected) && { selected: null }),
+  ...(view === 'overview' && isMissing(tables, selected) && { selected: null }),
 });
 
 const NO_VIEW = {

@@ -11,7 +11,7 @@ import { ViewTabsContext } from '../ui/view-tabs.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { tabsOf, VIEWS } from './routing.ts';
 
-const OverviewView = later(async () => (await import('../features/overview/overview-view.tsx')).OverviewView);
+const OverviewView = later(async () => (await import('./overview.tsx')).Overview);
 const HostsView = later(async () => (await import('../features/hosts/hosts-view.tsx')).HostsView);
 const VirtualMachinesView = later(
   async () => (await import('../features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
@@ -22,8 +22,6 @@ const MigrateDialog = later(
 const SitesView = later(async () => (await import('../features/sites/sites-view.tsx')).SitesView);
 const StorageView = later(async () => (await import('../features/storage/storage-view.tsx')).StorageView);
 const LibraryView = later(async () => (await import('../features/library/library-view.tsx')).LibraryView);
-const MapView = later(async () => (await import('../features/map/map-view.tsx')).MapView);
-const SmallMap = later(async () => (await import('../features/map/small-map.tsx')).SmallMap);
 const JobsView = later(async () => (await import('../features/jobs/jobs-view.tsx')).JobsView);
 const ValidationTab = later(
   async () => (await import('../features/validation/validation.tsx')).ValidationTab,
@@ -44,9 +42,6 @@ const EntityCharts = later(
 const ReplicationPart = later(
   async () => (await import('../features/performance/replication-part.tsx')).ReplicationPart,
 );
-const OverviewCharts = later(
-  async () => (await import('../features/performance/overview-charts.tsx')).OverviewCharts,
-);
 
 const VIEW_PARTS = {
   overview: OverviewView,
@@ -60,7 +55,6 @@ const VIEW_PARTS = {
   'weak-points': WeakPoints,
   cost: CostView,
   assessment: AssessmentView,
-  map: MapView,
   events: EventsView,
   outages: OutagesView,
 } satisfies Record<ViewName, unknown>;
@@ -149,22 +143,7 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
   const slots = { performance, events };
   switch (name) {
     case 'overview':
-      return (
-        <OverviewView
-          {...props}
-          {...doors}
-          map={
-            <Part name="The small map">
-              <SmallMap goTo={props.goTo} />
-            </Part>
-          }
-          charts={
-            <Part name="The charts">
-              <OverviewCharts />
-            </Part>
-          }
-        />
-      );
+      return <OverviewView {...props} {...doors} />;
     case 'hosts':
       return <HostsView {...props} {...doors} slots={{ ...slots, migrate, validation }} />;
     case 'virtual-machines':
@@ -202,7 +181,5 @@ function Chosen({ name, props, doors, files }: ViewSwitchProps) {
       return <EventsView {...props} onKill={doors.onKill} />;
     case 'outages':
       return <OutagesView {...props} onReport={doors.onReport} onKill={doors.onKill} why={why} />;
-    case 'map':
-      return <MapView {...props} {...doors} />;
   }
 }

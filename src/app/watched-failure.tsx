@@ -10,9 +10,7 @@ import { Part } from '../ui/part.tsx';
 export function WatchedFailure({ remedy, ...watched }: Watched) {
   const trial = remedy?.found;
   const map = (
-    <Part name="The Map">
-      {trial ? <SmallMap whole /> : <WatchedMap cluster={watched.failure.cluster} />}
-    </Part>
+    <Part name="The Map">{trial ? <SmallMap /> : <WatchedMap cluster={watched.failure.cluster} />}</Part>
   );
   const shared = { ...watched, start: startWatching, map };
   return remedy && trial ? (

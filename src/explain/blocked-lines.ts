@@ -36,7 +36,7 @@ const reasonsText = (state: DatacenterState, hasSteps: boolean): { reasons: stri
     ...texts.filter((text, i) => / (it|them)\b/.test(text) || !texts.includes(text, i + 1)),
   );
   if (all.length <= DETAIL || others.length === 0) return { reasons: all, more: '' };
-  const more = `See Current problems for ${formatQuantity(others.length, 'more reason')}.`;
+  const more = `See What is wrong for ${formatQuantity(others.length, 'more reason')}.`;
   return { reasons: sentences(first.reason, first.next), more };
 };
 

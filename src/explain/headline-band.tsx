@@ -1,10 +1,8 @@
-/** The band on top of Overview and Map: what happened, what the cluster does about it, and how long it takes. */
+/** The band on top of the Overview: what happened, what the cluster does about it, and how long it takes. */
 import { shownIncident, type Incident } from '../domain/outages/incidents.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
-import { Button } from '../ui/button.tsx';
 import { Icon, type IconName } from '../ui/icons.tsx';
-import { isStuck } from './down.ts';
 import { headlineOf, type Headline } from './headline.ts';
 import { currentOutage } from './outage.ts';
 import { waitText } from './recovery.ts';
@@ -35,48 +33,28 @@ export const useHeadline = (): Headline => {
 
 type BandProps = {
   headline: Headline;
-  /** Of the sentence, which can take the focus. */
-  ref?: React.Ref<HTMLHeadingElement>;
-  /** At the end of the second line. */
-  link?: React.ReactNode;
   /** At the right. */
   children?: React.ReactNode;
 };
 
-export function Band({ headline: { tone, sentence, detail }, ref, link, children }: BandProps) {
+export function Band({ headline: { tone, sentence, detail }, children }: BandProps) {
   return (
     <section className={`headline headline-${tone}`} aria-label="What is happening">
       <Icon name={SHAPES[tone]} size={20} className="headline-shape" />
       <div className="headline-text">
-        <h3 ref={ref} tabIndex={-1} className={sentence.length > LONG ? 'headline-long' : undefined}>
+        <h3 tabIndex={-1} className={sentence.length > LONG ? 'headline-long' : undefined}>
           {sentence}
         </h3>
-        <p>
-          {detail}
-          {link && <> {link}</>}
-        </p>
+        <p>{detail}</p>
       </div>
       {children}
     </section>
   );
 }
 
-type HeadlineBandProps = {
-  /** Adds the length of the outage at the right. */
-  clock?: boolean;
-  /** Shows the recovery plan. Its button appears while something does not simply fail over. */
-  onPlan?: () => void;
-};
-
-export function HeadlineBand({ clock, onPlan }: HeadlineBandProps) {
-  const headline = useHeadline();
-  const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
-  return (
-    <Band headline={headline}>
-      {clock && <OutageClock />}
-      {onPlan && hasPlan && <Button onClick={onPlan}>Recovery plan</Button>}
-    </Band>
-  );
+/** `clock` adds the length of the outage at the right. */
+export function HeadlineBand({ clock }: { clock?: boolean }) {
+  return <Band headline={useHeadline()}>{clock && <OutageClock />}</Band>;
 }
 
 /** Returns the incident that all figures tell, with the time that users have been waiting or waited; null without one. */

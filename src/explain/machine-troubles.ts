@@ -48,7 +48,7 @@ const ofLasting = (blocked: Blocked, state: DatacenterState, explained: Readonly
 };
 
 /** The virtual machines that are failing over or restarting. */
-export const recoveringIn = (state: DatacenterState): Vm[] =>
+const recoveringIn = (state: DatacenterState): Vm[] =>
   downIn(state).filter(({ id }) => {
     const blocked = blockedIn(state, id);
     return blocked === undefined || !isLasting(blocked);

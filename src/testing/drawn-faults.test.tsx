@@ -90,10 +90,10 @@ const MARKED = ['failed', 'atRisk', 'halted'];
 /** The Map shows these by what follows at once: a boot or a shutdown. */
 const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck', 'guestShutdown']);
 
-const ON_SMALL_MAP = eachNth(3, FAULT_KINDS);
+const ON_PHONE = eachNth(3, FAULT_KINDS);
 
 describe.each([
-  ['reference', ['small', 'full'], FAULT_KINDS],
+  ['reference', ['phone', 'full'], FAULT_KINDS],
   ['twelve-nodes', ['full'], eachNth(12, FAULT_KINDS)],
 ] as const)('in %s', (datacenter, maps, kinds) => {
   it.each(kinds)('given %s, then what it hit is drawn and marked', (kind) => {
@@ -110,9 +110,7 @@ describe.each([
       return hit.filter((id) => !parts.some((part) => part.id === id && marks.includes(part.state)));
     };
     expect(hit).not.toEqual([]);
-    expect(maps.filter((map) => map === 'full' || ON_SMALL_MAP.includes(kind)).flatMap(missingOn)).toEqual(
-      [],
-    );
+    expect(maps.filter((map) => map === 'full' || ON_PHONE.includes(kind)).flatMap(missingOn)).toEqual([]);
   });
 
   it('given no fault, then nothing is marked', () => {

@@ -159,7 +159,7 @@ const seen = (plan: Plan, map: MapName, claim: Claim): Claim => {
   const { parts, text, steps } = drawnOn(map, at(plan, claim.at * SECOND).store);
   // A disk may have the name of its virtual machine, which is drawn first.
   const stateOf = (name: string) =>
-    parts.find((part) => part.text.startsWith(name) || part.text.startsWith(`LUN-${name}:`))?.state;
+    parts.find((part) => part.text.startsWith(name) || part.text.split(':')[0] === `LUN-${name}`)?.state;
   return {
     at: claim.at,
     parts: Object.fromEntries(Object.keys(claim.parts).map((name) => [name, stateOf(name)!])),
@@ -175,15 +175,15 @@ describe.each(QUESTIONS)('$id', (question) => {
     plans = plansFor(question);
   });
 
-  it.each(['full', 'small'] as const)('given the %s Map, then it shows what the answer claims', (map) => {
-    expect(asked.map((claim) => seen(plans[0], map, claim))).toEqual(asked);
+  it('given the Overview, then it shows what the answer claims', () => {
+    expect(asked.map((claim) => seen(plans[0], 'full', claim))).toEqual(asked);
   });
 
   it('given Try, then the Map of the comparison shows what the change has added', () => {
     expect(seen(plans[1], 'compared', tried)).toEqual(tried);
   });
 
-  it('given each of its headlines, then the small Map names every host, machine, LUN and network in it', () => {
+  it('given each of its headlines, then the picture names every host, machine, LUN and network in it', () => {
     for (const ms of [...question.sentencesAt, question.resultAt]) {
       const lab = at(plans[0], ms + 100);
       const { sentence, detail } = lab.headline();
@@ -191,7 +191,7 @@ describe.each(QUESTIONS)('$id', (question) => {
       const named = [hosts, vms, luns, networks]
         .flatMap((table) => Object.values<{ id: string; name: string }>(table))
         .filter(({ name }) => new RegExp(`(?<![\\w-])${name}\\b`).test(`${sentence} ${detail}`));
-      const { parts } = drawnOn('small', lab.store);
+      const { parts } = drawnOn('full', lab.store);
       expect(named.filter(({ id }) => !parts.some((part) => part.id === id && part.text !== ''))).toEqual([]);
     }
   });

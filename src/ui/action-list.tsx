@@ -12,12 +12,26 @@ export type ActionListProps = {
   missing?: ReactNode;
   /** Shown when there is nothing to do here. */
   emptyText?: string;
+  /** It is the only block, and needs no title. */
+  isBare?: boolean;
 };
 
 /** A collapsible block of the actions pane: the entries of the context menu, always in sight. */
-export function ActionList({ title, actions, missing, emptyText = 'Nothing selected.' }: ActionListProps) {
+export function ActionList({
+  title,
+  actions,
+  missing,
+  emptyText = 'Nothing selected.',
+  isBare,
+}: ActionListProps) {
   const [open, setOpen] = useState(true);
   const id = useId();
+  if (isBare && actions)
+    return (
+      <div className="ui-action-list">
+        <Entries actions={actions} emptyText={emptyText} />
+      </div>
+    );
   return (
     <section className="ui-action-list" aria-labelledby={id}>
       <h3>

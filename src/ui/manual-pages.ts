@@ -78,7 +78,7 @@ export const MANUAL_PAGES = {
     'Dismiss PRO tip',
   ],
   'managing/updates-and-tips.html#updating-a-cluster': ['Update cluster'],
-  'map.html': ['Map'],
+  'map.html': ['Overview'],
   'neutral-names.html': ['Save'],
   'reports.html': ['Report'],
   'reports.html#questions': ['Questions'],

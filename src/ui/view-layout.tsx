@@ -37,6 +37,9 @@ type ViewLayoutProps = {
   /** When this becomes true, the details expand, unless the window is high enough for a long text. */
   longDetails?: boolean;
   sections: readonly ActionListProps[];
+  /** Stands above the actions. Where their pane is not in sight, `foot` stands below the view instead. */
+  news?: ReactNode;
+  foot?: ReactNode;
   /** For a view that needs the width: its actions start folded unless the window is large. */
   foldActions?: boolean;
 };
@@ -80,7 +83,11 @@ export function ViewLayout(props: ViewLayoutProps) {
       side="right"
       size="var(--pane-actions)"
       fixedSize={isFolded ? 'var(--pane-folded)' : undefined}
-      pane={hasSheets ? null : <ActionsPane sections={sections} isFolded={isFolded} onToggle={toggle} />}
+      pane={
+        hasSheets ? null : (
+          <ActionsPane sections={sections} news={props.news} isFolded={isFolded} onToggle={toggle} />
+        )
+      }
     >
       <WithDetails {...{ details, rows, isClosed, isEnlarged, setEnlarged }}>
         <section className="ui-view-main" aria-label={title}>
@@ -111,6 +118,7 @@ export function ViewLayout(props: ViewLayoutProps) {
           >
             <Part name={`The ${title} pane`}>{main}</Part>
           </div>
+          {(isFolded || hasSheets) && props.foot}
         </section>
       </WithDetails>
       {opensSheet && sheet.isOpen && (

@@ -7,7 +7,6 @@ export type ViewName =
   | 'virtual-machines'
   | 'storage'
   | 'library'
-  | 'map'
   | 'jobs'
   | 'weak-points'
   | 'cost'

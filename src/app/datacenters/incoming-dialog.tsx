@@ -51,7 +51,8 @@ export function IncomingDialog({ files: load, from, others, goTo, onClose }: Pro
   );
   const read = useRead(useCallback(() => readAny(files, from, given), [files, from, given]));
   if (read === null) return <Reading from={from} onClose={onClose} />;
-  if (read.ok) return <Confirm files={files} found={read} showMap={() => goTo('map')} onClose={onClose} />;
+  if (read.ok)
+    return <Confirm files={files} found={read} showMap={() => goTo('overview')} onClose={onClose} />;
   if ('inventory' in read)
     return <Import files={load} given={given} first={read.inventory} goTo={goTo} onClose={onClose} />;
   const is = 'is' in read ? read.is : undefined;

@@ -36,7 +36,7 @@ export const useOpenedLink = (take: (dialog: Opened) => void): void => {
     const dialog = dialogFor(location.hash);
     if (dialog === null) return;
     // A reload must not ask again, and the address is for the console's own places.
-    history.replaceState(null, '', location.hash.startsWith(QUESTION_START) ? '#/map' : '#/overview');
+    history.replaceState(null, '', '#/overview');
     take(dialog);
   });
   useEffect(() => {

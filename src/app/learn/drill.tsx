@@ -23,7 +23,7 @@ export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { o
   const showView = (view: ViewName) => go({ view, selected: null, tab: null, query: '', within: null });
   const viewBefore = useRef<ViewName | null>(null);
   const follow = useEffectEvent((isShown: boolean) => {
-    const view = isShown ? 'map' : viewBefore.current;
+    const view = isShown ? 'overview' : viewBefore.current;
     viewBefore.current = isShown ? place.view : null;
     if (view) showView(view);
   });

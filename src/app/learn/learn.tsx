@@ -31,7 +31,7 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
       asked={asked}
       openTitle={openTitle}
       begin={(item, keep) => {
-        if (item.kind === 'question') goTo('map');
+        if (item.kind === 'question') goTo('overview');
         return beginItem(files, item, keep);
       }}
       onStory={(id) => {

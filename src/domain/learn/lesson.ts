@@ -20,7 +20,7 @@ export type LessonOrder = WithoutTime<ScenarioOrder>;
 
 /** A place in the console. `object` is the name of what is selected there. */
 export type Spot = {
-  view: 'map' | 'hosts' | 'virtual-machines' | 'validation';
+  view: 'overview' | 'hosts' | 'virtual-machines' | 'validation';
   object?: string;
   tab?: string;
 };

@@ -28,6 +28,7 @@ export type HostRow = {
   /** The progress of a start, otherwise the share of memory in use. */
   bar: { fraction: number; tone: 'busy' | 'load' };
   memory: string;
+  free: string;
   links: Links;
   label: string;
 };
@@ -166,6 +167,7 @@ export const hostRowOf = (host: Host, state: DatacenterState): HostRow => {
         ? { fraction: used / host.ramMB, tone: 'load' }
         : { fraction: progress, tone: 'busy' },
     memory,
+    free: `${Math.max(0, Math.floor((host.ramMB - used) / 1_024))} GB free`,
     links,
     label: label.filter(Boolean).join(', '),
   };

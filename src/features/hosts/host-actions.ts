@@ -145,6 +145,6 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       separatorBefore: true,
       run: () => goTo('virtual-machines', null, null, id),
     },
-    { id: 'map', label: 'Show on the Map', icon: 'map', run: () => goTo('map', id) },
+    { id: 'map', label: 'Show in Overview', icon: 'map', run: () => goTo('overview', id) },
   ];
 };

@@ -236,7 +236,7 @@ describe('actions', () => {
     look({ selected: host('NODE1') });
     for (const label of ['Pause node…', 'Start host', 'Kill (power loss)…', 'Restore power'])
       expect(reasonOf(label)).toBe('Another window has it.');
-    expect(reasonOf('Show on the Map')).toBeNull();
+    expect(reasonOf('Show in Overview')).toBeNull();
   });
 
   it('given a right click, then the menu offers what the actions pane offers', () => {

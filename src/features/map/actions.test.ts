@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Order } from '../../client/order.tsx';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
+import { choicesOf } from '../../explain/picture/choices.ts';
 import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
-import { choicesOf } from './choices.ts';
 import { pictured } from './testing/pictured.ts';
 
 const opened = (readOnly?: string, os: '2008' | '2008R2' = '2008', nodes = 4) => {
@@ -17,7 +17,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' = '2008', nodes = 4) =>
     onResume: vi.fn<Tools['onResume']>(),
     onInject: vi.fn<Tools['onInject']>(),
     onCommand: vi.fn<Tools['onCommand']>(),
-    onFaults: vi.fn<Tools['onFaults']>(),
+    inject: vi.fn<Tools['inject']>(),
     readOnly,
     veiled: false,
   };
@@ -74,7 +74,7 @@ describe('what can be done with a host', () => {
     lab.after(1_000);
     lab.named(host, 'Resume node').run?.();
     expect(lab.tools.onResume).toHaveBeenCalledWith(host);
-    const targets = lab.named(vmNamed(lab.engine, 'VM01'), 'Quick-migrate to').items ?? [];
+    const targets = lab.named(vmNamed(lab.engine, 'VM01'), 'Quick migrate to').items ?? [];
     expect(targets.map(({ disabled }) => disabled)).toEqual([
       'VM01 is already on NODE1.',
       'NODE2 is Paused.',
@@ -90,14 +90,14 @@ describe('what can be done with a virtual machine', () => {
     const [vm, host] = [vmNamed(lab.engine, 'VM01'), hostNamed(lab.engine, 'NODE3')];
     accepted(lab.engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host } });
     lab.after(1_000);
-    expect(lab.named(vm, 'Quick-migrate to').items![2].disabled).toMatch(/^NODE3 cannot reach LUN/);
+    expect(lab.named(vm, 'Quick migrate to').items![2].disabled).toMatch(/^NODE3 cannot reach LUN/);
     expect(carriedOf(lab.state().tables, vm)?.targets).toEqual(['host:2', 'host:4']);
   });
 
   it('given it runs, then it can go to every other node and not be started', () => {
     const lab = opened();
     const vm = vmNamed(lab.engine, 'VM01');
-    const targets = lab.named(vm, 'Quick-migrate to').items ?? [];
+    const targets = lab.named(vm, 'Quick migrate to').items ?? [];
     expect(targets.map(({ label }) => label)).toEqual(['NODE1', 'NODE2', 'NODE3', 'NODE4']);
     targets[2].run?.();
     expect(lab.order).toHaveBeenCalledWith('quickMigrate', { vm, to: hostNamed(lab.engine, 'NODE3') });
@@ -109,10 +109,10 @@ describe('what can be done with a virtual machine', () => {
   it('given a cluster of 2008, then live is out of reach; in one of R2 it is what a drag does', () => {
     const lab = opened();
     const vm = vmNamed(lab.engine, 'VM01');
-    expect(lab.named(vm, 'Live-migrate to').disabled).toMatch(/^CLUSTER1 /);
+    expect(lab.named(vm, 'Live migrate to').disabled).toMatch(/^CLUSTER1 /);
     expect(carriedOf(lab.state().tables, vm)?.order).toBe('quickMigrate');
     const r2 = opened(undefined, '2008R2');
-    expect(r2.named(vm, 'Live-migrate to').items).toHaveLength(4);
+    expect(r2.named(vm, 'Live migrate to').items).toHaveLength(4);
     expect(carriedOf(r2.state().tables, vm)?.order).toBe('liveMigrate');
   });
 
@@ -122,7 +122,7 @@ describe('what can be done with a virtual machine', () => {
     lab.after(60_000);
     const vm = vmNamed(lab.engine, 'VM01');
     expect(lab.named(vm, 'Start').disabled).toMatch(/^CLUSTER1 is not running/);
-    expect(lab.named(vm, 'Quick-migrate to').disabled).toMatch(/^CLUSTER1 is not running/);
+    expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/^CLUSTER1 is not running/);
   });
 
   it('given a migration under way, then it can be carried nowhere', () => {
@@ -131,7 +131,7 @@ describe('what can be done with a virtual machine', () => {
     expect(carriedOf(lab.state().tables, vm)?.targets).toHaveLength(3);
     lab.migrate('VM01', 'NODE2');
     lab.after(2_000);
-    expect(lab.named(vm, 'Quick-migrate to').disabled).toMatch(/That operation must finish first/);
+    expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/That operation must finish first/);
     expect(carriedOf(lab.state().tables, vm)).toBeNull();
   });
 });
@@ -146,7 +146,7 @@ it('given 16 nodes, then no menu has more than 12 entries, and each node is in o
   const lab = opened(undefined, '2008', 16);
   expect(lab.actions('vm:1').length).toBeLessThanOrEqual(12);
   expect(
-    lab.named('vm:1', 'Quick-migrate to').items?.map(({ label, items }) => [label, items?.length]),
+    lab.named('vm:1', 'Quick migrate to').items?.map(({ label, items }) => [label, items?.length]),
   ).toEqual([
     ['NODE1 to NODE8', 8],
     ['NODE9 to NODE16', 8],

@@ -1,22 +1,24 @@
-/** The actions of objects on the map, for context menus and the Actions pane. */
+/** The actions of objects on the map, for cards, context menus and the Actions pane. */
 import type { Order } from '../../client/order.tsx';
+import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { WAYS, type Card, type CardEntry, type Way } from '../../explain/picture/card.ts';
+import type { Choices } from '../../explain/picture/choices.ts';
+import type { PartChoices } from '../../explain/picture/part-faults.ts';
 import { VM_ORDERS, type VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
 import { placeOf } from '../../ui/place-of.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
-import type { Choices } from './choices.ts';
-import { partActions } from './part-faults.ts';
 
 export type Tools = {
   order: Order;
   goTo: ViewProps['goTo'];
-  onKill: (host: HostId | null) => void;
+  onKill: (host: HostId) => void;
   onHeal: (host: HostId) => void;
   onResume: (host: HostId) => void;
-  onInject: (on: string | null) => void;
+  onInject: (on: string) => void;
   onCommand: (name: 'evacuateNode', on: HostId) => void;
-  onFaults: () => void;
+  inject: (fault: Fault) => void;
   /** The reason why this window cannot change anything. */
   readOnly: string | undefined;
   /** A drill hides its faults. */
@@ -26,7 +28,7 @@ export type Tools = {
 type HostChoices = Extract<Choices, { kind: 'host' }>;
 type VmChoices = Extract<Choices, { kind: 'vm' }>;
 /** The action to inject a fault, for every object that can have one. */
-const injectAction = (id: string | null, { onInject, readOnly }: Tools): Action => ({
+const injectAction = (id: string, { onInject, readOnly }: Tools): Action => ({
   id: 'inject',
   label: 'Inject a fault…',
   icon: 'bolt',
@@ -110,7 +112,6 @@ const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tool
 };
 
 /** The actions of a virtual machine as in the menu of its grid, but with a submenu of targets for migrations. */
-const WAYS = { liveMigrate: 'Live-migrate to', quickMigrate: 'Quick-migrate to' } as const;
 const COMMON = ['startVm', 'shutDownVm', 'turnOffVm', 'saveVm', 'pauseVm', 'resumeVm'] as const;
 const RARE = ['resetVm', 'discardSavedState'] as const;
 
@@ -128,7 +129,7 @@ const inSubmenus = (nodes: Action[]): Action[] => {
 };
 
 const migrateAction = (
-  way: keyof typeof WAYS,
+  way: Way,
   { id, obstacles, targets }: VmChoices,
   { order, readOnly }: Tools,
 ): Action => {
@@ -155,7 +156,7 @@ const migrateAction = (
 const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
   const { order, goTo, readOnly } = tools;
   const { id, obstacles } = choices;
-  const actionFor = (name: Exclude<VmOrder, keyof typeof WAYS>): Action => ({
+  const actionFor = (name: Exclude<VmOrder, Way>): Action => ({
     ...VM_ORDERS[name],
     id: name,
     disabled: readOnly ?? obstacles[name],
@@ -176,18 +177,27 @@ const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
   ];
 };
 
-export const datacenterActions = (tools: Tools): Action[] => [
-  {
-    id: 'kill',
-    label: 'Kill a node…',
-    icon: 'bolt',
-    danger: true,
-    disabled: tools.readOnly,
-    run: () => tools.onKill(null),
-  },
-  injectAction(null, tools),
-  { id: 'faults', label: 'Active faults…', icon: 'heart', run: tools.onFaults },
-];
+const IN_A_DRILL = 'Faults cannot be injected or healed during a drill.';
+
+const whyNoFaults = ({ readOnly, veiled }: Tools) => readOnly ?? (veiled ? IN_A_DRILL : undefined);
+
+/** Injection and repair are separate entries. A single one could change its meaning just before the click. */
+const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
+  const locked = whyNoFaults(tools);
+  return breakages.flatMap(({ kind, fault, active }, i): Action[] => {
+    const { inject, heal } = FAULT_CATALOGUE[kind];
+    const repair: Action = {
+      id: `heal ${i}`,
+      label: heal ?? '',
+      icon: 'heal',
+      disabled: locked ?? (active === null ? 'This fault is not active.' : undefined),
+      run: () => void (active && tools.order('healFault', { fault: active })),
+    };
+    if (fault === null) return [repair];
+    const run = () => tools.inject(fault);
+    return [{ id: `inject ${i}`, label: inject, icon: 'bolt', danger: true, disabled: locked, run }, repair];
+  });
+};
 
 export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
   switch (choices.kind) {
@@ -206,3 +216,36 @@ export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
       ];
   }
 };
+
+const entryAction = (entry: CardEntry, { choices }: Card, tools: Tools): Omit<Action, 'id' | 'label'> => {
+  const { order, readOnly: disabled } = tools;
+  switch (entry.kind) {
+    case 'inject':
+      return {
+        icon: 'bolt',
+        danger: true,
+        disabled: whyNoFaults(tools),
+        run: () => tools.inject(entry.fault),
+      };
+    case 'heal':
+      return {
+        icon: 'heal',
+        disabled: whyNoFaults(tools),
+        run: () => void order('healFault', { fault: entry.fault }),
+      };
+    case 'startVm':
+    case 'resumeVm':
+      return { icon: 'play', disabled, run: () => void order(entry.kind, { vm: entry.vm }) };
+    case 'startHost':
+      return { icon: 'power', disabled, run: () => void order('startHost', { host: entry.host }) };
+    case 'resumeNode':
+      return { icon: 'play', disabled, run: () => tools.onResume(entry.host) };
+    case 'evacuateNode':
+      return { icon: 'migrate', disabled, run: () => tools.onCommand('evacuateNode', entry.host) };
+    case 'migrate':
+      return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
+  }
+};
+
+export const cardActions = (card: Card, tools: Tools): Action[] =>
+  card.entries.map((entry, i) => ({ ...entryAction(entry, card, tools), id: String(i), label: entry.label }));

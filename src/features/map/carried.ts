@@ -1,5 +1,6 @@
+import { wayOf } from '../../explain/picture/card.ts';
+import { choicesOf } from '../../explain/picture/choices.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { choicesOf } from './choices.ts';
 import type { Carried } from './use-drag.ts';
 
 /** A VM that may be migrated and has somewhere to go can be carried there. */
@@ -13,7 +14,7 @@ export const carriedOf = (tables: Tables, id: string): Carried | null => {
   return {
     vm: choices.id,
     name: choices.name,
-    order: choices.obstacles.liveMigrate === undefined ? 'liveMigrate' : 'quickMigrate',
+    order: wayOf(choices, tables),
     targets,
   };
 };

@@ -1,11 +1,15 @@
+/** What a migration to a host would cost, said before the drop or the click. */
 import { useMigrationForecasts, type Plan } from '../../client/queries.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
+import { Icon } from '../../ui/icons.tsx';
 import type { Carried } from './use-drag.ts';
 
-/** Completes the label of a drag with what the drop would cost. */
-export function DropDowntime({ carried: { vm, order }, to }: { carried: Carried; to: HostId }) {
+type MoveProps = { carried: Carried; to: HostId };
+
+/** Returns null until the forecast is there. */
+const useDowntime = ({ carried: { vm, order }, to }: MoveProps) => {
   const plan: Plan = { way: order === 'liveMigrate' ? 'live' : 'quick', moves: [{ vm, to }] };
   const fresh = useDatacenter(({ versions }) =>
     [versions.faults, versions.nodes, versions.migrations].join(),
@@ -13,10 +17,46 @@ export function DropDowntime({ carried: { vm, order }, to }: { carried: Carried;
   const forecast = useMigrationForecasts([plan], fresh)(plan);
   if (!forecast) return null;
   const [{ downtime, why }, ...along] = forecast.machines;
+  const length = downtime && formatDuration(downtime.ms);
+  const others =
+    along.length > 0 ? ` Also moves ${formatQuantity(along.length, 'virtual machine')} on the same LUN.` : '';
+  return {
+    length,
+    along: along.length,
+    text: `${length ? `About ${length} of downtime.` : `The migration will fail: ${why}.`}${others}`,
+  };
+};
+
+/** Completes the label of a drag. */
+export function DropDowntime(props: MoveProps) {
+  const downtime = useDowntime(props);
+  return downtime && <span className="map-ghost-forecast">{downtime.text}</span>;
+}
+
+const HEIGHTS = { twoLines: 40, icon: 84 };
+
+/** The free room of a host while a virtual machine is selected. Whoever shows the picture handles its click. */
+export function MoveHere({
+  host,
+  room,
+  ...props
+}: MoveProps & { host: string; room: { w: number; h: number } }) {
+  const downtime = useDowntime(props);
+  const isBrief = room.h < HEIGHTS.twoLines;
+  const length = downtime?.length;
+  const cost = isBrief ? length : room.w < 160 ? `${length} down` : `about ${length} of downtime`;
   return (
-    <span className="map-ghost-forecast">
-      {downtime ? `About ${formatDuration(downtime.ms)} of downtime.` : `The migration will fail: ${why}.`}
-      {along.length > 0 && ` Also moves ${formatQuantity(along.length, 'virtual machine')} on the same LUN.`}
-    </span>
+    <button
+      type="button"
+      className={isBrief ? 'map-move map-move-brief' : 'map-move'}
+      data-move={props.to}
+      aria-label={`Move here: ${props.carried.name} to ${host}. ${downtime?.text ?? ''}`}
+      title={downtime?.text}
+    >
+      {room.h >= HEIGHTS.icon && <Icon name="migrate" size={20} />}
+      <b>Move here</b>
+      {!(isBrief && room.w < 130) && <span>{downtime && (length ? cost : 'will fail')}</span>}
+      {room.h >= HEIGHTS.icon && Boolean(downtime?.along) && <span>with {downtime?.along} more</span>}
+    </button>
   );
 }

@@ -1,6 +1,7 @@
 /** The name of a cluster, its votes, and the quorum decision in progress. */
 import { useContext } from 'react';
 import type { Frame } from '../../explain/picture/topology.ts';
+import { formatQuantity } from '../../format/format.ts';
 import { clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -9,21 +10,15 @@ import { useVoters } from '../../store/voters.ts';
 import { Icon } from '../../ui/icons.tsx';
 import { decisionText } from './decisions.ts';
 import { Shape } from '../../explain/picture/shape.tsx';
-import { shortName } from '../../explain/picture/short-names.ts';
 import { MOST_VOTES } from './scene.ts';
-import { classes, PointingContext } from './thing.tsx';
+import { classes, PointingContext, Thing } from './thing.tsx';
 
-const LONGEST_NAME = 4;
+const VOTES = { cast: '1 vote', lost: 'no vote', spare: 'no current vote', contested: 'under arbitration' };
 
-const VOTES = {
-  cast: { icon: 'check', text: '1 vote', className: undefined },
-  lost: { icon: 'close', text: 'no vote', className: 'map-error' },
-  spare: { icon: 'idle', text: 'no current vote', className: 'ui-muted' },
-  contested: { icon: 'clock', text: 'under arbitration', className: 'map-busy' },
-} as const;
+/** `brief`: without the single votes. `opens`: they lead to the cluster. */
+type FrameHeadProps = { frame: Frame; brief?: boolean; opens?: boolean };
 
-/** `brief`: without the single votes. */
-export function FrameHead({ frame: { cluster, title }, brief }: { frame: Frame; brief?: boolean }) {
+export function FrameHead({ frame: { cluster, title }, brief, opens }: FrameHeadProps) {
   const { selected } = useContext(PointingContext);
   const health = useClusterHealth().find(({ id }) => id === cluster);
   // Until the cluster notices a split, it still counts every vote, which would contradict the counts of the sides.
@@ -31,13 +26,28 @@ export function FrameHead({ frame: { cluster, title }, brief }: { frame: Frame; 
     (state) => cluster && clusterDiagnosisIn(state, cluster)?.split?.[0].nodes.length,
   );
   const isSplit = Boolean(strongest && health && strongest < health.members);
+  const votes = health && (
+    <>
+      {!brief && !isSplit && health.nodes <= MOST_VOTES && <Votes health={health} />}
+      <Count health={health} isSplit={isSplit} isShort={opens} />
+    </>
+  );
   return (
     <div className="map-frame-head">
       <h3 className={classes('map-name', cluster !== null && selected === cluster && 'map-chosen')}>
         {health?.name ?? title ?? 'Not clustered'}
       </h3>
-      {health && !brief && !isSplit && health.nodes <= MOST_VOTES && <Votes health={health} />}
-      {health && <Count health={health} isSplit={isSplit} />}
+      {health && opens ? (
+        <Thing
+          id={health.id}
+          label={`Quorum of ${health.name}: ${health.votes} of ${health.total} votes, ${health.need} needed`}
+          className="map-cluster"
+        >
+          {votes}
+        </Thing>
+      ) : (
+        votes
+      )}
     </div>
   );
 }
@@ -45,15 +55,23 @@ export function FrameHead({ frame: { cluster, title }, brief }: { frame: Frame; 
 function Count({
   health: { id, up, stop, forced, votes, total, need },
   isSplit,
+  isShort,
 }: {
   health: ClusterHealth;
   isSplit: boolean;
+  /** While all votes are there, only their number is told. */
+  isShort?: boolean;
 }) {
   const decision = useDatacenter(({ tables, at }) => decisionText(id, tables, at));
   const count = `${votes} of ${total} votes, ${need} needed`;
   if (decision !== '') return <span className="map-count map-name map-busy">{decision}</span>;
   if (isSplit) return <span className="map-count map-name map-warning">Split, not noticed yet</span>;
-  if (up && !forced) return <span className="map-name ui-muted">{count}</span>;
+  if (up && !forced)
+    return (
+      <span className="map-name ui-muted">
+        {isShort && votes === total ? formatQuantity(votes, 'vote') : count}
+      </span>
+    );
   const tone = up ? 'warning' : 'error';
   return (
     <span className={`map-count map-name map-${tone}`}>
@@ -62,30 +80,24 @@ function Count({
   );
 }
 
+/** A dot for each node, a diamond for the witness, and a cross in the place of a vote that is lost. */
 function Votes({ health: { id, deciding } }: { health: ClusterHealth }) {
-  const voters = useVoters(id);
-  const nodes = voters.filter((voter) => voter.id.startsWith('node:')).map(({ name }) => name);
-  const textOf = (name: string, i: number) => {
-    if (i >= nodes.length) return 'Witness';
-    return nodes.every((one) => shortName(one, nodes).length <= LONGEST_NAME)
-      ? shortName(name, nodes)
-      : i + 1;
-  };
   return (
-    <ul className="map-votes" aria-label="Votes">
-      {voters.map((voter, i) => {
-        const isContested = i >= nodes.length && deciding === 'arbitration';
-        const vote =
-          VOTES[isContested ? 'contested' : voter.votes ? 'cast' : voter.isPresent ? 'spare' : 'lost'];
-        const label = `${voter.name}: ${voter.state}, ${vote.text}`;
+    <span className="map-votes">
+      {useVoters(id).map(({ id: voter, name, state, votes, isPresent }) => {
+        const isWitness = !voter.startsWith('node:');
+        const isContested = isWitness && deciding === 'arbitration';
+        const vote = isContested ? 'contested' : votes ? 'cast' : isPresent ? 'spare' : 'lost';
         return (
-          <li key={voter.id} className={vote.className} title={label}>
-            <Icon name={vote.icon} size={12} />
-            <span aria-hidden="true">{textOf(voter.name, i)}</span>
-            <span className="ui-visually-hidden">{label}</span>
-          </li>
+          <span
+            key={voter}
+            className={classes(`map-vote-${vote}`, isWitness && 'map-vote-witness')}
+            title={`${name}: ${state}, ${VOTES[vote]}`}
+          >
+            {vote === 'lost' && <Icon name="close" size={14} />}
+          </span>
         );
       })}
-    </ul>
+    </span>
   );
 }

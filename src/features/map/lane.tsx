@@ -51,14 +51,15 @@ const arrivals = ({ rows, drawn, layout }: LaneProps): Arrow[] => {
 const SHORT = { down: 'To disk', handover: 'Disk', up: 'From disk', across: '' };
 
 /** Where the slot of a disk is below its node, but clear of the paths. */
-const diskX = ({ disks: slots }: NodeRow, lun: string, { disks }: Layout): number => {
-  const column = disks?.isAll
+const diskX = ({ disks: slots }: NodeRow, lun: string, { disks, nodes }: Layout): number => {
+  const count = disks?.isAll ? slots.length : 1;
+  const before = disks?.isAll
     ? Math.max(
         0,
         slots.findIndex(({ id }) => id === lun),
-      ) % disks.columns
+      )
     : 0;
-  return Math.max(TARGET + 18, 8 + (column + 0.4) * ((disks?.isAll ? disks.w : 0) + 4));
+  return Math.max(TARGET + 18, Math.min(nodes.w - TARGET, nodes.w / 2 + (before + 0.5 - count / 2) * TARGET));
 };
 
 /** One arrow for each node: down while it saves, over to the new owner while the LUN changes hands, up while it restores. */

@@ -21,7 +21,7 @@ it.each([
 it('given four nodes with four virtual machines each, when one fails, then no size changes', () => {
   const lab = pictured({ nodes: 4, vmsPerNode: 4 });
   const before = layoutOf(lab.framed());
-  expect(before).toMatchObject({ tiles: { columns: 2, rows: 4, squares: false }, disks: { named: true } });
+  expect(before).toMatchObject({ tiles: { columns: 1, rows: 8, squares: false }, disks: { rows: 1 } });
   kill(lab.engine, 'NODE2');
   lab.after(30_000);
   expect(layoutOf(lab.framed())).toEqual(before);
@@ -34,7 +34,7 @@ it('given 120 virtual machines on 12 nodes, then they are squares, and the disks
   });
 });
 
-it.each([400, 750, 1_000, 1_400])(
+it.each([500, 750, 1_000, 1_400])(
   'given names of 15 letters and %i px, then each tile has room for its name and for a pointer',
   (w) => {
     const lab = pictured({ nodes: 4, vmsPerNode: 4, vm: (i) => ({ name: `VM-DUBLIN-SQL${10 + i}` }) });
@@ -49,4 +49,9 @@ it('given narrow nodes in the small Map, then a name gets a tile only if it is w
   const [layout] = layoutsOf([scene], { ...PANE, w: 360 }, true);
   const names = ['VM-DC01', 'VM-STATIC01', 'VM-DUBLIN-STATIC01'];
   expect(names.filter((name) => hasRoomFor(name, layout))).toEqual(['VM-DC01', 'VM-DUBLIN-STATIC01']);
+});
+
+it('given a phone, then two nodes share a row, and healthy virtual machines are squares for a finger', () => {
+  const layout = layoutOf(pictured({ nodes: 4, vmsPerNode: 4 }).framed(), { ...PANE, w: 358, h: 400 });
+  expect(layout).toMatchObject({ nodes: { columns: 2 }, tiles: { squares: true, h: 32 }, scrolls: false });
 });

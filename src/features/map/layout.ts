@@ -6,8 +6,8 @@ import type { Places } from './places.ts';
 import { atRest, NO_LAYERS, outsideOf, sceneOf, type Framed, type PartLayers, type Scene } from './scene.ts';
 import { roomFor } from './slots.ts';
 
-/** The room for the picture, with the size and the widths of its smallest text. One that `grows` has `h` at least. */
-export type Pane = Size & { grows?: boolean; em: number; measure: (text: string, bold?: boolean) => number };
+/** The room for the picture, with the size and the widths of its smallest text. */
+export type Pane = Size & { em: number; measure: (text: string, bold?: boolean) => number };
 
 type Grid = Size & { columns: number; gap: number };
 export type Layout = {
@@ -18,7 +18,8 @@ export type Layout = {
   scrolls: boolean;
   /** `squares`: there is no room for all names, so only virtual machines with news get a tile. */
   tiles: Grid & { squares: boolean; rows: number; least: number };
-  disks: { columns: number; rows: number; w: number; named: boolean; isAll: boolean } | null;
+  /** `w`: the least width of a disk with a name; 0 if there are too many for names. */
+  disks: { rows: number; w: number; isAll: boolean } | null;
   buses: BusLayout;
   /** The height between nodes and disks. Arrows need all nodes in one row. */
   lane: number;
@@ -26,13 +27,16 @@ export type Layout = {
   /** Font sizes at which the longest names fit. */
   fonts: { host: number; vm: number };
   em: number;
+  /** Of the names of virtual machines. */
+  widestName: number;
   measure: Pane['measure'];
   hostNames: string[];
 };
 
 /** 24 px is the least size of a pointer target (WCAG 2.2); in the small Map only nodes are targets. */
 const SIZES = {
-  full: { gap: 12, head: 42, padding: 8, line: 24, square: 24, belowSquares: 28 },
+  full: { gap: 12, head: 36, padding: 8, line: 24, square: 24, belowSquares: 28 },
+  narrow: { gap: 8, head: 36, padding: 8, line: 32, square: 32, belowSquares: 28 },
   small: { gap: 6, head: 32, padding: 4, line: 17, square: 9, belowSquares: 0 },
 };
 type Sizes = typeof SIZES.full;
@@ -40,14 +44,16 @@ type Sizes = typeof SIZES.full;
 const ONE_ROW = 6;
 /** The length of a NetBIOS name. Longer names may end in an ellipsis. */
 const WHOLE_LETTERS = 15;
-const HEIGHTS = { frameHead: 36, chips: 24, run: 30, arrows: 34, array: 34, disk: 24, tile: 132 };
+const HEIGHTS = { frameHead: 30, chips: 24, run: 30, arrows: 34, array: 34, disk: 24, tile: 132 };
 /** The height that a tile needs for its lines of text and its bar, in em. */
 export const LINES = { two: 3.4, three: 5.2 };
 const MOST_DISK_ROWS = 4;
-/** So few disks take two rows, which leaves each of them room to say what it holds. */
-const FEW_DISKS = 6;
-/** The border and padding beside a name, the same with a shape in front of it, and in a tile of one line. */
-export const BESIDE = { name: 16, shape: 32, oneLine: 10 };
+/** The shape beside the name of a disk, and its padding. */
+const BESIDE_DISK = 24;
+/** Below this width a finger is likely, and nodes have their own sizes. */
+const NARROW = 500;
+/** The border and padding beside a name, the same with a shape in front of it, and in a tile of one line; and the glyph of an application. */
+export const BESIDE = { name: 16, shape: 32, oneLine: 10, app: 24 };
 
 export const widest = (names: readonly string[], { measure }: Pane, bold: boolean): number =>
   Math.max(1, ...names.map((name) => measure(name.slice(0, WHOLE_LETTERS), bold)));
@@ -72,44 +78,58 @@ const nodeRows = ({ hosts, names }: Places, pane: Pane, small: boolean, sizes: S
   return { rows, columns, w: share(pane.w, columns, sizes.gap) };
 };
 
+/** A disk is a glyph, and has a name while it explains something. The small Map names all that it draws. */
 const diskGrid = (
   { places, parts, storage }: Scene,
   width: number,
   pane: Pane,
+  small: boolean,
 ): NonNullable<Layout['disks']> => {
-  const forward = places.disks.map((slots) =>
-    slots.filter(({ id, state }) => state === 'here' && parts.luns.some((lun) => lun.id === id)),
-  );
   const isAll = storage === 'all';
-  const room = isAll ? Math.max(1, roomFor(places.disks)) : Math.max(...forward.map(({ length }) => length));
-  const most = isAll ? Math.max(2, room <= FEW_DISKS ? Math.ceil(room / 2) : room) : Math.max(1, room);
-  const grid = (least: number, named: boolean) => {
-    const columns = clamp(Math.floor((width + 4) / (least + 4)), 1, named ? most : Infinity);
-    return { columns, rows: Math.ceil(room / columns), w: share(width, columns, 4), named, isAll };
+  const here = places.disks.map((slots) => slots.filter(({ state }) => state === 'here'));
+  const forward = Math.max(
+    ...here.map((slots) => slots.filter(({ id }) => parts.luns.some((lun) => lun.id === id)).length),
+  );
+  const named = small && isAll ? roomFor(places.disks) : forward;
+  const most = Math.max(...here.map(({ length }) => length));
+  const rowsWith = (w: number) => {
+    const used = named * w + (isAll ? Math.max(0, most - named) * HEIGHTS.disk : 0);
+    const least = isAll
+      ? Math.max(
+          1,
+          Math.ceil(
+            Math.max(...places.disks.map(({ length }) => length)) /
+              Math.max(1, Math.floor(width / HEIGHTS.disk)),
+          ),
+        )
+      : 0;
+    return Math.max(least, Math.ceil(used / width), Math.ceil(named / Math.max(1, Math.floor(width / w))));
   };
-  const named = grid(widest(places.names.disks, pane, false) + 10, true);
-  return named.rows <= MOST_DISK_ROWS ? named : grid(HEIGHTS.disk, false);
+  const w = widest(places.names.disks, pane, false) + (small ? 10 : BESIDE_DISK);
+  return rowsWith(w) <= MOST_DISK_ROWS
+    ? { rows: rowsWith(w), w, isAll }
+    : { rows: rowsWith(HEIGHTS.disk), w: 0, isAll };
 };
 
-/** The grid with the largest tiles that show whole names, or null if there is none. */
-const tileGrid = (places: Places, room: number, body: Size, pane: Pane, { line }: Sizes) => {
+/** The grid with the fewest columns, or in small with the largest tiles, that show whole names; null if there is none. */
+const tileGrid = (places: Places, room: number, body: Size, pane: Pane, small: boolean, { line }: Sizes) => {
   const forWords = tileText(places.names.vms, pane) + BESIDE.name;
   const forName = widest(places.names.vms, pane, false) + BESIDE.oneLine;
   const grids = Array.from({ length: Math.floor(body.w / Math.max(forName, 64)) }, (_, i) => {
     const [columns, rows] = [i + 1, Math.ceil(room / (i + 1))];
-    const gap = body.h / rows >= 56 ? 6 : body.h / rows >= 27 ? 3 : 1;
+    const gap = body.h / rows >= 56 ? 6 : body.h / rows >= 34 ? 4 : body.h / rows >= 27 ? 3 : 1;
     const w = share(body.w, columns, gap);
     // A narrow tile stays low, so that it shows only its name.
     const h = Math.min(w >= forWords ? HEIGHTS.tile : 28, share(body.h, rows, gap));
     return { columns, rows, gap, w, h, size: Math.min(w / 1.5, h) };
   });
   const fitting = grids.filter(({ w, h }) => w >= forName && h >= line);
-  return fitting.toSorted((a, b) => b.size - a.size).at(0) ?? null;
+  return (small ? fitting.toSorted((a, b) => b.size - a.size) : fitting).at(0) ?? null;
 };
 
 /** The height of the row above a frame, which wraps like text. */
 const outsideHeight = (scene: Scene, isOneRow: boolean, pane: Pane, small: boolean): number => {
-  const chips = outsideOf(scene, isOneRow).map(
+  const chips = outsideOf(scene, isOneRow, pane.w).map(
     ({ name, word }) => pane.measure(`${name}: ${word}`, true) + BESIDE_CHIP,
   );
   const width = chips.reduce((sum, one) => sum + one, small && !scene.isWhole ? 0.6 * pane.w : 0);
@@ -121,7 +141,7 @@ const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes) => {
   const { places, parts } = scene;
   const { rows, columns, w } = nodeRows(places, pane, small, sizes);
   const inner = w - 2 * sizes.padding;
-  const disks = scene.storage && diskGrid(scene, inner, pane);
+  const disks = scene.storage && diskGrid(scene, w, pane, small);
   const arrows = !small && rows === 1 && (places.cluster !== null || places.title !== null);
   const lane = arrows ? HEIGHTS.arrows : disks ? TARGET + 4 : 0;
   const buses = busLayoutOf(parts, { columns, w, small }, pane);
@@ -132,30 +152,14 @@ const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes) => {
   return { places, rows, columns, w, inner, disks, arrows, lane, buses, fixed };
 };
 
-/** A finger has no tip that names a square, so a narrow Map scrolls rather than drop the names of so many machines. */
-const NARROW = { w: 700, vms: 8, hosts: 6 };
-
-/** The least height inside a node that keeps the names of its virtual machines, where they are worth growing for. */
-const heightForNames = (places: Places, bare: Size, pane: Pane, small: boolean, sizes: Sizes): number => {
-  const room = Math.max(4, roomFor(places.vms));
-  const isNarrow = !small && pane.w < NARROW.w && room <= NARROW.vms && places.hosts.length <= NARROW.hosts;
-  const h = isNarrow ? room * (sizes.line + 4) : bare.h;
-  const grid = pane.grows || isNarrow ? tileGrid(places, room, { ...bare, h }, pane, sizes) : null;
-  return grid
-    ? Math.min(h, grid.rows * (Math.min(grid.h, small ? LINES.two * pane.em : sizes.line) + grid.gap + 1))
-    : 0;
-};
-
 /** Returns a layout for each frame. Together they fill the pane, or exceed it where nodes would be too low to read. */
 export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean): Layout[] => {
-  const sizes = small ? SIZES.small : SIZES.full;
+  const sizes = small ? SIZES.small : pane.w < NARROW ? SIZES.narrow : SIZES.full;
   const all = frames.map((scene) => acrossOf(scene, pane, small, sizes));
-  const heads =
-    frames.length > 1 && !small ? frames.length * HEIGHTS.frameHead : (frames.length - 1) * sizes.gap;
+  const heads = small ? (frames.length - 1) * sizes.gap : frames.length * HEIGHTS.frameHead;
   const around = sizes.head + sizes.padding;
   const bands = all.reduce((sum, { rows }) => sum + rows, 0);
   const offered = Math.floor(all.reduce((left, { fixed }) => left - fixed, pane.h - heads) / bands) - around;
-  const bare = Math.floor((pane.h - heads) / bands) - around;
 
   return all.map(({ places, columns, w, inner, disks, arrows, lane, buses }) => {
     const room = Math.max(4, roomFor(places.vms));
@@ -167,9 +171,8 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
       w: sizes.square,
       h: sizes.square,
     };
-    const kept = heightForNames(places, { w: inner, h: bare }, pane, small, sizes);
-    const body = { w: inner, h: Math.max(offered, kept, squares.rows * sizes.square + sizes.belowSquares) };
-    const grid = tileGrid(places, room, body, pane, sizes);
+    const body = { w: inner, h: Math.max(offered, squares.rows * sizes.square + sizes.belowSquares) };
+    const grid = tileGrid(places, room, body, pane, small, sizes);
     // Among many nodes, a hundred bare names would hide the few that matter.
     const named = grid && (places.hosts.length <= ONE_ROW || grid.h >= LINES.two * pane.em) ? grid : null;
     const fontFor = (text: number, width: number) => Math.floor((pane.em * width) / text);
@@ -187,11 +190,12 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
         host: clamp(
           fontFor(widest(places.names.hosts, pane, true), inner - 24),
           pane.em,
-          pane.em + (inner < 170 || body.h < 80 ? 1 : 3),
+          pane.em + (inner < 150 || body.h < 80 ? 1 : 3),
         ),
         vm: fontFor(tileText(places.names.vms, pane), (named?.w ?? inner) - BESIDE.name),
       },
       em: pane.em,
+      widestName: widest(places.names.vms, pane, true),
       measure: pane.measure,
       hostNames: places.names.hosts,
     };
@@ -202,11 +206,8 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
 export const hasRoomFor = (name: string, { body, measure }: Layout): boolean =>
   name.length > WHOLE_LETTERS || measure(name) + BESIDE.oneLine <= body.w;
 
-const linesOf = ({ tiles, em }: Layout): number =>
-  tiles.squares ? 0 : 1 + Number(tiles.h >= LINES.two * em) + Number(tiles.h >= LINES.three * em);
-
 /**
- * The layers that take neither names nor words from the tiles. What comes forward is not counted, so that a failure does
+ * The layers that leave the tiles their names. What comes forward is not counted, so that a failure does
  * not make other things disappear.
  */
 export const layersWithRoom = (
@@ -215,16 +216,13 @@ export const layersWithRoom = (
 ): Pick<PartLayers, 'disks' | 'networks'> => {
   const layoutsWith = (layers: Partial<PartLayers>) =>
     layoutsOf(
-      frames.map((frame) => sceneOf(atRest(frame), { ...NO_LAYERS, ...layers }, null)),
+      frames.map((frame) => sceneOf(atRest(frame), { ...NO_LAYERS, chips: true, ...layers }, null)),
       pane,
       false,
     );
   const isRoomy = (layout: Layout, i: number) =>
-    !layout.scrolls && layout.nodes.columns === frames[i].places.hosts.length && linesOf(layout) >= 2;
+    !layout.scrolls && layout.nodes.columns === frames[i].places.hosts.length && !layout.tiles.squares;
   const disks = layoutsWith({ disks: true }).every(isRoomy);
-  const before = layoutsWith({ disks });
-  const networks = layoutsWith({ disks, networks: true }).every(
-    (layout, i) => isRoomy(layout, i) && linesOf(layout) === linesOf(before[i]),
-  );
+  const networks = layoutsWith({ disks, networks: true }).every(isRoomy);
   return { disks, networks };
 };

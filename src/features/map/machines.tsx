@@ -1,11 +1,12 @@
 /** The virtual machines of a node: all as tiles, or as squares with tiles for those that have news. */
 import { useContext } from 'react';
 import { clamp } from '../../format/numbers.ts';
-import { hasRoomFor, type Layout } from './layout.ts';
+import { hasRoomFor, LINES, type Layout } from './layout.ts';
 import type { NodeRow, TileRow } from './node-rows.ts';
+import { AppGlyph } from '../../explain/picture/app-glyph.tsx';
 import { StateShape } from '../../explain/picture/glyphs.tsx';
 import { Shape } from '../../explain/picture/shape.tsx';
-import { PointingContext, Thing, variables } from './thing.tsx';
+import { classes, PointingContext, Thing, variables } from './thing.tsx';
 import { Outline, Tile } from './tile.tsx';
 
 /** `height`: what the notes of the node leave. */
@@ -14,14 +15,32 @@ type MachinesProps = { row: NodeRow; layout: Layout; height: number };
 const gridOf = (columns: number, h: number, gap: number) =>
   variables({ '--columns': columns, '--height': `${h}px`, '--gap': `${gap}px` });
 
-export function Tiles({ row, layout, height }: MachinesProps) {
-  const { columns, gap, w, h, least } = layout.tiles;
-  const rows = Math.ceil(row.tiles.length / columns);
-  const size = { w, h: clamp((height + gap) / Math.max(1, rows) - gap, least, h) };
+const hasWords = (tile: NodeRow['tiles'][number]): boolean =>
+  tile.kind === 'tile' && (tile.look.tone !== 'ok' || tile.role !== '');
+
+/** The height of each tile. In one column, those with something to say take the room that the others leave. */
+const tileHeights = ({ row, layout, height }: MachinesProps): number[] => {
+  const { columns, gap, h, least } = layout.tiles;
+  const { tiles } = row;
+  const rows = Math.max(1, Math.ceil(tiles.length / columns));
+  const even = clamp((height + gap) / rows - gap, least, h);
+  if (layout.small || columns > 1) return tiles.map(() => even);
+  const plain = Math.floor(Math.min(even, clamp(0.85 * h, least, 3.2 * layout.em)));
+  const tall = tiles.filter(hasWords).length;
+  const share = (height - (rows - 1) * gap - (rows - tall) * plain) / Math.max(1, tall);
+  const most = (h > LINES.three * layout.em ? LINES.three : LINES.two) * layout.em + 2;
+  return tiles.map((tile) => (hasWords(tile) ? Math.floor(clamp(share, plain, most)) : plain));
+};
+
+export function Tiles(props: MachinesProps) {
+  const { row, layout } = props;
+  const { columns, gap, w } = layout.tiles;
+  const heights = tileHeights(props);
   return (
-    <div className="map-grid" style={gridOf(columns, size.h, gap)}>
-      {row.tiles.map((tile) => {
-        if (tile.kind === 'free') return <div key={tile.id} />;
+    <div className="map-grid map-tiles" style={gridOf(columns, 0, gap)}>
+      {row.tiles.map((tile, i) => {
+        const size = { w, h: heights[i] };
+        if (tile.kind === 'free') return <div key={tile.id} style={{ height: size.h }} />;
         return tile.kind === 'tile' ? (
           <Tile key={tile.id} row={tile} size={size} layout={layout} echo={layout.small} />
         ) : (
@@ -32,7 +51,7 @@ export function Tiles({ row, layout, height }: MachinesProps) {
   );
 }
 
-const NEWS = { most: 80, gap: 3 };
+const NEWS = { most: 66, gap: 3 };
 
 /** As many of these virtual machines as get a tile in this height, and the height of a tile. */
 const newsIn = (tiles: readonly TileRow[], height: number, layout: Layout) => {
@@ -46,27 +65,47 @@ const newsIn = (tiles: readonly TileRow[], height: number, layout: Layout) => {
   return { shown, h, more: shown.length < rows ? tiles.length - shown.length : 0 };
 };
 
+/** The head of a dead or halted node already says that all of its virtual machines are down. */
+const hasNews = ({ look }: TileRow, { look: { state } }: NodeRow): boolean =>
+  state !== 'failed' && state !== 'halted' && ['busy', 'good', 'error', 'warning'].includes(look.tone);
+
+/** Which virtual machines of a node are squares and which get a tile, and the height that they leave. */
+const squaresOf = ({ row, layout, height }: MachinesProps, selected: string | null) => {
+  const all = row.tiles.filter((tile) => tile.kind === 'tile');
+  const named = all.filter((tile) => hasNews(tile, row) || tile.id === selected);
+  const withSquares = (squares: NodeRow['tiles']) => {
+    const left = height - Math.ceil(squares.length / layout.tiles.columns) * layout.tiles.h;
+    const news = newsIn(named, left, layout);
+    const used =
+      news.shown.length === 0 ? 0 : (news.shown.length + Math.sign(news.more)) * (news.h + NEWS.gap);
+    return { squares, news, free: left - used - NEWS.gap };
+  };
+  // Those that have just arrived come last, and need no place among the squares while each has its tile.
+  const last = row.tiles.findLastIndex((tile) => tile.kind !== 'tile' || !hasNews(tile, row));
+  const tight = withSquares(row.tiles.slice(0, last + 1));
+  return tight.news.shown.length === named.length ? tight : withSquares(row.tiles);
+};
+
+/** The height that the virtual machines of a node leave free. */
+export const freeHeight = (props: MachinesProps, selected: string | null): number => {
+  const { layout, height } = props;
+  const { squares, columns, gap } = layout.tiles;
+  if (squares) return squaresOf(props, selected).free;
+  return tileHeights(props).reduce((left, h, i) => (i % columns === 0 ? left - h - gap : left), height);
+};
+
 /** A virtual machine with news is drawn as a tile instead of its square, whose place stays free. */
 export function Squares({ row, layout, height }: MachinesProps) {
   const { selected } = useContext(PointingContext);
-  const { columns, rows, h } = layout.tiles;
-  // The head of a dead or halted node already says that all of its virtual machines are down.
-  const isDown = row.look.state === 'failed' || row.look.state === 'halted';
-  const hasNews = ({ look }: TileRow) => !isDown && ['busy', 'good', 'error', 'warning'].includes(look.tone);
-  const named = row.tiles
-    .filter((tile) => tile.kind === 'tile')
-    .filter((tile) => hasNews(tile) || tile.id === selected);
-  const news = newsIn(named, height - rows * h, layout);
-  const isTile = (tile: TileRow) => hasNews(tile) && news.shown.includes(tile);
+  const { columns, h } = layout.tiles;
+  const { squares, news } = squaresOf({ row, layout, height }, selected);
+  const isTile = (tile: TileRow) => hasNews(tile, row) && news.shown.includes(tile);
   return (
     <>
-      <div
-        className="map-grid"
-        style={{ ...gridOf(columns, h, 0), minHeight: named.length > 0 ? rows * h : 0 }}
-      >
-        {row.tiles.map((tile) => {
+      <div className="map-grid" style={gridOf(columns, h, 0)}>
+        {squares.map((tile) => {
           if (tile.kind === 'tile' && !isTile(tile))
-            return <Square key={tile.id} row={tile} small={layout.small} />;
+            return <Square key={tile.id} row={tile} layout={layout} />;
           const kind = tile.kind === 'tile' ? 'free' : tile.kind;
           return (
             <div key={tile.id} className={`map-square map-${kind}`} data-slot={tile.id}>
@@ -97,16 +136,27 @@ export function Squares({ row, layout, height }: MachinesProps) {
   );
 }
 
-function Square({ row: { id, label, look }, small }: { row: TileRow; small: boolean }) {
+/** A square that is large enough for a finger has room for the glyph of its application. */
+const WITH_APP = 30;
+
+function Square({
+  row: { id, app, label, look },
+  layout: { small, tiles },
+}: {
+  row: TileRow;
+  layout: Layout;
+}) {
   const { state, tone } = look;
+  const hasApp = tone === 'ok' && tiles.h >= WITH_APP;
   return (
     <Thing
       id={id}
       part={{ id, kind: 'vm', state }}
       label={label}
       echo={small}
-      className={`map-square map-${tone}`}
+      className={classes(`map-square map-${tone}`, hasApp && 'map-with-app')}
     >
+      {hasApp && <AppGlyph app={app} />}
       {!small && (state === 'halted' ? <StateShape state={state} /> : <Shape tone={tone} />)}
     </Thing>
   );

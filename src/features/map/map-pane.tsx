@@ -1,11 +1,10 @@
-/** The Map below its band: the votes and tools, the picture, and the layers below it. */
+/** The picture in the room that it is given, with its layers. */
 import { useState } from 'react';
-import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
 import { formatQuantity } from '../../format/format.ts';
-import type { Action } from '../../ui/action.ts';
+import { useStore } from '../../store/hooks.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
-import { DetailsLine } from './details-line.tsx';
+import { DetailsLine } from './selection-details.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { HeatMap } from './heat-map.tsx';
 import { layersWithRoom } from './layout.ts';
@@ -13,24 +12,22 @@ import { Picture } from './picture.tsx';
 import type { Places } from './places.ts';
 import { partsIn, sceneOf } from './scene.ts';
 import { Stage, type StageHandlers } from './stage.tsx';
-import { PointingContext } from './thing.tsx';
-import { countHosts, isShared } from '../../explain/picture/topology.ts';
+import { countHosts, isShared, topologyOf } from '../../explain/picture/topology.ts';
+import type { Carried } from './use-drag.ts';
 import { useFullScreen } from './use-full-screen.ts';
 import { useLayers } from './use-layers.ts';
 import { usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
+import { FULL_SCREEN, LAYERS, useViewActions } from './view-actions.ts';
 import './map.css';
 
 const vmsIn = ({ vms }: Places): string[] => vms.flat().map(({ id }) => id);
-const storageIn = ({ arrays, unowned, disks }: Places): string[] => [
-  ...arrays,
-  ...unowned,
-  ...disks.flat().map(({ id }) => id),
-];
+const disksIn = ({ unowned, disks }: Places): string[] => [...unowned, ...disks.flat().map(({ id }) => id)];
 
 type MapPaneProps = StageHandlers & {
   selected: string | null;
-  partActions: readonly Action[];
+  /** The selected virtual machine, and the hosts that offer it their free room. */
+  offer?: Carried | null;
   /** It shows a copy of the datacenter in a dialog, where nothing can be done to it. */
   isWatched?: boolean;
 };
@@ -40,9 +37,11 @@ export function MapPane({
   selected,
   onSelect,
   onMenu,
-  partActions,
+  offer = null,
+  onCard,
   ...handlers
 }: MapPaneProps) {
+  const store = useStore();
   const [anchor, setAnchor] = useState<string | null>(null);
   if (selected !== anchor && (selected === null || !isShared(selected))) setAnchor(selected);
   const { topology, framed } = usePlaces(selected, anchor);
@@ -50,65 +49,65 @@ export function MapPane({
   const { frames, heat, zoomed } = topology;
   const { ref, pane } = usePane();
   const [isFull, setFull] = useFullScreen();
-  const storage = places.flatMap(storageIn);
   const part = framed.flatMap(partsIn).find(({ id }) => id === selected);
   const { layers, actions } = useLayers({
     heat,
     withRoom: pane === null || heat ? {} : layersWithRoom(framed, pane),
-    needsDisks: selected !== null && storage.includes(selected) && part?.isForward !== true,
+    needsDisks: places.flatMap(disksIn).some((id) => id === selected) && part?.isForward !== true,
   });
-  // Without an object, the line of details explains actions.
-  const isHint = selected === null || selected.startsWith('cluster:');
-  const scenes = framed.map((frame) => sceneOf(frame, layers, selected));
+  const fullScreen = {
+    ...FULL_SCREEN,
+    ...(isFull && { label: 'Exit full screen' }),
+    run: () => setFull(!isFull),
+  };
+  useViewActions(isWatched, [{ ...LAYERS, items: actions }, fullScreen]);
+  const scenes = framed.map((frame) => sceneOf(frame, { ...layers, chips: true }, selected));
+  // Full screen and a dialog hide the menus.
+  const hasTools = isFull || isWatched;
   return (
     <div className="map">
       {isFull && (
         <div className="ui-visually-hidden">
-          <h1>Map in full screen</h1>
+          <h1>Overview in full screen</h1>
           <h2>Hosts and virtual machines</h2>
         </div>
       )}
-      <div className="map-head">
-        <PointingContext value={{ selected, stop: null, drag: null }}>
-          {frames.length === 1 ? (
+      {(heat || zoomed || hasTools) && (
+        <div className="map-head">
+          {heat && frames.length === 1 ? (
             <FrameHead frame={frames[0]} />
           ) : (
-            <p className="map-frame-head ui-muted">{formatQuantity(countHosts(frames), 'host')}</p>
+            <p className="map-frame-head ui-muted">
+              {heat && `${formatQuantity(countHosts(frames), 'host')}. Select one to see its cluster.`}
+            </p>
           )}
-        </PointingContext>
-        {zoomed && (
-          <ToolButton
-            action={{ id: 'all', label: 'Show all hosts', icon: 'map', run: () => onSelect(null) }}
-          />
-        )}
-        <MenuButton label="Layers" icon="eye" actions={actions} />
-        {!isWatched && (
-          <ToolButton
-            action={{
-              id: 'full',
-              label: isFull ? 'Exit full screen' : 'Full screen',
-              icon: 'screen',
-              run: () => setFull(!isFull),
-            }}
-          />
-        )}
-        <a className="ui-manual" href="manual/?view=Map" target="_blank" aria-label="Manual" title="Manual" />
-      </div>
+          {zoomed && (
+            <ToolButton
+              action={{ id: 'all', label: 'Show all hosts', icon: 'map', run: () => onSelect(null) }}
+            />
+          )}
+          {hasTools && <MenuButton label={LAYERS.label} icon={LAYERS.icon} actions={actions} />}
+          {isFull && <ToolButton action={fullScreen} />}
+        </div>
+      )}
       <div className="map-pane" ref={ref}>
         {pane && (
           <Stage
             {...handlers}
             ids={[
               ...frames.flatMap(({ hosts }) => hosts),
+              ...places.flatMap(({ cluster }) => cluster ?? []),
               ...places.flatMap(vmsIn),
-              ...(layers.disks ? storage : []),
-              ...scenes.flatMap(partsIn).map(({ id }) => id),
+              ...(layers.disks ? places.flatMap(disksIn) : []),
+              ...scenes.flatMap((scene) => [...partsIn(scene), ...scene.chips]).map(({ id }) => id),
             ]}
             selected={selected}
+            offer={offer}
             // In one cluster of many, clearing the selection stays in that cluster.
             onSelect={(id) => onSelect(id ?? (zoomed ? frames[0].cluster : null))}
+            onCard={(id, at) => !(heat && topologyOf(store.getState().tables, id).zoomed) && onCard(id, at)}
             onMenu={(id, at) => {
-              if (!heat) onSelect(id);
+              if (!heat && id !== null) onSelect(id);
               onMenu(id, at);
             }}
           >
@@ -117,14 +116,7 @@ export function MapPane({
           </Stage>
         )}
       </div>
-      {layers.details && !(isWatched && isHint) && (
-        <DetailsLine selected={selected} heat={heat} part={part} actions={partActions} />
-      )}
-      {layers.times && (
-        <div className="map-times">
-          <WhereTimeGoes />
-        </div>
-      )}
+      {isWatched && <DetailsLine selected={selected} part={part} />}
     </div>
   );
 }

@@ -19,6 +19,7 @@ export type TileRow = {
   kind: 'tile';
   id: VmId;
   name: string;
+  app: Vm['app'];
   look: Look;
   label: string;
   transfer: Transfer | null;
@@ -89,6 +90,7 @@ const tileOf = (
     kind: 'tile',
     id,
     name,
+    app: vm.app,
     look,
     transfer,
     role: vm.guestCluster === null ? '' : roleText(tables.guestClusters.get(vm.guestCluster), id),

@@ -5,8 +5,9 @@ import { Bar } from '../../ui/bar.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
+import { MoveHere } from './drop-downtime.tsx';
 import type { Layout } from './layout.ts';
-import { Squares, Tiles } from './machines.tsx';
+import { freeHeight, Squares, Tiles } from './machines.tsx';
 import type { NodeRow } from './node-rows.ts';
 import { StateShape } from '../../explain/picture/glyphs.tsx';
 import { partAttributes } from '../../explain/picture/part-state.ts';
@@ -18,6 +19,8 @@ type NodeProps = { row: NodeRow; layout: Layout };
 
 const BOXES_HEIGHT = 14;
 const NOTES_PADDING = 4;
+/** The least height of the free room that is drawn, and the least width of a bar beside the name. */
+const LEAST = { room: 24, bar: 40 };
 
 /** The most important note first. */
 const notesOf = ({ row, layout }: NodeProps, clock: ClockText): Note[] => {
@@ -43,7 +46,7 @@ const heightOf = (notes: readonly Note[], { measure, body, em }: Layout): number
   }, 0);
 
 export const Node = memo(({ row, layout }: NodeProps) => {
-  const { drag } = useContext(PointingContext);
+  const { drag, offer, selected } = useContext(PointingContext);
   const clock = useClockText();
   const { id, name, look, heartbeats, bar } = row;
   const { body, tiles, measure, small } = layout;
@@ -51,7 +54,9 @@ export const Node = memo(({ row, layout }: NodeProps) => {
   const aside = isFine ? row.memory : (look.word ?? look.text);
   const spare = body.w - (measure(name, true) * layout.fonts.host) / layout.em - 4;
   const hasShape = !isFine && look.state !== 'moving' && spare >= 17;
-  const hasAside = spare >= measure(aside, !isFine) + (hasShape ? 21 : 4);
+  const hasAside = (small || !isFine) && spare >= measure(aside, !isFine) + (hasShape ? 21 : 4);
+  const isBarBeside = !small && !hasAside && spare >= LEAST.bar + (hasShape ? 29 : 12);
+  const load = look.tone !== 'error' && <Bar {...bar} />;
 
   const height = body.h - (heartbeats ? BOXES_HEIGHT : 0);
   const least =
@@ -62,6 +67,10 @@ export const Node = memo(({ row, layout }: NodeProps) => {
   ].filter((_, i, all) => (i === 0 && !small) || heightOf(all.slice(0, i + 1), layout) <= height - least);
   const isAtRisk = (isFine || look.state === 'planned') && row.links.warnings.length > 0;
   const Machines = tiles.squares ? Squares : Tiles;
+  const machines = { row, layout, height: height - heightOf(notes, layout) };
+  const room = { w: body.w, h: small ? 0 : freeHeight(machines, selected) };
+  const isTarget = offer !== null && drag === null && offer.targets.includes(id) && room.h >= LEAST.room;
+  const isFree = !isTarget && isFine && room.h >= LEAST.room && measure(row.free) + 4 <= body.w;
   const drop = drag?.targets.includes(id) ? (drag.over === id ? 'map-drop-here' : 'map-drop-possible') : null;
   return (
     <div
@@ -76,11 +85,14 @@ export const Node = memo(({ row, layout }: NodeProps) => {
           {hasShape && <StateShape state={look.state} size={13} />}
           <span className="map-node-name">{name}</span>
           {hasAside && <span className="map-node-aside">{aside}</span>}
+          {isBarBeside && load}
         </span>
-        {look.tone !== 'error' && <Bar {...bar} />}
+        {!isBarBeside && load}
       </Thing>
       <div className="map-node-body" data-id={id}>
-        <Machines row={row} layout={layout} height={height - heightOf(notes, layout)} />
+        <Machines {...machines} />
+        {isTarget && <MoveHere carried={offer} to={id} host={name} room={room} />}
+        {isFree && <p className="map-room">{row.free}</p>}
         <div className="map-notes">
           {notes.map(({ tone, text }) => (
             <p key={text} className={`map-${tone}`}>

@@ -1,5 +1,5 @@
 /** The picture of up to 16 hosts. It is a function of the store above it and of its room, and handles no events. */
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import type { HostId } from '../../domain/ids.ts';
 import type { Transfer } from '../../explain/picture/transfers.ts';
 import { useDerived } from '../../store/rows.ts';
@@ -12,7 +12,7 @@ import { layoutsOf, type Layout, type Pane } from './layout.ts';
 import { nodeRowsOf, type NodeRow } from './node-rows.ts';
 import { Node } from './node.tsx';
 import { Rooms, Sides } from './runs.tsx';
-import { inlineLinkOf, outsideOf, type Scene } from './scene.ts';
+import { hasChipsInHead, inlineLinkOf, outsideOf, type Scene } from './scene.ts';
 import { Storage } from './storage.tsx';
 import { classes, variables } from './thing.tsx';
 import { Travel } from './travel.tsx';
@@ -27,8 +27,14 @@ export function Picture({ scenes, pane, small }: { scenes: readonly Scene[]; pan
   const layouts = layoutsOf(scenes, pane, small);
   return scenes.map((scene, i) => (
     <div key={scene.places.hosts[0]}>
-      {scenes.length > 1 && !small && <FrameHead frame={scene.places} />}
-      <FramePicture scene={scene} layout={layouts[i]} />
+      {!small && (
+        <div className="map-frame-top">
+          <FrameHead frame={scene.places} opens />
+          {hasChipsInHead(scene, pane.w) &&
+            scene.chips.map((part) => <Chip key={part.id} part={part} echo={false} />)}
+        </div>
+      )}
+      <FramePicture scene={scene} layout={layouts[i]} width={pane.w} />
     </div>
   ));
 }
@@ -49,7 +55,7 @@ const drawnTransfers = (rows: readonly NodeRow[], { parts, storage }: Scene): Tr
       way === 'quick' ? storage !== null : parts.switches.some(({ id }) => id === network),
     );
 
-function FramePicture({ scene, layout }: { scene: Scene; layout: Layout }) {
+function FramePicture({ scene, layout, width }: { scene: Scene; layout: Layout; width: number }) {
   const { places } = scene;
   const hasDisks = scene.storage !== null;
   const all = useDerived(
@@ -66,7 +72,15 @@ function FramePicture({ scene, layout }: { scene: Scene; layout: Layout }) {
     '--node-font': `${fonts.host}px`,
     '--tile-font': `${fonts.vm}px`,
   });
-  const outside = outsideOf(scene, bands.length === 1);
+  const outside = outsideOf(scene, bands.length === 1, width);
+  // A picture that is higher than its room scrolls to what moves.
+  const busy = small
+    ? undefined
+    : all.find(({ tiles }) => tiles.some((tile) => tile.kind === 'tile' && tile.look.tone === 'busy'))?.id;
+  useEffect(() => {
+    if (busy)
+      document.querySelector(`.map-stage [data-host="${busy}"]`)?.scrollIntoView({ block: 'nearest' });
+  }, [busy]);
   const hasVotes = small && !scene.isWhole;
   return (
     <div className={classes('map-frame', all.some(hasIncident) && 'map-incident')} style={style}>

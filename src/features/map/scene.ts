@@ -3,7 +3,14 @@ import { recordOf, type Part } from '../../explain/picture/part-state.ts';
 import type { Parts } from '../../explain/picture/parts.ts';
 import type { Places } from './places.ts';
 
-export type PartLayers = { disks: boolean; networks: boolean; otherNetworks: boolean; servers: boolean };
+/** `chips`: arrays and heartbeat networks that are not drawn stand above the frame, so that they can be clicked. */
+export type PartLayers = {
+  disks: boolean;
+  networks: boolean;
+  otherNetworks: boolean;
+  servers: boolean;
+  chips?: boolean;
+};
 
 export const NO_LAYERS: PartLayers = { disks: false, networks: false, otherNetworks: false, servers: false };
 
@@ -11,7 +18,7 @@ export const NO_LAYERS: PartLayers = { disks: false, networks: false, otherNetwo
 export type Framed = { places: Places; parts: Parts; isWhole: boolean };
 
 /** `parts` has only those that are drawn. `storage` says which disks are. */
-export type Scene = Framed & { storage: 'all' | 'forward' | null };
+export type Scene = Framed & { storage: 'all' | 'forward' | null; chips: Part[] };
 
 /** The votes of more nodes are only counted. */
 export const MOST_VOTES = 6;
@@ -31,23 +38,26 @@ export const sceneOf = (
   const storage = arrays.length === 0 ? null : layers.disks ? 'all' : hasTrouble ? 'forward' : null;
   // A witness disk is drawn once: among the disks if it is there.
   const isAmongDisks =
-    witness?.isShare === false && (storage === 'all' || luns.some(({ id }) => id === witness.id));
+    witness?.isShare === false &&
+    ((storage === 'all' && witness.state !== 'atRisk') || luns.some(({ id }) => id === witness.id));
   // Where single votes are drawn, they show a witness that is intact.
   const isAmongVotes =
     places.hosts.length <= MOST_VOTES && witness?.state !== 'failed' && witness?.state !== 'atRisk';
   const isAsked = layers.servers || witness?.id === selected;
   const hasWitness = witness !== null && !isAmongDisks && (isAsked || (witness.isForward && !isAmongVotes));
+  const switches = parts.switches.filter(
+    (one) =>
+      (one.carriesHeartbeats ? layers.networks : layers.otherNetworks) || [one, ...one.cables].some(isWanted),
+  );
+  const left = parts.switches.filter((one) => one.carriesHeartbeats && !switches.includes(one));
   return {
     places,
     isWhole,
     storage,
+    chips: layers.chips ? [...left, ...(storage ? [] : arrays)] : [],
     parts: {
       ...parts,
-      switches: parts.switches.filter(
-        (one) =>
-          (one.carriesHeartbeats ? layers.networks : layers.otherNetworks) ||
-          [one, ...one.cables].some(isWanted),
-      ),
+      switches,
       paths: storage ? paths : [],
       arrays: storage ? arrays.map((one) => (isOpen(one, selected) ? one : { ...one, controllers: [] })) : [],
       witness: hasWitness ? witness : null,
@@ -84,11 +94,15 @@ const joinsRooms = ({ places, parts }: Scene, between: readonly string[]): boole
 export const inlineLinkOf = (scene: Scene, isOneRow: boolean): Part | undefined =>
   isOneRow ? scene.parts.links.find(({ between }) => joinsRooms(scene, between)) : undefined;
 
+/** Beside the votes they take no height. */
+export const hasChipsInHead = ({ chips }: Scene, width: number): boolean => chips.length * 90 + 480 <= width;
+
 /** The parts that stand in a row above the frame, because they are attached to no node. */
-export const outsideOf = (scene: Scene, isOneRow: boolean): Part[] => {
+export const outsideOf = (scene: Scene, isOneRow: boolean, width: number): Part[] => {
   const { witness, servers, rooms, links } = scene.parts;
   const inline = inlineLinkOf(scene, isOneRow);
   return [
+    ...(hasChipsInHead(scene, width) ? [] : scene.chips),
     ...(witness ? [witness] : []),
     ...servers,
     ...rooms

@@ -1,16 +1,10 @@
-/** The Map in small. It fills the box that it is given, and with `goTo`, a click on an object shows it on the Map. */
-import type { ComponentProps } from 'react';
-import type { ViewProps } from '../../ui/view-props.ts';
+/** The picture in small, for comparisons. It has the parts that are fine as far as there is room, to show what a change has added. */
 import { HeatMap } from './heat-map.tsx';
 import { layoutsOf, type Pane } from './layout.ts';
 import { Picture } from './picture.tsx';
 import { NO_LAYERS, sceneOf, type Framed, type PartLayers, type Scene } from './scene.ts';
-import { thingOf } from './thing.tsx';
 import { usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
-
-/** `whole`: also with the parts that are fine, as far as there is room. A comparison shows what a change has added. */
-type SmallMapProps = Partial<Pick<ViewProps, 'goTo'>> & { whole?: boolean };
 
 /** The first of these that leaves virtual machines their names is drawn. */
 const WHOLE: PartLayers[] = [
@@ -27,31 +21,23 @@ const withoutUsualServers = ({ parts, ...frame }: Framed): Framed => {
   return { ...frame, parts: { ...parts, servers } };
 };
 
-const scenesOf = (all: readonly Framed[], pane: Pane, whole: boolean): Scene[] => {
+const scenesOf = (all: readonly Framed[], pane: Pane): Scene[] => {
   const framed = all.map(withoutUsualServers);
   const scenesWith = (layers: PartLayers) => framed.map((frame) => sceneOf(frame, layers, null));
   const fits = (layers: PartLayers) =>
     layoutsOf(scenesWith(layers), pane, true).every(({ scrolls, tiles }) => !scrolls && !tiles.squares);
-  return scenesWith((whole && WHOLE.find(fits)) || NO_LAYERS);
+  return scenesWith(WHOLE.find(fits) ?? NO_LAYERS);
 };
 
-export function SmallMap({ goTo, whole = false }: SmallMapProps) {
+export function SmallMap() {
   const { topology, framed } = usePlaces(null);
   const { ref, pane } = usePane();
-  const role: ComponentProps<'div'> = goTo
-    ? {
-        role: 'link',
-        onClick: (event) => goTo('map', thingOf(event.target)?.id),
-        onKeyDown: (event) => event.key === 'Enter' && goTo('map'),
-      }
-    : { role: 'img', 'aria-label': 'Map of the datacenter' };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a large datacenter scrolls, also by keyboard
-    <div ref={ref} className="map-pane map-small" tabIndex={0} {...role}>
-      <span className="ui-visually-hidden">Map of the datacenter</span>
+    <div ref={ref} className="map-pane map-small" tabIndex={0} role="img" aria-label="Map of the datacenter">
       <div className="map-small-frames" aria-hidden="true">
         {pane && topology.heat && <HeatMap frames={topology.frames} pane={pane} small />}
-        {pane && <Picture scenes={scenesOf(framed, pane, whole)} pane={pane} small />}
+        {pane && <Picture scenes={scenesOf(framed, pane)} pane={pane} small />}
       </div>
     </div>
   );

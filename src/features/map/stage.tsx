@@ -1,19 +1,28 @@
-/** Makes a picture respond to pointer and keyboard: selection, menus, opening and dragging. */
+/** Makes a picture respond to pointer and keyboard: selection, cards, menus, opening and dragging. */
 import { useRef, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { menuPointOf, type MenuPoint } from '../../ui/menu.tsx';
 import { DragGhost } from './drag-ghost.tsx';
+import type { Point } from './geometry.ts';
 import { PointingContext, thingOf } from './thing.tsx';
-import { useDrag, type DragInput } from './use-drag.ts';
+import { useDrag, type Carried, type DragInput } from './use-drag.ts';
 import { useRoving } from './use-roving.ts';
 
 export type StageHandlers = DragInput & {
   onSelect: (id: string | null) => void;
   onOpen: (id: string) => void;
-  onMenu: (id: string, at: MenuPoint) => void;
+  onCard: (id: string, at: Point | null) => void;
+  /** `id` is null for the background. */
+  onMenu: (id: string | null, at: MenuPoint) => void;
 };
-type StageProps = StageHandlers & { ids: readonly string[]; selected: string | null; children: ReactNode };
+type StageProps = StageHandlers & {
+  ids: readonly string[];
+  selected: string | null;
+  offer: Carried | null;
+  children: ReactNode;
+};
 
-export function Stage({ ids, selected, onSelect, onOpen, onMenu, carriedOf, onDrop, children }: StageProps) {
+export function Stage(props: StageProps) {
+  const { ids, selected, offer, onSelect, onCard, onOpen, onMenu, carriedOf, onDrop, children } = props;
   const { ref, stop, onKeyDown, onFocus } = useRoving(ids, selected);
   const { drag, ...pointer } = useDrag({ carriedOf, onDrop });
   const clicked = useRef<string | null>(null);
@@ -22,22 +31,28 @@ export function Stage({ ids, selected, onSelect, onOpen, onMenu, carriedOf, onDr
     const thing = thingOf(event.target);
     const asksForMenu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
     if (event.key === 'Escape') onSelect(null);
-    if (thing === null || (!asksForMenu && event.key !== 'Enter')) return onKeyDown(event);
+    if (thing === null || !asksForMenu) return onKeyDown(event);
     event.preventDefault();
-    if (asksForMenu) onMenu(thing.id, menuPointOf(thing.element));
-    else onOpen(thing.id);
+    onMenu(thing.id, menuPointOf(thing.element));
   };
   const menu = (event: MouseEvent) => {
-    const thing = thingOf(event.target);
-    if (thing === null) return;
     event.preventDefault();
-    onMenu(thing.id, { x: event.clientX, y: event.clientY });
+    onMenu(thingOf(event.target)?.id ?? null, { x: event.clientX, y: event.clientY });
   };
   // The first click of two decides what opens: on a heat map it puts another object under the pointer.
   const click = (event: MouseEvent) => {
-    if (event.detail > 1) return;
-    clicked.current = thingOf(event.target)?.id ?? null;
+    const endsDrag = event.defaultPrevented;
+    // The card takes the place of the sheet that a tap on an object opens in other views.
+    event.preventDefault();
+    if (event.detail > 1 || endsDrag) return;
+    const thing = thingOf(event.target);
+    const to = offer?.targets.find((host) => (event.target as Element).closest(`[data-move="${host}"]`));
+    clicked.current = to ? null : (thing?.id ?? null);
+    if (offer && to) return onDrop(offer, to);
+    if (thing?.element.matches('.map-cluster')) return onOpen(thing.id);
     onSelect(clicked.current);
+    if (thing)
+      onCard(thing.id, thing.element.matches('button') ? null : { x: event.clientX, y: event.clientY });
   };
   return (
     <div
@@ -53,7 +68,7 @@ export function Stage({ ids, selected, onSelect, onOpen, onMenu, carriedOf, onDr
       onDoubleClick={() => clicked.current !== null && onOpen(clicked.current)}
       {...pointer}
     >
-      <PointingContext value={{ selected, stop, drag }}>{children}</PointingContext>
+      <PointingContext value={{ selected, stop, drag, offer }}>{children}</PointingContext>
       {drag && <DragGhost drag={drag} />}
     </div>
   );

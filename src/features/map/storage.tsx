@@ -6,6 +6,7 @@ import { Shape } from '../../explain/picture/shape.tsx';
 import type { ArrayPart } from '../../explain/picture/storage-parts.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
+import { TARGET } from './bus-layout.ts';
 import { Chip, chipText } from './chip.tsx';
 import type { Layout } from './layout.ts';
 import { diskOf, type DiskRow, type NodeRow } from './node-rows.ts';
@@ -29,6 +30,18 @@ const copyBefore = (arrays: readonly ArrayPart[], place: number): Part | null | 
       ) === place,
   )?.copy;
 
+const isNamed = (disk: NodeRow['disks'][number], { small }: Layout): boolean =>
+  disk.kind === 'disk' && (small || disk.captions.length > 0 || disk.isShared);
+
+/** The disks with a name share what the others leave of their rows. */
+const widthAmong = (all: NodeRow['disks'], layout: Layout): number => {
+  const { nodes, disks } = layout;
+  if (!disks?.w) return 0;
+  const named = all.filter((disk) => isNamed(disk, layout)).length;
+  const left = nodes.w - (disks.isAll && disks.rows === 1 ? (all.length - named) * TARGET : 0);
+  return Math.max(disks.w, Math.floor(left / Math.ceil(named / disks.rows)) - 2);
+};
+
 export function Storage({ rows, scene, layout, first }: StorageProps) {
   const { disks: grid, small } = layout;
   if (grid === null) return null;
@@ -51,27 +64,22 @@ export function Storage({ rows, scene, layout, first }: StorageProps) {
       {grid.rows > 0 && (
         <div className="map-columns">
           {rows.map(({ id, disks }) => (
-            <div
-              key={id}
-              className="map-disks"
-              data-disks={id}
-              style={variables({ '--columns': grid.columns, '--rows': grid.rows })}
-            >
+            <div key={id} className="map-disks" data-disks={id} style={variables({ '--rows': grid.rows })}>
               {disks
                 .filter(
                   (disk) => scene.storage === 'all' || (disk.kind === 'disk' && isDrawn(disk.id, scene)),
                 )
                 .map((disk) =>
                   disk.kind === 'free' ? (
-                    <div key={disk.id} data-slot={disk.id} />
+                    <div key={disk.id} className="map-disk-slot" data-slot={disk.id} />
                   ) : (
-                    <Disk key={disk.id} row={disk} width={grid.named ? grid.w : 0} layout={layout} />
+                    <Disk
+                      key={disk.id}
+                      row={disk}
+                      width={isNamed(disk, layout) ? widthAmong(disks, layout) : 0}
+                      layout={layout}
+                    />
                   ),
-                )}
-              {scene.storage === 'all' &&
-                scene.places.title === null &&
-                disks.every(({ kind }) => kind === 'free') && (
-                  <span className="map-no-disks">Owns no disks</span>
                 )}
             </div>
           ))}
@@ -136,7 +144,7 @@ function Unowned({ scene, layout }: Pick<StorageProps, 'scene' | 'layout'>) {
 /** The room that a glyph or a shape takes in a disk, and its padding. */
 const BESIDE = { glyph: 16, padding: 8 };
 
-/** With a `width` of 0, disks are too many for names. With room to spare, a disk says what it holds or what is wrong. */
+/** With a `width` of 0, a disk has no name. With room to spare, a disk says what it holds or what is wrong. */
 function Disk({ row, width, layout }: { row: DiskRow; width: number; layout: Layout }) {
   const { selected } = useContext(PointingContext);
   const { id, name, tone, state, vote, saved } = row;
@@ -145,7 +153,8 @@ function Disk({ row, width, layout }: { row: DiskRow; width: number; layout: Lay
   // The small Map has few disks, which need their glyph to be known as such.
   const captions = layout.small ? [...row.captions, name] : row.captions;
   const text = captions.find((one) => spare(one) >= 2 * BESIDE.glyph + 2);
-  const hasShape = width === 0 || spare(name) >= BESIDE.glyph;
+  const isGlyph = width === 0 && tone !== 'error' && tone !== 'warning';
+  const hasShape = width === 0 ? !isGlyph : spare(name) >= BESIDE.glyph;
   return (
     <Thing
       id={id}
@@ -154,6 +163,7 @@ function Disk({ row, width, layout }: { row: DiskRow; width: number; layout: Lay
       echo={layout.small}
       className={classes(
         'map-disk',
+        width === 0 && 'map-disk-bare',
         `map-${tone}`,
         vote !== null && 'map-witness',
         row.vms.some((vm) => vm === selected) && 'map-used',
@@ -161,7 +171,7 @@ function Disk({ row, width, layout }: { row: DiskRow; width: number; layout: Lay
       )}
       style={saved > 0 ? variables({ '--level': saved }) : undefined}
     >
-      {(text !== undefined || (width === 0 && tone === 'ok')) && <Glyph kind={kind} size={text ? 14 : 12} />}
+      {(text !== undefined || isGlyph) && <Glyph kind={kind} size={isGlyph ? 20 : 14} />}
       {width > 0 && <span className="map-name">{text ?? name}</span>}
       {hasShape && <Shape tone={tone} />}
     </Thing>

@@ -1,12 +1,17 @@
 /** An object of the picture that can be selected. Whoever shows the picture handles its events, by `data-id`. */
 import { createContext, useContext, type CSSProperties, type ReactNode } from 'react';
 import { partAttributes, type Part } from '../../explain/picture/part-state.ts';
-import type { Drag } from './use-drag.ts';
+import type { Carried, Drag } from './use-drag.ts';
 
-/** `stop`: the one object that Tab reaches. */
-type Pointing = { selected: string | null; stop: string | null; drag: Drag | null };
+/** `stop`: the one object that Tab reaches. `offer`: the selected virtual machine, if it can move. */
+type Pointing = { selected: string | null; stop: string | null; drag: Drag | null; offer: Carried | null };
 
-export const PointingContext = createContext<Pointing>({ selected: null, stop: null, drag: null });
+export const PointingContext = createContext<Pointing>({
+  selected: null,
+  stop: null,
+  drag: null,
+  offer: null,
+});
 
 export const classes = (...names: (string | false | null)[]): string => names.filter(Boolean).join(' ');
 
@@ -41,8 +46,13 @@ export function Thing({ id, part, label, className, style, echo, children }: Thi
   );
   if (echo) return <div {...common}>{face}</div>;
   return (
-    <button type="button" {...common} tabIndex={stop === id ? 0 : -1} aria-pressed={selected === id}>
-      <span className="ui-visually-hidden">{label}</span>
+    <button
+      type="button"
+      {...common}
+      tabIndex={stop === id ? 0 : -1}
+      aria-label={label}
+      aria-pressed={selected === id}
+    >
       {face}
     </button>
   );

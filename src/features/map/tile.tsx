@@ -4,6 +4,7 @@ import { Icon } from '../../ui/icons.tsx';
 import type { Size } from './geometry.ts';
 import { BESIDE, LINES, type Layout } from './layout.ts';
 import type { OutlineRow, TileRow } from './node-rows.ts';
+import { AppGlyph } from '../../explain/picture/app-glyph.tsx';
 import { Shape } from '../../explain/picture/shape.tsx';
 import { shortName } from '../../explain/picture/short-names.ts';
 import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
@@ -16,7 +17,7 @@ const linesIn = ({ size, layout: { em } }: Room): number =>
   size.h >= LINES.three * em ? 3 : size.h >= LINES.two * em ? 2 : 1;
 
 export function Tile({
-  row: { id, name, look, label, transfer, role },
+  row: { id, name, app, look, label, transfer, role },
   echo,
   ...room
 }: Room & { row: TileRow; echo: boolean }) {
@@ -26,31 +27,40 @@ export function Tile({
   const word = isPartner ? role.replace(/^./, (first) => first.toUpperCase()) : look.word;
   const level = transfer && (transfer.step === 'up' ? transfer.inTarget : transfer.inSource);
   const lines = linesIn(room);
-  const spare = size.w - BESIDE.name - layout.measure(name);
+  const hasApp = !layout.small && size.w >= layout.widestName + BESIDE.name + BESIDE.app;
+  const width = size.w - (hasApp ? BESIDE.app : 0);
+  const spare = width - BESIDE.name - layout.measure(name, hasApp);
   const mark = state === 'halted' ? <StateShape state={state} /> : <Shape tone={tone} />;
   const shape = isPartner ? <Glyph kind="tie" size={12} /> : tone !== 'busy' && mark;
   const hasWord = lines > 1 || (tone !== 'ok' && spare >= layout.measure(word, true) + (shape ? 15 : 0));
   const hasMore =
     tone === 'ok' && more !== COLD_BOOT
       ? size.h >= 7 * layout.em
-      : lines > 2 || (lines > 1 && size.w >= 16.5 * layout.em);
+      : lines > 2 ||
+        (lines > 1 &&
+          layout.measure(`${word} ${more}`, true) + (shape ? BESIDE.shape : BESIDE.name) <= width);
   return (
     <Thing
       id={id}
       part={{ id, kind: 'vm', state }}
       label={label}
       echo={echo}
-      className={classes(`map-tile map-${tone} map-lines-${lines}`, level !== null && 'map-filled')}
-      style={variables({ '--faded': faded, '--level': level ?? 0 })}
+      className={classes(
+        `map-tile map-${tone} map-lines-${lines}`,
+        level !== null && 'map-filled',
+        hasApp && 'map-with-app',
+      )}
+      style={variables({ '--faded': faded, '--level': level ?? 0, '--height': `${size.h}px` })}
     >
+      {hasApp && <AppGlyph app={app} />}
       <span className="map-tile-name">{name}</span>
       {(hasWord || spare >= 10) && (
         <span className="map-tile-word">
-          {(lines === 1 || layout.measure(word, true) + BESIDE.shape <= size.w) && shape}
+          {(lines === 1 || layout.measure(word, true) + BESIDE.shape <= width) && shape}
           {hasWord && <span className="map-name">{word}</span>}
         </span>
       )}
-      {hasMore && more !== undefined && layout.measure(more) <= size.w - BESIDE.name && (
+      {hasMore && more !== undefined && layout.measure(more) <= width - BESIDE.name && (
         <span className="map-tile-more">{more}</span>
       )}
       {fraction !== undefined && <Bar fraction={fraction} tone="busy" />}
@@ -69,7 +79,7 @@ export function Outline({ row: { id, kind, name, host, level }, ...room }: Room 
   return (
     <div
       className={classes(`map-tile map-${kind} map-lines-${lines}`, level > 0 && 'map-filled')}
-      style={variables({ '--level': level })}
+      style={variables({ '--level': level, '--height': `${size.h}px` })}
       data-slot={id}
       title={kind === 'left' ? `${name} moved to ${host}` : `${name} is arriving from ${host}`}
     >

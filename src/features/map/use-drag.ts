@@ -10,7 +10,6 @@ const SLIP = { mouse: 6, finger: 12 };
 /** A finger that rests this long picks the tile up. That is sooner than a browser opens its context menu. */
 const HOLD_MS = 350;
 
-/** `order`: live where that is possible, as the manager of R2 does it. */
 export type Carried = {
   vm: VmId;
   name: string;

@@ -4,7 +4,6 @@
  */
 import type { Action } from '../../ui/action.ts';
 import { useStored } from '../../ui/stored.ts';
-import { useMedia } from '../../ui/use-media.ts';
 import { NO_LAYERS, type PartLayers } from './scene.ts';
 
 const LAYERS = [
@@ -12,8 +11,6 @@ const LAYERS = [
   { id: 'networks', label: 'Heartbeat networks' },
   { id: 'otherNetworks', label: 'Other networks' },
   { id: 'servers', label: 'Witness and domain controllers' },
-  { id: 'times', label: 'Where the time goes' },
-  { id: 'details', label: 'Details of the selection' },
 ] as const;
 
 type Layers = Record<(typeof LAYERS)[number]['id'], boolean>;
@@ -26,25 +23,21 @@ const isChoice = (value: unknown): value is Partial<Layers> =>
 type LayersInput = {
   heat: boolean;
   withRoom: Partial<PartLayers>;
-  /** A disk or an array is selected, which would otherwise not be seen. */
+  /** A disk is selected, which would otherwise not be seen. */
   needsDisks: boolean;
 };
 
 export const useLayers = ({ heat, withRoom, needsDisks }: LayersInput) => {
   const [chosen, choose] = useStored<Partial<Layers>>('map.layers', {}, isChoice);
-  const isLow = useMedia('(max-height: 559px)');
-  const isHigh = useMedia('(min-height: 900px)');
   const layers: Layers = {
     ...NO_LAYERS,
     ...withRoom,
-    times: isHigh,
-    details: !isLow,
     ...chosen,
     ...(needsDisks && { disks: true }),
   };
   const whyFixed = (id: keyof Layers) => {
     if (heat && id in NO_LAYERS) return 'Select a cluster to see this layer.';
-    return id === 'disks' && needsDisks ? 'Disks are shown while a disk or an array is selected.' : undefined;
+    return id === 'disks' && needsDisks ? 'Disks are shown while a disk is selected.' : undefined;
   };
   const actions = LAYERS.map(({ id, label }): Action => ({
     id,

@@ -21,14 +21,12 @@ const measurer = (em: number, family: string): Pane['measure'] => {
 const pixels = (length: string): number => Number.parseFloat(length) || 0;
 
 const paneOf = (element: HTMLElement): Pane => {
-  const { fontSize, fontFamily, paddingLeft, paddingRight, paddingTop, paddingBottom, minHeight } =
+  const { fontSize, fontFamily, paddingLeft, paddingRight, paddingTop, paddingBottom } =
     getComputedStyle(element);
   const em = pixels(fontSize) || 12;
   return {
     w: element.clientWidth - pixels(paddingLeft) - pixels(paddingRight),
-    // An element with a least height grows with its picture, which must not make the picture grow in turn.
-    h: (pixels(minHeight) || element.clientHeight) - pixels(paddingTop) - pixels(paddingBottom),
-    grows: pixels(minHeight) > 0,
+    h: element.clientHeight - pixels(paddingTop) - pixels(paddingBottom),
     em,
     measure: measurer(em, fontFamily),
   };

@@ -50,7 +50,12 @@ export const useRoving = (ids: readonly string[], selected: string | null) => {
   const onKeyDown = (event: KeyboardEvent) => {
     const from = thingOf(event.target);
     if (from === null || event.ctrlKey || event.altKey || event.metaKey) return;
-    const next = nextButton(buttonsIn(event.currentTarget), from.element, event.key);
+    // The free room of a host is no object, and its head stands in for it.
+    const buttons = buttonsIn(event.currentTarget);
+    const own = buttons.includes(from.element)
+      ? from.element
+      : buttons.find(({ dataset }) => dataset.id === from.id);
+    const next = own && nextButton(buttons, own, event.key);
     if (next !== undefined) event.preventDefault();
     next?.focus();
   };

@@ -19,7 +19,7 @@ export function WatchedMap({ cluster }: { cluster: string | null }) {
       isWatched
       selected={selected}
       onSelect={select}
-      partActions={[]}
+      onCard={nothing}
       onOpen={nothing}
       onMenu={nothing}
       carriedOf={nothing}

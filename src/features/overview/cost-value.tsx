@@ -25,13 +25,13 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   return (
     <>
       {cost?.isComplete === false && 'at least '}
-      <b className={cost?.isGrowing ? 'overview-error' : undefined}>
+      <b className={cost?.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}>
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
       <small>
-        <LinkButton onClick={onOpen}>
-          {hasLoss ? noteOf(cost, clock) : cost && hasIncident ? NOT_PRICED : 'Does a cluster pay?'}
-        </LinkButton>
+        {cost && (hasLoss || hasIncident) && (
+          <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : NOT_PRICED}</LinkButton>
+        )}
       </small>
     </>
   );

@@ -1,5 +1,6 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
+import { useServiceTroubles } from '../../client/services.ts';
 import { downIn } from '../../explain/down.ts';
 import { useIncident } from '../../explain/headline-band.tsx';
 import { weakestOf } from '../../explain/headline.ts';
@@ -12,24 +13,24 @@ import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { useVoters } from '../../store/voters.ts';
 import { Explained } from '../../ui/explained.tsx';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { later } from '../../ui/later.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { Part } from '../../ui/part.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 
 const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
-const NoneDown = later(async () => (await import('./service-list.tsx')).NoneDown);
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const weakest = weakestOf(useClusterHealth());
+  const clusters = useClusterHealth();
+  const weakest = weakestOf(clusters);
   return (
     <dl className="overview-figures">
       <Available />
       <Waiting goTo={goTo} />
       <Cost goTo={goTo} />
       {weakest ? (
-        <Tolerance cluster={weakest} />
+        <Tolerance cluster={weakest} name={clusters.length > 1 ? weakest.name : 'Cluster'} />
       ) : (
         <Figure name="Clusters" value="0">
           Nothing can fail over
@@ -43,14 +44,14 @@ type FigureProps = {
   name: string;
   value: string;
   unit?: string;
-  tone?: 'error' | 'warning' | 'busy' | false;
-  children: ReactNode;
+  tone?: 'error' | 'warning' | 'busy' | 'zero' | false;
+  children?: ReactNode;
 };
 
 function Figure({ name, value, unit, tone, children }: FigureProps) {
   return (
     <div>
-      <dt className="overview-line">{name}</dt>
+      <dt>{name}</dt>
       <dd>
         <b className={tone ? `overview-${tone}` : undefined}>{value}</b> {unit} <small>{children}</small>
       </dd>
@@ -73,6 +74,8 @@ function Available() {
   const failed = useDerived(downCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
+  const { troubled = [] } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
+  const services = troubled.filter(({ state }) => state === 'Unavailable').length;
   const planned = useDerived(missingCount) - failed - coming;
   const missing = [
     failed > 0 && `${formatCount(failed)} down`,
@@ -83,19 +86,21 @@ function Available() {
   ];
   return (
     <Figure
-      name="Virtual machines available"
+      name="Machines available"
       value={formatCount(serving)}
       unit={`of ${formatCount(vms)}`}
       tone={failed + frozen > 0 && 'error'}
     >
-      {missing.filter(Boolean).join(', ') || (
-        <Part name="The list of services" look="line" loading="none down">
-          <NoneDown />
-        </Part>
-      )}
+      {missing.filter(Boolean).join(', ') ||
+        (services > 0 && `but ${formatQuantity(services, 'service is', 'services are')} unavailable`)}
     </Figure>
   );
 }
+
+/** Frozen machines have no outage yet. Unless users also wait for a failure, the incident would be an older one. */
+const frozenOnly = stableValue((state) =>
+  state.incidents.failure?.to === null ? 0 : availableIn(state).frozen,
+);
 
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
@@ -105,22 +110,21 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     return Boolean(migration && tables.migrations.get(migration)?.live === null);
   });
   const clock = useClockText();
-  if (useDerived(vmCount).frozen > 0 && incident?.to !== null)
+  const frozen = useDerived(frozenOnly);
+  if (frozen > 0)
     return (
-      <Figure name="Users are waiting" value="Frozen" tone="error">
-        an outage unless disks return
-      </Figure>
+      <Figure
+        name="Users are waiting for"
+        value={formatCount(frozen)}
+        unit={frozen === 1 ? 'frozen machine' : 'frozen machines'}
+        tone="error"
+      />
     );
-  if (incident === null)
-    return (
-      <Figure name="Users have been waiting" value="0 s">
-        starts with the next outage
-      </Figure>
-    );
+  if (incident === null) return <Figure name="Users waited" value="0 s" tone="zero" />;
   const { text, wait, to, planned, longest } = incident;
   if (to === null)
     return (
-      <Figure name="Users have been waiting" value={text} tone={planned ? 'busy' : 'error'}>
+      <Figure name="Users have waited" value={text} tone={planned ? 'busy' : 'error'}>
         {isMigration
           ? 'for a quick migration'
           : planned
@@ -130,7 +134,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure name="Users waited" value={text}>
-      {planned ? 'in planned downtime.' : 'for virtual machines.'}{' '}
+      {planned && 'in planned downtime. '}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}
@@ -144,9 +148,16 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
 }
 
 function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const isFrozen = useDerived(frozenOnly) > 0;
+  if (isFrozen)
+    return (
+      <Figure name="Downtime cost" value="–" tone="zero">
+        not counted while frozen
+      </Figure>
+    );
   return (
     <div>
-      <dt className="overview-line">Cost of downtime</dt>
+      <dt>Downtime cost</dt>
       <dd>
         <Part name="The cost" look="line" loading={<b>–</b>}>
           <CostValue onOpen={() => goTo('cost')} />
@@ -156,8 +167,8 @@ function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   );
 }
 
-function Tolerance({ cluster }: { cluster: ClusterHealth }) {
-  const { id, name, up, stop, forced, survives, members, nodes, votes, total, need } = cluster;
+function Tolerance({ cluster, name }: { cluster: ClusterHealth; name: string }) {
+  const { id, up, stop, forced, survives, members, nodes, votes, total, need } = cluster;
   // The cluster counts a dead node until it has missed its heartbeats.
   const silent = useVoters(id).filter(({ state }) => state === 'No heartbeat').length;
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
@@ -178,10 +189,12 @@ function Tolerance({ cluster }: { cluster: ClusterHealth }) {
       </Figure>
     );
   const count = Math.max(0, Math.min(survives, members - 1) - silent);
-  const unit = `${members - silent < nodes ? 'more ' : ''}${count === 1 ? 'node' : 'nodes'}`;
+  const hasLost = members - silent < nodes;
+  const unit = `${hasLost ? 'more ' : ''}${count === 1 ? 'node' : 'nodes'}`;
   return (
     <Figure name={`${name} can lose`} value={String(count)} unit={unit} tone={count === 0 && 'warning'}>
-      {cluster.dynamic && count > 0 && members > 2 && 'at a time '}and keep {quorum}
+      {cluster.dynamic && count > 0 && members > 2 && 'at a time '}
+      {hasLost && <>and keep {quorum}</>}
     </Figure>
   );
 }

@@ -1,75 +1,96 @@
-/** The headline, with the way to a failover while all is well. In an untouched datacenter that way is one click. */
-import { useRef, type ReactNode } from 'react';
+/** The headline. In an untouched datacenter, a failover is one click away. */
+import { useOrder } from '../../client/order.tsx';
+import { isFirstResult, isUntouched, useInject } from '../../explain/first-failover.ts';
 import { Band, useHeadline } from '../../explain/headline-band.tsx';
 import type { Headline } from '../../explain/headline.ts';
+import { endedHeadline } from '../../explain/outage-headline.ts';
+import { currentOutage } from '../../explain/outage.ts';
 import { SiteButton } from '../../explain/site-button.tsx';
-import { useOrder } from '../../client/order.tsx';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/button.tsx';
-import { LinkButton } from '../../ui/link-button.tsx';
-import { formatQuantity } from '../../format/format.ts';
+import { useIsColumn, useIsTouch } from '../../ui/column.ts';
+import { useProblems } from './problems.ts';
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
-const firstVictim = stableValue(({ tables, facts, veiled }: DatacenterState): Host | undefined => {
-  const isUsed =
-    tables.jobs.size > 0 || (facts[0]?.id ?? 1) > 1 || facts.some(({ kind }) => kind === 'faultInjected');
-  if (isUsed || veiled) return undefined;
-  const nodes = [...tables.hosts.values()].filter(({ node, vms }) => node !== null && vms.length > 0);
-  return nodes[1] ?? nodes[0];
+export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id' | 'name'> | undefined => {
+  if (!isUntouched(state)) return undefined;
+  const nodes = [...state.tables.hosts.values()].filter(({ node, vms }) => node !== null && vms.length > 0);
+  const host = nodes.at(1) ?? nodes.at(0);
+  return host && { id: host.id, name: host.name };
 });
 
-const welcome = ({ name, vms }: Host): Headline => ({
-  tone: 'calm',
-  sentence: 'A simulated Hyper-V cluster. Break it.',
-  detail: `The server ${name} runs ${formatQuantity(vms.length, 'virtual machine')}. Cut its power and see how long users wait.`,
-});
+export const firstResult = stableValue(isFirstResult);
 
-/** The second half of a double-click would be refused: the power is already off. */
-const isSecondClick = ({ detail }: { detail: number }): boolean => detail > 1;
-
-type OverviewBandProps = {
-  onKill: (host: null) => void;
-  onImport: () => void;
-  /** Between the sentence and the button. */
-  figures?: ReactNode;
+/** The result of the first failover stays good news, unless more than the dead host is seriously wrong. */
+const useFirstResult = (): Headline | null => {
+  const outage = useDerived(currentOutage);
+  const isResult = useDerived(firstResult);
+  const state = useDatacenter((all) => all);
+  const isAlone = useProblems().every(
+    ({ severity, remedy }) => severity !== 'serious' || remedy?.name === 'healFault',
+  );
+  if (!isResult || !isAlone || typeof outage?.overAt !== 'number' || outage.hit.length === 0) return null;
+  return { tone: 'good', ...endedHeadline(outage, state) };
 };
 
-export function OverviewBand({ onKill, onImport, figures }: OverviewBandProps) {
+const welcome = (isTouch: boolean): Headline => ({
+  tone: 'calm',
+  sentence: 'A simulated Hyper-V cluster. Break it.',
+  detail: `Cut the power, or ${isTouch ? 'tap' : 'click'} anything in the picture.`,
+});
+
+export function OverviewBand() {
   const headline = useHeadline();
-  const victim = useDerived(firstVictim);
-  const readOnly = useReadOnly();
-  const order = useOrder();
-  const sentence = useRef<HTMLHeadingElement>(null);
-  const isCalm = headline.tone === 'calm';
-  const kill = () => {
-    // The button makes room for the news, so the focus goes to the sentence that will tell it.
-    sentence.current?.focus();
-    if (victim) void order('injectFault', { fault: { kind: 'nodePowerLoss', host: victim.id } });
-    else onKill(null);
-  };
+  const result = useFirstResult();
+  const isFirst = useDerived(firstVictim) !== undefined;
+  const isTouch = useIsTouch();
+  const isColumn = useIsColumn();
+  const usual = isFirst && headline.tone === 'calm' ? welcome(isTouch) : headline;
   return (
-    <Band
-      ref={sentence}
-      headline={isCalm && victim ? welcome(victim) : headline}
-      link={isCalm && victim && <LinkButton onClick={() => onImport()}>Import your own cluster</LinkButton>}
-    >
-      {figures}
+    <Band headline={(headline.tone !== 'error' && result) || usual}>
       <SiteButton />
       {/* A datacenter can begin with a warning, which is no reason to hide the way to its first failover. */}
-      {(isCalm || (victim && headline.tone !== 'error')) && (
-        <Button
-          look="primary"
-          icon="bolt"
-          disabled={readOnly !== undefined}
-          title={readOnly}
-          onClick={(event) => !isSecondClick(event) && kill()}
-        >
-          <span className="overview-line">{victim ? `Cut the power to ${victim.name}` : 'Kill a node…'}</span>
-        </Button>
+      {!isColumn && headline.tone !== 'error' && <FirstButton />}
+      {/* The first screen has no room for one more control. */}
+      {!isColumn && !isFirst && (
+        <a
+          className="ui-manual"
+          href="manual/?view=Overview"
+          target="_blank"
+          aria-label="Manual"
+          title="Manual"
+        />
       )}
     </Band>
+  );
+}
+
+/** A button that is gone after its click leaves the focus with the sentence, which tells what follows. */
+export const focusSentence = (): void => document.querySelector<HTMLElement>('.headline h3')?.focus();
+
+export function FirstButton() {
+  const victim = useDerived(firstVictim);
+  const readOnly = useReadOnly();
+  const inject = useInject(useOrder());
+  if (!victim) return null;
+  const kill = () => {
+    focusSentence();
+    inject({ kind: 'nodePowerLoss', host: victim.id });
+  };
+  return (
+    <Button
+      look="primary"
+      icon="bolt"
+      disabled={readOnly !== undefined}
+      title={readOnly}
+      // The second half of a double-click would be refused: the power is already off.
+      onClick={({ detail }) => detail < 2 && kill()}
+    >
+      <span className="overview-line">Cut the power to {victim.name}</span>
+    </Button>
   );
 }

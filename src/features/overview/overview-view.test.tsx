@@ -1,6 +1,8 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { HostId } from '../../domain/ids.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
@@ -13,22 +15,20 @@ afterEach(cleanup);
 const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
   const console = openConsole(shape);
   const goTo = vi.fn<ViewProps['goTo']>();
-  const onKill = vi.fn<(host: HostId | null) => void>();
-  const props: ViewProps = {
-    selected: null,
-    onSelect: vi.fn<ViewProps['onSelect']>(),
-    tab: null,
-    onTab: vi.fn<ViewProps['onTab']>(),
-    query: '',
-    onQuery: vi.fn<ViewProps['onQuery']>(),
-    within: null,
-    goTo,
+  const doors = {
+    onInject: vi.fn<(on: null) => void>(),
+    onFaults: vi.fn<() => void>(),
+    onImport: vi.fn<() => void>(),
+    onMove: vi.fn<() => void>(),
+    onCompare: vi.fn<(request: CompareRequest) => void>(),
+    onResume: vi.fn<(host: HostId) => void>(),
   };
-  const onInject = vi.fn<(on: string | null) => void>();
-  const onFaults = vi.fn<() => void>();
-  const onImport = vi.fn<() => void>();
-  const doors = { onKill, onInject, onFaults, onImport, onResume: vi.fn<(host: HostId) => void>() };
-  console.render(<OverviewView {...props} {...doors} map={<p>map</p>} charts={<p>charts</p>} />);
+  const slots = { picture: null, selection: null, migration: null, charts: null };
+  const Windowed = () => {
+    const [tab, setTab] = useState<string | null>(null);
+    return <OverviewView selected={null} tab={tab} onTab={setTab} goTo={goTo} {...doors} {...slots} />;
+  };
+  console.render(<Windowed />);
   const killNode = (name: string) => {
     kill(console.engine, name);
     console.show();
@@ -37,12 +37,17 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
 };
 
 const region = (name: string) => within(screen.getByRole('region', { name }));
-const voters = () =>
-  within(screen.getByRole('group', { name: 'Quorum of CLUSTER1' }))
-    .queryAllByRole('listitem')
-    .map((voter) => voter.textContent);
+const isShown = (name: string) => screen.queryByRole('region', { name }) !== null;
+const problems = () =>
+  region('What is wrong')
+    .getAllByRole('listitem')
+    .map((line) => line.textContent);
+const lookCloser = async (link: string) => {
+  fireEvent.click(region('Look closer').getByRole('button', { name: link }));
+  await screen.findByRole('tablist');
+};
 const figures = () =>
-  screen.getAllByRole('definition').map((figure) => figure.textContent?.replace(/ +/g, ' '));
+  screen.getAllByRole('definition').map((figure) => figure.textContent?.replace(/ +/g, ' ').trim());
 
 describe('before anything happened', () => {
   it('given a first visit, when the one button is pressed, then its server loses power and the news has the focus', async () => {
@@ -69,7 +74,7 @@ describe('before anything happened', () => {
       vm: (i) => (i === 0 ? { state: 'off' } : {}),
     });
     expect(figures()[0]).toBe('7 of 7 1 more not started');
-    expect(region('Current problems').getByText('None')).toBeTruthy();
+    expect(isShown('What is wrong')).toBe(false);
     killNode('NODE2');
     runUntil(3_900);
     expect(region('What is happening').getByRole('heading').textContent).toBe(
@@ -77,14 +82,15 @@ describe('before anything happened', () => {
     );
   });
 
-  it('given that all is well, then nothing is wrong and every voter votes', () => {
+  it('given that all is well, then nothing that is empty is shown', async () => {
     opened();
-    expect(region('Current problems').getByText('None')).toBeTruthy();
-    expect(region('Quorum').getByText('5 of 5 votes, 3 needed')).toBeTruthy();
+    await waitFor(() => expect(figures()).toEqual(['8 of 8', '0 s', '$0', '2 nodes']));
     expect(
-      region('Quorum').getByText('4 of 4 nodes and the witness disk; 8 of 8 VMs available'),
-    ).toBeTruthy();
-    expect(figures()[3]).toBe('2 nodes and keep quorum');
+      screen
+        .getAllByRole('button')
+        .map(({ textContent }) => textContent)
+        .filter(Boolean),
+    ).toEqual(['Cut the power to NODE2', 'Break something…', 'Move a machine…', 'Import your cluster…']);
   });
 
   it('given a window that may only watch, then a node can’t be killed from here', () => {
@@ -96,21 +102,44 @@ describe('before anything happened', () => {
 });
 
 describe('a failover', () => {
-  it('given a node just killed, then host and VMs are wrong since that second, the host first', () => {
+  it('given a node just killed, then it is wrong, and its machines are not listed again', () => {
     const { killNode, runUntil } = opened();
-    runUntil(60_000);
     killNode('NODE2');
-    runUntil(63_000);
-    const lines = region('Current problems').getAllByRole('listitem');
-    expect(lines.map((line) => line.textContent)).toEqual([
-      expect.stringContaining('NODE2 has no power (08:01:00)'),
-      expect.stringContaining('VM02 is unavailable'),
-      expect.stringContaining('VM06 is unavailable'),
-    ]);
-    expect(voters()[0]).toBe('NODE2No heartbeat, 1 vote');
+    runUntil(3_000);
+    expect(problems()).toEqual(['NODE2 has no power']);
+    expect(region('What to do').queryByText(/^Nothing yet/)).toBeNull();
+    runUntil(20_000);
+    expect(region('What to do').getByText(/^Nothing yet/)).toBeTruthy();
   });
 
-  it('given the failover under way, then it tells in a sentence how far it is, and ends', () => {
+  it('given the first failover is over, then its result and three next steps stay until the next action', () => {
+    const { engine, killNode, runUntil, show, onCompare } = opened();
+    const sentence = () => region('What is happening').getByRole('heading').textContent;
+    killNode('NODE2');
+    runUntil(20_000);
+    expect(isShown('Try next')).toBe(false);
+    runUntil(600_000);
+    expect(sentence()).toMatch(/^2 virtual machines are available again after 1 min 43 s/);
+    expect(region('Try next').getAllByRole('button')).toHaveLength(3);
+    fireEvent.click(region('Try next').getByRole('button', { name: /^Repeat this failure on 2025/ }));
+    expect(onCompare).toHaveBeenCalledWith({ change: { kind: 'newestVersion', name: 'CLUSTER1' } });
+    accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE4') });
+    show();
+    expect(isShown('Try next')).toBe(false);
+    expect(sentence()).toBe('NODE2 has no power.');
+  });
+
+  it('given an earlier failover, when machines freeze, then users wait for them, and the old figures are gone', () => {
+    const { engine, killNode, runUntil, show } = opened();
+    killNode('NODE2');
+    runUntil(600_000);
+    accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+    show();
+    expect(screen.getAllByRole('term')[1].textContent).toBe('Users are waiting for');
+    expect(figures().slice(1, 3)).toEqual(['8 frozen machines', '– not counted while frozen']);
+  });
+
+  it('given the failover under way, then it tells in a sentence how far it is, and ends', async () => {
     const { killNode, runUntil } = opened();
     killNode('NODE2');
     expect(
@@ -125,35 +154,20 @@ describe('a failover', () => {
         /^They .* in about 1 min 23 s. CLUSTER1 kept quorum with 4 of 5 votes/,
       ),
     ).toBeTruthy();
-    expect(region('Current problems').getAllByRole('listitem')[1].textContent).toMatch(
-      /VM02 is booting on NODE\d1 min 23 s$/,
-    );
+    await lookCloser('Where the time goes');
     expect(region('Where the time goes').getAllByText('1 min 23 s left')).toHaveLength(2);
-    expect(voters()[0]).toBe('NODE2Down, no vote');
     runUntil(600_000);
     expect(
       region('What is happening').getByText(/^2 virtual machines are available again after 1 min 43 s/),
     ).toBeTruthy();
   });
 
-  it('given more machines than are listed by name, then their line has one bar', () => {
-    const { killNode, runUntil } = opened({ nodes: 4, vmsPerNode: 5 });
-    killNode('NODE2');
-    runUntil(20_000);
-    const bar = screen.getByRole('progressbar', { name: 'Recovery of 5 virtual machines' });
-    expect(bar.parentElement?.textContent).toContain('5 virtual machines are restarting1 min 23 s');
-  });
-
-  it('given a VM that went down, then its name and the question why lead to its causes', () => {
+  it('given a VM that went down, then the question why leads to its causes', () => {
     const { engine, killNode, goTo, runUntil } = opened();
     killNode('NODE2');
-    fireEvent.click(region('Current problems').getByRole('button', { name: 'VM02' }));
     runUntil(200_000);
     fireEvent.click(screen.getByRole('button', { name: 'Why was VM02 down?' }));
-    expect(goTo.mock.calls).toEqual([
-      ['virtual-machines', vmNamed(engine, 'VM02'), 'why'],
-      ['virtual-machines', vmNamed(engine, 'VM02'), 'why-0'],
-    ]);
+    expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM02'), 'why-0']]);
   });
 
   it('given a dead host, then its power can be restored from the list', async () => {
@@ -163,11 +177,11 @@ describe('a failover', () => {
     await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE3')].power.kind).toBe('booting'));
   });
 
-  it('given quorum lost, then the cluster is what is wrong first, and only the lost node has no vote', () => {
+  it('given quorum lost, then the cluster is what is wrong first, and the reason for the rule is told', () => {
     const { killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' });
     killNode('NODE2');
     runUntil(10_000);
-    const lines = region('Current problems').getAllByRole('listitem');
+    const lines = region('What is wrong').getAllByRole('listitem');
     expect(lines[0]?.textContent).toContain(
       'CLUSTER1 has only 1 of 2 votes, and 2 are needed: NODE2 has no power.',
     );
@@ -176,13 +190,14 @@ describe('a failover', () => {
         line.textContent?.includes('NODE1 has no running cluster service: the service restarts in'),
       ),
     ).toBe(true);
-    expect(voters().filter((voter) => voter?.endsWith('no vote'))).toEqual(['NODE2Down, no vote']);
+    expect(region('What to do').getByText(/^Without quorum, the cluster service stops/)).toBeTruthy();
   });
 
-  it('given what happened, then the latest events stand newest first with their Windows ids', () => {
+  it('given what happened, then the latest events stand newest first with their Windows ids', async () => {
     const { engine, goTo, killNode, runUntil } = opened();
     killNode('NODE2');
     runUntil(6_000);
+    await lookCloser('Events');
     const lines = region('Recent events')
       .getAllByRole('listitem')
       .map((line) => line.textContent);
@@ -196,17 +211,16 @@ describe('a failover', () => {
 });
 
 describe('the witness', () => {
-  it('given a lost witness owner, then the disk gives no vote for a moment, but has not failed', () => {
+  it('given a lost witness owner, then the disk has not failed', () => {
     const { killNode, runUntil } = opened();
     killNode('NODE1');
     runUntil(7_000);
-    expect(region('Current problems').queryByText(/witness/)).toBeNull();
-    expect(voters().at(-1)).toBe('Witness diskComing online, no vote');
+    expect(region('What is wrong').queryByText(/witness/)).toBeNull();
   });
 });
 
 describe('jobs', () => {
-  it('given a quick migration, then it stands there with its step, and leads to the job', () => {
+  it('given a quick migration, then it stands there with its step, and leads to the job', async () => {
     const { engine, runUntil, goTo } = opened();
     const { job } = accepted(engine, 'quickMigrate', {
       vm: vmNamed(engine, 'VM01'),
@@ -214,6 +228,8 @@ describe('jobs', () => {
     });
     runUntil(5_000);
     expect(figures()[1]).toBe('5 s for a quick migration');
+    await lookCloser('Events');
+    fireEvent.click(screen.getByRole('tab', { name: 'Jobs' }));
     const jobs = region('Jobs');
     expect(jobs.getByRole('img', { name: 'Running' })).toBeTruthy();
     expect(jobs.getByRole('listitem').textContent).toContain('VM01 to NODE2');
@@ -225,7 +241,7 @@ describe('jobs', () => {
     const { engine, show } = opened();
     accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE4') });
     show();
-    const [line] = region('Current problems').getAllByRole('listitem');
+    const [line] = region('What is wrong').getAllByRole('listitem');
     expect(line?.textContent).toContain('NODE4 is paused: no virtual machine can move to it');
     expect(within(line!).getByRole('img', { name: 'Information' })).toBeTruthy();
   });

@@ -1,113 +1,115 @@
-/** The first thing a person sees: how everything stands, what is wrong, what happens now, and the way to a first failover. */
+/** The first thing a person sees: one sentence, four figures and the picture. Beside it, what is wrong and what to do. */
 import type { ReactNode } from 'react';
-import { hasPlan, isStuck } from '../../explain/down.ts';
-import { WhereTimeGoes } from '../../explain/where-time-goes.tsx';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/rows.ts';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/action.ts';
 import { useIsColumn } from '../../ui/column.ts';
 import { later } from '../../ui/later.tsx';
-import { Part } from '../../ui/part.tsx';
-import { useMedia } from '../../ui/use-media.ts';
+import { Panes } from '../../ui/panes.tsx';
+import { DialogPart, Part } from '../../ui/part.tsx';
 import { ViewLayout } from '../../ui/view-layout.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { ClusterList } from './cluster-list.tsx';
 import { Figures } from './figures.tsx';
-import { JobList } from './job-list.tsx';
-import { OverviewBand } from './overview-band.tsx';
-import { ProblemList } from './problem-list.tsx';
-import { RecentEvents } from './recent-events.tsx';
-import { Section } from './section.tsx';
+import { Foot } from './foot.tsx';
+import { News } from './news.tsx';
+import { firstVictim, OverviewBand } from './overview-band.tsx';
 import './overview.css';
 
-const RecoveryPlan = later(async () => (await import('./recovery-plan.tsx')).RecoveryPlan);
-const ServiceList = later(async () => (await import('./service-list.tsx')).ServiceList);
+const DetailsPane = later(async () => (await import('./details.tsx')).DetailsPane);
+const DetailsSheet = later(async () => (await import('./details.tsx')).DetailsSheet);
 
-type OverviewProps = ViewProps & {
-  map: ReactNode;
-  charts: ReactNode;
-  /** Opens the dialog; without a host it asks which. */
-  onKill: (host: HostId | null) => void;
-  /** Opens the faults that hit a thing, or all of them. */
-  onInject: (on: string | null) => void;
+/** The object that is selected in the picture. */
+export type Selection = { title: string; actions: readonly Action[]; details: ReactNode };
+
+export type OverviewDoors = {
+  /** Opens the list of all faults. */
+  onInject: (on: null) => void;
   onFaults: () => void;
   onImport: () => void;
+  onCompare: (request: CompareRequest) => void;
   /** Resumes a node, and offers to bring its virtual machines back. */
   onResume: (host: HostId) => void;
 };
 
+type OverviewProps = Pick<ViewProps, 'selected' | 'tab' | 'onTab' | 'goTo'> &
+  OverviewDoors & {
+    picture: ReactNode;
+    selection: Selection | null;
+    /** Shows in the picture where a virtual machine can go. */
+    onMove: () => void;
+    migration: ReactNode;
+    charts: ReactNode;
+  };
+
 export function OverviewView(props: OverviewProps) {
-  const { goTo, map, charts, onKill, onInject, onFaults, onImport, onResume } = props;
-  const isLarge = useMedia('(min-width: 1600px)');
+  const { goTo, tab, selected, picture, selection, onInject, onMove, onImport } = props;
   const isColumn = useIsColumn();
-  const figures = <Figures goTo={goTo} />;
   const readOnly = useReadOnly();
-  const showsPlan = useDatacenter((state) => state.planned.length > 0 || hasPlan(state));
-  // In one column, a plan that no virtual machine waits for would push the failover out of sight.
-  const isPlanFirst = useDatacenter(({ diagnosis }) => isStuck(diagnosis)) && isColumn;
-  const plan = showsPlan && (
-    <Part name="The recovery plan">
-      <RecoveryPlan />
-    </Part>
+  const hasVms = useDatacenter(({ tables }) => tables.vms.size > 0);
+  const isFirst = useDerived(firstVictim) !== undefined;
+  const own: Action[] = [
+    {
+      id: 'inject',
+      label: 'Break something…',
+      icon: 'bolt',
+      danger: true,
+      shortcut: 'Ctrl+I',
+      disabled: readOnly,
+      run: () => onInject(null),
+    },
+    {
+      id: 'move',
+      label: 'Move a machine…',
+      icon: 'migrate',
+      disabled: readOnly ?? (hasVms ? undefined : 'There are no virtual machines.'),
+      run: onMove,
+    },
+  ];
+  if (isFirst)
+    own.push({
+      id: 'import',
+      label: 'Import your cluster…',
+      icon: 'folder',
+      disabled: readOnly,
+      run: () => onImport(),
+    });
+  const closeDetails = () => goTo('overview', selected);
+  const details = tab !== null && !isColumn && (
+    <section className="ui-view-details overview-details" aria-label="Details">
+      <Part name="The details pane">
+        <DetailsPane {...props} onClose={closeDetails} />
+      </Part>
+    </section>
   );
-  const lastHour = <Section title="Last hour">{charts}</Section>;
   return (
     <ViewLayout
       title="Overview"
-      band={<OverviewBand onKill={onKill} onImport={onImport} figures={isColumn && figures} />}
+      band={<OverviewBand />}
       sections={[
-        {
-          title: 'Datacenter',
-          actions: [
-            {
-              id: 'kill',
-              label: 'Kill a node…',
-              icon: 'bolt',
-              danger: true,
-              disabled: readOnly,
-              run: () => onKill(null),
-            },
-            {
-              id: 'inject',
-              label: 'Inject a fault…',
-              icon: 'bolt',
-              disabled: readOnly,
-              run: () => onInject(null),
-            },
-            { id: 'faults', label: 'Active faults…', icon: 'heart', run: onFaults },
-            { id: 'outages', label: 'All outages', icon: 'clock', run: () => goTo('outages') },
-          ],
-        },
+        { title: 'Datacenter', actions: own, isBare: !selection },
+        ...(selection ? [selection] : []),
       ]}
+      news={
+        <Part name="The list of problems" look="line">
+          <News {...props} />
+        </Part>
+      }
+      foot={<Foot {...props} />}
       main={
         <div className="overview">
-          <div className={isLarge ? 'overview-grid overview-large' : 'overview-grid'}>
-            {!isColumn && figures}
-            <div className="overview-column">
-              {isPlanFirst && plan}
-              <Section title="Map" link={{ label: 'Open the Map', run: () => goTo('map') }}>
-                <div className="overview-map">{map}</div>
-              </Section>
-              {isLarge ? <WhereTimeGoes /> : <RecentEvents goTo={goTo} most={6} />}
-              {isLarge && lastHour}
-            </div>
-            <div className="overview-column">
-              {!isPlanFirst && plan}
-              <ProblemList goTo={goTo} onFaults={onFaults} onResume={onResume} readOnly={readOnly} />
-              <Part name="The list of services" look="line" loading={null}>
-                <ServiceList goTo={goTo} />
-              </Part>
-              <ClusterList goTo={goTo} />
-              {isLarge && <RecentEvents goTo={goTo} />}
-              <JobList goTo={goTo} />
-            </div>
-            {!isLarge && (
-              <div className="overview-column overview-wide">
-                {lastHour}
-                <WhereTimeGoes />
-              </div>
-            )}
+          <Figures goTo={goTo} />
+          <div className="overview-picture">
+            <Panes id="overview-details" side="bottom" size="clamp(146px, 40%, 320px)" pane={details || null}>
+              <Part name="The picture">{picture}</Part>
+            </Panes>
           </div>
+          {tab !== null && isColumn && (
+            <DialogPart title="Details" onClose={closeDetails}>
+              <DetailsSheet {...props} onClose={closeDetails} />
+            </DialogPart>
+          )}
         </div>
       }
     />

@@ -1,5 +1,5 @@
 /** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
-import { useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
@@ -12,28 +12,19 @@ import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
-import { Section } from './section.tsx';
+import { focusSentence } from './overview-band.tsx';
 
 /** More would push the problems out of sight. */
 const MOST = 6;
 
 export function RecoveryPlan() {
   const planned = useDatacenter((state) => state.planned);
-  const heading = useRef<HTMLHeadingElement>(null);
-  // A button goes with its step, and would take the focus along.
-  const keepFocus = () => heading.current?.focus();
   return (
-    <Section ref={heading} title="Recovery plan">
-      {planned.length > 0 ? (
-        <InProgress steps={planned} keepFocus={keepFocus} />
-      ) : (
-        <Proposal keepFocus={keepFocus} />
-      )}
-    </Section>
+    <section className="overview-recovery" aria-label="Recovery plan">
+      {planned.length > 0 ? <InProgress steps={planned} /> : <Proposal />}
+    </section>
   );
 }
-
-type Focusing = { keepFocus: () => void };
 
 function Steps({ children }: { children: ReactNode[] }) {
   const more = children.length - MOST;
@@ -45,7 +36,7 @@ function Steps({ children }: { children: ReactNode[] }) {
   );
 }
 
-function InProgress({ steps, keepFocus }: Focusing & { steps: readonly PlanStep[] }) {
+function InProgress({ steps }: { steps: readonly PlanStep[] }) {
   const nameOf = useNameOf();
   const now = useNow();
   const readOnly = useReadOnly();
@@ -64,7 +55,7 @@ function InProgress({ steps, keepFocus }: Focusing & { steps: readonly PlanStep[
       <Button
         disabled={readOnly !== undefined}
         onClick={() => {
-          keepFocus();
+          focusSentence();
           mutate({});
         }}
       >
@@ -83,7 +74,7 @@ const circumstances = ({ diagnosis, versions, transport, at }: DatacenterState):
   return [numbers.get(diagnosis), versions.faults, transport.mode === 'paused' && at].join();
 };
 
-function Proposal({ keepFocus }: Focusing) {
+function Proposal() {
   const isRunning = useDatacenter(({ transport }) => transport.mode === 'playing');
   const { plan, error, isCurrent, retry } = useRecoveryPlan(useDatacenter(circumstances), isRunning);
   const readOnly = useReadOnly();
@@ -97,7 +88,7 @@ function Proposal({ keepFocus }: Focusing) {
   if (!plan) return <p className="ui-muted">Trying repairs on a copy of the datacenter…</p>;
   const mayRiskData = plan.stages.some(({ risk }) => risk !== null);
   const carryOut = () => {
-    keepFocus();
+    focusSentence();
     if (!isPending) mutate({ body: { mayRiskData } });
   };
   return (
@@ -105,13 +96,7 @@ function Proposal({ keepFocus }: Focusing) {
       {plan.stages.length > 0 && (
         <Steps>
           {plan.stages.map((stage, i) => (
-            <StageLine
-              key={`${i} ${stage.text}`}
-              stage={stage}
-              plan={plan}
-              isCurrent={isCurrent}
-              keepFocus={keepFocus}
-            />
+            <StageLine key={`${i} ${stage.text}`} stage={stage} plan={plan} isCurrent={isCurrent} />
           ))}
         </Steps>
       )}
@@ -130,18 +115,17 @@ function Proposal({ keepFocus }: Focusing) {
   );
 }
 
-type StageLineProps = Focusing & { stage: Stage; plan: ToldPlan; isCurrent: boolean };
+type StageLineProps = { stage: Stage; plan: ToldPlan; isCurrent: boolean };
 
 function StageLine({
   stage: { text, risk, isReady, isForProtection, steps },
   plan,
   isCurrent,
-  keepFocus,
 }: StageLineProps) {
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
-    keepFocus();
+    focusSentence();
     await orderInTurn(order, steps);
   };
   const waitMs = steps[0].at - plan.at;

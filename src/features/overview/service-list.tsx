@@ -1,41 +1,37 @@
 /** What users notice. While every service is available, there is nothing to show. */
-import { useServiceTroubles } from '../../client/services.ts';
+import type { useServiceTroubles } from '../../client/services.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../explain/service-state.tsx';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { Section } from './section.tsx';
 
-const MOST = 4;
+export type Troubled = NonNullable<ReturnType<typeof useServiceTroubles>>['troubled'];
 
-export function ServiceList({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const { troubled = [], total = 0 } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
-  if (troubled.length === 0) return null;
-  const label = `${troubled.length} of ${total} affected`;
-  const rest = troubled.slice(MOST).map(({ name }) => name);
+/** One line for the services of each state. */
+export function ServiceList({ troubled, goTo }: Pick<ViewProps, 'goTo'> & { troubled: Troubled }) {
   return (
-    <Section title="Services" link={{ label, run: () => goTo('services', troubled[0].name) }}>
-      <ul>
-        {troubled.slice(0, MOST).map(({ name, state, planned, cause }) => (
-          <li key={name} className="overview-row">
-            <StatusShape status={statusOfService(state, planned)} title={state} />
-            <span className="overview-text">
-              <LinkButton onClick={() => goTo('services', name)}>{name}</LinkButton> is {state.toLowerCase()}
-              {cause && <span className="ui-muted">: {cause}</span>}
+    <ul aria-label="Services">
+      {[...Map.groupBy(troubled, ({ state }) => state)].map(([state, all]) => (
+        <li key={state} className="overview-problem">
+          <StatusShape
+            status={statusOfService(
+              state,
+              all.every(({ planned }) => planned),
+            )}
+            title={state}
+          />
+          <span className="overview-text">
+            <LinkButton onClick={() => goTo('services', all[0].name)}>
+              {all.length === 1 ? all[0].name : counted(all.length, 'service', 'services')}
+            </LinkButton>{' '}
+            {all.length === 1 ? 'is' : 'are'} {state.toLowerCase()}
+            <span className="overview-reason">
+              {all.length === 1 ? all[0].cause : listed(all.map(({ name }) => name))}
             </span>
-          </li>
-        ))}
-      </ul>
-      {rest.length > 0 && <p className="ui-muted">Also affected: {listed(rest)}</p>}
-    </Section>
+          </span>
+        </li>
+      ))}
+    </ul>
   );
-}
-
-/** The note on virtual machines that are all available. Services can take longer. */
-export function NoneDown() {
-  const { troubled = [] } = useServiceTroubles(useDatacenter((state) => state)) ?? {};
-  const { length } = troubled.filter(({ state }) => state === 'Unavailable');
-  return length === 0 ? 'none down' : `but ${counted(length, 'service is', 'services are')} unavailable`;
 }

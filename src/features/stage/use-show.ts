@@ -2,7 +2,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
-import { useFilm } from './use-film.ts';
+import { useSpeedOrder } from '../../client/speed.ts';
+import { useFilm } from '../../explain/use-film.ts';
 import { useStory, type Library } from './use-story.ts';
 import { useNotices } from '../../ui/notices.tsx';
 import { useFullScreen, useSecondWindow } from './windows.ts';
@@ -38,7 +39,9 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
   const screen: Window = windows.second ?? window;
   const fullScreen = useFullScreen(windows.second);
   const isReadOnly = useReadOnly() !== undefined;
-  const [isFilm, setFilm] = useFilm(talk === null && !isReadOnly);
+  const [wantsFilm, setFilm] = useState(true);
+  const isFilm = wantsFilm && talk === null && !isReadOnly;
+  useFilm({ isOn: isFilm, clock: useSpeedOrder(), onOverruled: () => setFilm(false) });
   const [selected, select] = useSelection(
     talk ? null : inConsole,
     position?.aside?.whatIf === null ? talk : position?.scene,

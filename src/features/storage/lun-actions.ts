@@ -80,7 +80,7 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
       run: () => owner !== null && goTo('hosts', owner),
     },
     ...showVms(lun, doors),
-    { id: 'map', label: 'Show on the Map', icon: 'map', run: () => goTo('map', lun.id) },
+    { id: 'map', label: 'Show in Overview', icon: 'map', run: () => goTo('overview', lun.id) },
   ];
 };
 

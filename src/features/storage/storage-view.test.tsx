@@ -208,7 +208,7 @@ describe('actions', () => {
       'Inject a fault…',
       'Show NODE2',
       'Show VM02',
-      'Show on the Map',
+      'Show in Overview',
     ]);
     fireEvent.contextMenu(screen.getByRole('gridcell', { name: 'LUN02' }));
     expect(screen.getAllByRole('menuitem').map((entry) => entry.textContent)).toEqual(listed);

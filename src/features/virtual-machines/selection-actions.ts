@@ -220,6 +220,12 @@ export const selectionActions = (
       disabled: several,
       run: () => onTab('why'),
     },
-    { id: 'map', label: 'Show on the Map', icon: 'map', disabled: several, run: () => goTo('map', first) },
+    {
+      id: 'map',
+      label: 'Show in Overview',
+      icon: 'map',
+      disabled: several,
+      run: () => goTo('overview', first),
+    },
   ];
 };

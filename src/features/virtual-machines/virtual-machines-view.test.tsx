@@ -160,7 +160,7 @@ describe('actions', () => {
     click('VM01');
     expect(disabled()).toHaveLength(9);
     expect(entry('Shut down').getAttribute('title')).toBe('Another window has it.');
-    expect(entry('Show on the Map').getAttribute('aria-disabled')).toBe('false');
+    expect(entry('Show in Overview').getAttribute('aria-disabled')).toBe('false');
   });
 
   it('given a context menu, then it has the entries of the pane, reasons and all', () => {
@@ -180,8 +180,8 @@ describe('actions', () => {
     const { goTo, vm } = opened();
     click('VM01');
     fireEvent.contextMenu(line('VM02').firstElementChild!);
-    fireEvent.click(screen.getByRole('menuitem', { name: 'Show on the Map' }));
-    expect(goTo).toHaveBeenCalledWith('map', vm('VM02'));
+    fireEvent.click(screen.getByRole('menuitem', { name: 'Show in Overview' }));
+    expect(goTo).toHaveBeenCalledWith('overview', vm('VM02'));
   });
 
   it('given an order, then the datacenter carries it out', async () => {

@@ -130,7 +130,7 @@ function Causes({ vm: id, from, goTo, proofs }: WhyPaneProps) {
       {goTo && vm && (
         <p className="why-links">
           {host && <Button onClick={() => goTo('hosts', host)}>Go to {nameOf(host)}</Button>}
-          <Button onClick={() => goTo('map', id)}>Show on the Map</Button>
+          <Button onClick={() => goTo('overview', id)}>Show in Overview</Button>
         </p>
       )}
     </div>

@@ -45,7 +45,7 @@ const checkPlan = ({ stages, outlook }: ToldPlan, mayRiskData: boolean): void =>
     throw new Refused({
       error,
       message: `The plan has no steps. ${outlook}`,
-      next: 'Check Current problems on the Overview.',
+      next: 'Check What is wrong on the Overview.',
     });
   const risky = stages.find(({ risk }) => risk !== null);
   if (risky && !mayRiskData)

@@ -5,14 +5,14 @@ const CLUSTER = 'HVCLUSTER01';
 
 /** `losses` counts this one, too. `votes` are those that the cluster has afterward. */
 const lose = (host: string, losses: number, votes: number): Omit<LessonStep, 'task' | 'result'> => ({
-  startsAt: { view: 'map', object: host },
+  startsAt: { view: 'overview', object: host },
   solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host }],
   until: [
     { host, power: 'off' },
     { fact: 'quorumKept', count: losses },
     { cluster: CLUSTER, up: true, votes },
   ],
-  seenAt: { view: 'map', object: CLUSTER },
+  seenAt: { view: 'overview', object: CLUSTER },
   watch: 'Watch the votes beside the name of the cluster. They change after 20 missed heartbeats.',
 });
 

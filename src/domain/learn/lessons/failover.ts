@@ -19,12 +19,12 @@ export const whatAFailoverCosts: Lesson = {
       task: `Cut the power to HVNODE02.
 
 ${howToKill('HVNODE02')}`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
       events: [['hostPowerLost', 'HVNODE02']],
-      seenAt: { view: 'map', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 on the Map. Another node takes it over, and starts it again.',
+      seenAt: { view: 'overview', object: 'VM-SQL01' },
+      watch: 'Follow VM-SQL01 in the picture. Another node takes it over, and starts it again.',
       result:
         'VM-SQL01 is available again after {outage of VM-SQL01}, on {host of VM-SQL01}. This is where the time went:',
       outages: ['VM-SQL01'],
@@ -75,9 +75,9 @@ export const quickAndLiveMigration: Lesson = {
       solution: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
       until: [{ vm: '08-SQL', available: true, coldBoot: false, outage: '>=10s' }],
       events: [['migrationCompleted', '08-SQL']],
-      seenAt: { view: 'map', object: '08-SQL' },
+      seenAt: { view: 'overview', object: '08-SQL' },
       watch:
-        'Follow 08-SQL on the Map. Its memory is saved to its disk on the array, which the console calls a *LUN*. The other node takes over that disk, and reads the memory from it.',
+        'Follow 08-SQL in the picture. Its memory is saved to its disk on the array, which the console calls a *LUN*. The other node takes over that disk, and reads the memory from it.',
       result:
         '08-SQL runs on {host of 08-SQL}, without a restart. But its users waited for {outage of 08-SQL}:',
       outages: ['08-SQL'],
@@ -94,8 +94,8 @@ export const quickAndLiveMigration: Lesson = {
         { vm: '08-SQL', outage: '>=10s' },
       ],
       events: [['liveMigrationCompleted', 'R2-SQL']],
-      seenAt: { view: 'map', object: 'R2-SQL' },
-      watch: 'Follow R2-SQL on the Map. It keeps running while its memory is copied.',
+      seenAt: { view: 'overview', object: 'R2-SQL' },
+      watch: 'Follow R2-SQL in the picture. It keeps running while its memory is copied.',
       result:
         'The move of R2-SQL took {job of R2-SQL}, but its users waited for only {outage of R2-SQL}. Here is the downtime of both:',
       outages: ['08-SQL', 'R2-SQL'],
@@ -142,7 +142,7 @@ export const guestClusters: Lesson = {
       task: `HVNODE01 runs VM-SQL01, the active node of a guest cluster, and VM-ERP01, which has no partner. Cut its power.
 
 ${howToKill('HVNODE01')}`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [
         { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02', outage: '>=1s <=40s' },
@@ -150,9 +150,9 @@ ${howToKill('HVNODE01')}`,
         { vm: 'VM-SQL01', available: true },
       ],
       events: [['hostPowerLost', 'HVNODE01']],
-      seenAt: { view: 'map', object: 'VM-SQL02' },
+      seenAt: { view: 'overview', object: 'VM-SQL02' },
       watch:
-        'Watch the Map. VM-SQL02 takes over the database while the two other machines are still booting.',
+        'Watch the picture. VM-SQL02 takes over the database while the two other machines are still booting.',
       result:
         'The database of the guest cluster was available again after {outage of SQLCLUSTER01}, on VM-SQL02. The one of VM-ERP01 needed {outage of VM-ERP01}.\n\nMeanwhile, the hosts restarted VM-SQL01 on {host of VM-SQL01}, so VM-SQL02 has a partner again.',
     },

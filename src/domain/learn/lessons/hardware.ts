@@ -21,13 +21,13 @@ export const oneDiskOneOwner: Lesson = {
 
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
-      startsAt: { view: 'map', object: 'VM-SQL01' },
+      startsAt: { view: 'overview', object: 'VM-SQL01' },
       solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', on: 'HVNODE02' }],
       events: [['vmWorkerCrashed', 'VM-SQL01']],
-      seenAt: { view: 'map', object: 'VM-SQL01' },
+      seenAt: { view: 'overview', object: 'VM-SQL01' },
       watch:
-        'Follow VM-SQL01 on the Map, and its disk on the array below. Each disk stands under the node that owns it.',
+        'Follow VM-SQL01 in the picture, and its disk on the array below. Each disk stands under the node that owns it.',
       result: 'VM-SQL01 was restarted where it was. HVNODE02 still owns its disk, LUN-SQL01.',
     },
     {
@@ -35,11 +35,11 @@ export const oneDiskOneOwner: Lesson = {
 
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
-      startsAt: { view: 'map', object: 'VM-SQL01' },
+      startsAt: { view: 'overview', object: 'VM-SQL01' },
       solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=2' }],
       events: [['groupFailingOver', 'VM-SQL01']],
-      seenAt: { view: 'map', object: 'VM-SQL01' },
+      seenAt: { view: 'overview', object: 'VM-SQL01' },
       watch: 'Watch the disk of VM-SQL01 on the array, below the nodes.',
       result: 'This time, {host of VM-SQL01} took over LUN-SQL01, and VM-SQL01 followed its disk.',
     },
@@ -82,7 +82,7 @@ export const twoOfEverything: Lesson = {
 
 - Choose *Search*, type *network down*, and choose *Take network down*.
 - Choose the network *Heartbeat*, and confirm.`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true, votes: 3 },
@@ -99,7 +99,7 @@ export const twoOfEverything: Lesson = {
 
 - Choose *Search*, type *storage path*, and choose *Cut one storage path*.
 - Choose *HVNODE02* and the *active* path, and confirm.`,
-      startsAt: { view: 'map', object: 'HVNODE02' },
+      startsAt: { view: 'overview', object: 'HVNODE02' },
       solution: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
       until: [{ all: true, unavailable: 0, lostMemory: 0 }],
       events: [['storagePathSwitched', 'HVNODE02']],
@@ -140,7 +140,7 @@ export const howManyNodesMayFail: Lesson = {
   steps: [
     {
       task: 'Nothing has failed yet. Let the cluster be tested: choose *Hosts*, and then *Validate This Cluster* under *Actions*.',
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [],
       until: [
         { cluster: 'HVCLUSTER01', result: 'Warning', test: 'Room for the loss of a node' },
@@ -155,7 +155,7 @@ export const howManyNodesMayFail: Lesson = {
       task: `See whether the report is right.
 
 ${howToKill('HVNODE03')}`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true },
@@ -163,8 +163,8 @@ ${howToKill('HVNODE03')}`,
         { vm: 'VM-SQL01', on: null },
       ],
       events: [['hostPowerLost', 'HVNODE03']],
-      seenAt: { view: 'map', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 and VM-APP01 on the Map.',
+      seenAt: { view: 'overview', object: 'VM-SQL01' },
+      watch: 'Follow VM-SQL01 and VM-APP01 in the picture.',
       result:
         'The cluster kept quorum, and the small VM-APP01 is back. VM-SQL01 fits on neither node, and stays down.',
     },

@@ -31,14 +31,14 @@ export const whyQuorum: Lesson = {
       task: `Break the network between the rooms.
 
 ${HOW_TO_SPLIT}`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [SPLIT],
       until: [
         { fact: 'quorumLost', count: 2 },
         { cluster: 'HVCLUSTER01', up: false },
         { all: true, hostsOn: 4, unavailable: 4 },
       ],
-      seenAt: { view: 'map', object: 'HVCLUSTER01' },
+      seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch:
         'Room A is HVNODE01 and HVNODE02, and room B the two others. Each half misses the heartbeats of the other one, and then counts its own votes.',
       result:
@@ -92,19 +92,19 @@ export const theWitness: Lesson = {
 
 - Open the search (Ctrl+K), type *configure quorum HVCLUSTER01*, and press Enter.
 - Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 5 }],
-      seenAt: { view: 'map', object: 'HVCLUSTER01' },
+      seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch: 'Watch the number of votes, beside the name of the cluster.',
       result:
-        'The cluster has five votes now: four nodes and the *witness*. It still needs three. On the Map, a witness disk stands below the node that owns it, here under its name Spare.\n\nWithout the search, you find this setting in *Hosts*: select the cluster in the tree, and look in its *Actions*.',
+        'The cluster has five votes now: four nodes and the *witness*. It still needs three. In the picture, a witness disk stands below the node that owns it, here under its name Spare.\n\nWithout the search, you find this setting in *Hosts*: select the cluster in the tree, and look in its *Actions*.',
     },
     {
       task: `Now break the network between the rooms.
 
 ${HOW_TO_SPLIT}`,
-      startsAt: { view: 'map' },
+      startsAt: { view: 'overview' },
       solution: [SPLIT],
       until: [
         { fact: 'quorumLost' },
@@ -113,7 +113,7 @@ ${HOW_TO_SPLIT}`,
         { host: 'HVNODE04', machines: 0 },
         { all: true, hostsOn: 4, unavailable: 0 },
       ],
-      seenAt: { view: 'map', object: 'HVCLUSTER01' },
+      seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch:
         'Watch the number of votes, beside the name of the cluster. Both rooms try to reserve the witness, and only one can own it.',
       result:

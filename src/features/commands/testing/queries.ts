@@ -51,7 +51,7 @@ export const QUERIES: Record<string, Record<string, string>> = {
     faster: 'Change the speed',
   },
   'the actions of the window': {
-    map: 'Map',
+    map: 'Overview',
     'go to jobs': 'Jobs',
     vms: 'Virtual Machines',
     storage: 'Storage',

@@ -16,7 +16,7 @@ const show = (id: LessonId, step: number) => {
   const guide = { stateOf: async (one, since) => stateOf(one, history, since) } as Guide;
   function Window() {
     'use no memo';
-    const [view, setView] = useState('map');
+    const [view, setView] = useState('overview');
     const place = { step, since: 0, guess: 0, answers: [] };
     const props = { id, place, guide, view, onLearn: () => {}, onLeave: () => {} };
     return (

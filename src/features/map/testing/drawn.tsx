@@ -8,21 +8,20 @@ import { MapPane } from '../map-pane.tsx';
 import { SmallMap } from '../small-map.tsx';
 
 const nothing = () => null;
-const HANDLERS = { onSelect: nothing, onOpen: nothing, onMenu: nothing, onDrop: nothing, carriedOf: nothing };
+const HANDLERS = {
+  onSelect: nothing,
+  onOpen: nothing,
+  onCard: nothing,
+  onMenu: nothing,
+  onDrop: nothing,
+  carriedOf: nothing,
+};
 
-/** As on the Overview, which lets it grow. */
-const growing = (
-  <>
-    <style>{'.map-small { min-height: 200px }'}</style>
-    <SmallMap />
-  </>
-);
-
-/** Each with its room in a window of 1280 by 720. Without a canvas, text counts as a fifth wider, and so does the small Map. */
+/** Each with its room in a window of 1280 by 720, or on a phone. Without a canvas, text counts as a fifth wider, and so do the pictures. */
 const MAPS = {
-  full: { w: 1_000, h: 500, view: <MapPane selected={null} partActions={[]} {...HANDLERS} /> },
-  small: { w: 520, h: 200, view: growing },
-  compared: { w: 600, h: 240, view: <SmallMap whole /> },
+  full: { w: 1_000, h: 490, view: <MapPane selected={null} {...HANDLERS} /> },
+  phone: { w: 430, h: 520, view: <MapPane selected={null} {...HANDLERS} /> },
+  compared: { w: 600, h: 240, view: <SmallMap /> },
 };
 export type MapName = keyof typeof MAPS;
 

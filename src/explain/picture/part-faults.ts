@@ -1,11 +1,9 @@
-/** The faults of the catalogue that hit a part without a view of its own, and the actions that inject and repair them. */
+/** The faults of the catalogue that hit a part without a view of its own. */
 import { CONTROLLERS } from '../../domain/storage/controllers.ts';
-import { FAULT_CATALOGUE, type Fault, type FaultKind } from '../../domain/faults.ts';
+import type { Fault, FaultKind } from '../../domain/faults.ts';
 import type { FaultId } from '../../domain/ids.ts';
-import { lookUp } from '../../explain/picture/topology.ts';
+import { lookUp } from './topology.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import type { Action } from '../../ui/action.ts';
-import type { Tools } from './actions.ts';
 
 /** `fault` is null for one that can only be repaired here. `active`: the fault in effect that a repair ends. */
 type Breakage = { kind: FaultKind; fault: Fault | null; active: FaultId | null };
@@ -92,24 +90,4 @@ export const partChoicesOf = (tables: Tables, id: string): PartChoices | null =>
     active: all.findLast((one) => isOnSame(one.fault, fault))?.id ?? null,
   }));
   return { kind: 'part', id, name: found.name, breakages };
-};
-
-const IN_A_DRILL = 'Faults cannot be injected or healed during a drill.';
-
-/** Injection and repair are separate entries. A single one could change its meaning just before the click. */
-export const partActions = ({ breakages }: PartChoices, { order, readOnly, veiled }: Tools): Action[] => {
-  const locked = readOnly ?? (veiled ? IN_A_DRILL : undefined);
-  return breakages.flatMap(({ kind, fault, active }, i): Action[] => {
-    const { inject, heal } = FAULT_CATALOGUE[kind];
-    const repair: Action = {
-      id: `heal ${i}`,
-      label: heal ?? '',
-      icon: 'heal',
-      disabled: locked ?? (active === null ? 'This fault is not active.' : undefined),
-      run: () => void (active && order('healFault', { fault: active })),
-    };
-    if (fault === null) return [repair];
-    const run = () => void order('injectFault', { fault });
-    return [{ id: `inject ${i}`, label: inject, icon: 'bolt', danger: true, disabled: locked, run }, repair];
-  });
 };

@@ -4,11 +4,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
+import { ActionList } from '../../ui/action-list.tsx';
 import { writeStored } from '../../ui/stored.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
-import { MapView } from './map-view.tsx';
-import { SmallMap } from './small-map.tsx';
+import { DetailsLine } from './selection-details.tsx';
+import { useLiveMap } from './use-live-map.tsx';
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(850);
@@ -26,31 +27,29 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }, first: string | null
   const onKill = vi.fn<(host: string | null) => void>();
   const onHeal = vi.fn<(host: string) => void>();
   const onSelect = vi.fn<ViewProps['onSelect']>();
+  const onDetails = vi.fn<() => void>();
   const Windowed = () => {
     const [selected, setSelected] = useState(first);
-    const props: ViewProps = {
+    const { picture, selection } = useLiveMap({
       selected,
       onSelect: (id) => {
         onSelect(id);
         setSelected(id);
       },
-      tab: null,
-      onTab: vi.fn<ViewProps['onTab']>(),
-      query: '',
-      onQuery: vi.fn<ViewProps['onQuery']>(),
-      within: null,
       goTo,
-    };
+      onKill,
+      onHeal,
+      onDetails,
+      onResume: () => {},
+      onCommand: () => {},
+      onInject: () => {},
+    });
     return (
-      <MapView
-        {...props}
-        onKill={onKill}
-        onHeal={onHeal}
-        onResume={vi.fn<() => void>()}
-        onCommand={vi.fn<() => void>()}
-        onFaults={vi.fn<() => void>()}
-        onInject={vi.fn<(on: string | null) => void>()}
-      />
+      <>
+        {picture}
+        {selection && <ActionList {...selection} />}
+        <section aria-label="Details">{selection?.details ?? <DetailsLine selected={null} />}</section>
+      </>
     );
   };
   console.render(<Windowed />);
@@ -58,11 +57,17 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }, first: string | null
     kill(console.engine, name);
     console.show();
   };
-  return { ...console, killNode, goTo, onKill, onHeal, onSelect };
+  return { ...console, killNode, goTo, onKill, onHeal, onSelect, onDetails };
 };
 
 const stage = () => within(screen.getByRole('toolbar', { name: 'Map of the datacenter' }));
 const thing = (name: RegExp) => stage().getByRole('button', { name });
+const card = () => within(screen.getByRole('toolbar', { name: /^Card of/ }));
+const entries = () =>
+  card()
+    .getAllByRole('button')
+    .map(({ textContent }) => textContent);
+const choose = (name: string) => fireEvent.click(card().getByRole('button', { name }));
 const details = () => screen.getByRole('region', { name: 'Details' }).textContent;
 
 describe('the map at rest', () => {
@@ -72,12 +77,13 @@ describe('the map at rest', () => {
     expect(thing(/^VM01 on NODE1, Running, 2 GB/)).toBeTruthy();
     expect(thing(/^LUN01, Online on NODE1, used by VM01/)).toBeTruthy();
     expect(thing(/^Witness, Online on NODE1, witness disk, 1 vote/)).toBeTruthy();
-    expect(screen.getByText('5 of 5 votes, 3 needed')).toBeTruthy();
+    expect(screen.getByText('5 votes')).toBeTruthy();
   });
 
   it('given the disks are hidden, then they stay hidden until one is selected', async () => {
     opened();
-    fireEvent.click(await screen.findByRole('button', { name: 'Layers' }));
+    fireEvent.contextMenu(screen.getByRole('toolbar'));
+    fireEvent.click(await screen.findByRole('menuitem', { name: 'Layers' }));
     fireEvent.click(await screen.findByRole('menuitemcheckbox', { name: 'Disks' }));
     cleanup();
     opened();
@@ -85,13 +91,6 @@ describe('the map at rest', () => {
     cleanup();
     opened(undefined, 'lun:2');
     expect(thing(/^LUN01/).getAttribute('aria-pressed')).toBe('true');
-  });
-
-  it('given the small Map, when a virtual machine is clicked, then the Map shows it', () => {
-    const goTo = vi.fn<ViewProps['goTo']>();
-    openConsole({ nodes: 2, vmsPerNode: 1 }).render(<SmallMap goTo={goTo} />);
-    fireEvent.click(screen.getByText('VM02'));
-    expect(goTo).toHaveBeenCalledWith('map', 'vm:2');
   });
 });
 
@@ -117,10 +116,10 @@ describe('focus and selection', () => {
     expect(document.activeElement).toBe(thing(/^VM02 on NODE[134]/));
   });
 
-  it('given an object, when Enter is pressed or it is double-clicked, then its view opens', () => {
+  it('given an object, when it is double-clicked, then its view opens, and so does the cluster for a click on its votes', () => {
     const { goTo } = opened();
-    fireEvent.keyDown(thing(/^VM01/), { key: 'Enter' });
-    expect(goTo).toHaveBeenLastCalledWith('virtual-machines', 'vm:1');
+    fireEvent.click(thing(/^Quorum of CLUSTER1/));
+    expect(goTo).toHaveBeenLastCalledWith('hosts', 'cluster:1');
     fireEvent.click(thing(/^NODE2/));
     fireEvent.doubleClick(thing(/^NODE2/));
     expect(goTo).toHaveBeenLastCalledWith('hosts', 'host:2');
@@ -153,7 +152,9 @@ describe('what can be done from the map', () => {
     const { killNode, onHeal, engine } = opened();
     killNode('NODE2');
     fireEvent.click(thing(/^NODE2/));
-    fireEvent.click(screen.getByRole('button', { name: 'Restore power' }));
+    fireEvent.click(
+      within(screen.getByRole('region', { name: 'NODE2' })).getByRole('button', { name: 'Restore power' }),
+    );
     expect(onHeal).toHaveBeenCalledWith(hostNamed(engine, 'NODE2'));
   });
 
@@ -161,21 +162,17 @@ describe('what can be done from the map', () => {
     [/^Cable from NODE2 to Private/, 'Fail network adapter', 'Replace network adapter', 'Cut'],
     [/^Switch Private/, 'Take network down', 'Repair the switch', 'Switch failed'],
     [/^Storage paths of NODE3/, 'Cut all storage paths', 'Reconnect all storage paths', 'No path to storage'],
-  ])(
-    'given %s, then it is broken by its menu and repaired in the details',
-    async (name, inject, heal, word) => {
-      const { engine } = opened();
-      fireEvent.keyDown(thing(name), { key: 'F10', shiftKey: true });
-      fireEvent.click(await screen.findByRole('menuitem', { name: inject }));
-      await waitFor(() => expect(details()).toContain(word));
-      expect(thing(name).dataset.state).toBe('failed');
-      fireEvent.click(
-        within(screen.getByRole('region', { name: 'Details' })).getByRole('button', { name: heal }),
-      );
-      await waitFor(() => expect(thing(name).dataset.state).toBe('fine'));
-      expect(engine.world.faults).toEqual({});
-    },
-  );
+  ])('given %s, then it is broken by its menu and repaired on its card', async (name, inject, heal, word) => {
+    const { engine } = opened();
+    fireEvent.keyDown(thing(name), { key: 'F10', shiftKey: true });
+    fireEvent.click(await screen.findByRole('menuitem', { name: inject }));
+    await waitFor(() => expect(details()).toContain(word));
+    expect(thing(name).dataset.state).toBe('failed');
+    fireEvent.click(thing(name));
+    choose(heal);
+    await waitFor(() => expect(thing(name).dataset.state).toBe('fine'));
+    expect(engine.world.faults).toEqual({});
+  });
 
   it('given a tile, when it is dragged onto another host, then its downtime is shown, and the drop begins a quick migration', async () => {
     const { engine } = opened();
@@ -218,6 +215,74 @@ describe('what can be done from the map', () => {
   });
 });
 
+describe('cards', () => {
+  it.each([
+    [/^NODE2/, 'Kill node (power loss)', 'Restore power'],
+    [/^VM01/, 'Hang the guest', 'Reset the virtual machine'],
+    [/^LUN01/, 'Remove the LUN from all hosts', 'Present the LUN again'],
+    [/^Witness/, 'Fail the witness disk', 'Replace the witness disk'],
+    [/^MD3000i/, 'Turn the array off', 'Turn the array on'],
+  ])('given %s, then two clicks break it, and two repair it', async (name, inject, heal) => {
+    const { engine, show } = opened();
+    const faults = () => Object.keys(engine.world.faults).length;
+    fireEvent.click(thing(name));
+    expect(entries().length).toBeLessThanOrEqual(4);
+    choose(inject);
+    await waitFor(() => expect(faults()).toBe(1));
+    show();
+    fireEvent.click(thing(name));
+    expect(entries()[0]).toBe(heal);
+    expect(entries()).not.toContain(inject);
+    choose(heal);
+    await waitFor(() => expect(faults()).toBe(0));
+  });
+
+  it.each([
+    ['2008', 'Quick migrate to'],
+    ['2008R2', 'Live migrate to'],
+  ] as const)(
+    'given a machine on %s, then free room offers its move with the downtime that follows',
+    async (os, way) => {
+      const { engine } = opened({ nodes: 4, vmsPerNode: 2, os });
+      fireEvent.click(thing(/^VM01/));
+      expect(entries()).toEqual([way, 'Crash the guest (blue screen)', 'Hang the guest', 'Show details']);
+      expect(stage().getAllByText('Move here')).toHaveLength(3);
+      const here = await stage().findByRole('button', { name: /^Move here: VM01 to NODE3\. About/ });
+      const told = here.title;
+      fireEvent.click(here);
+      await waitFor(() => expect(Object.values(engine.world.migrations)).toMatchObject([{ to: 'host:3' }]));
+      engine.runUntil(120_000);
+      const [{ from, to }] = engine.world.vms[vmNamed(engine, 'VM01')].pastOutages;
+      expect(told).toBe(`About ${Math.round((to! - from) / 1_000)} s of downtime.`);
+    },
+  );
+
+  it('given an open card, then it keeps its entries, arrows move in it, and Escape returns to its object', () => {
+    const { killNode } = opened();
+    fireEvent.click(thing(/^NODE2/));
+    killNode('NODE2');
+    fireEvent.keyDown(document.activeElement!, { key: 'ArrowDown' });
+    expect(document.activeElement?.textContent).toBe('Kill node (power loss)');
+    fireEvent.keyDown(document.activeElement!, { key: 'Escape' });
+    expect(screen.queryByRole('toolbar', { name: /^Card of/ })).toBeNull();
+    expect(document.activeElement).toBe(thing(/^NODE2/));
+  });
+
+  it('given a window that only watches, then a card has only its details, and no room is offered', () => {
+    const { store, onDetails } = opened();
+    act(() => applyStatus(store, { kind: 'read-only', reason: 'Another window has it.' }));
+    fireEvent.click(thing(/^VM01/));
+    expect(
+      card()
+        .getAllByRole('button')
+        .map((one) => one.getAttribute('aria-disabled')),
+    ).toEqual(['true', 'true', 'true', 'false']);
+    expect(screen.queryByText('Move here')).toBeNull();
+    choose('Show details');
+    expect(onDetails).toHaveBeenCalled();
+  });
+});
+
 describe('what happens on the map', () => {
   it('given a quick migration, then tile, line and seconds tell of it until it runs in its new place', () => {
     const { engine, runUntil } = opened();
@@ -231,7 +296,7 @@ describe('what happens on the map', () => {
       /^VM01 Migrated to NODE2 Saving (\d+ s) \/ \1 Moving disk ([\d.]+ s) \/ \2 Restoring (\d+ s) \/ \3 /,
     );
     runUntil(720_000);
-    expect(details()).toMatch(/^Drag a virtual machine/);
+    expect(details()).toBe('');
   });
 
   it('given a live migration, then its tile runs on and is copied, and the pause has its own seconds', () => {
@@ -259,9 +324,7 @@ describe('what happens on the map', () => {
     expect(thing(/^NODE2, Down, no power, no vote/)).toBeTruthy();
     expect(screen.getByText('4 of 5 votes, 3 needed')).toBeTruthy();
     expect(thing(/^VM02 on NODE[134], Booting \d+ %.*cold boot, memory lost/)).toBeTruthy();
-    expect(
-      within(screen.getByRole('list', { name: 'Votes' })).getByText('NODE2: Down, no vote'),
-    ).toBeTruthy();
+    expect(screen.getByTitle('NODE2: Down, no vote')).toBeTruthy();
   });
 
   it('given a guest cluster, then a tie joins its nodes, and says where the application is while one is lost', () => {

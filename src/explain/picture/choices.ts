@@ -10,7 +10,7 @@ import { shownState } from '../../store/node-state.ts';
 import { reachesLun } from '../../store/storage-paths.ts';
 import { obstacles, obstacleText } from '../../store/vm-obstacles.ts';
 import { VM_ORDER_NAMES, type VmOrder } from '../../store/vm-orders.ts';
-import { lookUp } from '../../explain/picture/topology.ts';
+import { lookUp } from './topology.ts';
 import { partChoicesOf, type PartChoices } from './part-faults.ts';
 
 type Target = {

@@ -1,0 +1,125 @@
+/**
+ * What a click on an object of the picture offers: its repair or its move, and its two commonest faults. The entries are
+ * data, so that each picture can draw them and carry them out in its own way.
+ */
+import { FAULT_CATALOGUE, faultValues, sameFault, type Fault } from '../../domain/faults.ts';
+import { takesPower } from '../../domain/faults/power.ts';
+import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
+import { APPS } from '../../domain/machines/guests.ts';
+import type { ActiveFault } from '../../domain/records/management.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+import { VM_ORDERS } from '../../store/vm-orders.ts';
+import { choicesOf, type Choices } from './choices.ts';
+import { lookUp } from './topology.ts';
+
+export const WAYS = { liveMigrate: 'Live migrate to', quickMigrate: 'Quick migrate to' } as const;
+export type Way = keyof typeof WAYS;
+
+export type CardEntry = { label: string } & (
+  | { kind: 'inject'; fault: Fault }
+  | { kind: 'heal'; fault: FaultId }
+  | { kind: 'startVm' | 'resumeVm'; vm: VmId }
+  | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
+  | { kind: 'migrate'; way: Way }
+);
+
+/** `about` is empty where the name says it all. */
+export type Card = { choices: Exclude<Choices, { kind: 'none' }>; about: string; entries: CardEntry[] };
+
+/** Whoever draws a card adds the way to the details. */
+const MOST = 3;
+
+/** Live where that is possible, as the manager of R2 does it. VMware has no other way. */
+export const wayOf = ({ id, obstacles }: Extract<Choices, { kind: 'vm' }>, { vms }: Tables): Way =>
+  obstacles.liveMigrate === undefined || vms.get(id)?.esx ? 'liveMigrate' : 'quickMigrate';
+
+const commonFaults = (choices: Card['choices'], tables: Tables): Fault[] => {
+  if (choices.kind === 'part')
+    return choices.breakages.flatMap(({ fault, active }) => (fault && active === null ? [fault] : []));
+  if (choices.kind === 'host') {
+    const { id: host, power, node } = choices;
+    if (power === 'off') return [];
+    return [
+      { kind: 'nodePowerLoss', host },
+      { kind: node === null ? 'blueScreen' : 'partition', host },
+    ];
+  }
+  if (choices.kind === 'vm') {
+    const { id: vm } = choices;
+    if (tables.vms.get(vm)?.phase.kind !== 'running') return [];
+    return [
+      { kind: 'guestBugcheck', vm, autoReboot: true },
+      { kind: 'guestHang', vm },
+    ];
+  }
+  const array = lookUp(tables.arrays, choices.id)?.id;
+  if (array)
+    return [
+      { kind: 'arrayDown', array },
+      { kind: 'controllerFailover', array, controller: 'A' },
+    ];
+  const { id: lun, witness, cluster } = lookUp(tables.luns, choices.id)!;
+  return [
+    { kind: 'lunLost', lun },
+    witness && cluster
+      ? { kind: 'witnessDiskFail', cluster }
+      : { kind: 'lunFill', lun, freeMB: FAULT_CATALOGUE.lunFill.fields.freeMB.usual },
+  ];
+};
+
+/** The faults in effect on an object, the loss of power first: nothing else can be seen to heal without it. */
+const faultsOn = (choices: Card['choices'], common: readonly Fault[], tables: Tables): ActiveFault[] => {
+  const all = [...tables.faults.values()];
+  if (choices.kind === 'part')
+    return all.filter(({ id }) => choices.breakages.some(({ active }) => active === id));
+  const host = lookUp(tables.hosts, choices.id);
+  const power = host ? all.filter(({ fault }) => takesPower(fault, host.id, host.site)) : [];
+  const own = all.filter(
+    ({ fault }) =>
+      faultValues(fault).some(([, , value]) => [value].flat().includes(choices.id)) ||
+      common.some((one) => sameFault(one, fault)),
+  );
+  return [...new Set([...power, ...own])];
+};
+
+/** The action that an intact object most likely waits for. */
+const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
+  if (choices.kind === 'vm') {
+    const kind = (['resumeVm', 'startVm'] as const).find((name) => choices.obstacles[name] === undefined);
+    if (kind) return [{ kind, label: VM_ORDERS[kind].label, vm: choices.id }];
+    const way = wayOf(choices, tables);
+    return [{ kind: 'migrate', label: WAYS[way], way }];
+  }
+  if (choices.kind !== 'host') return [];
+  const { id: host, power, node } = choices;
+  if (power === 'off') return [{ kind: 'startHost', label: 'Start host', host }];
+  if (node === 'Paused') return [{ kind: 'resumeNode', label: 'Resume node', host }];
+  return node === 'Up' ? [{ kind: 'evacuateNode', label: 'Evacuate node…', host }] : [];
+};
+
+const aboutOf = (id: string, tables: Tables): string => {
+  const vm = lookUp(tables.vms, id);
+  if (vm) return `${APPS[vm.app].label}, ${formatMB(vm.ramMB)}`;
+  const host = lookUp(tables.hosts, id);
+  if (host) return formatQuantity(host.vms.length, 'virtual machine');
+  const lun = lookUp(tables.luns, id);
+  return lun ? formatMB(lun.sizeMB) : '';
+};
+
+/** Returns null for something that can be neither broken nor moved. */
+export const cardOf = (tables: Tables, id: string): Card | null => {
+  const choices = choicesOf(tables, id);
+  if (choices.kind === 'none') return null;
+  const common = commonFaults(choices, tables);
+  const active = faultsOn(choices, common, tables);
+  const repairs = active.flatMap(({ id: fault, fault: { kind } }): CardEntry[] => {
+    const label = FAULT_CATALOGUE[kind].heal;
+    return label === null ? [] : [{ kind: 'heal', label, fault }];
+  });
+  const faults = common
+    .filter((fault) => choices.kind === 'part' || !active.some((one) => sameFault(one.fault, fault)))
+    .map((fault): CardEntry => ({ kind: 'inject', label: FAULT_CATALOGUE[fault.kind].inject, fault }));
+  const first = repairs.length > 0 ? repairs : usualOf(choices, tables);
+  return { choices, about: aboutOf(id, tables), entries: [...first, ...faults].slice(0, MOST) };
+};

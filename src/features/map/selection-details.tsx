@@ -1,0 +1,47 @@
+/** The state and a few facts of the selected object; the other views show all details. */
+import { useMemo, type ReactNode } from 'react';
+import { TONES, type Part } from '../../explain/picture/part-state.ts';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { LinkButton } from '../../ui/link-button.tsx';
+import { partsIn } from './scene.ts';
+import { selectionOf } from './selection.ts';
+import { usePlaces } from './use-places.ts';
+
+type LineProps = { selected: string | null; part?: Part; children?: ReactNode };
+
+/** Without a selection it tells the latest migration, if there is one. */
+export function DetailsLine({ selected, part, children }: LineProps) {
+  const ofRecord = useDerived(
+    useMemo(() => stableValue((state) => selectionOf(state, selected)), [selected]),
+  );
+  const selection =
+    ofRecord ?? (part ? { name: part.name, tone: TONES[part.state], status: part.word, facts: [] } : null);
+  return (
+    selection && (
+      <p className="map-details">
+        <strong>{selection.name}</strong>{' '}
+        <span className={`map-status map-${selection.tone}`}>{selection.status}</span>
+        {selection.facts.map(({ name, value }) => (
+          <span key={name} className="map-fact">
+            {' '}
+            <span className="ui-quiet">{name}</span> {value}
+          </span>
+        ))}{' '}
+        {children}
+      </p>
+    )
+  );
+}
+
+/** `onOpen` is null for a part that has no view of its own. */
+type SelectedProps = { selected: string; onOpen: ((id: string) => void) | null };
+
+export function SelectedDetails({ selected, onOpen }: SelectedProps) {
+  const { framed } = usePlaces(selected);
+  return (
+    <DetailsLine selected={selected} part={framed.flatMap(partsIn).find(({ id }) => id === selected)}>
+      {onOpen && <LinkButton onClick={() => onOpen(selected)}>Show all details</LinkButton>}
+    </DetailsLine>
+  );
+}

@@ -1,0 +1,123 @@
+/**
+ * The picture of the open datacenter, with all that can be done in it. It is a function of the store and the room that it
+ * has, so every window shows the same. It shares `explain/picture` with the stage. Only `travel.tsx` runs between frames,
+ * from simulated time.
+ */
+import { useMemo, useState } from 'react';
+import { useOrder } from '../../client/order.tsx';
+import { useInject } from '../../explain/first-failover.ts';
+import { cardOf, type Card as Entries } from '../../explain/picture/card.ts';
+import { choicesOf } from '../../explain/picture/choices.ts';
+import { recordOf } from '../../explain/picture/part-state.ts';
+import { topologyOf } from '../../explain/picture/topology.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import type { Action } from '../../ui/action.ts';
+import { useContextMenu } from '../../ui/menu.tsx';
+import { placeOf } from '../../ui/place-of.ts';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { actionsOf, cardActions, type Tools } from './actions.ts';
+import { Card, type OpenCard } from './card.tsx';
+import { carriedOf } from './carried.ts';
+import type { Point } from './geometry.ts';
+import { MapPane } from './map-pane.tsx';
+import { SelectedDetails } from './selection-details.tsx';
+import { mapViewActions } from './view-actions.ts';
+
+export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &
+  Omit<Tools, 'order' | 'inject' | 'readOnly' | 'veiled'> & { onDetails: () => void };
+
+const followedBy = (action: Action, after: () => void): Action => ({
+  ...action,
+  items: action.items?.map((item) => followedBy(item, after)),
+  run: () => {
+    action.run?.();
+    after();
+  },
+});
+
+export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapProps) {
+  const store = useStore();
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const menu = useContextMenu('Actions');
+  const veiled = useDatacenter((state) => state.veiled);
+  const tools: Tools = { ...doors, order, inject: useInject(order), readOnly, veiled };
+  const { choices, offer } = useDerived(
+    useMemo(
+      () =>
+        stableValue(({ tables }) => ({
+          choices: choicesOf(tables, selected),
+          offer: selected === null ? null : carriedOf(tables, selected),
+        })),
+      [selected],
+    ),
+  );
+  // A card keeps the entries with which it opened. Otherwise one could change its meaning just before the click.
+  const [card, setCard] = useState<(OpenCard & { entries: Entries }) | null>(null);
+  const openCard = (id: string, at: Point | null) => {
+    const entries = cardOf(store.getState().tables, id);
+    setCard(entries && { id, at, name: entries.choices.name, about: entries.about, entries });
+  };
+  /** The selection makes way for what happens next, unless it keeps one cluster of many in sight. */
+  const done = () => {
+    setCard(null);
+    if (!topologyOf(store.getState().tables, null).heat) onSelect(null);
+  };
+  const details: Action = { id: 'details', label: 'Show details', icon: 'info', run: onDetails };
+  const open = (id: string) => doors.goTo(...placeOf(recordOf(id)));
+  const actions = actionsOf(choices, tools);
+
+  const picture = (
+    <>
+      <MapPane
+        selected={selected}
+        offer={readOnly === undefined ? offer : null}
+        onSelect={onSelect}
+        onCard={openCard}
+        onOpen={open}
+        onMenu={(id, at) => {
+          const own = actionsOf(choicesOf(store.getState().tables, id), tools);
+          setCard(null);
+          menu.open(at, own.length > 0 ? own : mapViewActions.getState().actions);
+        }}
+        carriedOf={(id) => (readOnly === undefined ? carriedOf(store.getState().tables, id) : null)}
+        onDrop={({ vm, order: way }, to) => {
+          void order(way, { vm, to });
+          done();
+        }}
+      />
+      {card?.id === selected && (
+        <Card
+          card={card}
+          actions={[
+            ...cardActions(card.entries, tools).map((action) => followedBy(action, done)),
+            followedBy(details, () => setCard(null)),
+          ]}
+          onClose={() => setCard(null)}
+        />
+      )}
+      {menu.element}
+    </>
+  );
+  return {
+    picture,
+    selection:
+      choices.kind === 'none'
+        ? null
+        : {
+            title: choices.name,
+            actions,
+            details: <SelectedDetails selected={choices.id} onOpen={choices.kind === 'part' ? null : open} />,
+          },
+    /** Selects a virtual machine that can move, or else one whose card says why not. */
+    offerMove: () => {
+      const { tables } = store.getState();
+      const all = [...tables.vms.keys()];
+      const id = (offer && selected) ?? all.find((vm) => carriedOf(tables, vm)) ?? all[0];
+      onSelect(id);
+      openCard(id, null);
+    },
+  };
+}

@@ -1,0 +1,24 @@
+/** Layers and Full screen, for menus outside the picture. The picture of the Overview puts them here while it is shown. */
+import { useEffect, useEffectEvent } from 'react';
+import { createStore } from 'zustand';
+import type { Action } from '../../ui/action.ts';
+
+const disabled = 'Open the Overview first.';
+
+export const LAYERS: Action = { id: 'layers', label: 'Layers', icon: 'eye' };
+export const FULL_SCREEN: Action = { id: 'full-screen', label: 'Full screen', icon: 'screen' };
+
+export const mapViewActions = createStore<{ actions: readonly Action[] }>(() => ({
+  actions: [LAYERS, FULL_SCREEN].map((action) => ({ ...action, disabled })),
+}));
+
+/** They are replaced only when they read differently: a menu that is drawn again may draw the picture again. */
+export const useViewActions = (isWatched: boolean, actions: readonly Action[]): void => {
+  const offer = useEffectEvent(() => mapViewActions.setState({ actions }));
+  const text = JSON.stringify(actions);
+  useEffect(() => {
+    if (isWatched) return;
+    offer();
+    return () => mapViewActions.setState(mapViewActions.getInitialState());
+  }, [text, isWatched]);
+};

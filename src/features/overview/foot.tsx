@@ -1,0 +1,56 @@
+/** Where there is no pane beside the picture, buttons below it: the likeliest step, and the way to all that the pane has. */
+import { useState } from 'react';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
+import { Button } from '../../ui/button.tsx';
+import { useIsColumn } from '../../ui/column.ts';
+import { later } from '../../ui/later.tsx';
+import { DialogPart } from '../../ui/part.tsx';
+import { News, useNews, type NewsProps } from './news.tsx';
+import { FirstButton, firstVictim } from './overview-band.tsx';
+import { RemedyButton } from './problem-list.tsx';
+
+const Sheet = later(async () => (await import('../../ui/sheet.tsx')).Sheet);
+
+export function Foot(props: NewsProps) {
+  const { isWrong, showsPlan, isResult, only, hasHistory } = useNews();
+  const [isOpen, setOpen] = useState(false);
+  const isFirst = useDerived(firstVictim) !== undefined;
+  const hasFirstButton = useIsColumn() && isFirst;
+  const readOnly = useReadOnly();
+  const close = () => setOpen(false);
+  const closing =
+    <A extends unknown[]>(run: (...args: A) => void) =>
+    (...args: A) => {
+      close();
+      run(...args);
+    };
+  const title = isResult ? 'More to try' : showsPlan ? 'What to do' : isWrong ? 'What is wrong' : null;
+  return (
+    <div className="overview-foot">
+      {hasFirstButton && <FirstButton />}
+      {isResult && (
+        <Button look="primary" icon="migrate" disabled={readOnly !== undefined} onClick={props.onMove}>
+          Move a machine
+        </Button>
+      )}
+      {title !== null && <Button onClick={({ detail }) => detail < 2 && setOpen(true)}>{title}</Button>}
+      {only && !isResult && <RemedyButton trouble={only} onResume={props.onResume} />}
+      {title === null && hasHistory && <Button onClick={() => props.onTab('time')}>Details</Button>}
+      {isOpen && title !== null && (
+        <DialogPart title={title} onClose={close}>
+          <Sheet title={title} onClose={close}>
+            <News
+              goTo={props.goTo}
+              onTab={closing(props.onTab)}
+              onMove={closing(props.onMove)}
+              onImport={closing(props.onImport)}
+              onCompare={closing(props.onCompare)}
+              onFaults={closing(props.onFaults)}
+              onResume={closing(props.onResume)}
+            />
+          </Sheet>
+        </DialogPart>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+/** The pane beside the picture: what to try next, what is wrong, what to do, and the ways to the details. */
+import { useServiceTroubles } from '../../client/services.ts';
+import { downIn, hasPlan, isStuck } from '../../explain/down.ts';
+import { recoveryOf } from '../../explain/recovery.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useClusterHealth, useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { ActionButton } from '../../ui/action-list.tsx';
+import { later } from '../../ui/later.tsx';
+import { Part } from '../../ui/part.tsx';
+import type { ViewProps } from '../../ui/view-props.ts';
+import { NextSteps, type NextStepsProps } from './next-steps.tsx';
+import { firstResult } from './overview-band.tsx';
+import type { OverviewDoors } from './overview-view.tsx';
+import { ProblemList, RemedyButton } from './problem-list.tsx';
+import { useProblems } from './problems.ts';
+import { Section } from './section.tsx';
+import { ServiceList } from './service-list.tsx';
+
+const RecoveryPlan = later(async () => (await import('./recovery-plan.tsx')).RecoveryPlan);
+
+const LINKS = [
+  { id: 'time', label: 'Where the time goes', icon: 'clock' },
+  { id: 'events', label: 'Events', icon: 'jobs' },
+  { id: 'charts', label: 'Charts', icon: 'chart' },
+] as const;
+
+/** Until a machine has a new host, it is not known whether it will get one. */
+const isRestarting = (state: DatacenterState): boolean => {
+  const down = downIn(state);
+  return down.length > 0 && down.every((vm) => (recoveryOf(vm, state, state.at)?.word ?? 'Down') !== 'Down');
+};
+
+const situation = stableValue((state: DatacenterState) => {
+  const isSimple = !isStuck(state.diagnosis) && state.planned.length === 0;
+  return {
+    isSimple,
+    hasSteps: state.planned.length > 0 || hasPlan(state),
+    isDown: downIn(state).length > 0,
+    waits: isSimple && isRestarting(state),
+    faults: state.tables.faults.size,
+    hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
+  };
+});
+
+export const useNews = () => {
+  const problems = useProblems();
+  const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
+  const now = useDerived(situation);
+  const remedies = problems.filter(({ remedy }) => remedy !== null);
+  // A plan of one step would only repeat the remedy.
+  const only = now.isSimple && remedies.length === 1 ? remedies[0] : null;
+  return {
+    ...now,
+    problems,
+    troubled,
+    only,
+    showsPlan: now.hasSteps && only === null,
+    isResult: useDerived(firstResult),
+    isWrong: problems.length + troubled.length + now.faults > 0,
+  };
+};
+
+export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
+  NextStepsProps &
+  Pick<OverviewDoors, 'onFaults' | 'onResume'>;
+
+export function News(props: NewsProps) {
+  const { goTo, onTab, onFaults, onResume } = props;
+  const { problems, troubled, isWrong, only, showsPlan, isDown, waits, faults, isResult, hasHistory } =
+    useNews();
+  const lacksVotes = useClusterHealth().some(({ up, votes, need }) => !up && votes < need);
+  const remedy = isDown ? only : null;
+  if (!isWrong && !showsPlan && !waits && !hasHistory) return null;
+  return (
+    <div className="overview-news">
+      {isResult && <NextSteps {...props} />}
+      {isWrong && (
+        <Section
+          title="What is wrong"
+          link={faults > 0 && { label: formatQuantity(faults, 'active fault'), run: onFaults }}
+        >
+          <ProblemList problems={problems} hasRemedies={remedy === null} goTo={goTo} onResume={onResume} />
+          {troubled.length > 0 && <ServiceList troubled={troubled} goTo={goTo} />}
+        </Section>
+      )}
+      {(showsPlan || waits || remedy) && (
+        <Section title="What to do">
+          {waits && (
+            <p>
+              Nothing yet: the machines are restarting automatically.{remedy && ' Then repair the cause.'}
+            </p>
+          )}
+          {remedy && <RemedyButton trouble={remedy} onResume={onResume} />}
+          {showsPlan && (
+            <Part name="The recovery plan">
+              <RecoveryPlan />
+            </Part>
+          )}
+          {lacksVotes && <p className="ui-muted">{WHY_HEALTHY_NODES_STOP}</p>}
+        </Section>
+      )}
+      {hasHistory && (
+        <Section title="Look closer">
+          {LINKS.map((link) => (
+            <ActionButton key={link.id} action={{ ...link, run: () => onTab(link.id) }} />
+          ))}
+        </Section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+/** Three things to try after the first failover. */
+import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
+import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import { Icon, type IconName } from '../../ui/icons.tsx';
+import { Section } from './section.tsx';
+
+export type NextStepsProps = {
+  onMove: () => void;
+  onImport: () => void;
+  onCompare: (request: CompareRequest) => void;
+};
+
+type Step = { label: string; why: string; icon: IconName; run: () => void; disabled?: string };
+
+const NEWEST = OS_KEYS.at(-1)!;
+
+/** The name of the cluster that lost a host, unless it runs the newest version. */
+const olderCluster = ({ tables }: DatacenterState): string | null => {
+  const [active] = tables.faults.values();
+  const id = active && 'host' in active.fault && tables.hosts.get(active.fault.host)?.cluster;
+  const cluster = id && tables.clusters.get(id);
+  return cluster && cluster.os !== NEWEST ? cluster.name : null;
+};
+
+export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
+  const disabled = useReadOnly();
+  const name = useDatacenter(olderCluster);
+  const steps: Step[] = [
+    {
+      label: 'Move a machine',
+      why: 'A planned move needs no restart.',
+      icon: 'migrate',
+      run: onMove,
+      disabled,
+    },
+    name === null
+      ? {
+          label: 'Repeat it with a change',
+          why: 'Would another design do better?',
+          icon: 'columns',
+          run: () => onCompare({}),
+        }
+      : {
+          label: `Repeat this failure on ${NEWEST}`,
+          why: `Is ${OS_NAMES[NEWEST]} faster?`,
+          icon: 'clock',
+          run: () => onCompare({ change: { kind: 'newestVersion', name } }),
+        },
+    {
+      label: 'Import your own cluster',
+      why: 'Break a copy of it, in this browser.',
+      icon: 'folder',
+      run: () => onImport(),
+      disabled,
+    },
+  ];
+  return (
+    <Section title="Try next">
+      {steps.map((step) => (
+        <button
+          key={step.label}
+          type="button"
+          className="overview-step"
+          disabled={step.disabled !== undefined}
+          title={step.disabled}
+          onClick={step.run}
+        >
+          <b>
+            <Icon name={step.icon} /> {step.label}
+          </b>{' '}
+          <small>{step.why}</small>
+        </button>
+      ))}
+    </Section>
+  );
+}

@@ -1,4 +1,5 @@
 /** What the window does without being asked. Nobody waits for it. */
+import { useAskedForm } from '../store/asked-form.ts';
 import { useCutText } from '../ui/cut-text.ts';
 import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
@@ -32,6 +33,7 @@ export function Background({ place, go, files, onOpen }: BackgroundProps) {
   useJumped(place, go);
   useUnknownPlace(place, go);
   usePasted(place, onOpen);
+  useAskedForm(({ command, on }) => onOpen({ kind: 'orders', what: 'everything', command, on }));
   useTimeAway();
   useCutText();
   useWholeFigures();

@@ -1,8 +1,10 @@
 /** The band on top of the Overview: what happened, what the cluster does about it, and how long it takes. */
 import { shownIncident, type Incident } from '../domain/outages/incidents.ts';
+import { askForForm } from '../store/asked-form.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/rows.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
+import { LinkButton } from '../ui/link-button.tsx';
 import { headlineOf, type Headline } from './headline.ts';
 import { currentOutage } from './outage.ts';
 import { waitText } from './recovery.ts';
@@ -37,7 +39,7 @@ type BandProps = {
   children?: React.ReactNode;
 };
 
-export function Band({ headline: { tone, sentence, detail }, children }: BandProps) {
+export function Band({ headline: { tone, sentence, detail, setting }, children }: BandProps) {
   return (
     <section className={`headline headline-${tone}`} aria-label="What is happening">
       <Icon name={SHAPES[tone]} size={20} className="headline-shape" />
@@ -45,7 +47,15 @@ export function Band({ headline: { tone, sentence, detail }, children }: BandPro
         <h3 tabIndex={-1} className={sentence.length > LONG ? 'headline-long' : undefined}>
           {sentence}
         </h3>
-        <p>{detail}</p>
+        <p>
+          {detail}
+          {setting && (
+            <>
+              {' '}
+              <LinkButton onClick={() => askForForm(setting)}>Change the period…</LinkButton>
+            </>
+          )}
+        </p>
       </div>
       {children}
     </section>
@@ -54,7 +64,9 @@ export function Band({ headline: { tone, sentence, detail }, children }: BandPro
 
 /** `clock` adds the length of the outage at the right. */
 export function HeadlineBand({ clock }: { clock?: boolean }) {
-  return <Band headline={useHeadline()}>{clock && <OutageClock />}</Band>;
+  // This band also shows copies, whose settings are not those of the open datacenter.
+  const headline = { ...useHeadline(), setting: undefined };
+  return <Band headline={headline}>{clock && <OutageClock />}</Band>;
 }
 
 /** Returns the incident that all figures tell, with the time that users have been waiting or waited; null without one. */

@@ -6,6 +6,7 @@ import { listed } from '../domain/text/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import { isVmotion } from '../domain/vmware/esx.ts';
 import { clusterHealthIn, type ClusterHealth } from '../store/cluster-health.ts';
+import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { availableIn, missingIn, neverStartedIn } from '../store/never-started.ts';
@@ -13,6 +14,7 @@ import { formatCount, formatDuration, formatQuantity } from '../format/format.ts
 import { downIn, reasonsIn } from './down.ts';
 import { esxPeersOf } from './esx-kill.ts';
 import { stallOf } from './headline-parts.ts';
+import { settingOf, waitedText } from './isolation-wait.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
 import type { Outage } from './outage.ts';
@@ -26,6 +28,8 @@ export type Headline = {
   tone: 'error' | 'busy' | 'warning' | 'good' | 'info' | 'calm';
   sentence: string;
   detail: string;
+  /** The setting that `detail` ends with. */
+  setting?: AskedForm;
 };
 
 /** How long good news is shown as such. */
@@ -140,12 +144,20 @@ const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
   };
 };
 
-const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
-  if (missingIn(state) > 0) return availability(state);
-  // The result of the last outage would read as that of a problem that came later.
+/** The outage whose result is still told. After a later problem, it would read as the result of that. */
+const recapped = (
+  state: DatacenterState,
+  outage: Outage | null,
+  problems: readonly Trouble[],
+): Outage | null => {
   const isLatest = problems.every(({ since }) => (since ?? 0) <= (outage?.overAt ?? 0));
-  if (outage?.hit.length && isLatest) return recap(outage, state);
-  return problems[0]?.severity === 'serious'
+  return outage?.hit.length && isLatest && missingIn(state) <= 0 ? outage : null;
+};
+
+const usersText = (state: DatacenterState, outage: Outage | null, problems: readonly Trouble[]): string => {
+  const told = recapped(state, outage, problems);
+  if (told) return recap(told, state);
+  return problems[0]?.severity === 'serious' && missingIn(state) <= 0
     ? 'No virtual machine is down at the moment.'
     : availability(state);
 };
@@ -187,6 +199,15 @@ const atRest = (state: DatacenterState, outage: Outage | null, problems: readonl
   return { tone: 'calm', sentence: 'All is well.', detail };
 };
 
+const withWait = (headline: Headline, outage: Outage | null, state: DatacenterState): Headline =>
+  outage?.isolation
+    ? {
+        ...headline,
+        detail: sentences(headline.detail, waitedText(outage, state)),
+        ...settingOf(outage, state),
+      }
+    : headline;
+
 const usualHeadline = (
   state: DatacenterState,
   outage: Outage | null,
@@ -212,7 +233,10 @@ const usualHeadline = (
   const ended = migrations.findLast(({ endedAt }) => isNews(endedAt));
   if (ended) return ofEnded(ended, state);
   const isCalm = problems.every(({ severity }) => severity !== 'serious');
-  return (isCalm && movedHeadline(state)) || atRest(state, outage, problems);
+  return (
+    (isCalm && movedHeadline(state)) ||
+    withWait(atRest(state, outage, problems), recapped(state, outage, problems), state)
+  );
 };
 
 export const headlineOf: typeof usualHeadline = (state, outage, problems) =>

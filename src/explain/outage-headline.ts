@@ -1,11 +1,13 @@
 /** An outage in two lines: what failed and who is affected, then what is in the way now, or how long it takes. */
 import { sentences } from '../domain/diagnosis/wording.ts';
 import { formatCount, formatDuration } from '../format/format.ts';
+import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { blockedLines } from './blocked-lines.ts';
 import { downIn, reasonsIn, stopWarning } from './down.ts';
 import { LINE, together, type Lines, frozenText } from './headline-parts.ts';
+import { settingOf, waitedText } from './isolation-wait.ts';
 import type { Outage } from './outage.ts';
 import { restartLines } from './restart-lines.ts';
 import { restoredText, restoreLines } from './restoring.ts';
@@ -31,12 +33,14 @@ const progress = (outage: Outage, state: DatacenterState): { effect: string; out
   };
 };
 
-export const endedHeadline = (outage: Outage, state: DatacenterState): Lines => ({
+export const endedHeadline = (outage: Outage, state: DatacenterState): Lines & { setting?: AskedForm } => ({
   sentence: recap(outage, state),
+  ...settingOf(outage, state),
   detail: sentences(
     outage.cause,
     outage.quorum,
     restoredText(outage, state) || (outage.memoryLost && 'All data in memory was lost.'),
+    waitedText(outage, state),
   ),
 });
 

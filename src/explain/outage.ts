@@ -37,6 +37,8 @@ export type Outage = {
   wasStopped: boolean;
   /** The virtual machines went down, as opposed to users only losing the way to them. */
   memoryLost: boolean;
+  /** The wait for an isolated host, and the virtual machine that was unavailable longest because of it. */
+  isolation?: Incident['isolation'] & { vm: VmId };
 };
 
 /** The virtual machines of a failure that users are waiting for, and those that are back. */
@@ -134,6 +136,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
     causes,
     wasStopped: facts.some((fact) => fact.at >= begins && fact.kind === 'clusterFormed'),
     memoryLost: news?.memoryLost ?? true,
+    ...(news?.isolation && { isolation: { ...news.isolation, vm: news.longest.vm } }),
   };
 };
 

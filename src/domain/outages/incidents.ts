@@ -3,7 +3,7 @@
  * Whether an outage joins an incident is decided by what is known when it begins, so nothing later changes an incident that
  * has ended.
  */
-import type { FactId, VmId } from '../ids.ts';
+import type { FactId, HostId, VmId } from '../ids.ts';
 import type { PeriodCost } from '../money/period-cost.ts';
 import type { Turns } from '../records/outages.ts';
 import type { Outage } from '../records/virtual-machines.ts';
@@ -28,6 +28,11 @@ export type Incident = {
   wait: { since: SimMs | null; ms: SimMs; backMs: SimMs };
   /** The longest of its outages. */
   longest: { vm: VmId; from: SimMs };
+  /**
+   * Once it is over: how much of that outage the cluster waited for an isolated host before it failed the virtual machine
+   * over. Left out if it did not wait.
+   */
+  isolation?: { host: HostId; ms: SimMs };
   /** The events that began its outages. */
   because: FactId[];
   /** All of its virtual machines went down, as opposed to users only losing the way to them. */

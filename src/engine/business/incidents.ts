@@ -11,6 +11,8 @@ import {
 import type { PastOutage, Turns } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { can } from '../../domain/versions.ts';
+import { factOf } from '../kernel/history.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { numberOf, type World } from '../kernel/world.ts';
 
@@ -47,6 +49,26 @@ const longestSum = (outages: readonly AnyOutage[]): SimMs => {
     longest = Math.max(longest, sums.get(outage.vm)!);
   }
   return longest;
+};
+
+/**
+ * Reads the wait from the events, because the settings may have changed since. It counts only if its end led to the failover:
+ * without quorum, a shorter one would not have helped.
+ */
+const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => {
+  const { history, vms, groups, clusters, nodes } = world;
+  const group = vms[outage.vm]?.group;
+  if (!group || !can(clusters[groups[group].cluster].os, 'isolation')) return undefined;
+  for (let id = Math.max(outage.because, history.from); id < (outage.endedBy ?? 0); id += 1) {
+    const fact = factOf(history, id)!;
+    const ended = fact.kind === 'groupTakenOver' && fact.ids.group === group && factOf(history, fact.cause);
+    if (!ended || ended.kind !== 'isolationEnded') continue;
+    const [began, node] = [factOf(history, ended.cause), nodes[ended.ids.node!]];
+    // On a host that only lost contact, the virtual machine may have run during the wait.
+    const ms = began ? ended.at - Math.max(began.at, startOf(outage)) : 0;
+    if (ms > 0 && node) return { host: node.host, ms };
+  }
+  return undefined;
 };
 
 /** `outages` are in the order of their start. */
@@ -124,10 +146,16 @@ export const shownOutages = (world: World): Record<keyof Incidents, AnyOutage[] 
   return { failure, planned: waitedFor ? undefined : plannedAfter(world, open, failure) };
 };
 
+const failureOf = (world: World, outages: readonly AnyOutage[]): Incident => {
+  const incident = incidentOf(world, outages);
+  const isolation = incident.to !== null && isolationIn(world, longestOf(world, outages));
+  return isolation ? { ...incident, isolation } : incident;
+};
+
 export const incidentsIn = (world: World): Incidents => {
   const { failure, planned } = shownOutages(world);
   return {
-    failure: failure ? incidentOf(world, failure) : null,
+    failure: failure ? failureOf(world, failure) : null,
     planned: planned ? incidentOf(world, planned) : null,
   };
 };

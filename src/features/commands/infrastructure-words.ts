@@ -3,7 +3,7 @@ export const INFRASTRUCTURE_WORDS = {
   configureHeartbeat: [
     'heart',
     'Change the heartbeat settings of {cluster}',
-    'heartbeat delay, heartbeat threshold, samesubnetdelay, samesubnetthreshold, crosssubnetdelay, crosssubnetthreshold',
+    'heartbeat delay, heartbeat threshold, samesubnetdelay, samesubnetthreshold, crosssubnetdelay, crosssubnetthreshold, resiliency period, resiliencydefaultperiod',
   ],
   changeNetworkRole: ['network', 'Change the role of {network}', 'network role, cluster use, allow clients'],
   createCluster: [

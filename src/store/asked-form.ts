@@ -1,0 +1,17 @@
+/** Lets a text that any view shows open the form of a setting, which only the window can do. */
+import { useEffect, useEffectEvent } from 'react';
+import { createStore } from 'zustand';
+import type { ClusterId, VmId } from '../domain/ids.ts';
+
+export type AskedForm =
+  | { command: 'configureHeartbeat'; on: ClusterId }
+  | { command: 'configureGroup'; on: VmId };
+
+const asked = createStore<{ form: AskedForm | null }>(() => ({ form: null }));
+
+export const askForForm = (form: AskedForm): void => asked.setState({ form });
+
+export const useAskedForm = (open: (form: AskedForm) => void): void => {
+  const onAsked = useEffectEvent(open);
+  useEffect(() => asked.subscribe(({ form }) => form && onAsked(form)), []);
+};

@@ -2,6 +2,7 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { useState } from 'react';
 import { createQueryClient } from '../client/client.tsx';
+import { VersionsContext } from '../client/versions-context.ts';
 import { ScriptProvider, type ScriptProps } from '../client/view-script.tsx';
 import { DatacenterProvider } from '../store/hooks.tsx';
 import { NoticesProvider } from '../ui/notices.tsx';
@@ -25,6 +26,7 @@ loadLater(() => import('../api/contract/problem.ts'));
 loadLater(() => import('../scenario/parse.ts'));
 
 export function App({ lab }: { lab: Lab }) {
+  'use no memo'; // It is drawn once, and everybody waits for its code.
   const [queries] = useState(createQueryClient);
   return (
     <ErrorBoundary store={lab.store}>
@@ -34,7 +36,9 @@ export function App({ lab }: { lab: Lab }) {
             <Connected api={lab.api}>
               <ScriptProvider value={scriptLater}>
                 <Gate>
-                  <Window apiMode={lab.api.mode} files={lab.files} />
+                  <VersionsContext value={lab.files}>
+                    <Window apiMode={lab.api.mode} files={lab.files} />
+                  </VersionsContext>
                 </Gate>
               </ScriptProvider>
             </Connected>

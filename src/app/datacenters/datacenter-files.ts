@@ -5,7 +5,9 @@ import type { Parcel } from '../../ui/door/parcel.ts';
 import { createExercises, type Exercises } from '../learn/exercises.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOf } from './my-datacenters.ts';
+import { createOtherVersions } from './other-versions.ts';
 import { nextVersion } from './version-name.ts';
+import type { OtherVersions } from '../../domain/other-versions.ts';
 import type { Leg } from '../../domain/runs/leg.ts';
 import type { NoLink, Period } from '../../domain/outages/report.ts';
 import { hasRealNames } from '../../domain/real-names.ts';
@@ -61,6 +63,7 @@ export type DatacenterFiles = {
   /** Keeps the open datacenter, runs a scenario to its end, and pauses there. */
   openAtEnd: (scenario: Scenario) => Promise<{ ok: true } | LinkError>;
   mine: MyDatacenters;
+  versions: OtherVersions;
   exercises: Exercises;
 };
 
@@ -162,6 +165,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       return { ok: false, message: `${field === '' ? '' : `${field}: `}${reason} ${next}` };
     },
     mine,
+    versions: createOtherVersions(link, store, mine),
     exercises: createExercises({ link, store, base, mine }),
   };
   return files;

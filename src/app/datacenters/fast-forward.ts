@@ -2,27 +2,33 @@
 import type { Period } from '../../domain/outages/report.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Speed } from '../../protocol/frames.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 
 const DECIDING_MS = 12 * SECOND;
 const FAST = 20;
 
+/** `isOver` can end the period early. */
+type Incident = Period & { run: number; fast?: Speed; isOver?: (state: DatacenterState) => boolean };
+
 /** Begins when the run plays at 1×. Ends with the period, or as soon as the user takes over the clock. */
 export const fastForward = (
   store: DatacenterStore,
-  { run, from, to, fast = FAST }: Period & { run: number; fast?: Speed },
+  { run, from, to, fast = FAST, isOver }: Incident,
   setSpeed: (speed: Speed) => void,
 ): void => {
   let startedIn: number | undefined;
   let wanted: Speed = 1;
-  const stop = store.subscribe(({ datacenter, transport: { mode, speed }, at, epoch }, before) => {
+  const stop = store.subscribe((state, before) => {
+    const { datacenter, transport, at, epoch } = state;
+    const { mode, speed } = transport;
     const isPlaying = datacenter?.run === run && mode === 'playing';
     if (isPlaying && speed === 1) startedIn ??= epoch;
     if (startedIn === undefined) return;
     if (!isPlaying || epoch !== startedIn || (speed !== wanted && speed !== before.transport.speed))
       return stop();
-    const next = at >= from + DECIDING_MS && at < to ? fast : 1;
+    const hasEnded = at >= to || isOver?.(state);
+    const next = at >= from + DECIDING_MS && !hasEnded ? fast : 1;
     if (next !== wanted) setSpeed((wanted = next));
-    if (at >= to) stop();
+    if (hasEnded) stop();
   });
 };

@@ -8,11 +8,13 @@
  */
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
+import { versionAtStart } from '../../domain/other-versions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 import type { Answer } from '../../protocol/queries.ts';
 import type { Saved } from '../../protocol/saved.ts';
+import { designSum } from '../../runs/files/designs.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
 import { createShelf, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
@@ -53,6 +55,15 @@ const keptAsIn = ({ run, keptAs }: Answer<'saved'>['open']): number | null => {
 
 /** A name has at most 100 characters. */
 const copyName = (name: string): string => `${Array.from(name).slice(0, 93).join('').trim()} (copy)`;
+
+const isUntouched = ({ actions, branches }: Saved): boolean =>
+  !branches && actions.every(({ order }) => order !== undefined);
+
+const designOf = (scenario: Scenario, past: Saved, movesTo: string[] = []): Kept['design'] => {
+  const version = versionAtStart(scenario);
+  if (version === null) return undefined;
+  return { sum: designSum(scenario), version, movesTo, isUntouched: past.exact && isUntouched(past) };
+};
 
 export class MyDatacenters {
   readonly #link: Link;
@@ -98,6 +109,16 @@ export class MyDatacenters {
     return this.#afterKeeping(async (safe) =>
       safe?.id === id ? { ok: true } : this.#replace(await this.#read(id), safe),
     );
+  }
+
+  /**
+   * Opens the same datacenter on another version: an entry, or a new one. The open one is kept even if the app could open it
+   * again, because its entry is the way back. That entry notes `movesTo`; with false, nothing is kept.
+   */
+  openVersion(next: Next | number, movesTo: string[] | false): Promise<Opened> {
+    const open = async (safe?: Safe) =>
+      this.#replace(typeof next === 'number' ? await this.#read(next) : next, safe);
+    return movesTo ? this.#afterKeeping(open, movesTo) : open();
   }
 
   /**
@@ -158,12 +179,13 @@ export class MyDatacenters {
   /** Keeps the open datacenter, then acts. Begins again if another window changed the datacenter or its entry between. */
   async #afterKeeping<T extends { ok: true }>(
     act: (safe?: Safe) => Promise<T | LinkError>,
+    movesTo?: string[],
   ): Promise<T | LinkError> {
     await this.#keeping;
     // A window that cannot write may show an old state, which must not replace what another window has kept.
     if (this.#store.getState().status.kind === 'read-only') return act();
     for (let tries = 0; tries < MOST_TRIES; tries += 1) {
-      const safe = await this.#keep();
+      const safe = await this.#keep(movesTo);
       const done = safe && (await act(safe));
       if (done && (done.ok || done.error !== 'storage-failed')) return done;
     }
@@ -171,7 +193,7 @@ export class MyDatacenters {
   }
 
   /** Returns null if another window changed the entry meanwhile. */
-  async #keep(): Promise<Safe | null> {
+  async #keep(movesTo?: string[]): Promise<Safe | null> {
     // A lesson or a drill can be begun again, and is not the user's own work.
     if (await this.isExerciseOpen()) return { id: null };
     // The list describes the present, which the store has only while the window shows it.
@@ -186,7 +208,7 @@ export class MyDatacenters {
     const own = all.find(({ id }) => id === keptAsIn(open));
     const twin = all.find(({ name, work: its }) => name === scenario.name && its?.sum === work.sum);
     const isKept = twin?.work !== undefined && twin.work.at >= work.at;
-    if (!own && (isKept || (isRepeatable && (await this.#isExpendable(scenario, past)))))
+    if (!own && !movesTo && (isKept || (isRepeatable && (await this.#isExpendable(scenario, past)))))
       return { id: null, revision };
     const entry = own ?? twin;
     const about = {
@@ -194,6 +216,7 @@ export class MyDatacenters {
       keptAt: new Date().toISOString(),
       state: this.#stateLine(),
       work,
+      design: designOf(scenario, past, movesTo ?? entry?.design?.movesTo),
     };
     const bytes = await askFiles({ type: 'write', scenario, past });
     if (entry && !(await this.#shelf.replace(entry, about, bytes))) return null;
@@ -208,8 +231,8 @@ export class MyDatacenters {
   }
 
   /** Only a datacenter that comes with the app, and in which the user did nothing, can be had again. If in doubt, it is kept. */
-  async #isExpendable(scenario: Scenario, { actions, branches }: Saved): Promise<boolean> {
-    if (branches || actions.some(({ order }) => order === undefined)) return false;
+  async #isExpendable(scenario: Scenario, past: Saved): Promise<boolean> {
+    if (!isUntouched(past)) return false;
     return import('./bundled.ts').then(({ isBundled }) => isBundled(scenario, this.#base)).catch(() => false);
   }
 

@@ -1,9 +1,12 @@
 /** Reads, writes and checks files. This runs in a worker if the browser supports that, otherwise in the page. */
+import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Replacement } from '../../format/renamer.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { JsonFile } from '../../scenario/json-file.ts';
+import { onVersion } from '../../scenario/move-to-version.ts';
 import { datacenterAsMeant } from '../../scenario/parse.ts';
+import { designSum, type Moved } from './designs.ts';
 import { readBlob, writeBytes } from './file-bytes.ts';
 import { contentOfLink, replayIn } from './link-text.ts';
 import type { History } from './neutral/renamed-design.ts';
@@ -19,6 +22,8 @@ export type FileQuestion =
   /** Read a datacenter from the part of an address after `#`. */
   | { type: 'link'; hash: string }
   | { type: 'write'; scenario: Scenario; past: Saved }
+  /** Move a datacenter to each of these versions. */
+  | { type: 'move'; scenario: Scenario; to: readonly ClusterOs[] }
   /** Write a copy with neutral names. If `past` ends before now, `whole` is the entire history. */
   | { type: 'rename'; scenario: Scenario; past: Saved; whole?: History | undefined }
   /** List what a copy with neutral names replaces. */
@@ -31,6 +36,7 @@ export type FileAnswers = {
   check: ReadFile;
   link: ReadFile;
   write: Blob;
+  move: Moved[];
   rename: Sendable;
   names: { names: Replacement[]; others: Replacement[] };
   steps: NeutralSteps;
@@ -66,6 +72,11 @@ const readLink = async (hash: string): Promise<ReadFile> => {
   return isInHistory ? { ...read, replayFrom: Number(from) } : NO_SUCH_TIME;
 };
 
+const move = (original: Scenario, os: ClusterOs): Moved => {
+  const scenario = onVersion(original, os);
+  return 'reason' in scenario ? { os, ...scenario } : { os, scenario, sum: designSum(scenario) };
+};
+
 export const answer = async (question: FileQuestion): Promise<FileAnswers[FileQuestion['type']]> => {
   switch (question.type) {
     case 'read':
@@ -76,6 +87,8 @@ export const answer = async (question: FileQuestion): Promise<FileAnswers[FileQu
       return readLink(question.hash);
     case 'write':
       return writeBytes(savedFile(question.scenario, question.past));
+    case 'move':
+      return question.to.map((os) => move(question.scenario, os));
     case 'rename':
       return (await import('./neutral/sendable.ts')).sendable(
         question.scenario,

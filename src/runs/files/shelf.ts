@@ -3,6 +3,7 @@
  * because the files can be large.
  */
 import { openDB, type IDBPTransaction } from 'idb';
+import type { Version } from '../../domain/other-versions.ts';
 import type { Speed } from '../../protocol/frames.ts';
 
 /** What every entry has. Drills and results are kept on shelves, too. */
@@ -19,6 +20,11 @@ export type Kept = Entry & {
   state: string;
   /** The checksum of its design, actions and branches, and its simulated time. Entries of version 15 lack this. */
   work?: { sum: string; at: number };
+  /**
+   * What it starts with, by which the top bar finds it. `movesTo`: the checksums of the same on other versions, once the user
+   * has gone to one from here. Entries of version 21 and earlier lack this.
+   */
+  design?: { sum: string; version: Version; movesTo: string[]; isUntouched: boolean };
   /** Only of the datacenter that waits during a lesson or a drill: its entry in My datacenters, its clock and its view. */
   resume?: { keptAs: number | null; isPlaying: boolean; speed: Speed; address: string };
 };

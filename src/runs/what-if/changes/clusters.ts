@@ -1,8 +1,8 @@
 import { DEFAULT_OS, OS_KEYS, OS_NAMES } from '../../../domain/cluster-os.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../../domain/scenario.ts';
 import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
+import { moveToVersion } from '../../../scenario/move-to-version.ts';
 import { addNetwork, freeName, type Edit, type Edits } from './edit.ts';
-import { moveToVersion } from './version.ts';
 
 const hostsOf = ({ nodes }: ScenarioCluster, { hosts }: Scenario): ScenarioHost[] =>
   nodes.map((node) => hosts.find(({ name }) => name === node)!);

@@ -1,0 +1,136 @@
+/** The same datacenter on another version, with the real worker and My datacenters. */
+import { afterEach, expect, it, vi } from 'vitest';
+import { versionAtStart, type VersionRequest } from '../../domain/other-versions.ts';
+import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+const POWER_LOSS = { kind: 'nodePowerLoss', host: 'host:2' } as const;
+
+const begin = async (file?: Blob) => {
+  const profile = createProfile();
+  const tab = await openTab(await profile.start());
+  if (file) expect(await tab.files.openFile(file, false)).toMatchObject({ ok: true });
+  return { profile, tab };
+};
+const edited = async (file: string, changes: object) =>
+  new Blob([JSON.stringify({ ...(JSON.parse(await sample(file).text()) as object), ...changes })]);
+const go = (tab: Tab, version: VersionRequest['version'], fault?: VersionRequest['fault']) =>
+  tab.files.versions.open({ version, fault }, true);
+const pause = (tab: Tab, vm: `vm:${number}`) => tab.link.send('pauseVm', { vm });
+const opened = async (tab: Tab) => {
+  const { scenario, past } = await tab.saved();
+  return [versionAtStart(scenario), past.actions.length];
+};
+const names = async (tab: Tab) => (await tab.files.mine.list()).map(({ name }) => name).toSorted();
+
+it('given work on both versions, when the user goes back and forth across a reload and a new name, then each keeps its history in one entry', async () => {
+  const { profile, tab: first } = await begin(sample('two-node.json'));
+  await pause(first, 'vm:1');
+  await first.advance(30_000);
+  const { past } = await first.saved();
+  expect(await go(first, '2025')).toEqual({ ok: true, actionsLeft: 1 });
+  expect(await opened(first)).toEqual(['2025', 0]);
+  await pause(first, 'vm:2');
+  await pause(first, 'vm:3');
+  const tab = await openTab(await profile.start());
+  await tab.files.mine.rename((await tab.files.mine.list())[0].id, 'Branch');
+  for (let round = 0; round < 2; round += 1) {
+    await go(tab, '2008');
+    expect((await tab.saved()).past).toMatchObject({ at: past.at, shown: past.shown, actions: past.actions });
+    await go(tab, '2025');
+    expect(await opened(tab)).toEqual(['2025', 2]);
+  }
+  expect(await names(tab)).toEqual(['Branch', 'Two nodes on a shared SAS array on 2025']);
+});
+
+it('given an untouched sample of 2022, when it is opened on 2025, then 2022 is offered as the way back', async () => {
+  const { tab } = await begin(sample('cloud-witness.json'));
+  await go(tab, '2025');
+  expect(await tab.files.versions.offers()).toContainEqual({ version: '2022', isKept: true });
+  expect(await go(tab, '2008')).toMatchObject({
+    ok: false,
+    message: expect.stringContaining('cloud witness') as string,
+  });
+  await go(tab, '2022');
+  expect(await tab.files.isBundled()).toBe(true);
+});
+
+it('given a design that was changed, when it is opened on 2025, then it does not continue the one before the change', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  await go(tab, '2025');
+  await pause(tab, 'vm:1');
+  await tab.files.openFile(await edited('two-node.json', { seed: 'another' }), true);
+  await go(tab, '2025');
+  expect(await opened(tab)).toEqual(['2025', 0]);
+});
+
+it('given a window in the past, when it opens 2025 and returns, then the later actions are there', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  await tab.advance(10_000);
+  await pause(tab, 'vm:1');
+  await tab.until(tab.link.timeline('look', { asOf: 5_000 }));
+  await tab.until(go(tab, '2025'));
+  await tab.until(go(tab, '2008'));
+  expect(await opened(tab)).toEqual(['2008', 1]);
+});
+
+it.each([{ assumptions: [{ topic: 'hardware' }] }, { name: '3 converted servers on 2 hosts' }])(
+  'given real names by %o, when the datacenter is opened on 2025, then it has the mark, too',
+  async (mark) => {
+    const { tab } = await begin(await edited('two-node.json', mark));
+    await go(tab, '2025');
+    expect((await tab.saved()).scenario.realNames).toBe(true);
+  },
+);
+
+it('given a full disk, when 2025 is asked for, then nothing changes until the user gives up the open one', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  await pause(tab, 'vm:1');
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('The disk is full.', 'QuotaExceededError');
+  });
+  expect(await go(tab, '2025')).toMatchObject({ ok: false, isNotKept: true });
+  expect(await opened(tab)).toEqual(['2008', 1]);
+  await tab.files.versions.open({ version: '2025' }, false);
+  expect(await opened(tab)).toEqual(['2025', 0]);
+});
+
+it('given the reference datacenter, when its power loss is repeated on 2025 again and again, then it takes 5 min 52 s and is kept once', async () => {
+  const { tab } = await begin();
+  await go(tab, '2025');
+  await go(tab, '2008');
+  await tab.link.send('injectFault', { fault: POWER_LOSS });
+  for (let round = 0; round < 2; round += 1) {
+    expect(await tab.until(go(tab, '2025', POWER_LOSS))).toEqual({ ok: true, actionsLeft: 0 });
+    await tab.advance(400_000);
+    const { wait, isolation } = tab.store.getState().incidents.failure!;
+    expect(Math.abs(wait.ms - 352_000)).toBeLessThan(2_000);
+    expect(isolation).toEqual({ host: 'host:2', ms: 240_000 });
+    await go(tab, '2008');
+  }
+  expect(await names(tab)).toHaveLength(2);
+});
+
+it('given a failure that is repeated on 2025, then the clock hurries until the virtual machines are back', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  const speeds: unknown[] = [];
+  const isBack = new Promise<void>((resolve) =>
+    tab.store.subscribe(({ transport: { speed }, incidents }) => {
+      if (speed !== speeds.at(-1)) speeds.push(speed);
+      if (incidents.failure?.to && speed === 1) resolve();
+    }),
+  );
+  await tab.until(go(tab, '2025', POWER_LOSS).then(() => isBack));
+  expect(speeds).toEqual([1, 20, 1]);
+  expect(tab.store.getState().at - tab.store.getState().incidents.failure!.to!).toBeLessThan(10_000);
+});
+
+it('given a failure of a host that the design does not have, when it is repeated, then the answer says why it was not', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  const answer = await tab.until(go(tab, '2025', { ...POWER_LOSS, host: 'host:9' }));
+  expect(answer).toMatchObject({ ok: true, refused: expect.stringMatching(/host/) as string });
+});

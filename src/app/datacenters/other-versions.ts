@@ -1,0 +1,127 @@
+/**
+ * Opens the same datacenter on another version. "The same" is what it started with: actions are not repeated, because many
+ * mean something else on another version, or nothing. Compare is for the same history.
+ *
+ * Each version is a datacenter of its own in My datacenters. One that is there is opened again instead of being made anew,
+ * so that going back and forth loses nothing and makes no copies.
+ */
+import {
+  fullName,
+  OFFERED,
+  shortName,
+  versionAtStart,
+  type Offer,
+  type OtherVersions,
+  type Version,
+} from '../../domain/other-versions.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { refusalText } from '../../domain/refusals.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import type { Link } from '../../link/link.ts';
+import { designSum, type Moved } from '../../runs/files/designs.ts';
+import { askFiles } from '../../runs/files/file-worker.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { fastForward } from './fast-forward.ts';
+import { valueOf, type MyDatacenters } from './my-datacenters.ts';
+import { nameOnVersion } from './version-name.ts';
+
+/** Always the same instant, so that My datacenters takes a repetition for the same work and keeps it once. */
+const FAILS_AT = 4 * SECOND;
+/** A failure from which nothing recovers is not hurried for longer. */
+const FAST_FOR = 15 * MINUTE;
+
+const IN_EXERCISE = 'A lesson or a drill stays on its version. Leave it first.';
+const GONE = 'The datacenter on this version is no longer under My datacenters.';
+
+const startedOn = (version: Version) =>
+  `This datacenter already started on ${fullName(version)}. To return to its start, choose File, Start over.`;
+
+export const createOtherVersions = (
+  link: Link,
+  store: DatacenterStore,
+  mine: MyDatacenters,
+): OtherVersions => {
+  let known: { sum: string; moved: Moved[] } | undefined;
+
+  /** The open datacenter, and what stands for it on each version: an entry, or else its moved design. */
+  const survey = async () => {
+    const { scenario, past, open } = valueOf(await link.ask('saved', { withState: false }));
+    const sum = designSum(scenario);
+    const { moved } = (known =
+      known?.sum === sum ? known : { sum, moved: await askFiles({ type: 'move', scenario, to: OFFERED }) });
+    const movesTo = moved.flatMap((one) => ('sum' in one ? one.sum : []));
+    const own = versionAtStart(scenario);
+    // The latest comes first, which is the one that the user has just left. A browser that stores nothing has none.
+    const kept = (await mine.list().catch(() => [])).filter(
+      ({ design }) =>
+        design && design.version !== own && (movesTo.includes(design.sum) || design.movesTo.includes(sum)),
+    );
+    const wayTo = (version: Version) => {
+      const entry = kept.find(({ design }) => design!.version === version);
+      const design = moved.find(({ os }) => os === version);
+      const fresh = design && 'scenario' in design ? design.scenario : undefined;
+      const refused = design && 'reason' in design ? design.reason : GONE;
+      if (open.isExercise) return { reason: IN_EXERCISE };
+      return version === own ? { reason: startedOn(own) } : { entry, fresh, reason: refused };
+    };
+    const versions = new Set([...OFFERED, ...kept.map(({ design }) => design!.version)]);
+    const actions = past.actions.filter(({ order }) => order === undefined).length;
+    return { scenario, movesTo, versions, wayTo, actions };
+  };
+
+  /** Returns the reason if the failure is refused. */
+  const play = async (fault: Fault): Promise<string | undefined> => {
+    await link.transport({ kind: 'pause' });
+    const { at, datacenter } = valueOf(await link.ask('summary', {}));
+    if (at < FAILS_AT) await link.transport({ kind: 'advance', ms: FAILS_AT - at });
+    const reply = await link.send('injectFault', { fault });
+    if (reply.ok)
+      fastForward(
+        store,
+        {
+          run: datacenter.run,
+          from: FAILS_AT,
+          to: FAILS_AT + FAST_FOR,
+          isOver: ({ incidents }) => !!incidents.failure?.to,
+        },
+        (speed) => void link.transport({ kind: 'speed', speed }),
+      );
+    await link.transport({ kind: 'speed', speed: 1 });
+    await link.transport({ kind: 'play' });
+    if (reply.ok) return undefined;
+    return 'message' in reply ? reply.message : refusalText(reply).reason;
+  };
+
+  return {
+    offers: async () => {
+      const { versions, wayTo } = await survey();
+      return Array.from(versions, (version): Offer => {
+        const { entry, fresh, reason } = wayTo(version);
+        return entry || fresh ? { version, isKept: entry !== undefined } : { version, reason };
+      });
+    },
+    open: async ({ version, fault }, keep) => {
+      const { scenario, movesTo, wayTo, actions } = await survey();
+      const { entry, fresh, reason } = wayTo(version);
+      const replace = (next: Parameters<MyDatacenters['openVersion']>[0]) =>
+        mine.openVersion(next, keep && movesTo).catch((error: Error) => {
+          // IndexedDB throws these. Other errors, such as an entry that cannot be read, have their own text.
+          if (!(error instanceof DOMException) || !keep) throw error;
+          return { ok: false, message: error.message, isNotKept: true } as const;
+        });
+      if (entry && !fault) {
+        const opened = await replace(entry.id);
+        return opened.ok ? { ok: true, actionsLeft: 0 } : opened;
+      }
+      if (!fresh) return { ok: false, message: reason };
+      // An entry without actions has nothing to lose.
+      const reused = entry?.design!.isUntouched ? entry : undefined;
+      const name = reused?.name ?? nameOnVersion(scenario.name, shortName(version));
+      const next = { scenario: { ...fresh, name }, past: null, keptAs: reused?.id };
+      const opened = await replace(next);
+      if (!opened.ok) return opened;
+      const refused = fault && (await play(fault));
+      return { ok: true, actionsLeft: Math.max(0, actions - (fault ? 1 : 0)), refused };
+    },
+  };
+};

@@ -1,4 +1,6 @@
 import { useState } from 'react';
+import { useStore } from 'zustand';
+import { mapViewActions } from '../features/map/view-actions.ts';
 import { toggleDrawer } from '../store/drawer.ts';
 import { useReadOnly } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
@@ -17,6 +19,7 @@ type MenuTargets = {
 export function useMenus({ onOpen, onSave, panes }: MenuTargets): BarMenu[] {
   const readOnly = useReadOnly();
   const [theme, change] = useState(getTheme);
+  const ofPicture = useStore(mapViewActions, ({ actions }) => actions);
   const file: Action[] = [
     { id: 'new', label: 'New…', icon: 'add', disabled: readOnly, run: () => onOpen({ kind: 'new' }) },
     { id: 'open', label: 'Open…', icon: 'folder', disabled: readOnly, run: () => onOpen({ kind: 'open' }) },
@@ -43,6 +46,7 @@ export function useMenus({ onOpen, onSave, panes }: MenuTargets): BarMenu[] {
   const view: Action[] = [
     ...panes,
     { id: 'powershell', label: 'PowerShell', icon: 'script', shortcut: 'Alt+P', run: toggleDrawer },
+    ...ofPicture,
     {
       id: 'theme',
       label: 'Theme',

@@ -1,10 +1,13 @@
 /** Three things to try after the first failover. */
+import { useOpenOnVersion, useVersionOffers } from '../../client/other-versions.ts';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
+import type { Fault } from '../../domain/faults.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Icon, type IconName } from '../../ui/icons.tsx';
+import { useNotify } from '../../ui/notices.tsx';
 import { Section } from './section.tsx';
 
 export type NextStepsProps = {
@@ -17,17 +20,21 @@ type Step = { label: string; why: string; icon: IconName; run: () => void; disab
 
 const NEWEST = OS_KEYS.at(-1)!;
 
-/** The name of the cluster that lost a host, unless it runs the newest version. */
-const olderCluster = ({ tables }: DatacenterState): string | null => {
+/** The failure to repeat, unless its cluster runs the newest version. */
+const failureOfOlder = ({ tables }: DatacenterState): Fault | null => {
   const [active] = tables.faults.values();
   const id = active && 'host' in active.fault && tables.hosts.get(active.fault.host)?.cluster;
   const cluster = id && tables.clusters.get(id);
-  return cluster && cluster.os !== NEWEST ? cluster.name : null;
+  return cluster && cluster.os !== NEWEST ? active.fault : null;
 };
 
 export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
   const disabled = useReadOnly();
-  const name = useDatacenter(olderCluster);
+  const fault = useDatacenter(failureOfOlder);
+  const openOn = useOpenOnVersion(useNotify());
+  const isRefused = useVersionOffers(fault !== null)?.some(
+    ({ version, reason }) => version === NEWEST && reason !== undefined,
+  );
   const steps: Step[] = [
     {
       label: 'Move a machine',
@@ -36,7 +43,7 @@ export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
       run: onMove,
       disabled,
     },
-    name === null
+    fault === null || isRefused
       ? {
           label: 'Repeat it with a change',
           why: 'Would another design do better?',
@@ -47,7 +54,8 @@ export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
           label: `Repeat this failure on ${NEWEST}`,
           why: `Is ${OS_NAMES[NEWEST]} faster?`,
           icon: 'clock',
-          run: () => onCompare({ change: { kind: 'newestVersion', name } }),
+          run: () => void openOn({ version: NEWEST, fault }),
+          disabled,
         },
     {
       label: 'Import your own cluster',

@@ -1,6 +1,8 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { VersionsContext } from '../../client/versions-context.ts';
+import type { OtherVersions } from '../../domain/other-versions.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
@@ -28,12 +30,21 @@ const opened = (shape: Shape = { nodes: 4, vmsPerNode: 2 }) => {
     const [tab, setTab] = useState<string | null>(null);
     return <OverviewView selected={null} tab={tab} onTab={setTab} goTo={goTo} {...doors} {...slots} />;
   };
-  console.render(<Windowed />);
+  const versions = {
+    offers: vi.fn<OtherVersions['offers']>().mockResolvedValue([{ version: '2025' }]),
+    open: vi.fn<OtherVersions['open']>().mockResolvedValue({ ok: true, actionsLeft: 0 }),
+  };
+  const files = () => Promise.resolve({ versions });
+  console.render(
+    <VersionsContext value={files}>
+      <Windowed />
+    </VersionsContext>,
+  );
   const killNode = (name: string) => {
     kill(console.engine, name);
     console.show();
   };
-  return { ...console, ...doors, killNode, goTo };
+  return { ...console, ...doors, killNode, goTo, versions };
 };
 
 const region = (name: string) => within(screen.getByRole('region', { name }));
@@ -112,8 +123,8 @@ describe('a failover', () => {
     expect(region('What to do').getByText(/^Nothing yet/)).toBeTruthy();
   });
 
-  it('given the first failover is over, then its result and three next steps stay until the next action', () => {
-    const { engine, killNode, runUntil, show, onCompare } = opened();
+  it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
+    const { engine, killNode, runUntil, show, versions } = opened();
     const sentence = () => region('What is happening').getByRole('heading').textContent;
     killNode('NODE2');
     runUntil(20_000);
@@ -122,11 +133,21 @@ describe('a failover', () => {
     expect(sentence()).toMatch(/^2 virtual machines are available again after 1 min 43 s/);
     expect(region('Try next').getAllByRole('button')).toHaveLength(3);
     fireEvent.click(region('Try next').getByRole('button', { name: /^Repeat this failure on 2025/ }));
-    expect(onCompare).toHaveBeenCalledWith({ change: { kind: 'newestVersion', name: 'CLUSTER1' } });
+    const fault = { kind: 'nodePowerLoss', host: hostNamed(engine, 'NODE2') };
+    await waitFor(() => expect(versions.open).toHaveBeenCalledWith({ version: '2025', fault }, true));
     accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE4') });
     show();
     expect(isShown('Try next')).toBe(false);
     expect(sentence()).toBe('NODE2 has no power.');
+  });
+
+  it('given a datacenter that cannot run on 2025, then the next steps offer another change', async () => {
+    const { killNode, runUntil, versions, onCompare } = opened();
+    versions.offers.mockResolvedValue([{ version: '2025', reason: 'A guest is too old.' }]);
+    killNode('NODE2');
+    runUntil(600_000);
+    fireEvent.click(await region('Try next').findByRole('button', { name: /^Repeat it with a change/ }));
+    expect(onCompare).toHaveBeenCalledWith({});
   });
 
   it('given an earlier failover, when machines freeze, then users wait for them, and the old figures are gone', () => {

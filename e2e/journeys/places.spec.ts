@@ -141,7 +141,7 @@ test('given a first visit, then the frame is quiet, and its controls come when t
         'Report…',
         'Start over…',
       ],
-      View: ['Details', 'Actions', 'PowerShell', 'Theme'],
+      View: ['Details', 'Actions', 'PowerShell', 'Layers', 'Full screen', 'Theme'],
       Help: ['Manual', 'Glossary…', 'Keyboard', 'About Failover Lab'],
     };
     await expect(page.getByRole('menubar').getByRole('menuitem')).toHaveText(Object.keys(entries));

@@ -66,7 +66,7 @@ function Entries({ actions, emptyText }: { actions: readonly Action[]; emptyText
 }
 
 /** One action as a button. If it has entries of its own, the button opens them as a menu. */
-export function ActionButton({ action, iconOnly }: { action: Action; iconOnly?: boolean }) {
+export function ActionButton({ action }: { action: Action }) {
   const { label, items, disabled } = action;
   const reasonId = useId();
   const [menuAt, setMenuAt] = useState<MenuPoint | null>(null);
@@ -83,8 +83,7 @@ export function ActionButton({ action, iconOnly }: { action: Action; iconOnly?: 
         aria-keyshortcuts={action.shortcut}
         aria-haspopup={items && 'menu'}
         aria-expanded={items && menuAt !== null}
-        aria-label={iconOnly ? label : undefined}
-        title={iconOnly ? label : disabled}
+        title={disabled}
         data-reason={disabled}
         onClick={({ currentTarget }) => {
           // The focus shows the reason, and Safari gives none to a button that is tapped.
@@ -94,12 +93,10 @@ export function ActionButton({ action, iconOnly }: { action: Action; iconOnly?: 
         }}
       >
         <span className="ui-menu-icon">{icon && <Icon name={icon} />}</span>
-        {!iconOnly && (
-          <span className="ui-menu-label" data-word={action.word}>
-            {label}
-          </span>
-        )}
-        {!iconOnly && items && <Icon name="chevron-right" size={12} />}
+        <span className="ui-menu-label" data-word={action.word}>
+          {label}
+        </span>
+        {items && <Icon name="chevron-right" size={12} />}
         {disabled !== undefined && (
           <span id={reasonId} hidden>
             {disabled}

@@ -62,10 +62,12 @@ const maintenanceLook = ({ maintenance }: Host): HostLook | null =>
     ? { ...lookOf('planned', 'Evacuating'), tone: 'busy' }
     : { ...lookOf('planned', 'In Maintenance Mode', 'Maintenance'), tone: 'paused' });
 
+export const NO_POWER = 'No power';
+
 /** A drill does not tell why a host is off. */
 const offLook = (host: Host, { tables, veiled }: DatacenterState, isDown: boolean): HostLook =>
   veiled || [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site))
-    ? lookOf('failed', isDown ? 'Down, no power' : 'No power', 'No power')
+    ? lookOf('failed', isDown ? 'Down, no power' : NO_POWER, NO_POWER)
     : lookOf('planned', 'Shut down');
 
 /** Returns null unless the node is intact, and only lacks quorum, a cluster network or a domain controller. */

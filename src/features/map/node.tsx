@@ -2,9 +2,11 @@
 import { memo, useContext } from 'react';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { Bar } from '../../ui/bar.tsx';
+import { Icon } from '../../ui/icons.tsx';
 import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
+import { NO_POWER } from '../../explain/picture/host-rows.ts';
 import { MoveHere } from './drop-downtime.tsx';
 import type { Layout } from './layout.ts';
 import { freeHeight, Squares, Tiles } from './machines.tsx';
@@ -21,6 +23,8 @@ const BOXES_HEIGHT = 14;
 const NOTES_PADDING = 4;
 /** The least height of the free room that is drawn, and the least width of a bar beside the name. */
 const LEAST = { room: 24, bar: 40 };
+/** The sign of a host without power, with its margin. */
+const SIGN_HEIGHT = 44;
 
 /** The most important note first. */
 const notesOf = ({ row, layout }: NodeProps, clock: ClockText): Note[] => {
@@ -94,6 +98,7 @@ export const Node = memo(({ row, layout }: NodeProps) => {
         {isTarget && <MoveHere carried={offer} to={id} host={name} room={room} />}
         {isFree && <p className="map-room">{row.free}</p>}
         <div className="map-notes">
+          {look.word === NO_POWER && room.h >= SIGN_HEIGHT && <Icon name="power" size={36} className="map-sign" />}
           {notes.map(({ tone, text }) => (
             <p key={text} className={`map-${tone}`}>
               {tone === 'warning' && text !== aside && <Shape tone={tone} />} {text}

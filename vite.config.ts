@@ -3,10 +3,10 @@ import react from '@vitejs/plugin-react';
 import { msw } from 'msw/vite';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type BuildOptions, type Plugin } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
-import { separateWorkerEntry } from './scripts/worker-entry.ts';
+import { workerBuild } from './scripts/worker-build.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
 /**
@@ -78,18 +78,6 @@ const SELDOM_FIRST =
 /** Many parts export something, and each small file of the door would be an entry in their lists. */
 const DOOR = /src[\\/]ui[\\/]door[\\/](let-out|use-let-out|copy-out)/;
 
-/** What the page or a worker needs at once is one file: twenty small ones compress worse and need more requests. */
-const oneFirstChunk = (name: string): BuildOptions['rolldownOptions'] => ({
-  output: {
-    codeSplitting: {
-      groups: [
-        { name, tags: ['$initial'] },
-        { name: 'door', test: DOOR },
-      ],
-    },
-  },
-});
-
 export default defineConfig({
   // Relative, so that one build runs from any folder of any static host.
   base: './',
@@ -98,18 +86,17 @@ export default defineConfig({
     msw({ mode: 'worker-only' }),
     firstDatacenter(),
     relaxPolicyInDevelopment(),
+    workerBuild({
+      shared: 'src/engine',
+      chunks: { simulation: 'src/worker/simulation.worker.ts', desk: 'src/engine/desk.ts' },
+      plugins: [fetchAgainAfterFailure()],
+    }),
     fetchAgainAfterFailure(),
     manual(),
     listFiles(),
   ],
   resolve: {
     alias: { tldts: fileURLToPath(new URL('./scripts/stubs/tldts.ts', import.meta.url)) },
-  },
-  // The React Compiler has no business in the simulation.
-  worker: {
-    format: 'es',
-    plugins: () => [separateWorkerEntry(), fetchAgainAfterFailure()],
-    rolldownOptions: oneFirstChunk('worker'),
   },
   build: {
     target: 'es2022',
@@ -124,7 +111,17 @@ export default defineConfig({
     },
     // Fonts and scripts as data: URLs would be refused by the policy.
     assetsInlineLimit: 0,
-    rolldownOptions: oneFirstChunk('first'),
+    rolldownOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            // What the page needs at once is one file: twenty small ones compress worse and need more requests.
+            { name: 'first', tags: ['$initial'] },
+            { name: 'door', test: DOOR },
+          ],
+        },
+      },
+    },
     chunkSizeWarningLimit: 800,
     // Of the packages that are part of the build.
     license: { fileName: 'licenses.md' },

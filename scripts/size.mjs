@@ -11,6 +11,8 @@ import { pathToRead } from '../src/lab/typed-path.mjs';
 /** The page has its own limit, so that the rest is left to the rules that the engine needs from the start. */
 const limit = 280_000;
 const pageLimit = 164_500;
+/** Every visitor downloads all scripts in the end. A second copy of the engine would not fit. */
+const allLimit = 2_500_000;
 const dist = pathToRead(process.argv[2] ?? fileURLToPath(new URL('../dist', import.meta.url)));
 
 const gridViews = /^(hosts|virtual-machines|storage|jobs)-view-/;
@@ -67,6 +69,7 @@ const rows = [...needed].map((file) => ({
 rows.sort((a, b) => b.gzip - a.gzip);
 const total = rows.reduce((sum, row) => sum + row.gzip, 0);
 const ofPage = total - weight(closure(workers));
+const all = weight(chunks.map(inAssets));
 
 const kB = (bytes) => `${(bytes / 1000).toFixed(1)} kB`.padStart(10);
 console.log('before the first live grid'.padEnd(52), '  minified', '      gzip');
@@ -75,12 +78,14 @@ console.log('the page alone'.padEnd(63), kB(ofPage));
 console.log('its limit'.padEnd(63), kB(pageLimit));
 console.log('total'.padEnd(63), kB(total));
 console.log('limit'.padEnd(63), kB(limit));
+console.log('all scripts of the build'.padEnd(63), kB(all));
+console.log('their limit'.padEnd(63), kB(allLimit));
 
 if (named.length === 0 || views.length === 0) {
   console.error('The page has no script, or no view has a grid. The build or this script is faulty.');
   process.exit(1);
 }
-const excess = Math.max(total - limit, ofPage - pageLimit);
+const excess = Math.max(total - limit, ofPage - pageLimit, all - allLimit);
 if (excess > 0) {
   console.error(`Over the limit by ${kB(excess).trim()}. Load some of the code later, or remove it.`);
   process.exit(1);

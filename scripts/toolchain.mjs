@@ -125,7 +125,7 @@ const sources = [
   'scripts/manual',
   'scripts/stubs',
   'scripts/list-files.ts',
-  'scripts/worker-entry.ts',
+  'scripts/worker-build.ts',
   'index.html',
   'vite.config.ts',
   'package-lock.json',

@@ -19,12 +19,14 @@ const controlsOf = (page: Page): Promise<string[]> =>
     return Array.from(new Set(controls), (one) => (one.ariaLabel ?? one.innerText).slice(0, 40));
   });
 
-test('given a first visit, then the screen and the menus stay within their limits @main', async ({ page }) => {
-  await Lab.open(page);
+test('given a first visit, then the screen and the menus stay within their limits @main', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
   await page.getByRole('button', { name: 'Cut the power to HVNODE02' }).waitFor();
   await page.getByRole('button', { name: /^VM-LNX01/ }).waitFor();
   await page.getByRole('button', { name: /2025/ }).waitFor();
-  await page.waitForLoadState('networkidle');
+  await expect.poll(() => lab.seconds()).toBeGreaterThan(8 * 3_600 + 2);
   const controls = await controlsOf(page);
   expect(controls.length, `of ${controls.join(' | ')}`).toBeLessThanOrEqual(LIMITS.controls);
   const words = (await page.locator('body').innerText()).trim().split(/\s+/);
@@ -39,7 +41,6 @@ test('given a first visit, then the screen and the menus stay within their limit
     await page.getByRole('menu').waitFor({ state: 'hidden' });
   }
   expect(entries.length, `of ${entries.join(' | ')}`).toBeLessThanOrEqual(LIMITS.menuEntries);
-  console.log('COUNT', controls.length, controls.join('|'), words.length, words.join(' '), entries.length);
 });
 
 type Clicks = [Locator, Locator?, Locator?];
@@ -62,9 +63,9 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
     await expect(sentence(page)).toContainText(/VM-SQL01 .*HVNODE04/);
   },
   'turn off the array, and repair it': async ({ page }) => {
-    await click(drawn(page, /^MD3000i/), onCard(page, /^Turn off/));
+    await click(drawn(page, /^MD3000i/), onCard(page, /^Turn the array off/));
     await expect(drawn(page, /^MD3000i/)).toHaveAttribute('data-state', 'failed');
-    await click(drawn(page, /^MD3000i/), onCard(page, /^Turn .*on/));
+    await click(drawn(page, /^MD3000i/), onCard(page, /^Turn the array on/));
     await expect(drawn(page, /^MD3000i/)).toHaveAttribute('data-state', 'fine');
   },
   'see the same failure on 2025': async (lab) => {
@@ -80,8 +81,12 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
   },
   'begin a lesson on quorum': async ({ page }) => {
     const learn = page.getByRole('dialog', { name: 'Learn' });
-    await click(button(page, /^Learn$/), learn.getByRole('button', { name: /need a witness/ }), learn.getByRole('region', { name: /^Try/ }).locator('.ui-button'));
-    await expect(page.getByRole('complementary', { name: /^Lesson/ })).toContainText(/quorum|vote/i);
+    await click(
+      button(page, /^Learn$/),
+      learn.getByRole('button', { name: /need a witness/ }),
+      learn.getByRole('region', { name: /^Try/ }).locator('.ui-button'),
+    );
+    await expect(page.getByRole('complementary', { name: 'Why a cluster needs quorum' })).toBeVisible();
   },
   'read the manual': async ({ page }) => {
     const opened = page.context().waitForEvent('page');

@@ -14,8 +14,7 @@ test('given the reference datacenter, when it is opened on 2025, then a failover
     await lab.killNode('HVNODE03');
     await lab.advance(200_000);
     await version('2025').press('Enter');
-    await expect(version('2025')).toHaveAttribute('aria-pressed', 'true');
-    await expect(version('2025')).toBeFocused();
+    await expect(page.getByTitle('This datacenter runs Windows Server 2025')).toBeFocused();
     await expect(page.getByText('Your actions were not repeated.')).toBeVisible();
   });
 

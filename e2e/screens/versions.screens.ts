@@ -10,7 +10,7 @@ tour(
         .getByRole('group', { name: 'Version of Windows Server' })
         .getByRole('button', { name, exact: true });
     await version('2025').click();
-    await expect(version('2025')).toHaveAttribute('aria-pressed', 'true');
+    await expect(page.getByTitle('This datacenter runs Windows Server 2025')).toBeFocused();
     await lab.killNode('HVNODE02');
     await lab.advance(400_000);
     await lab.show('Overview');

@@ -31,7 +31,9 @@ tour('window: panes, tips and notices', async ({ page, lab, look }) => {
   await expect(page.getByRole('tooltip')).toContainText(/^HVCLUSTER-\w{53}$/);
   await look('window-longest-name');
   await lab.runFile(sample('reference'), 20_000);
-  await lab.act('Collapse the Actions pane');
+  await page.getByRole('menuitem', { name: 'View' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'Actions' }).click();
+  await page.keyboard.press('Escape');
   await lab.row('Virtual Machines', 'VM-SQL01').dragTo(page.getByRole('treeitem', { name: /^MD3000i/ }));
   await page.getByText('Nothing was moved').hover();
   await look('window-notice');

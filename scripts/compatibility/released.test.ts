@@ -125,13 +125,19 @@ describe.each(releasesWith('stories'))('given stories written for %s', (release)
   );
 });
 
+/** Where the content of a former view is now. */
+const MOVED: Partial<Record<string, object>> = {
+  map: { view: 'overview' },
+  validation: { view: 'hosts', tab: 'validation' },
+};
+
 describe.each(releasesWith('addresses'))('given addresses of %s', (release) => {
   const { places, questions } = readCopy(release, 'addresses');
 
   it.each(Object.entries(places))(
     'when %s is followed, then it leads to the same place',
     (address, place) => {
-      expect(readPlace(address)).toMatchObject(place);
+      expect(readPlace(address)).toMatchObject({ ...place, ...MOVED[place.view] });
     },
   );
 

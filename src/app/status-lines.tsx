@@ -24,10 +24,16 @@ const MAY_DIFFER =
 function PastNotice() {
   const mayDiffer = useDatacenter(({ past }) => past?.mayDiffer);
   const name = useDatacenter(({ branch, branches }) => branches.find(({ id }) => id === branch)?.name);
+  // Until the window has shown anything else, the present of the only branch is no news.
+  const isElsewhere = useDatacenter(({ past, branches }) => past !== null || branches.length > 1);
+  const [isNews, setNews] = useState(false);
+  if (isElsewhere && !isNews) setNews(true);
   return (
     <>
       <p className="ui-visually-hidden">
-        {name && `Showing the ${mayDiffer === undefined ? 'present' : 'past'} of the branch ${name}`}
+        {isNews &&
+          name &&
+          `Showing the ${mayDiffer === undefined ? 'present' : 'past'} of the branch ${name}`}
       </p>
       {mayDiffer && (
         <p className="app-notice">

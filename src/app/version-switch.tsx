@@ -1,5 +1,5 @@
 /** The version of the open datacenter, with the same datacenter on other versions one click away. */
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useOpenOnVersion, useVersionOffers } from '../client/other-versions.ts';
 import {
   fullName,
@@ -55,24 +55,43 @@ function Choices({ open }: { open: Version }) {
   const readOnly = useReadOnly();
   const notify = useNotify();
   const openOn = useOpenOnVersion(notify);
+  // The button that was pressed becomes the label of the open version, which takes over its focus.
+  const label = useRef<HTMLElement>(null);
+  const chosen = useRef<Version>(null);
+  useEffect(() => {
+    if (chosen.current === open) label.current?.focus();
+    chosen.current = null;
+  }, [open]);
   const button = (offer: Offer) => {
     const { version } = offer;
-    const isOpen = version === open;
-    const reason = isOpen ? undefined : (readOnly ?? offer.reason);
+    if (version === open)
+      return (
+        <b
+          key={version}
+          ref={label}
+          tabIndex={-1}
+          aria-current
+          title={`This datacenter runs ${fullName(version)}`}
+        >
+          {shortName(version)}
+        </b>
+      );
+    const reason = readOnly ?? offer.reason;
     // A finger has no tip, so a tap on a gray version tells the reason, too.
-    const choose = () =>
-      reason
-        ? notify({ kind: 'info', title: `Not available on ${fullName(version)}`, text: reason })
-        : void openOn({ version });
+    const choose = () => {
+      if (reason)
+        return notify({ kind: 'info', title: `Not available on ${fullName(version)}`, text: reason });
+      chosen.current = version;
+      void openOn({ version });
+    };
     return (
       <button
         key={version}
         type="button"
-        aria-pressed={isOpen}
         aria-disabled={reason !== undefined || undefined}
         data-reason={reason}
-        title={isOpen ? `This datacenter runs ${fullName(version)}` : (reason ?? tipOf(offer))}
-        onClick={isOpen ? undefined : choose}
+        title={reason ?? tipOf(offer)}
+        onClick={choose}
       >
         {shortName(version)}
       </button>

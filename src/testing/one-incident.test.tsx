@@ -131,14 +131,14 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
 
   const { headline, figures, line, stage, report } = await drawn(look);
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
-  const waited = isOver ? `${machines > 1 ? 'up to ' : ''}${wait}.` : `Users have waited ${wait}.`;
+  const waited = isOver ? `${machines > 1 ? 'up to ' : ''}${wait}.` : `Users have been waiting ${wait}.`;
   const amount = amountText(incident.cost.total, incident.cost.currency).replace(/\s/g, ' ');
   const began = timeText(file.startsAt, from);
   const [diagnosed] = diagnosisOf(look.world, 'text')[0]
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  expect(figures, `in ${where}`).toContain(`${isOver ? 'Users waited' : 'Users have been waiting'}${wait} `);
+  expect(figures, `in ${where}`).toContain(`${isOver ? 'Users waited' : 'Users have waited'}${wait} `);
   expect(figures, `in ${where}`).toContain(`Downtime cost${amount} `);
   expect(stage, `in ${where}`).toContain(
     `${planned ? 'planned downtime' : isOver ? 'last outage' : 'outage'}: ${wait};`,

@@ -1,5 +1,7 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Action } from './action.ts';
+import { PaneEntriesContext } from './column.ts';
 import { Panes } from './panes.tsx';
 import { ViewLayout } from './view-layout.tsx';
 
@@ -46,13 +48,16 @@ describe('the frame of a view', () => {
 
 describe('the actions pane', () => {
   it('given that it was collapsed, when a view is opened again, then it is still collapsed', () => {
-    render(view());
-    fireEvent.click(screen.getByRole('button', { name: 'Collapse the Actions pane' }));
+    const entries: Action[] = [];
+    render(<PaneEntriesContext value={(given) => entries.push(...given)}>{view()}</PaneEntriesContext>);
+    act(() => entries.find(({ label }) => label === 'Actions')!.run!());
     cleanup();
     render(view());
     expect(screen.queryByText('Pause Node')).toBeNull();
     fireEvent.click(screen.getByRole('button', { name: 'Expand the Actions pane' }));
     expect(screen.getByText('Pause Node')).toBeTruthy();
+    fireEvent.click(screen.getByRole('button', { name: 'Collapse the Actions pane' }));
+    expect(screen.queryByText('Pause Node')).toBeNull();
   });
 });
 

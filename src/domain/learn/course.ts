@@ -5,7 +5,7 @@ export const COURSE = [
   { id: 'why-quorum', title: 'Why a cluster needs quorum', minutes: 4 },
   { id: 'the-witness', title: 'The witness', minutes: 5 },
   { id: 'one-disk-one-owner', title: 'One disk, one owner', minutes: 5 },
-  { id: 'two-of-everything', title: 'Two of everything', minutes: 5 },
+  { id: 'two-of-everything', title: 'Two of everything', minutes: 4 },
   { id: 'maintenance-and-patching', title: 'Maintenance and patching', minutes: 3 },
   { id: 'domain-controllers', title: 'Domain controllers', minutes: 3 },
   { id: 'guest-clusters', title: 'Clusters inside virtual machines', minutes: 3 },

@@ -98,7 +98,9 @@ export const Node = memo(({ row, layout }: NodeProps) => {
         {isTarget && <MoveHere carried={offer} to={id} host={name} room={room} />}
         {isFree && <p className="map-room">{row.free}</p>}
         <div className="map-notes">
-          {look.word === NO_POWER && room.h >= SIGN_HEIGHT && <Icon name="power" size={36} className="map-sign" />}
+          {look.word === NO_POWER && room.h >= SIGN_HEIGHT && (
+            <Icon name="power" size={36} className="map-sign" />
+          )}
           {notes.map(({ tone, text }) => (
             <p key={text} className={`map-${tone}`}>
               {tone === 'warning' && text !== aside && <Shape tone={tone} />} {text}

@@ -59,6 +59,9 @@ export function Storage({ rows, scene, layout, first }: StorageProps) {
             </Fragment>
           );
         })}
+        {!small && arrays.length === 1 && arrays[0].state === 'fine' && rows.length > 1 && (
+          <span className="ui-muted">Shared storage</span>
+        )}
         {first && <Unowned scene={scene} layout={layout} />}
       </div>
       {grid.rows > 0 && (

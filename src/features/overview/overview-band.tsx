@@ -40,7 +40,7 @@ const useFirstResult = (): Headline | null => {
 const welcome = (isTouch: boolean): Headline => ({
   tone: 'calm',
   sentence: 'A simulated Hyper-V cluster. Break it.',
-  detail: `Cut the power, or ${isTouch ? 'tap' : 'click'} anything in the picture.`,
+  detail: `Cut the power, or ${isTouch ? 'tap' : 'click'} anything below.`,
 });
 
 export function OverviewBand() {

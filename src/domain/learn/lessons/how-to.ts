@@ -1,4 +1,4 @@
 /** Instructions that several lessons share. */
 
-export const howToKill = (host: string): string => `- Choose *Search*, type *kill ${host}*, and press Enter.
-- Choose *Kill ${host}*.`;
+export const howToKill = (host: string): string => `- Choose *${host}* in the picture.
+- Choose *Kill node*.`;

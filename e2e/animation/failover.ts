@@ -1,4 +1,4 @@
-/** Writes `docs/failover.gif`: a node of the reference datacenter loses power, and its virtual machines fail over. */
+/** Writes `docs/failover.gif` and `docs/overview.png`: a node of the reference datacenter loses power, and its virtual machines fail over. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { FactName } from '../../src/domain/facts.ts';
@@ -39,8 +39,9 @@ test('the animation of the README', async ({ page }) => {
     const instants = [from, ...Array.from({ length: Math.max(0, later) }, (_, n) => from + (n + 1) * stepMs)];
     return instants.map((at) => ({ at, shownMs }));
   });
-  const lab = await Lab.visit(page, '#/map');
-  const view = page.getByRole('region', { name: 'Overview', exact: true });
+  const lab = await Lab.visit(page);
+  // The clock is paused only so that each frame is exact.
+  await page.evaluate(() => document.styleSheets[0].insertRule('.app-pace { visibility: hidden }'));
   const stills: Still[] = [];
   for await (const _ of instantsOnMap(
     lab,
@@ -48,11 +49,19 @@ test('the animation of the README', async ({ page }) => {
     shots.map(({ at }) => at),
   ))
     stills.push({
-      png: await view.screenshot({ animations: 'disabled' }),
+      png: await page.screenshot({ animations: 'disabled' }),
       shownMs: shots[stills.length].shownMs,
     });
   const gif = gifOf(stills);
   expect(gif.length).toBeLessThan(MOST_BYTES);
   writeFileSync(new URL('../../docs/failover.gif', import.meta.url), gif);
   console.log(`docs/failover.gif: ${stills.length} frames, ${gif.length} bytes`);
+});
+
+test('the picture of the README', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await Lab.visit(page);
+  await page.getByRole('button', { name: /^VM-SQL01/ }).click();
+  await expect(page.getByText(/of downtime$/)).toHaveCount(3);
+  await page.screenshot({ path: 'docs/overview.png', animations: 'disabled' });
 });

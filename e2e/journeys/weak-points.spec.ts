@@ -17,7 +17,7 @@ test('given an imported datacenter, when its weak points are watched and it is s
   await expect(page.getByRole('heading', { name: /^Survives any one host/ })).toBeVisible();
 
   await test.step('a failure plays on the Map, and Escape leads back to its row', async () => {
-    const row = page.getByRole('button', { name: 'Play on the Map: Loss of HVNODE02', exact: true });
+    const row = page.getByRole('button', { name: 'Watch it: Loss of HVNODE02', exact: true });
     await row.click();
     await expect(dialog.getByRole('heading', { name: /^HVNODE02 lost power/ })).toBeVisible();
     await dialog.getByRole('button', { name: 'Go to the end' }).click();

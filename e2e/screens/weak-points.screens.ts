@@ -8,7 +8,7 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   await lab.show('Risks');
   await finished();
   await look('weak-points');
-  await page.getByRole('button', { name: 'Play on the Map: Loss of HVNODE02', exact: true }).click();
+  await page.getByRole('button', { name: 'Watch it: Loss of HVNODE02', exact: true }).click();
   await dialog.getByRole('button', { name: 'Go to the end' }).click();
   await dialog.getByRole('heading', { name: /available again/ }).waitFor();
   await look('weak-points-failure');

@@ -47,7 +47,7 @@ const Row = memo(function Row({ place, failure, cell, watch }: RowProps) {
     <tr>
       <th scope="row">
         {cell && cell.verdict !== 'unknown' ? (
-          <LinkButton label={`Play on the Map: ${caseTitle(failure)}`} onClick={() => watch(place)}>
+          <LinkButton label={`Watch it: ${caseTitle(failure)}`} onClick={() => watch(place)}>
             <Icon name="play" />
             {failure.subject}
           </LinkButton>

@@ -36,8 +36,8 @@ function Item({ point, analysis: { cases }, isRunning, watch }: ListProps & { po
         <Caveats topics={point.caveats} />
       </div>
       <div className="weak-buttons">
-        <Button icon="play" aria-label={`Play on the Map: ${title}`} onClick={() => watch(worst)}>
-          Play on the Map
+        <Button icon="play" aria-label={`Watch it: ${title}`} onClick={() => watch(worst)}>
+          Watch it
         </Button>
         {remedy?.found && (
           <Button

@@ -43,7 +43,7 @@ const press = (...keys: string[]) => {
 it('given a result, then each verdict has its words and caveats, and the keys lead to a cell and play it', async () => {
   opened(async () => ANALYSIS).showView();
   await screen.findByRole('heading', { name: /^Survives any one host/ });
-  expect(screen.getByLabelText('Play on the Map: Loss of NODE1').closest('tr')!.textContent).toMatch(
+  expect(screen.getByLabelText('Watch it: Loss of NODE1').closest('tr')!.textContent).toMatch(
     /Recovers \(on assumptions\)VM01 is down for/,
   );
   const grid = screen.getByRole('grid', { name: /^One host in maintenance/ });

@@ -168,8 +168,15 @@ export type Blocker =
   | { kind: 'serviceHung'; host: HostId; until: SimMs }
   /** `owners` are its possible owners, none of which can take it. */
   | { kind: 'noOwner'; owners: Absent[] }
-  /** Its disks are in `site`, where no node can run it. `copyIn` has a copy that a failover would make writable. */
-  | { kind: 'site'; site: SiteId; why: 'lost' | 'cutOff' | 'noNode'; copyIn: SiteId | null }
+  /** Its disks are in `site`, where no node can run it. `copyIn` has a copy that a failover would make writable;
+   * with `isAutomatic`, the cluster will do that. */
+  | {
+      kind: 'site';
+      site: SiteId;
+      why: 'lost' | 'cutOff' | 'noNode';
+      copyIn: SiteId | null;
+      isAutomatic?: true;
+    }
   | { kind: 'siteFailover'; site: SiteId; to: SiteId }
   | { kind: 'notClustered'; host: Absent; startsWithHost: boolean }
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */

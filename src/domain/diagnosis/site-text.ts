@@ -5,7 +5,7 @@ import type { Explanation, Verbs, Words } from './wording.ts';
 type Context = Pick<Words, 'nameOf'> & { who: string; v: Verbs; one: Verbs };
 
 export const explainSite = (
-  { site, why, copyIn }: Extract<Blocker, { kind: 'site' }>,
+  { site, why, copyIn, isAutomatic }: Extract<Blocker, { kind: 'site' }>,
   { who, v, one, nameOf }: Context,
 ): Explanation => {
   if (why === 'noNode')
@@ -20,7 +20,9 @@ export const explainSite = (
     next:
       copyIn === null
         ? `No other site has a usable copy, so ${repair}.`
-        : `Fail over to the copies in ${nameOf(copyIn)}, or ${repair}.`,
+        : isAutomatic
+          ? `The cluster will fail over to the copies in ${nameOf(copyIn)} automatically.`
+          : `Fail over to the copies in ${nameOf(copyIn)}, or ${repair}.`,
   };
 };
 

@@ -19,7 +19,11 @@ import { troubles } from '../troubles.ts';
 import { incidentsIn } from '../../engine/business/incidents.ts';
 
 export const DATACENTERS = ['reference', 'two-node', 'r2-shared-volumes'] as const;
-export type DatacenterName = (typeof DATACENTERS)[number] | 'two-sites' | 'cloud-witness';
+export type DatacenterName =
+  | (typeof DATACENTERS)[number]
+  | 'two-sites'
+  | 'four-in-two-sites'
+  | 'cloud-witness';
 
 const fileOf = (name: DatacenterName): object =>
   JSON.parse(

@@ -36,7 +36,7 @@ describe('the recovery plan', () => {
       texts: ['Restore power to HVNODE02'],
       protection: ['Restore power to HVNODE01', 'Restore power to HVNODE03'],
       outlook: expect.stringMatching(
-        /^One node is enough\. All 16 virtual machines will be back in about \d+ min\. .* The other fault can wait\.$/,
+        /^One node is enough\. All 16 virtual machines will be back within \d+ min\. .* The other fault can wait\.$/,
       ),
       orders: ['HVNODE02', 'HVNODE01', 'HVNODE03'].map((host) => ({
         at: 9 * MINUTE,
@@ -78,7 +78,7 @@ describe('the recovery plan', () => {
       texts: [],
       protection: ['Restore power to HVNODE02'],
       outlook:
-        'All 4 virtual machines will be back automatically in about 2 min. Protection will be restored in about 6 min.',
+        'All 4 virtual machines will be back automatically within 2 min. Protection will be restored within 6 min.',
     });
   });
 

@@ -38,6 +38,10 @@ const isCandidate = (world: ReadWorld, id: ClusterId, source: ArrayId): boolean 
 const isInSync = (world: ReadWorld, source: ArrayId): boolean =>
   whyUnusable(world, source) === null && copyOf(world, source).workLostMs === 0;
 
+/** Whether the cluster will make the copies of an array writable, once no node can take a group whose disks are there. */
+export const willTakeOver = (world: ReadWorld, cluster: ClusterId, source: ArrayId): boolean =>
+  isCandidate(world, cluster, source) && isInSync(world, source);
+
 const arraysOf = (world: ReadWorld, group: GroupId): Set<ArrayId> =>
   new Set(lunsOfGroup(world, group).map((lun) => world.luns[lun].array));
 

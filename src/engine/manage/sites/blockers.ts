@@ -6,6 +6,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { isLost, sitesReach } from '../../hardware/sites.ts';
 import { lunsOfGroup } from '../../cluster/site-storage.ts';
+import { willTakeOver } from './automatic.ts';
 import { takingOver } from './due.ts';
 
 /** The site with a copy of a LUN that can be made writable. */
@@ -21,7 +22,8 @@ export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null =>
   const luns = lunsOfGroup(world, group);
   const sites = luns.flatMap((lun) => world.arrays[world.luns[lun].array].site ?? []);
   if (sites.length === 0) return null;
-  const { nodes, component } = world.clusters[world.groups[group].cluster];
+  const { cluster, stranded } = world.groups[group];
+  const { nodes, component } = world.clusters[cluster];
   const siteOf = (node: string) => world.hosts[world.nodes[node].host].site;
   const [site] = sites;
   if (sites.some((other) => other !== site) || nodes.every((node) => siteOf(node) !== site))
@@ -32,7 +34,9 @@ export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null =>
   const copyIn = others.every((other) => other === copy) ? copy : null;
   if (copyIn !== null && isLost(world, site) && luns.every((lun) => takingOver(world, world.luns[lun].array)))
     return { kind: 'siteFailover', site, to: copyIn };
-  return { kind: 'site', site, why: isLost(world, site) ? 'lost' : 'cutOff', copyIn };
+  const isAutomatic = !stranded && luns.every((lun) => willTakeOver(world, cluster, world.luns[lun].array));
+  const why = isLost(world, site) ? 'lost' : 'cutOff';
+  return { kind: 'site', site, why, copyIn, ...(isAutomatic && { isAutomatic }) };
 };
 
 type Machine = ReadWorld['vms'][string];

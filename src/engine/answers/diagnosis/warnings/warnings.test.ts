@@ -34,7 +34,7 @@ describe('the warnings of the diagnosis', () => {
       warnings: ['HVNODE02 has no power. Restore power to HVNODE02.'],
       steps: ['Restore power to HVNODE02'],
       outlook: expect.stringMatching(
-        /^No virtual machine is waiting for a repair\. Protection will be restored in about \d min\.$/,
+        /^No virtual machine is waiting for a repair\. Protection will be restored within \d min\.$/,
       ),
     });
   });

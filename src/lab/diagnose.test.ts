@@ -38,7 +38,7 @@ describe('diagnose', () => {
       '  05:00.000  Turn on ARRAY1',
       '  05:00.000  Restore power to NODE2',
       expect.stringMatching(
-        /^SQL01 and WEB01 will be back in about \d min.* Protection will be restored in about/,
+        /^SQL01 and WEB01 will be back within \d min.* Protection will be restored within/,
       ),
     ]);
   });

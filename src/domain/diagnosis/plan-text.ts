@@ -176,7 +176,7 @@ export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
 
 const backText = (plan: WholePlan, words: Words): string => {
   const { awaited, interrupted, back, steps, at, backAt } = plan;
-  const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}in about ${aboutText(backAt - at)}`;
+  const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
     if (interrupted.length > 0) return `${later} will go down for a while and be back ${when}.`;
@@ -252,7 +252,7 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
     mended.some(({ isIntended }) => !isIntended) || (protection.steps.length > 0 && stuck.length === 0);
   return sentences(
     restores &&
-      `Protection will be ${how} ${mendedAt === at ? 'at once' : `in about ${aboutText(mendedAt - at)}`}.`,
+      `Protection will be ${how} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     leftText('The plan does not mend this', stuck, words),

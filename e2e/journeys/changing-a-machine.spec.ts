@@ -40,10 +40,10 @@ test('given a Linux guest, when its properties change and it is deleted, then ea
     await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
       /VM-WIKI.*MAC address/,
     );
-    await expect(lab.statusBar).toContainText('15 of 16 virtual machines available');
+    await expect(lab.available).toContainText(/15\s*of\s16/);
     await lab.ordered(() => page.getByRole('button', { name: 'Carry out the plan' }).click());
     await lab.advance(60_000);
-    await expect(lab.statusBar).toContainText('16 of 16 virtual machines available');
+    await expect(lab.available).toContainText(/16\s*of\s16/);
   });
 
   await test.step('it leaves the cluster, and joins it again', async () => {

@@ -61,6 +61,7 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
   'quick migrate a machine': async ({ page }) => {
     await click(drawn(page, /^VM-SQL01/), drawn(page, /^Move .*HVNODE04/));
     await expect(sentence(page)).toContainText(/VM-SQL01 .*HVNODE04/);
+    await expect(drawn(page, /^HVNODE04/)).toBeFocused();
   },
   'turn off the array, and repair it': async ({ page }) => {
     await click(drawn(page, /^MD3000i/), onCard(page, /^Turn the array off/));
@@ -76,6 +77,7 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
     await click(button(page, /^Repeat this failure on 2025/));
     await expect(page.getByRole('heading', { level: 1 })).toContainText('2025');
     await expect(sentence(page)).toContainText('HVNODE02');
+    await expect(sentence(page).getByRole('heading')).toBeFocused();
     await lab.advance(600_000);
     await expect(sentence(page)).toContainText(/waited 4\smin/);
   },

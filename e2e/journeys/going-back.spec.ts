@@ -11,6 +11,8 @@ test('given a failover, when it is followed again by keyboard and continued othe
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 180_000);
   const main = await lab.hash();
 
+  await page.goto('./#/overview?tab=charts');
+  await page.locator('.performance').waitFor();
   await lab.strip.waitFor();
   await press('Shift+F6');
   await expect(lab.strip).toBeFocused();

@@ -9,7 +9,7 @@ import { shapesOnMap } from '../shapes.ts';
 const placesOn = (page: Page) =>
   page
     .getByRole('button', { name: /^(VM|LUN)-/ })
-    .evaluateAll((all) => all.map((one) => `${one.ariaLabel} ${one.getBoundingClientRect().x}`));
+    .evaluateAll((all) => all.map((one) => `${one.getAttribute('title')} ${one.getBoundingClientRect().x}`));
 
 test('given a failover paused while tiles travel, then another window shows the same, and one with reduced motion shows them arrived', async ({
   page,

@@ -26,12 +26,19 @@ export const moveToVersion = (cluster: ScenarioCluster, { hosts, vms }: Scenario
   for (const host of hosts) if (host.os !== undefined && cluster.nodes.includes(host.name)) host.os = os;
 };
 
-/** Returns `"vcpus" of VM-SQL01` for `vms[3].vcpus`: no file is in sight in which the user could look that up. */
+const SETTINGS: Partial<Record<string, string>> = {
+  quorumModel: 'the quorum model',
+  vcpus: 'the virtual processors',
+  ramMB: 'the memory',
+};
+
+/** Returns "the memory of VM-SQL01" for `vms[3].ramMB`: no file is in sight in which the user could look that up. */
 const placeOf = (field: string, scenario: Scenario): string => {
   const match = /^(clusters|hosts|vms)\[(\d+)\]\.(.+?)(\[\d+\])?$/.exec(field);
   if (!match) return `"${field}"`;
   const [, list, index, setting] = match;
-  return `"${setting}" of ${scenario[list as 'clusters' | 'hosts' | 'vms'][Number(index)].name}`;
+  const words = SETTINGS[setting] ?? `the setting "${setting}"`;
+  return `${words} of ${scenario[list as 'clusters' | 'hosts' | 'vms'][Number(index)].name}`;
 };
 
 /**

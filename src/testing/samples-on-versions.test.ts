@@ -17,7 +17,7 @@ const LACKED_BY_2008: Record<string, RegExp> = {
   'cloud-witness.json': /cloud witness/,
   'four-in-two-sites.json': /cloud witness/,
   'r2-shared-volumes.json': /"checkHeartbeat" of \S+\. .* does not have this setting/,
-  'three-nodes.json': /"vcpus" of \S+\. The value is 8, but .* at most 4/,
+  'three-nodes.json': /virtual processors of \S+\. The value is 8, but .* at most 4/,
 };
 
 it.each(Object.entries(LACKED_BY_2008))(
@@ -64,6 +64,6 @@ it('given a setting that 2008 lacks, when the datacenter is moved there, then th
   const moved = onVersion(scenarioIn(fileOf('two-node.json')), '2025') as Scenario;
   moved.clusters[0].resiliencyPeriodSeconds = 10;
   expect(onVersion(moved, '2008')).toEqual({
-    reason: expect.stringContaining('because of "resiliencyPeriodSeconds" of ') as string,
+    reason: expect.stringContaining('because of the setting "resiliencyPeriodSeconds" of ') as string,
   });
 });

@@ -102,7 +102,7 @@ const aboutOf = (id: string, tables: Tables): string => {
   const vm = lookUp(tables.vms, id);
   if (vm) return `${APPS[vm.app].label}, ${formatMB(vm.ramMB)}`;
   const host = lookUp(tables.hosts, id);
-  if (host) return formatQuantity(host.vms.length, 'virtual machine');
+  if (host) return host.power.kind === 'on' ? formatQuantity(host.vms.length, 'virtual machine') : '';
   const lun = lookUp(tables.luns, id);
   return lun ? formatMB(lun.sizeMB) : '';
 };

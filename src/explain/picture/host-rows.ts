@@ -154,7 +154,8 @@ export const hostRowOf = (host: Host, state: DatacenterState): HostRow => {
     host.name,
     look.text,
     vote !== null && (vote === 1 ? '1 vote' : 'no vote'),
-    formatQuantity(host.vms.length, 'virtual machine'),
+    // A host without power runs nothing, but its box shows the virtual machines that wait for a new one.
+    isOn && formatQuantity(host.vms.length, 'virtual machine'),
     isOn && `${memory} used`,
     heartbeats && `${heartbeats.missed} of ${heartbeats.threshold} heartbeats missed`,
     ...links.warnings,

@@ -127,7 +127,7 @@ export function Squares({ row, layout, height }: MachinesProps) {
           ))}
           {news.more > 0 && (
             <span className="ui-muted" aria-hidden="true">
-              and {news.more} more
+              and {news.more} above
             </span>
           )}
         </div>

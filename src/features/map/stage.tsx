@@ -48,7 +48,11 @@ export function Stage(props: StageProps) {
     const thing = thingOf(event.target);
     const to = offer?.targets.find((host) => (event.target as Element).closest(`[data-move="${host}"]`));
     clicked.current = to ? null : (thing?.id ?? null);
-    if (offer && to) return onDrop(offer, to);
+    if (offer && to) {
+      // Move here is gone after its click, so its host takes the focus.
+      event.currentTarget.querySelector<HTMLElement>(`button[data-id="${to}"]`)?.focus();
+      return onDrop(offer, to);
+    }
     if (thing?.element.matches('.map-cluster')) return onOpen(thing.id);
     onSelect(clicked.current);
     if (thing)

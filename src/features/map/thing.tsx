@@ -40,19 +40,13 @@ export function Thing({ id, part, label, className, style, echo, children }: Thi
     title: label,
   };
   const face = (
-    <span className="map-face" aria-hidden="true">
+    <span className="map-face" role="img" aria-label={label} aria-hidden={echo}>
       {children}
     </span>
   );
   if (echo) return <div {...common}>{face}</div>;
   return (
-    <button
-      type="button"
-      {...common}
-      tabIndex={stop === id ? 0 : -1}
-      aria-label={label}
-      aria-pressed={selected === id}
-    >
+    <button type="button" {...common} tabIndex={stop === id ? 0 : -1} aria-pressed={selected === id}>
       {face}
     </button>
   );

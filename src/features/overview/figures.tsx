@@ -21,16 +21,19 @@ import type { ViewProps } from '../../ui/view-props.ts';
 
 const CostValue = later(async () => (await import('./cost-value.tsx')).CostValue);
 
+const hasEsx = stableValue(({ tables }) => [...tables.hosts.values()].some(({ esx }) => Boolean(esx)));
+
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const clusters = useClusterHealth();
   const weakest = weakestOf(clusters);
+  const hasOthers = useDerived(hasEsx) || clusters.length > 1;
   return (
     <dl className="overview-figures">
       <Available />
       <Waiting goTo={goTo} />
       <Cost goTo={goTo} />
       {weakest ? (
-        <Tolerance cluster={weakest} name={clusters.length > 1 ? weakest.name : 'Cluster'} />
+        <Tolerance cluster={weakest} name={hasOthers ? weakest.name : 'Cluster'} />
       ) : (
         <Figure name="Clusters" value="0">
           Nothing can fail over
@@ -134,7 +137,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure name="Users waited" value={text}>
-      {planned && 'in planned downtime. '}
+      {planned ? 'in planned downtime. ' : 'for the machines. '}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -8,6 +8,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Icon, type IconName } from '../../ui/icons.tsx';
 import { useNotify } from '../../ui/notices.tsx';
+import { focusSentence } from './overview-band.tsx';
 import { Section } from './section.tsx';
 
 export type NextStepsProps = {
@@ -54,7 +55,11 @@ export function NextSteps({ onMove, onImport, onCompare }: NextStepsProps) {
           label: `Repeat this failure on ${NEWEST}`,
           why: `Is ${OS_NAMES[NEWEST]} faster?`,
           icon: 'clock',
-          run: () => void openOn({ version: NEWEST, fault }),
+          // The other datacenter has a new Overview, whose sentence is drawn with the next frame.
+          run: () =>
+            void openOn({ version: NEWEST, fault }).then(
+              (isOpen) => isOpen && requestAnimationFrame(focusSentence),
+            ),
           disabled,
         },
     {

@@ -1,10 +1,12 @@
 /** The headline. In an untouched datacenter, a failover is one click away. */
 import { useOrder } from '../../client/order.tsx';
+import { useServiceTroubles } from '../../client/services.ts';
 import { isFirstResult, isUntouched, useInject } from '../../explain/first-failover.ts';
 import { Band, useHeadline } from '../../explain/headline-band.tsx';
 import type { Headline } from '../../explain/headline.ts';
 import { endedHeadline } from '../../explain/outage-headline.ts';
 import { currentOutage } from '../../explain/outage.ts';
+import { servicesHeadline } from '../../explain/services-headline.ts';
 import { SiteButton } from '../../explain/site-button.tsx';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -43,8 +45,15 @@ const welcome = (isTouch: boolean): Headline => ({
   detail: `Cut the power, or ${isTouch ? 'tap' : 'click'} anything below.`,
 });
 
-export function OverviewBand() {
+/** Services can be slow, or still recovering, while nothing is wrong with any host or virtual machine. */
+const useHeadlineWithServices = (): Headline => {
   const headline = useHeadline();
+  const troubled = useServiceTroubles(useDatacenter((state) => state))?.troubled ?? [];
+  return headline.tone === 'calm' && troubled.length > 0 ? servicesHeadline(troubled, headline) : headline;
+};
+
+export function OverviewBand() {
+  const headline = useHeadlineWithServices();
   const result = useFirstResult();
   const isFirst = useDerived(firstVictim) !== undefined;
   const isTouch = useIsTouch();

@@ -141,6 +141,20 @@ describe('a failover', () => {
     expect(sentence()).toBe('NODE2 has no power.');
   });
 
+  it('given services that still recover after all is repaired, then the headline does not say that all is well', async () => {
+    const { engine, runUntil } = opened();
+    const vm = vmNamed(engine, 'VM01');
+    accepted(engine, 'addService', { name: 'Database', vms: [vm] });
+    const needs = [{ service: 'Database', holdsMs: 0, recoversMs: 3_600_000 }];
+    accepted(engine, 'addService', { name: 'Payroll', vms: [vmNamed(engine, 'VM02')], needs });
+    accepted(engine, 'turnOffVm', { vm });
+    runUntil(120_000);
+    accepted(engine, 'startVm', { vm });
+    runUntil(600_000);
+    await region('What is happening').findByRole('heading', { name: '1 service is unavailable.' });
+    expect(region('What is happening').getByText(/^Payroll is unavailable because /)).toBeTruthy();
+  });
+
   it('given a datacenter that cannot run on 2025, then the next steps offer another change', async () => {
     const { killNode, runUntil, versions, onCompare } = opened();
     versions.offers.mockResolvedValue([{ version: '2025', reason: 'A guest is too old.' }]);

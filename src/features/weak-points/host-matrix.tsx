@@ -121,7 +121,7 @@ function Told({ failure, cell }: { failure: Case | null; cell: Cell | null }) {
   return (
     <p className="weak-told">
       {failure === null ? (
-        <span className="ui-muted">Choose a cell to play its failure on the Map.</span>
+        <span className="ui-muted">Choose a cell to watch its failure.</span>
       ) : (
         <>
           <strong>{caseTitle(failure)}.</strong>{' '}

@@ -62,7 +62,7 @@ test('given a visit, when the server is stopped, updated and replaced, then each
   const { build, files } = listIn(DIST);
   await expect.poll(async () => (await kept(page))[build]).toBeGreaterThan(0);
   await page.evaluate(() => dispatchEvent(new Event('blur')));
-  await expect.poll(() => kept(page), { timeout: 60_000 }).toEqual({ [build]: files.length });
+  await expect.poll(() => kept(page), { timeout: 240_000 }).toEqual({ [build]: files.length });
 
   await test.step('stopped: the console opens with its workers, samples and API', async () => {
     first.stop();

@@ -1,8 +1,9 @@
-/** The actions of objects on the map, for cards, context menus and the Actions pane. */
+/** The actions of objects on the map, for context menus and the Actions pane. */
 import type { Order } from '../../client/order.tsx';
-import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
-import { WAYS, type Card, type CardEntry, type Way } from '../../explain/picture/card.ts';
+import { migrateAction, whyNoFaults, type CardTools } from '../../explain/picture/card-actions.ts';
+import type { Way } from '../../explain/picture/card.ts';
 import type { Choices } from '../../explain/picture/choices.ts';
 import type { PartChoices } from '../../explain/picture/part-faults.ts';
 import { VM_ORDERS, type VmOrder } from '../../store/vm-orders.ts';
@@ -10,19 +11,12 @@ import type { Action } from '../../ui/action.ts';
 import { placeOf } from '../../ui/place-of.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 
-export type Tools = {
+export type Tools = Omit<CardTools, 'order'> & {
   order: Order;
   goTo: ViewProps['goTo'];
   onKill: (host: HostId) => void;
   onHeal: (host: HostId) => void;
-  onResume: (host: HostId) => void;
   onInject: (on: string) => void;
-  onCommand: (name: 'evacuateNode', on: HostId) => void;
-  inject: (fault: Fault) => void;
-  /** The reason why this window cannot change anything. */
-  readOnly: string | undefined;
-  /** A drill hides its faults. */
-  veiled: boolean;
 };
 
 type HostChoices = Extract<Choices, { kind: 'host' }>;
@@ -115,44 +109,6 @@ const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tool
 const COMMON = ['startVm', 'shutDownVm', 'turnOffVm', 'saveVm', 'pauseVm', 'resumeVm'] as const;
 const RARE = ['resetVm', 'discardSavedState'] as const;
 
-const MOST_ENTRIES = 12;
-
-/** Splits the nodes of a large cluster into two submenus. */
-const inSubmenus = (nodes: Action[]): Action[] => {
-  if (nodes.length <= MOST_ENTRIES) return nodes;
-  const half = Math.ceil(nodes.length / 2);
-  return [nodes.slice(0, half), nodes.slice(half)].map((items) => ({
-    id: `from ${items[0].id}`,
-    label: `${items[0].label} to ${items[items.length - 1].label}`,
-    items,
-  }));
-};
-
-const migrateAction = (
-  way: Way,
-  { id, obstacles, targets }: VmChoices,
-  { order, readOnly }: Tools,
-): Action => {
-  const disabled =
-    readOnly ??
-    obstacles[way] ??
-    (targets.every((target) => target.disabled) ? 'No other node is available.' : undefined);
-  const nodes = targets.map((target): Action => ({
-    id: target.id,
-    label: target.name,
-    icon: 'host',
-    disabled: target.disabled,
-    run: () => void order(way, { vm: id, to: target.id }),
-  }));
-  return {
-    id: way,
-    label: WAYS[way],
-    icon: 'migrate',
-    disabled,
-    items: disabled === undefined ? inSubmenus(nodes) : undefined,
-  };
-};
-
 const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
   const { order, goTo, readOnly } = tools;
   const { id, obstacles } = choices;
@@ -176,10 +132,6 @@ const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
     },
   ];
 };
-
-const IN_A_DRILL = 'Faults cannot be injected or healed during a drill.';
-
-const whyNoFaults = ({ readOnly, veiled }: Tools) => readOnly ?? (veiled ? IN_A_DRILL : undefined);
 
 /** Injection and repair are separate entries. A single one could change its meaning just before the click. */
 const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
@@ -216,36 +168,3 @@ export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
       ];
   }
 };
-
-const entryAction = (entry: CardEntry, { choices }: Card, tools: Tools): Omit<Action, 'id' | 'label'> => {
-  const { order, readOnly: disabled } = tools;
-  switch (entry.kind) {
-    case 'inject':
-      return {
-        icon: 'bolt',
-        danger: true,
-        disabled: whyNoFaults(tools),
-        run: () => tools.inject(entry.fault),
-      };
-    case 'heal':
-      return {
-        icon: 'heal',
-        disabled: whyNoFaults(tools),
-        run: () => void order('healFault', { fault: entry.fault }),
-      };
-    case 'startVm':
-    case 'resumeVm':
-      return { icon: 'play', disabled, run: () => void order(entry.kind, { vm: entry.vm }) };
-    case 'startHost':
-      return { icon: 'power', disabled, run: () => void order('startHost', { host: entry.host }) };
-    case 'resumeNode':
-      return { icon: 'play', disabled, run: () => tools.onResume(entry.host) };
-    case 'evacuateNode':
-      return { icon: 'migrate', disabled, run: () => tools.onCommand('evacuateNode', entry.host) };
-    case 'migrate':
-      return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
-  }
-};
-
-export const cardActions = (card: Card, tools: Tools): Action[] =>
-  card.entries.map((entry, i) => ({ ...entryAction(entry, card, tools), id: String(i), label: entry.label }));

@@ -5,8 +5,6 @@ export type Size = { w: number; h: number };
 
 export const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 
-export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
-
 export const contains = ({ x, y, w, h }: Box, point: Point): boolean =>
   point.x >= x && point.x <= x + w && point.y >= y && point.y <= y + h;
 

@@ -6,6 +6,8 @@
 import { useMemo, useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useInject } from '../../explain/first-failover.ts';
+import { cardActions } from '../../explain/picture/card-actions.ts';
+import { Card, type OpenCard } from '../../explain/picture/card-view.tsx';
 import { cardOf, type Card as Entries } from '../../explain/picture/card.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
 import { recordOf } from '../../explain/picture/part-state.ts';
@@ -17,8 +19,7 @@ import type { Action } from '../../ui/action.ts';
 import { useContextMenu } from '../../ui/menu.tsx';
 import { placeOf } from '../../ui/place-of.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { actionsOf, cardActions, type Tools } from './actions.ts';
-import { Card, type OpenCard } from './card.tsx';
+import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
 import type { Point } from './geometry.ts';
 import { MapPane } from './map-pane.tsx';

@@ -1,29 +1,11 @@
 /** One tab stop for the whole picture; arrow keys go from object to object as they are placed. */
 import { useLayoutEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react';
-import { boxOf } from './geometry.ts';
-import { towards, type Direction } from './spatial.ts';
+import { nextButton } from '../../explain/picture/spatial.ts';
 import { thingOf } from './thing.tsx';
-
-const DIRECTIONS: readonly Direction[] = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'];
 
 const buttonsIn = (stage: Element | null): HTMLElement[] => [
   ...(stage?.querySelectorAll<HTMLElement>('button[data-id]') ?? []),
 ];
-
-/** Returns the button that a key leads to, null at the edge, and undefined for any other key. */
-const nextButton = (
-  buttons: HTMLElement[],
-  from: HTMLElement,
-  key: string,
-): HTMLElement | null | undefined => {
-  if (key === 'Home' || key === 'End') return buttons.at(key === 'Home' ? 0 : -1);
-  const direction = DIRECTIONS.find((one) => one === key);
-  if (!direction) return undefined;
-  // By position, because an array that serves two clusters has two buttons.
-  const items = buttons.map((button, i) => ({ id: String(i), box: boxOf(button) }));
-  const next = towards(items, String(buttons.indexOf(from)), direction);
-  return next === null ? null : buttons[Number(next)];
-};
 
 /** `ids`: the objects that the picture shows, a new list whenever their places change. */
 export const useRoving = (ids: readonly string[], selected: string | null) => {

@@ -1,24 +1,28 @@
-/** The card of an object. It is not modal, so that the free room of other hosts can be clicked while it is open. */
+/**
+ * The card of an object. It is not modal, so that the free room of other hosts can be clicked while it is open. Its parent
+ * also holds the picture: a toolbar with a `button[data-id]` for each object. Both may be in a second window.
+ */
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
 import { clamp } from '../../format/numbers.ts';
 import { ActionButton } from '../../ui/action-list.tsx';
 import type { Action } from '../../ui/action.ts';
-import type { Point } from './geometry.ts';
-import './card.css';
+import './card-view.css';
 
 /** `at`: the pointer, where the object is too large to stand beside. */
-export type OpenCard = { id: string; name: string; about: string; at: Point | null };
+export type OpenCard = { id: string; name: string; about: string; at: { x: number; y: number } | null };
 
 type CardProps = { card: OpenCard; actions: readonly Action[]; onClose: () => void };
 
 const GAP = 4;
 
-const buttonOf = (id: string) => document.querySelector<HTMLElement>(`.map-stage button[data-id="${id}"]`);
+const buttonOf = (card: HTMLElement, id: string) =>
+  card.parentElement?.querySelector<HTMLElement>(`[role=toolbar] button[data-id="${id}"]`);
 
 /** Below its object, or above it where the window ends. */
 const place = (element: HTMLElement, { id, at }: OpenCard): void => {
+  const { innerWidth, innerHeight } = element.ownerDocument.defaultView!;
   const { x, y } = at ?? { x: innerWidth / 2, y: innerHeight / 2 };
-  const anchor = (at ? null : buttonOf(id)?.getBoundingClientRect()) ?? new DOMRect(x, y, 0, 0);
+  const anchor = (at ? null : buttonOf(element, id)?.getBoundingClientRect()) ?? new DOMRect(x, y, 0, 0);
   const { width, height } = element.getBoundingClientRect();
   const isBelow = anchor.bottom + height + 2 * GAP <= innerHeight;
   const top = isBelow ? anchor.bottom + GAP : Math.max(GAP, anchor.top - height - GAP);
@@ -33,29 +37,32 @@ export function Card({ card, actions, onClose }: CardProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current!;
+    const screen = element.ownerDocument.defaultView!;
     const follow = () => place(element, card);
     follow();
     element.querySelector('button')?.focus({ preventScroll: true });
     // The object moves when the picture scrolls, or takes another size.
-    const observer = new ResizeObserver(follow);
-    observer.observe(document.querySelector('.map-stage') ?? element);
-    addEventListener('scroll', follow, true);
+    const observer = new screen.ResizeObserver(follow);
+    observer.observe(element.parentElement?.querySelector('[role=toolbar]') ?? element);
+    screen.addEventListener('scroll', follow, true);
     return () => {
       observer.disconnect();
-      removeEventListener('scroll', follow, true);
-      if (element.contains(document.activeElement) || document.activeElement?.closest('[role=menu]'))
-        buttonOf(card.id)?.focus({ preventScroll: true });
+      screen.removeEventListener('scroll', follow, true);
+      const { activeElement } = screen.document;
+      if (element.contains(activeElement) || activeElement?.closest('[role=menu]'))
+        buttonOf(element, card.id)?.focus({ preventScroll: true });
     };
   }, [card]);
 
   const close = useEffectEvent(onClose);
   useEffect(() => {
+    const screen = ref.current!.ownerDocument.defaultView!;
     const leave = ({ target }: Event) => {
-      const kept = '.map-card, .map-move, [role=menu], [data-base-ui-portal]';
-      if (target instanceof Element && !target.closest(kept)) close();
+      const kept = '.picture-card, .map-move, [role=menu], [data-base-ui-portal]';
+      if ((target as Partial<Element>).closest?.(kept) === null) close();
     };
-    addEventListener('pointerdown', leave, true);
-    return () => removeEventListener('pointerdown', leave, true);
+    screen.addEventListener('pointerdown', leave, true);
+    return () => screen.removeEventListener('pointerdown', leave, true);
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -71,7 +78,7 @@ export function Card({ card, actions, onClose }: CardProps) {
   return (
     <div
       ref={ref}
-      className="map-card"
+      className="picture-card"
       data-floating
       role="toolbar"
       tabIndex={-1}

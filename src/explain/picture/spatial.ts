@@ -1,8 +1,10 @@
 /** Where an arrow key leads from one thing of the picture to the next. */
-import { centreOf, type Box } from './geometry.ts';
 
-export type Direction = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
-export type Item = { id: string; box: Box };
+type Box = { x: number; y: number; w: number; h: number };
+type Direction = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
+type Item = { id: string; box: Box };
+
+const DIRECTIONS: readonly Direction[] = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'];
 
 /** What isn't straight ahead costs more than being far away; much further aside than ahead is another direction. */
 const OFF_AXIS = 2.5;
@@ -15,8 +17,7 @@ const isStraight = (a: Box, b: Box, direction: Direction): boolean =>
     : a.x < b.x + b.w && b.x < a.x + a.w;
 
 const cost = (from: Box, to: Box, direction: Direction): number => {
-  const [a, b] = [centreOf(from), centreOf(to)];
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const [dx, dy] = [to.x - from.x + (to.w - from.w) / 2, to.y - from.y + (to.h - from.h) / 2];
   const [ahead, aside] = {
     ArrowLeft: [-dx, Math.abs(dy)],
     ArrowRight: [dx, Math.abs(dy)],
@@ -38,4 +39,22 @@ export const towards = (items: readonly Item[], from: string, direction: Directi
     if (price < best.cost) best = { id, cost: price };
   }
   return best.id;
+};
+
+/** Returns the button that a key leads to, null at the edge, and undefined for any other key. */
+export const nextButton = (
+  buttons: HTMLElement[],
+  from: HTMLElement,
+  key: string,
+): HTMLElement | null | undefined => {
+  if (key === 'Home' || key === 'End') return buttons.at(key === 'Home' ? 0 : -1);
+  const direction = DIRECTIONS.find((one) => one === key);
+  if (!direction) return undefined;
+  // By position, because an array that serves two clusters has two buttons.
+  const items = buttons.map((button, i) => {
+    const { x, y, width: w, height: h } = button.getBoundingClientRect();
+    return { id: String(i), box: { x, y, w, h } };
+  });
+  const next = towards(items, String(buttons.indexOf(from)), direction);
+  return next === null ? null : buttons[Number(next)];
 };

@@ -1,0 +1,102 @@
+/** What the entries of a card do, on the Map and on the stage. */
+import type { Fault } from '../../domain/faults.ts';
+import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
+import type { Action } from '../../ui/action.ts';
+import { WAYS, type Card, type CardEntry, type Way } from './card.ts';
+import type { Choices } from './choices.ts';
+
+type CardOrder = {
+  (name: 'healFault', args: { fault: FaultId }): unknown;
+  (name: 'startVm' | 'resumeVm', args: { vm: VmId }): unknown;
+  (name: 'startHost', args: { host: HostId }): unknown;
+  (name: Way, args: { vm: VmId; to: HostId }): unknown;
+};
+
+export type CardTools = {
+  order: CardOrder;
+  onResume: (host: HostId) => void;
+  onCommand: (name: 'evacuateNode', on: HostId) => void;
+  inject: (fault: Fault) => void;
+  /** The reason why this window cannot change anything. */
+  readOnly: string | undefined;
+  /** A drill hides its faults. */
+  veiled: boolean;
+};
+
+type VmChoices = Extract<Choices, { kind: 'vm' }>;
+
+const MOST_ENTRIES = 12;
+
+/** Splits the nodes of a large cluster into two submenus. */
+const inSubmenus = (nodes: Action[]): Action[] => {
+  if (nodes.length <= MOST_ENTRIES) return nodes;
+  const half = Math.ceil(nodes.length / 2);
+  return [nodes.slice(0, half), nodes.slice(half)].map((items) => ({
+    id: `from ${items[0].id}`,
+    label: `${items[0].label} to ${items[items.length - 1].label}`,
+    items,
+  }));
+};
+
+export const migrateAction = (
+  way: Way,
+  { id, obstacles, targets }: VmChoices,
+  { order, readOnly }: CardTools,
+): Action => {
+  const disabled =
+    readOnly ??
+    obstacles[way] ??
+    (targets.every((target) => target.disabled) ? 'No other node is available.' : undefined);
+  const nodes = targets.map((target): Action => ({
+    id: target.id,
+    label: target.name,
+    icon: 'host',
+    disabled: target.disabled,
+    run: () => void order(way, { vm: id, to: target.id }),
+  }));
+  return {
+    id: way,
+    label: WAYS[way],
+    icon: 'migrate',
+    disabled,
+    items: disabled === undefined ? inSubmenus(nodes) : undefined,
+  };
+};
+
+const IN_A_DRILL = 'Faults cannot be injected or healed during a drill.';
+
+export const whyNoFaults = ({ readOnly, veiled }: Pick<CardTools, 'readOnly' | 'veiled'>) =>
+  readOnly ?? (veiled ? IN_A_DRILL : undefined);
+
+const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omit<Action, 'id' | 'label'> => {
+  const { order, readOnly: disabled } = tools;
+  switch (entry.kind) {
+    case 'inject':
+      return {
+        icon: 'bolt',
+        danger: true,
+        disabled: whyNoFaults(tools),
+        run: () => tools.inject(entry.fault),
+      };
+    case 'heal':
+      return {
+        icon: 'heal',
+        disabled: whyNoFaults(tools),
+        run: () => void order('healFault', { fault: entry.fault }),
+      };
+    case 'startVm':
+    case 'resumeVm':
+      return { icon: 'play', disabled, run: () => void order(entry.kind, { vm: entry.vm }) };
+    case 'startHost':
+      return { icon: 'power', disabled, run: () => void order('startHost', { host: entry.host }) };
+    case 'resumeNode':
+      return { icon: 'play', disabled, run: () => tools.onResume(entry.host) };
+    case 'evacuateNode':
+      return { icon: 'migrate', disabled, run: () => tools.onCommand('evacuateNode', entry.host) };
+    case 'migrate':
+      return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
+  }
+};
+
+export const cardActions = (card: Card, tools: CardTools): Action[] =>
+  card.entries.map((entry, i) => ({ ...entryAction(entry, card, tools), id: String(i), label: entry.label }));

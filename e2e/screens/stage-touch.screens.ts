@@ -35,6 +35,12 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
           await check(`${title} ${beat + 1}`);
         }
       }
+      await tap('Stories and menu');
+      await tap('Show the open datacenter');
+      await stage.screen.getByRole('button', { name: /^HVNODE02/ }).tap();
+      if (viewport === PHONE) await look('phone-stage-card');
+      await tap('Kill node (power loss)');
+      await expect(stage.sentence).toContainText('HVNODE02 lost power');
       await tap('Leave the stage');
       await expect(stage.screen).toBeHidden();
     });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { longNames, manyMachines, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { Stage } from '../stage.ts';
@@ -46,6 +47,49 @@ tour('stage: the open datacenter', async ({ page, lab, look }) => {
     await lab.runFile(file, at);
     await look(`stage-${name}`);
     expect.soft(await stage.faults(), name).toEqual([]);
+  }
+});
+
+tour('stage: requests from the audience', async ({ page, lab, look }) => {
+  await lab.pause();
+  const stage = await Stage.open(page);
+  const part = (name: RegExp) => stage.screen.getByRole('button', { name });
+  await stage.press('ArrowRight', 'ArrowRight');
+  await expect(part(/^HVNODE02/)).toBeFocused();
+  await stage.press('ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter');
+  await expect(stage.screen.getByRole('toolbar', { name: 'Card of MD3000i' })).toBeVisible();
+  await look('stage-card');
+  await stage.press('Enter');
+  await expect(part(/^Storage MD3000i, .*down/)).toBeFocused();
+  await stage.choose('Repair everything');
+  await expect(part(/^Storage MD3000i, .*down/)).toBeHidden();
+
+  await lab.runFile(
+    JSON.parse(readFileSync('public/stories/the-second-site/datacenter.json', 'utf8')),
+    4_000,
+  );
+  const second = await stage.secondWindow();
+  await second.screen.getByRole('button', { name: /^File share witness/ }).click();
+  await second.press('Enter');
+  await expect(second.screen.getByRole('button', { name: /^File share witness, Down/ })).toBeFocused();
+  await second.page.close();
+  await part(/^Site A/).click();
+  await part(/^Take down a site/).click();
+  await expect(part(/^Site A, Site lost/)).toBeVisible();
+  await stage.press('Escape');
+  await look('stage-requests');
+});
+
+tour('stage: time line, two writers and break-even', async ({ page, look }) => {
+  const beats = [
+    ['quorum-and-the-witness', 3, 'one disk'],
+    ['the-second-site', 3, 'work is lost'],
+    ['ten-workloads-on-one-server', 7, 'pay'],
+  ] as const;
+  for (const [story, beat, hasText] of beats) {
+    await page.goto(`./#/overview?story=${story}&beat=${beat}`);
+    await page.locator('.stage h1', { hasText }).waitFor();
+    await look(`stage-${story}`);
   }
 });
 

@@ -1,4 +1,4 @@
-/** The designs as bars: what each costs to buy and to run, and what its downtime costs. For the Cost view and the stage. */
+/** The designs as bars: what each costs to buy and to run, and what its downtime costs. */
 import { amountText } from '../domain/money/amount-text.ts';
 import type { CostPlan, DesignCost } from '../domain/money/plan.ts';
 import './design-chart.css';

@@ -7,7 +7,16 @@ import type { SimMs } from '../units.ts';
 /** `film`: slow while the cluster decides, fast while machines boot. */
 export type Pace = number | 'film';
 
-export const DETAILS = ['heartbeats', 'votes', 'disks', 'downtime', 'cost', 'plan'] as const;
+export const DETAILS = [
+  'heartbeats',
+  'votes',
+  'disks',
+  'downtime',
+  'cost',
+  'plan',
+  'timeline',
+  'writes',
+] as const;
 
 /** A part of the datacenter, by the names of what belongs to it. `of`: the names that the story gives. */
 export type Side = { label: string; of: string[]; clusters: string[]; hosts: string[]; vms: string[] };
@@ -25,13 +34,19 @@ export type Camera = {
 /** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`. */
 export type Figure = { label: string; of: string; value: string; amount: number };
 
+/** What was down or lost from when to when, and the instants that explain it. `time` is the time of day. */
+export type TimeLine = {
+  lanes: { label: string; text: string; spans: { from: SimMs; to: SimMs }[] }[];
+  marks: { at: SimMs; label: string; time: string }[];
+};
+
 /**
  * A stretch of a run. The picture at a time is the state after all actions up to and including that time. The actions of a
  * scene come later than `from`, so a time alone is a position.
  */
 export type Scene = {
   from: SimMs;
-  /** Nothing is worth watching between `from` and this time, a second before the first action; the wait for a repair is shown. */
+  /** Nothing is worth watching between `from` and this time, a second before the first action that is shown; the wait for a repair is shown. */
   playsFrom: SimMs;
   /** Equal to `from` in a still picture. */
   to: SimMs;
@@ -45,6 +60,8 @@ export type Scene = {
   figures: Figure[];
   /** With the detail `plan`: the first side beside other designs. */
   plan?: CostPlan & PlanText;
+  /** With the detail `timeline`: shown at its end, in place of the datacenter. */
+  timeLine?: TimeLine;
 };
 
 /** A question from the room, asked at the end of a beat. */

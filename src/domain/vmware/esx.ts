@@ -13,6 +13,14 @@ export const ESX_NAMES: Record<EsxVersion, string> = {
   '3i': 'ESX Server 3i',
 };
 
+/** The year of each release. */
+export const ESX_YEARS: Record<EsxVersion, number> = {
+  '3.0.2': 2007,
+  '3.5': 2007,
+  '3.5U2': 2008,
+  '3i': 2007,
+};
+
 export type EsxSettings = {
   version: EsxVersion;
   /** The name of the VirtualCenter server that manages the host. All of its hosts mount all of its datastores. */

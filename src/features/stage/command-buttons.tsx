@@ -1,19 +1,23 @@
 import { Button } from '../../ui/button.tsx';
 import type { Command } from './use-commands.ts';
 
-export function CommandButtons({ commands }: { commands: readonly (Command | false | undefined)[] }) {
+type ButtonsProps = { commands: readonly (Command | false | undefined)[]; hasIcons?: boolean };
+
+/** With icons, the styles leave out the words where the room is short. */
+export function CommandButtons({ commands, hasIcons }: ButtonsProps) {
   return commands.map((command, i) => {
     if (!command) return null;
     const key = command.key === ' ' ? 'Space' : command.key;
     return (
       <Button
         key={i}
-        title={`Key: ${key}`}
+        icon={hasIcons ? command.icon : undefined}
+        title={`${command.label} (${key})`}
         aria-keyshortcuts={key}
-        aria-label={command.short && command.label}
+        aria-label={command.label}
         onClick={command.run}
       >
-        {command.short ?? command.label}
+        <span>{command.short ?? command.label}</span>
       </Button>
     );
   });

@@ -78,7 +78,7 @@ export function Desk({ show, commands, menu }: ScreenProps) {
   return (
     <main className="stage-desk stage-desk-whole" aria-label="Presenter">
       <div className="stage-preview">
-        {cover === 'menu' ? <StageMenu show={show} menu={menu} /> : <Stage show={show} />}
+        {cover === 'menu' ? <StageMenu show={show} menu={menu} /> : <Stage show={show} commands={commands} />}
       </div>
       <section className="stage-notes" aria-label="Notes">
         {cover === 'black' && <h2>The audience sees a black screen.</h2>}

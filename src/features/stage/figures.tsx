@@ -1,6 +1,5 @@
 import { amountText } from '../../domain/money/amount-text.ts';
-import type { Figure, Scene, StoryAmounts } from '../../domain/runs/story.ts';
-import { DesignChart } from '../../explain/design-chart.tsx';
+import type { Figure, StoryAmounts } from '../../domain/runs/story.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { formatDuration } from '../../format/format.ts';
 import type { ShownFigure } from './use-caption.ts';
@@ -34,16 +33,6 @@ const assumedText = ({ perHour, currency, repairMs }: StoryAmounts): string => {
   const range = [...new Set([amounts[0] ?? 0, amounts.at(-1) ?? 0])].map((one) => amountText(one, currency));
   return `${repair}, and an hour of downtime costs ${range.join(' to ')} per machine.`;
 };
-
-/** The comparison of designs, in place of the datacenter. */
-export function Plan({ plan }: { plan: NonNullable<Scene['plan']> }) {
-  return (
-    <div className="stage-plan">
-      <DesignChart plan={plan} />
-      <p className="stage-assumed">{plan.breakEven}</p>
-    </div>
-  );
-}
 
 /** Amounts as lengths, in place of the datacenter. */
 export function Bars({ figures, money }: { figures: readonly Figure[]; money?: StoryAmounts | null }) {

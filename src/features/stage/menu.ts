@@ -59,7 +59,7 @@ const storyEntries = (show: Show): Entry[] => {
   ];
 };
 
-export const menuOf = (show: Show, commands: Commands): Section[] => {
+export const menuOf = (show: Show, commands: Commands, requests: Entry[]): Section[] => {
   const { talk, story, library, attempt, screen } = show;
   const stories = library.stories.map(({ id, title, takes, shows, topic }) => ({
     id,
@@ -84,6 +84,7 @@ export const menuOf = (show: Show, commands: Commands): Section[] => {
   return [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
     { title: 'Stories', entries: stories },
+    { title: 'Break', entries: requests },
     { title: 'Stage', entries: stage },
   ].filter(({ entries }) => entries.length > 0);
 };

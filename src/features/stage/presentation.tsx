@@ -8,6 +8,7 @@ import { DatacenterProvider } from '../../store/hooks.tsx';
 import { AmountsDialog } from './amounts-dialog.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';
+import { useRequests } from './requests.ts';
 import { Screen } from './screen.tsx';
 import { useAddress } from './use-address.ts';
 import { useCommands } from './use-commands.ts';
@@ -26,7 +27,7 @@ const useCovered = (covered: Window | null) =>
 export function Presentation(props: PresentationProps) {
   const show = useShow(props);
   const commands = useCommands(show);
-  const menu = menuOf(show, commands);
+  const menu = menuOf(show, commands, useRequests(show));
   const {
     talk,
     cover,

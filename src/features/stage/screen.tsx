@@ -1,5 +1,5 @@
 /**
- * The stage in its window, with the menu or a black screen in its place, and controls that appear when the pointer moves.
+ * The stage in its window, with the menu or a black screen in its place, and controls in its foot that appear when the pointer moves.
  * The ways out are always there.
  */
 import { useEffect, useRef, useState } from 'react';
@@ -36,7 +36,7 @@ const useResting = (screen: Window): boolean => {
 
 export function Screen({ show, commands, menu }: ScreenProps) {
   const { cover, screen } = show;
-  const { back, pause, next, power, fullScreen, black, leave } = commands;
+  const { back, pause, next, black, leave } = commands;
   const ref = useRef<HTMLElement>(null);
   const isResting = useResting(screen);
   useEffect(() => {
@@ -61,21 +61,16 @@ export function Screen({ show, commands, menu }: ScreenProps) {
           <button type="button" className="stage-black" aria-label={black.label} onClick={black.run} />
         </div>
       ) : (
-        <Stage
-          show={show}
-          exits={
-            <CommandButtons
-              commands={[
-                { ...commands.menu, short: 'Menu' },
-                { ...leave, short: 'Leave' },
-              ]}
-            />
-          }
-        >
-          <div className="stage-controls" role="group" aria-label="Controls" data-floating>
-            <CommandButtons commands={[back, pause, next, power, fullScreen, commands.window]} />
-            {!show.talk && <p>With a clicker, press Next for the stories.</p>}
+        <Stage show={show} commands={commands}>
+          <div className="stage-controls" role="group" aria-label="Controls">
+            <CommandButtons commands={[back, pause, next]} hasIcons />
           </div>
+          <CommandButtons
+            commands={[
+              { ...commands.menu, short: 'Menu' },
+              { ...leave, short: 'Leave' },
+            ]}
+          />
         </Stage>
       )}
     </main>

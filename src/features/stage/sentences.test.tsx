@@ -20,7 +20,7 @@ const stageOf = (talk: Talk) => {
   return (
     <DatacenterProvider store={position.reel.store}>
       <Figures figures={position.figures} />
-      <Scenery position={position} selected={null} onSelect={() => {}} />
+      <Scenery position={position} selected={null} onPick={() => {}} />
     </DatacenterProvider>
   );
 };
@@ -68,6 +68,16 @@ describe('the sentences of the stories', () => {
       expect(faults).toEqual([]);
     },
   );
+
+  it.each([
+    ['a-dead-node', 2],
+    ['ten-workloads-on-one-server', 2],
+  ])('given %s, when small machines restart, then each has a name', (id, beat) => {
+    const talk = new Talk(played(id), reelOf);
+    talk.showAt(beat);
+    const moving = new Seen(render(stageOf(talk)).container).all('[data-kind=vm][data-state=moving]');
+    expect(moving.map((tile) => tile.querySelector('b') !== null)).toEqual([true, true, true, true]);
+  });
 
   it('given a sentence that the picture does not show, or that names something new, then that is found', () => {
     const story = played('a-dead-node');

@@ -4,24 +4,29 @@ import { useDatacenter } from '../../store/hooks.tsx';
 import { Bar } from '../../ui/bar.tsx';
 import { formatCount } from '../../format/format.ts';
 import type { Position, Talk } from './talk.ts';
+import type { Show } from './use-show.ts';
 
 const speedText = (speed: number | 'max', isFilm: boolean): string =>
   speed === 'max' ? 'Maximum' : `${isFilm && speed < 1_000 ? 'Film ' : ''}${formatCount(speed)}×`;
 
-export function LiveFoot({
-  detail,
-  isFilm,
-  children,
-}: {
-  detail: string;
-  isFilm: boolean;
-  children: ReactNode;
-}) {
+const INVITATION = 'Click anything to break it, or use the arrow keys and Enter.';
+
+export function LiveFoot({ detail, show, children }: { detail: string; show: Show; children: ReactNode }) {
+  const { isFilm, isReadOnly, refusal } = show;
+  const isIntact = useDatacenter(({ tables, veiled }) => tables.faults.size === 0 && !veiled);
   const { mode, speed } = useDatacenter(({ transport }) => transport);
   const isPast = useDatacenter(({ past }) => past !== null);
   return (
     <div className="stage-foot">
-      <p data-may-cut>{detail}</p>
+      {refusal === null ? (
+        <p data-may-cut>
+          {detail} {isIntact && !isReadOnly && !isPast && INVITATION}
+        </p>
+      ) : (
+        <p key="refusal" role="alert" title={refusal} data-may-cut>
+          {refusal}
+        </p>
+      )}
       {isPast && <p className="stage-badge">Replay</p>}
       <p className="stage-badge">{mode === 'paused' ? 'Paused' : speedText(speed, isFilm)}</p>
       {children}
@@ -68,9 +73,7 @@ export function StoryFoot({
     <div className="stage-foot">
       {aside ? (
         <p>
-          <b>
-            {aside.whatIf?.question ?? 'Free play: select a host and press K to cut or restore its power.'}
-          </b>{' '}
+          <b>{aside.whatIf?.question ?? 'Free play: click a host to cut or restore its power.'}</b>{' '}
           {(isOver || !aside.whatIf) && 'Next returns to the story.'}
         </p>
       ) : (

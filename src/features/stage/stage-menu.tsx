@@ -53,7 +53,7 @@ export function StageMenu({
         ))}
       </nav>
       <div className="stage-menu-foot">
-        <p id="stage-about">{current.about}</p>
+        <p id="stage-about">{current.about !== problem && current.about}</p>
         {problem !== null && <p role="alert">{problem}</p>}
         <small className="ui-muted">
           Move with Next and Back. Select with Enter or the clicker’s black-screen button.

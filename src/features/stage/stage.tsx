@@ -9,6 +9,8 @@ import { Services } from './services.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
 import { useCaption, type ShownFigure } from './use-caption.ts';
+import { useCard } from './use-card.tsx';
+import type { Commands } from './use-commands.ts';
 import { useHeld } from './use-held.ts';
 import type { Show } from './use-show.ts';
 import './stage.css';
@@ -53,9 +55,12 @@ const useCaptionWithCost = (position: Position | null) => {
   };
 };
 
-/** `exits` stand at the end of the foot. */
-export function Stage({ show, exits, children }: { show: Show; exits?: ReactNode; children?: ReactNode }) {
-  const { talk, position, selected, select, isFilm } = show;
+type StageProps = { show: Show; commands: Commands; children?: ReactNode };
+
+/** `children` stand at the end of the foot. */
+export function Stage({ show, commands, children }: StageProps) {
+  const { talk, position, selected } = show;
+  const { pick, card } = useCard(show, commands.power);
   const live = useCaptionWithCost(position);
   const isPlaying = useDatacenter(({ transport }) => transport.mode === 'playing');
   const epoch = useDatacenter((state) => state.epoch);
@@ -79,18 +84,18 @@ export function Stage({ show, exits, children }: { show: Show; exits?: ReactNode
         </h1>
         {!bars && <Figures figures={figures} />}
       </div>
-      <Scenery position={position} money={talk?.story.money} selected={selected} onSelect={select} />
+      <Scenery position={position} money={talk?.story.money} selected={selected} onPick={pick} />
+      {card}
       {!position?.scene.plan && !bars && <Services position={position} />}
       {talk && position ? (
         <StoryFoot talk={talk} position={position}>
-          {exits}
+          {children}
         </StoryFoot>
       ) : (
-        <LiveFoot detail={live.detail} isFilm={isFilm}>
-          {exits}
+        <LiveFoot detail={live.detail} show={show}>
+          {children}
         </LiveFoot>
       )}
-      {children}
     </div>
   );
 }

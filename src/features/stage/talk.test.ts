@@ -19,7 +19,11 @@ const pictureOf = (talk: Talk): string => {
     figures,
   } = talk.position.getState();
   const instant = { state: store.getState(), outage: null, voters: [] };
-  const { panels } = drawingOf(instant, { camera: scene.camera, selected: null, newsSince: 0 }, WIDE);
+  const { panels } = drawingOf(
+    instant,
+    { camera: scene.camera, selected: null, isLive: false, newsSince: 0 },
+    WIDE,
+  );
   const shown = [panels.map(({ servers, chips }) => [servers, chips]), figures.map(({ value }) => value)];
   return JSON.stringify(shown, (key, value: unknown) => (key === 'vm' ? undefined : value));
 };

@@ -11,11 +11,12 @@ import { takesPower } from '../../domain/faults/power.ts';
 import { SECOND } from '../../domain/units.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
+import type { IconName } from '../../ui/icons.tsx';
 import type { Position, Talk } from './talk.ts';
 import type { Show } from './use-show.ts';
 
 /** `key`: as `KeyboardEvent.key`, with capital letters. `short`: a word of the label, for a small button. */
-export type Command = { label: string; short?: string; key?: string; run: () => void };
+export type Command = { label: string; short?: string; icon?: IconName; key?: string; run: () => void };
 type Clock = Partial<Record<'back' | 'pause' | 'next' | 'film', Command | false>>;
 
 const usePower = ({ store, selected, talk, isReadOnly }: Show): Command | false => {
@@ -47,13 +48,20 @@ const useLiveClock = ({ isFilm, setFilm, isReadOnly }: Show): Clock => {
       .catch(report);
   if (isReadOnly) return {};
   return {
-    back: outage !== null && { label: 'Replay the outage', key: 'PageUp', run: () => replay(outage.since) },
+    back: outage !== null && {
+      label: 'Replay the outage',
+      short: 'Replay',
+      icon: 'rewind',
+      key: 'PageUp',
+      run: () => replay(outage.since),
+    },
     pause: {
       label: isPlaying ? 'Pause' : 'Play',
+      icon: isPlaying ? 'pause' : 'play',
       key: ' ',
       run: () => mutate({ kind: isPlaying ? 'pause' : 'play' }),
     },
-    next: isPast && { label: 'Back to now', key: 'PageDown', run: () => void goToTime('live') },
+    next: isPast && { label: 'Back to now', icon: 'step', key: 'PageDown', run: () => void goToTime('live') },
     film: { label: `Turn Film speed ${isFilm ? 'off' : 'on'}`, key: 'D', run: () => setFilm(!isFilm) },
   };
 };
@@ -67,13 +75,14 @@ const storyClock = (
     stories[(stories.findIndex(({ title }) => title === talk.story.title) + 1) % stories.length];
   const next = () => talk.next() || (onEnd ? onEnd() : openMenu(following.id));
   return {
-    back: { label: 'Back', key: 'PageUp', run: () => talk.back() },
+    back: { label: 'Back', icon: 'step-back', key: 'PageUp', run: () => talk.back() },
     pause: {
       label: isPlaying ? 'Pause' : 'Play',
+      icon: isPlaying ? 'pause' : 'play',
       key: ' ',
       run: at < scene.to ? () => talk.setPlaying(!isPlaying) : next,
     },
-    next: { label: 'Next', key: 'PageDown', run: next },
+    next: { label: 'Next', icon: 'step', key: 'PageDown', run: next },
   };
 };
 

@@ -18,9 +18,18 @@ const SAME: Partial<Record<string, string>> = {
 /** These also work while the console is in use beside a second window. Letters find rows there. */
 const IN_CONSOLE = new Set(['PageDown', 'PageUp', '.', 'F5']);
 
+const IN_CARD = /^(Arrow(Up|Down)|Escape|Tab)$/;
+
 /** Elements of the second window are no instances of this window's `Element`. */
 const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
   Boolean((target as Partial<Element>).closest?.(selector));
+
+/** In the open datacenter, the first arrow key goes into the picture. That takes the further ones itself. */
+const enterPicture = (event: KeyboardEvent, screen: Window): void => {
+  if (isIn(event, '.stage-targets button, .picture-card')) return;
+  event.preventDefault();
+  screen.document.querySelector<HTMLElement>('.stage-targets [tabindex="0"]')?.focus();
+};
 
 const actOf = (
   key: string,
@@ -40,7 +49,7 @@ const actOf = (
 export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]): void => {
   const { screen, talk, cover } = show;
   const onKey = useEffectEvent((event: KeyboardEvent) => {
-    const isOnStage = event.currentTarget === screen;
+    const isOnStage = screen === window || event.currentTarget === screen;
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     if (event.key === 'F5' && !hasModifier) event.preventDefault();
     if (event.currentTarget === window && isDialogOpen()) {
@@ -48,6 +57,9 @@ export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]
       if (cover === 'amounts' && ['F5', 'PageDown', 'PageUp'].includes(event.key)) show.setCover(null);
       return;
     }
+    if (!hasModifier && isIn(event, '.picture-card') && IN_CARD.test(event.key)) return;
+    if (!hasModifier && isOnStage && !talk && cover === null && event.key.startsWith('Arrow'))
+      return enterPicture(event, screen);
     // The shortcuts of the console, such as Undo, would change a datacenter that is not shown.
     if (talk) event.stopPropagation();
     const isOurs =
@@ -56,7 +68,7 @@ export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]
       isIn(event, '.stage-desk') ||
       (!isIn(event, 'input, select, textarea, [role=menu]') &&
         (cover === 'menu' || IN_CONSOLE.has(event.key)));
-    if (hasModifier || !isOurs || (event.key === ' ' && isIn(event, 'button'))) return;
+    if (hasModifier || !isOurs || (event.key === ' ' && isIn(event, 'button:not(.stage-targets *)'))) return;
     const key = SAME[event.key] ?? (event.key.length === 1 ? event.key.toUpperCase() : event.key);
     const act = actOf(key, show, commands, menu);
     if (!act) return;

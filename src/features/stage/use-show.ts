@@ -19,6 +19,8 @@ const TICK_MS = 50;
 /** A story does not catch up after the page was frozen. */
 const LONGEST_TICK_MS = 250;
 
+const REFUSAL_MS = 15_000;
+
 const never = () => () => {};
 
 /** A selection on the stage lasts until the console selects something else, or another story is shown. */
@@ -82,7 +84,13 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
         setCover('menu');
       },
     );
-  // The stage covers the notices of the console, so the menu says why an action of the presenter was refused.
+  // The stage hides the notices of the console, so its foot says why an action of the presenter was refused.
+  const [refusal, setRefusal] = useState<string | null>(null);
+  useEffect(() => {
+    if (refusal === null) return;
+    const timer = setTimeout(() => setRefusal(null), REFUSAL_MS);
+    return () => clearTimeout(timer);
+  }, [refusal]);
   const notices = useNotices();
   useEffect(
     () =>
@@ -90,8 +98,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
         const notice = shown.at(-1);
         if (last === before.last || windows.second || notice?.kind !== 'error' || notice.about !== 'now')
           return;
-        setProblem(notice.text);
-        setCover('menu');
+        setRefusal(notice.text);
       }),
     [notices, windows.second],
   );
@@ -115,6 +122,8 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     cursor,
     setCursor,
     problem,
+    refusal,
+    setRefusal,
     openMenu,
     attempt,
     leave: onClose,

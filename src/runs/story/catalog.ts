@@ -84,6 +84,6 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     title: 'VMware beside Hyper-V',
     takes: '3 minutes',
     audience: 'Anyone who already has VMware',
-    shows: 'One console for both, where they differ, and where they do not',
+    shows: 'Where the two products of 2008 differ, and where they do not',
   },
 ];

@@ -23,7 +23,7 @@ type Measured = Omit<Figure, 'label' | 'of'>;
 type Scope = Take & { world: World; of: string | null; vms: Vm[]; services: Service[]; since?: SimMs };
 
 /** Rounded as a speaker would: to seconds, and from an hour on to minutes. */
-const time = (amount: SimMs): Measured => {
+export const time = (amount: SimMs): Measured => {
   const step = amount < SECOND ? 100 : amount < HOUR ? SECOND : MINUTE;
   const ms = Math.round(amount / step) * step;
   const parts = {

@@ -3,6 +3,7 @@ import { watch } from '../conditions/watch.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND } from '../../domain/units.ts';
+import { clamp } from '../../format/numbers.ts';
 import type { Tell } from '../../scenario/check.ts';
 import { toCondition } from '../../scenario/parse.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
@@ -11,6 +12,7 @@ import { filled, measured, planOfPart } from './figures.ts';
 import { cameraOf, placesIn } from './parts.ts';
 import type { StoryFile, WrittenCamera, WrittenScene } from './schema.ts';
 import { advance, branchOf, newTake, scenarioOf, type Take } from './take.ts';
+import { timeLineOf } from './time-line.ts';
 
 /** `mistakes` keep a scene from ending. `untrue` are claims that do not hold and sentences that do not fit. */
 type Findings = { mistakes: ScenarioProblem[]; untrue: ScenarioProblem[] };
@@ -49,9 +51,12 @@ const playScene = (
   const camera = cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]);
   const plan = camera.detail === 'plan' && planOfPart(take, camera.sides.at(0));
   const isWaitShown = written.repair && written.orders.length === 0;
+  const { skip } = written;
+  const first = take.given.slice(firstOrder).find(({ at }) => at >= from + skip)?.at;
+  const start = isWaitShown || first === undefined ? from + skip : first - SECOND;
   return {
     from,
-    playsFrom: isWaitShown ? from : Math.max(from, (take.given[firstOrder]?.at ?? from) - SECOND),
+    playsFrom: clamp(start, from, world.now),
     to: world.now,
     pace: written.pace,
     camera: { ...camera, rooms: written.rooms },
@@ -59,6 +64,7 @@ const playScene = (
     result: written.result === undefined ? filled(written.screen, take) : sentence('result', written.result),
     figures: written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) })),
     ...(plan && { plan }),
+    ...(camera.detail === 'timeline' && { timeLine: timeLineOf(take, camera.sides) }),
   };
 };
 

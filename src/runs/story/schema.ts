@@ -37,6 +37,7 @@ const scene = z.strictObject({
   orders: list(order, 100)
     .default([])
     .meta({ description: 'Actions; "at" counts from the start of the beat' }),
+  skip: duration.prefault('0s').meta({ description: 'Actions before this time happen out of sight' }),
   repair: z
     .boolean()
     .default(false)

@@ -5,11 +5,13 @@ import type { Replication } from '../../../domain/replication/replication.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { middleOf } from './geometry.ts';
-import type { Label, Wire } from './marks.ts';
+import { chipsIn, type Label, type Wire } from './marks.ts';
 import type { PlacedPanel } from './panel.ts';
 import type { Disk, Shelf } from './storage.ts';
 
 const COPY = { w: 40, h: 5.8, margin: 0.7, arrow: 5 };
+/** The free part of the last line of an array, between its name and its controllers. */
+const FOOT = { from: 26, to: 8, h: 4 };
 
 const TITLES: Partial<Record<PartState, string>> = {
   halted: 'Outdated copy',
@@ -61,6 +63,25 @@ const lossOf = ({ takenOver }: Replication, { rect }: Shelf, { view, state }: Pl
   return [{ texts: [`Copy of ${time}: ${lost}`, lost], tone: 'error', x }];
 };
 
+/**
+ * The loss stands on the array that took over, clear of the arrows above it: beside its name, or else in place of its quiet
+ * disks. Without room there, it stays a label.
+ */
+const placeLoss = (labels: Label[], shelf: Shelf) => {
+  const { rect, array, disks } = shelf;
+  const foot = {
+    x: rect.x + FOOT.from,
+    y: rect.y + rect.h - FOOT.h,
+    w: rect.w - FOOT.from - FOOT.to,
+    h: FOOT.h,
+  };
+  const beside = array.state === 'fine' ? chipsIn(foot, labels) : [];
+  const isQuiet = beside.length === 0 && disks.every(({ titles }) => titles.length === 0);
+  const above = isQuiet ? chipsIn({ ...rect, y: rect.y + COPY.margin, h: COPY.h }, labels) : [];
+  const chips = [...beside, ...above];
+  return { chips, labels: chips.length > 0 ? [] : labels, emptied: above.length > 0 ? shelf : null };
+};
+
 /** A copy is drawn as a disk on an array that shows no others, and otherwise only as its arrow. */
 export const withCopies = (shelves: readonly Shelf[], panel: PlacedPanel) => {
   const copies = shelves.flatMap((source) => {
@@ -71,14 +92,19 @@ export const withCopies = (shelves: readonly Shelf[], panel: PlacedPanel) => {
       ? [{ source, target, replication, disk: diskOn(target, copy, replication) }]
       : [];
   });
+  const losses = copies.map(({ replication, source }) =>
+    placeLoss(lossOf(replication, source, panel), source),
+  );
   return {
     shelves: shelves.map((shelf): Shelf => {
+      if (losses.some(({ emptied }) => emptied === shelf)) return { ...shelf, disks: [] };
       const copy = copies.find(({ target }) => target === shelf);
       return copy && shelf.disks.every(({ titles }) => titles.length === 0)
         ? { ...shelf, disks: [copy.disk] }
         : shelf;
     }),
     wires: copies.map(({ source, disk }) => arrowOf(source, disk)),
-    labels: copies.flatMap(({ replication, source }) => lossOf(replication, source, panel)),
+    labels: losses.flatMap(({ labels }) => labels),
+    chips: losses.flatMap(({ chips }) => chips),
   };
 };

@@ -2,17 +2,20 @@
 import type { Outage } from '../../../explain/outage.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import type { ClusterVoters } from '../../../store/voters.ts';
+import { conversionIn } from './conversions.ts';
 import { withCopies } from './copies.ts';
 import { floorPlan, type Wanted } from './floor-plan.ts';
 import { framing } from './framing.ts';
 import type { Size } from './geometry.ts';
 import { journeysOf } from './journeys.ts';
-import { chipsIn, type Marks, type Wire } from './marks.ts';
+import { chipsBeside, chipsIn, type Marks, type Wire } from './marks.ts';
 import { networkOf } from './network.ts';
 import { NO_ROOM, panelOf, type Panel, type PlacedPanel, type View } from './panel.ts';
 import { serversOf, type Server } from './servers.ts';
+import { shareMarks } from './share.ts';
 import { pathsOf, shelvesOf, type Shelf } from './storage.ts';
 import { tieMarks } from './ties.ts';
+import { withTwoWriters } from './two-writers.ts';
 
 export type DrawnPanel = PlacedPanel & Marks & { servers: Server[]; shelves: Shelf[]; ties: Wire[] };
 
@@ -22,36 +25,47 @@ type Instant = { state: DatacenterState; outage: Outage | null; voters: readonly
 /** The room for the picture on a 16:9 screen. */
 export const WIDE: Size = { w: 167, h: 66 };
 
-const wantedBy = ({ rooms, hosts, machines, state: { tables } }: Panel): Wanted => {
+const wantedBy = ({ rooms, hosts, machines, parts, state: { tables } }: Panel): Wanted => {
   const cellOf = (id: (typeof hosts)[number]) => ({ id, ramMB: tables.hosts.get(id)!.ramMB });
   const misfits = { hasWalls: false, cells: [{ ...cellOf(hosts[0]), id: NO_ROOM }] };
-  return [
-    ...rooms.map((room) => ({ hasWalls: room.kind !== 'open', cells: room.hosts.map(cellOf) })),
-    ...(machines.some(({ misfit }) => misfit) ? [misfits] : []),
-  ];
+  return {
+    rooms: [
+      ...rooms.map((room) => ({ hasWalls: room.kind !== 'open', cells: room.hosts.map(cellOf) })),
+      ...(machines.some(({ misfit }) => misfit) ? [misfits] : []),
+    ],
+    hasShare: parts.witness?.isShare === true,
+  };
 };
 
-const draw = (panel: PlacedPanel, voters: Instant['voters']): DrawnPanel => {
+const draw = (
+  panel: PlacedPanel,
+  voters: Instant['voters'],
+  conversion: ReturnType<typeof conversionIn>,
+): DrawnPanel => {
   const servers = serversOf(panel, voters.find(({ id }) => id === panel.cluster)?.voters ?? []);
-  const { shelves, ...copies } = withCopies(shelvesOf(panel), panel);
-  const [network, paths] = [networkOf(panel), pathsOf(panel)];
+  const copies = withCopies(shelvesOf(panel), panel);
+  const { shelves, ...writers } = withTwoWriters(panel, copies.shelves);
+  const [network, paths, share] = [networkOf(panel), pathsOf(panel), shareMarks(panel)];
   const journeys = journeysOf(
     panel,
     shelves.flatMap(({ disks }) => disks),
   );
   const ties = panel.parts.ties.map((tie) => tieMarks(tie, servers));
-  // The label of a live migration takes the place of the quiet switch.
-  const above = network.labels.filter(({ tone }) => journeys.above.length === 0 || tone !== 'ok');
+  const arriving = conversion?.target === panel ? [conversion] : [];
+  // An arrow above the hosts takes the place of the quiet switch.
+  const isCrossed = journeys.above.length > 0 || conversion !== null;
+  const above = network.labels.filter(({ tone }) => !isCrossed || tone !== 'ok');
+  const below = journeys.wires.filter(({ way }) => !way?.startsWith('live'));
   return {
     ...panel,
     servers,
     shelves,
-    wires: [network, paths, copies, journeys].flatMap(({ wires }) => wires),
-    ties: ties.flatMap(({ wires }) => wires),
+    wires: [share, network, paths, copies, writers, journeys].flatMap(({ wires }) => wires),
+    ties: [...ties.flatMap(({ wires }) => wires), ...arriving.map(({ wire }) => wire)],
     chips: [
-      ...chipsIn(panel.plan.network, [...above, ...journeys.above]),
-      ...chipsIn(panel.plan.paths, [...copies.labels, ...paths.labels, ...journeys.below]),
-      ...[network, ...ties].flatMap(({ chips }) => chips),
+      ...chipsIn(panel.plan.network, [...above, ...journeys.above, ...arriving.map(({ label }) => label)]),
+      ...chipsBeside(panel.plan.paths, below, journeys.below, [...copies.labels, ...paths.labels]),
+      ...[share, network, copies, writers, ...ties].flatMap(({ chips }) => chips),
     ],
   };
 };
@@ -67,5 +81,7 @@ export const drawingOf = (
     outage?.hit[0] ?? '',
   ]).map((frame) => panelOf(frame, state, view));
   const { plans, size } = floorPlan(panels.map(wantedBy), room);
-  return { panels: panels.map((panel, i) => draw({ ...panel, plan: plans[i] }, voters)), size };
+  const placed = panels.map((panel, i) => ({ ...panel, plan: plans[i] }));
+  const conversion = conversionIn(placed);
+  return { panels: placed.map((panel) => draw(panel, voters, conversion)), size };
 };

@@ -6,27 +6,38 @@ import { sum } from '../../../format/numbers.ts';
 import { spans, type Point, type Rect, type Size } from './geometry.ts';
 
 /** What needs a place: for each room of each panel, its hosts with their memory. */
-export type Wanted = { hasWalls: boolean; cells: { id: string; ramMB: number }[] }[];
+type Rooms = { hasWalls: boolean; cells: { id: string; ramMB: number }[] }[];
+/** `hasShare`: its witness is in a place of its own, above the rooms. */
+export type Wanted = { rooms: Rooms; hasShare: boolean };
 
 /** `tank` is the memory of the host. Its area is in proportion to that of every other tank in the picture. */
 export type Cell = { id: string; box: Rect; tank: Rect; ramMB: number; isTop: boolean; isBottom: boolean };
-export type Plan = Record<'heading' | 'network' | 'paths' | 'storage', Rect> & {
+export type Plan = Record<'heading' | 'share' | 'network' | 'paths' | 'storage', Rect> & {
   rooms: Rect[];
   cells: Cell[];
   rows: number;
 };
 
-const HEIGHTS = { heading: 4.8, wall: 4.2, network: 5.6, paths: 6.2, storage: 10, leastHost: 15 };
+const HEIGHTS = {
+  heading: 4.8,
+  share: 5.2,
+  wall: 4.2,
+  network: 4.2,
+  votes: 1.4,
+  paths: 6.2,
+  storage: 10,
+  leastHost: 15,
+};
 const GAP = { panels: 4, rooms: 4, wideRooms: 14, hosts: 2, wall: 1 };
 const TANK = { head: 7.6, margin: 0.8 };
 const LEAST_WIDTH = 15;
 /** A host with more memory is wider, up to this factor. */
 const WIDEST = 2;
 
-const columnsOf = (rooms: Wanted, rows: number): number[] =>
+const columnsOf = (rooms: Rooms, rows: number): number[] =>
   rooms.map(({ cells }) => Math.ceil(cells.length / rows));
 
-const rowsFor = (rooms: Wanted, width: number): number => {
+const rowsFor = (rooms: Rooms, width: number): number => {
   const most = Math.max(...rooms.map(({ cells }) => cells.length));
   const needed = (rows: number) =>
     sum(columnsOf(rooms, rows)) * (LEAST_WIDTH + GAP.hosts) -
@@ -37,12 +48,20 @@ const rowsFor = (rooms: Wanted, width: number): number => {
   return rows;
 };
 
-const wallOf = (rooms: Wanted): number => (rooms.some(({ hasWalls }) => hasWalls) ? HEIGHTS.wall : 0);
+const wallOf = (rooms: Rooms): number => (rooms.some(({ hasWalls }) => hasWalls) ? HEIGHTS.wall : 0);
 
-const lanesOf = (rooms: Wanted): number =>
-  HEIGHTS.heading + wallOf(rooms) + HEIGHTS.network + HEIGHTS.paths + HEIGHTS.storage;
+const shareOf = ({ hasShare }: Wanted): number => (hasShare ? HEIGHTS.share : 0);
 
-const cellsIn = (area: Rect, cells: Wanted[number]['cells'], weights: number[], rows: number): Cell[] => {
+const lanesOf = (wanted: Wanted): number =>
+  HEIGHTS.heading +
+  shareOf(wanted) +
+  wallOf(wanted.rooms) +
+  HEIGHTS.network +
+  HEIGHTS.votes +
+  HEIGHTS.paths +
+  HEIGHTS.storage;
+
+const cellsIn = (area: Rect, cells: Rooms[number]['cells'], weights: number[], rows: number): Cell[] => {
   const columns = spans(area.x, area.w, weights, GAP.hosts);
   const lines = spans(area.y, area.h, Array<number>(rows).fill(1), GAP.hosts);
   return cells.map((cell, i) => {
@@ -58,16 +77,18 @@ const cellsIn = (area: Rect, cells: Wanted[number]['cells'], weights: number[], 
   });
 };
 
-const planOf = (area: Rect, rooms: Wanted, weightOf: (ramMB: number) => number): Plan => {
+const planOf = (area: Rect, wanted: Wanted, weightOf: (ramMB: number) => number): Plan => {
+  const { rooms } = wanted;
   const rows = rowsFor(rooms, area.w);
   const weights = rooms.map(({ cells }, i) =>
     cells.slice(0, columnsOf(rooms, rows)[i]).map(({ ramMB }) => (rows === 1 ? weightOf(ramMB) : 1)),
   );
   const lane = (y: number, h: number): Rect => ({ ...area, y, h });
   const heading = lane(area.y, HEIGHTS.heading);
-  const top = heading.y + heading.h;
+  const share = lane(heading.y + heading.h, shareOf(wanted));
+  const top = share.y + share.h;
   const network = lane(top + wallOf(rooms), HEIGHTS.network);
-  const hosts = lane(network.y + network.h, area.h - lanesOf(rooms));
+  const hosts = lane(network.y + network.h + HEIGHTS.votes, area.h - lanesOf(wanted));
   const paths = lane(hosts.y + hosts.h, HEIGHTS.paths);
   const isSpacious =
     rooms.every(({ hasWalls }) => hasWalls) && area.w / weights.flat().length > 1.5 * LEAST_WIDTH;
@@ -80,6 +101,7 @@ const planOf = (area: Rect, rooms: Wanted, weightOf: (ramMB: number) => number):
   });
   return {
     heading,
+    share,
     network,
     paths,
     storage: lane(paths.y + paths.h, HEIGHTS.storage),
@@ -103,7 +125,7 @@ const toOneScale = (plans: Plan[]): Plan[] => {
 
 /** Panels stand side by side, or on an upright screen one above the other. The plan is higher than `size` only if it must be. */
 export const floorPlan = (panels: readonly Wanted[], size: Size): { plans: Plan[]; size: Size } => {
-  const memories = panels.map((rooms) => rooms.flatMap(({ cells }) => cells.map(({ ramMB }) => ramMB)));
+  const memories = panels.map(({ rooms }) => rooms.flatMap(({ cells }) => cells.map(({ ramMB }) => ramMB)));
   const least = Math.min(...memories.flat());
   const weightOf = (ramMB: number) => Math.min(WIDEST, ramMB / least);
   const isUpright = size.w < 1.2 * size.h;
@@ -116,14 +138,14 @@ export const floorPlan = (panels: readonly Wanted[], size: Size): { plans: Plan[
         GAP.panels,
       );
   const needs = panels.map(
-    (rooms, i) => lanesOf(rooms) + HEIGHTS.leastHost * rowsFor(rooms, widths[i].length),
+    (wanted, i) => lanesOf(wanted) + HEIGHTS.leastHost * rowsFor(wanted.rooms, widths[i].length),
   );
   const h = Math.max(size.h, isUpright ? sum(needs) + GAP.hosts * (panels.length - 1) : Math.max(...needs));
   const heights = isUpright ? spans(0, h, needs, GAP.hosts) : panels.map(() => ({ from: 0, length: h }));
-  const plans = panels.map((rooms, i) =>
+  const plans = panels.map((wanted, i) =>
     planOf(
       { x: widths[i].from, y: heights[i].from, w: widths[i].length, h: heights[i].length },
-      rooms,
+      wanted,
       weightOf,
     ),
   );

@@ -1,11 +1,15 @@
 /** Which hosts the stage shows, in which panels. */
 import { lookUp, topologyOf, type Frame } from '../../../explain/picture/topology.ts';
+import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
+import { ESX_NAMES, ESX_YEARS } from '../../../domain/vmware/esx.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side, StoryRoom } from '../../../domain/runs/story.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import { formatCount } from '../../../format/format.ts';
 
 export type Framed = Pick<Frame, 'cluster' | 'hosts'> & { label: string; rooms: StoryRoom[] };
+
+export const EVERYTHING: Camera = { sides: [], detail: null };
 
 /** More cannot be read from the back row. */
 const MOST_HOSTS = 16;
@@ -29,6 +33,22 @@ const ofSides = (sides: readonly Side[], frames: readonly Framed[], tables: Tabl
   return areRooms ? [{ ...touched[0], label: '', rooms: [...sides] }] : touched;
 };
 
+/** Nobody must take a comparison of products or versions for one of today's. A label that has its year stays as it is. */
+const withYears = (panels: Framed[], tables: Tables): Framed[] => {
+  const products = panels.map(({ cluster, hosts }) => {
+    const host = tables.hosts.get(hosts[0])!;
+    if (host.esx) return { name: ESX_NAMES[host.esx.version], year: String(ESX_YEARS[host.esx.version]) };
+    const name = OS_NAMES[hostOs(host, cluster && tables.clusters.get(cluster))];
+    return { name, year: name.replace('Windows Server ', '') };
+  });
+  if (products.every(({ name }) => name === products[0].name)) return panels;
+  return panels.map((panel, i) =>
+    panel.label.includes(products[i].year)
+      ? panel
+      : { ...panel, label: `${panel.label} (${products[i].year})` },
+  );
+};
+
 /** If not everything fits, it returns the cluster of the first of the `interests` that is a host, machine or cluster. */
 export const framing = (
   tables: Tables,
@@ -45,7 +65,8 @@ export const framing = (
   const all = panels.flatMap(({ hosts }) => hosts);
   if (panels.length === 1 && all.length <= MOST_HOSTS)
     return [{ ...panels[0], label: frames.length > 1 && sides.length === 1 ? sides[0].label : '' }];
-  if (panels.length <= MOST_SIDE_BY_SIDE.panels && all.length <= MOST_SIDE_BY_SIDE.hosts) return panels;
+  if (panels.length <= MOST_SIDE_BY_SIDE.panels && all.length <= MOST_SIDE_BY_SIDE.hosts)
+    return withYears(panels, tables);
   const hostOf = (id: string) =>
     panels.find(({ cluster }) => cluster === id)?.hosts[0] ??
     all.find((host) => host === (lookUp(tables.vms, id)?.lastHost ?? id));

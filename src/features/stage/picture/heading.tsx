@@ -1,14 +1,15 @@
 /** The line above a panel, with its votes and its users, and the rooms with theirs. */
 import { StateShape } from '../../../explain/picture/glyphs.tsx';
 import { partAttributes, TONES } from '../../../explain/picture/part-state.ts';
+import { clamp } from '../../../format/numbers.ts';
 import type { ClusterHealth } from '../../../store/cluster-health.ts';
 import { fitting, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
-import type { PlacedPanel } from './panel.ts';
+import { isAboutHeartbeats, type PlacedPanel } from './panel.ts';
 import type { Room } from './rooms.ts';
 import { User } from './shapes.tsx';
 
-const CROWD = { most: 10, each: 4.7 };
+const CROWD = { least: 4, most: 10, each: 4.7 };
 /** The label of a panel is set larger than the smallest type by this factor. */
 const LARGE = 1.2;
 
@@ -20,28 +21,52 @@ const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth): stri
   return [`${stop === null ? '' : 'Stopped: '}${count}, ${need} needed`, count];
 };
 
-/** One person for each machine, or for a share of them. Whoever waits is never rounded away. */
-const crowdOf = (all: readonly Machine[], most: number) => {
-  if (all.length <= most) return all.map(({ users }) => users!);
-  const waiting = Math.ceil((most * all.filter(({ users }) => users === 'waiting').length) / all.length);
-  return Array.from({ length: most }, (_, i) => (i < waiting ? 'waiting' : 'working'));
+const SHORT = { working: 'Users work', waiting: 'Users wait' };
+
+const withUsers = ({ machines }: PlacedPanel) => machines.filter(({ users }) => users !== null);
+
+/** The verdict of the votes, and the width that it and the label leave for the users. */
+const shareOut = ({ label, votes, rooms, plan }: PlacedPanel) => {
+  const width = plan.heading.w - (label === '' ? 0 : textWidth(label) * LARGE + 2);
+  const verdict =
+    votes && !rooms.some(({ side }) => side) ? fitting(verdictsOf(votes), width - SHAPE - 4) : '';
+  return { verdict, width: width - (verdict === '' ? 0 : textWidth(verdict) + SHAPE + 5) };
 };
 
-function Users({ machines, width }: { machines: readonly Machine[]; width: number }) {
-  const all = machines.filter(({ users }) => users !== null);
+/** How many machines a person stands for. It is the same in all panels, so that their crowds can be compared. */
+export const machinesPerPerson = (panels: readonly PlacedPanel[]): number =>
+  Math.max(
+    1,
+    ...panels.map((panel) => {
+      const fit = Math.floor((shareOut(panel).width - textWidth(SHORT.working) - 1) / CROWD.each);
+      return Math.ceil(withUsers(panel).length / clamp(fit, CROWD.least, CROWD.most));
+    }),
+  );
+
+/** Whoever waits is never rounded away. */
+const crowdOf = (all: readonly Machine[], each: number) => {
+  if (each === 1) return all.map(({ users }) => users!);
+  const waiting = all.filter(({ users }) => users === 'waiting').length / each;
+  return Array.from({ length: Math.ceil(all.length / each) }, (_, i) =>
+    i < waiting ? 'waiting' : 'working',
+  );
+};
+
+function Users({ all, width, each }: { all: readonly Machine[]; width: number; each: number }) {
   const waiting = all.filter(({ users }) => users === 'waiting');
   if (all.length === 0) return null;
   const whose =
     waiting.length === 1 ? (waiting[0].titles.at(-2) ?? waiting[0].titles[0]) : `${waiting.length} machines`;
   const texts =
     waiting.length === 0
-      ? ['All users are working', 'Users work']
+      ? ['All users are working', SHORT.working]
       : [
           waiting.length === all.length ? 'All users are waiting' : `Users of ${whose} are waiting`,
-          'Users wait',
+          SHORT.waiting,
         ];
-  const text = fitting(texts, width - CROWD.each * Math.min(all.length, 4) - 1);
-  const most = Math.max(0, Math.min(CROWD.most, Math.floor((width - textWidth(text) - 1) / CROWD.each)));
+  const whole = crowdOf(all, each);
+  const crowd = whole.length * CROWD.each <= width ? whole : [];
+  const text = fitting(texts, width - crowd.length * CROWD.each - 1);
   return (
     <p
       className="stage-users"
@@ -50,18 +75,16 @@ function Users({ machines, width }: { machines: readonly Machine[]; width: numbe
       aria-label={texts[0]}
     >
       <span>{text}</span>
-      {crowdOf(all, most).map((is, i) => (
+      {crowd.map((is, i) => (
         <User key={i} is={is} />
       ))}
     </p>
   );
 }
 
-export function Heading({ panel }: { panel: PlacedPanel }) {
-  const { label, votes, rooms, machines, plan } = panel;
-  const width = plan.heading.w - (label === '' ? 0 : textWidth(label) * LARGE + 2);
-  const verdict =
-    votes && !rooms.some(({ side }) => side) ? fitting(verdictsOf(votes), width - SHAPE - 4) : '';
+export function Heading({ panel, each }: { panel: PlacedPanel; each: number }) {
+  const { label, votes, plan } = panel;
+  const { verdict, width } = shareOut(panel);
   const state = votes?.up ? 'fine' : 'halted';
   return (
     <div className="stage-heading" style={placed(plan.heading)}>
@@ -75,7 +98,7 @@ export function Heading({ panel }: { panel: PlacedPanel }) {
           <StateShape state={state} /> {verdict}
         </p>
       )}
-      <Users machines={machines} width={width - (verdict === '' ? 0 : textWidth(verdict) + SHAPE + 5)} />
+      <Users all={withUsers(panel)} width={width} each={each} />
     </div>
   );
 }
@@ -83,7 +106,7 @@ export function Heading({ panel }: { panel: PlacedPanel }) {
 const tallyOf = ({ side }: Room, { rooms, votes, view }: PlacedPanel): string[] => {
   if (!side) return [];
   const others = rooms.filter((room) => room.side && room.side !== side);
-  if (view.camera.detail === 'heartbeats' && votes?.up && others.length === 1 && others[0].label !== '')
+  if (isAboutHeartbeats(view) && votes?.up && others.length === 1 && others[0].label !== '')
     return [`No heartbeat from ${others[0].label}`, 'No heartbeat'];
   const count = `${side.votes} of ${side.total}`;
   const result = side.state === 'fine' ? 'majority' : side.votes < side.need ? 'no majority' : 'stopped';
@@ -104,9 +127,7 @@ export function Walls({ room, rect, panel }: { room: Room; rect: Rect; panel: Pl
       {side && (
         <p data-tone={side.state === 'fine' ? 'good' : TONES[side.state]} {...partAttributes(side)}>
           <StateShape
-            state={
-              side.state === 'halted' && panel.view.camera.detail === 'heartbeats' ? 'atRisk' : side.state
-            }
+            state={side.state === 'halted' && isAboutHeartbeats(panel.view) ? 'atRisk' : side.state}
           />{' '}
           {tally}
         </p>

@@ -17,7 +17,8 @@ export type Wire = {
 /** `texts`: from the longest to the shortest. `x`: where its middle should be. */
 export type Label = { texts: string[]; tone: Status; x: number; part?: Part };
 /** An upright chip has a large shape above its text. */
-export type Chip = Rect & Pick<Label, 'tone' | 'part'> & { text: string; isUpright?: boolean };
+export type Chip = Rect &
+  Pick<Label, 'tone' | 'part'> & { text: string; isUpright?: boolean; hasVote?: boolean };
 export type Marks = { wires: Wire[]; chips: Chip[] };
 
 const CHIP = { h: 3.9, padding: 2, gap: 1 };
@@ -45,8 +46,30 @@ export const chipsIn = (lane: Rect, labels: readonly Label[]): Chip[] => {
       };
     });
   const fits = (chips: Chip[]) => sum(chips.map(({ w }) => w + CHIP.gap)) <= lane.w + CHIP.gap;
+  if (labels.length === 0) return [];
   const chips = [0, 1, 2].map(chipsAt).find(fits);
   return chips ? keptApart(chips, lane, CHIP.gap) : chipsIn(lane, labels.slice(0, -1));
+};
+
+/** Puts labels into the wider part of a lane that the arrows in it leave free, if they have room there. */
+export const chipsBeside = (
+  lane: Rect,
+  arrows: readonly Wire[],
+  own: readonly Label[],
+  others: readonly Label[],
+): Chip[] => {
+  const chips = chipsIn(lane, own);
+  const taken = [
+    ...arrows.flatMap(({ points }) => points.map(({ x }) => x)),
+    ...chips.flatMap(({ x, w }) => [x, x + w]),
+  ];
+  const [from, to] = [Math.min(...taken) - CHIP.padding, Math.max(...taken) + CHIP.padding];
+  const [left, right] = [
+    { ...lane, w: from - lane.x },
+    { ...lane, x: to, w: lane.x + lane.w - to },
+  ];
+  const beside = taken.length === 0 ? [] : chipsIn(left.w > right.w ? left : right, others);
+  return beside.length === others.length ? [...chips, ...beside] : chipsIn(lane, [...others, ...own]);
 };
 
 /** The label of a part: its name, and its state unless it is fine. */

@@ -12,8 +12,8 @@ import type { Framed } from './framing.ts';
 import { machineOf, type Machine } from './machines.ts';
 import { roomsOf, type Room } from './rooms.ts';
 
-/** What has ended since `newsSince` is still shown as good news. */
-export type View = { camera: Camera; selected: string | null; newsSince: SimMs };
+/** What has ended since `newsSince` is still shown as good news. `isLive`: the open datacenter, where all can be broken. */
+export type View = { camera: Camera; selected: string | null; newsSince: SimMs; isLive: boolean };
 
 export type Panel = Omit<Framed, 'rooms'> & {
   state: DatacenterState;
@@ -24,6 +24,8 @@ export type Panel = Omit<Framed, 'rooms'> & {
   /** Machines of other panels whose files are being copied here. */
   incoming: Machine[];
   moves: Map<Mover, Move[]>;
+  /** Machines that came with their files, and so were in none of these hosts at first. */
+  newcomers: Set<string | undefined>;
   /** Set while the votes explain the moment. */
   votes: ClusterHealth | null;
 };
@@ -32,6 +34,9 @@ export type PlacedPanel = Panel & { plan: Plan };
 
 /** The cell beside the hosts for machines that fit into none of them. */
 export const NO_ROOM = 'no-room';
+
+export const isAboutHeartbeats = ({ camera: { detail } }: View): boolean =>
+  detail === 'heartbeats' || detail === 'writes';
 
 export const panelOf = (frame: Framed, state: DatacenterState, view: View): Panel => {
   const { tables } = state;
@@ -47,7 +52,7 @@ export const panelOf = (frame: Framed, state: DatacenterState, view: View): Pane
   const isVoting =
     health &&
     (detail === 'votes' ||
-      detail === 'heartbeats' ||
+      isAboutHeartbeats(view) ||
       !health.up ||
       health.deciding ||
       parts.sides.length > 0);
@@ -62,6 +67,9 @@ export const panelOf = (frame: Framed, state: DatacenterState, view: View): Pane
       .filter((vm) => vm.move && frame.hosts.includes(vm.move.to) && !vms.includes(vm))
       .map((vm) => machineOf(vm, state, view.newsSince, [])),
     moves: movesOf(state, frame.hosts),
+    newcomers: new Set(
+      state.facts.filter(({ kind }) => kind === 'vmConverted' || kind === 'vmMoved').map(({ ids }) => ids.vm),
+    ),
     votes: isVoting ? health : null,
   };
 };

@@ -8,15 +8,17 @@ import { voters } from '../../../store/voters.ts';
 import { PhaseBar } from '../../../ui/phase-bar.tsx';
 import { drawingOf, type DrawnPanel } from './drawing.ts';
 import { placed } from './geometry.ts';
-import { Heading, Walls } from './heading.tsx';
+import { Heading, machinesPerPerson, Walls } from './heading.tsx';
 import type { View } from './panel.ts';
 import { ServerBox } from './server-box.tsx';
 import { ArrayShelf } from './shelf.tsx';
+import { TargetButtons, type Picked } from './target-buttons.tsx';
+import { targetsOf } from './targets.ts';
 import { useSize } from './use-size.ts';
 import { WireLabel, Wires } from './wires.tsx';
 import './picture.css';
 
-type PictureProps = { view: View; onSelect: (id: string | null) => void };
+type PictureProps = { view: View; onPick: (picked: Picked) => void };
 
 /** The machine whose last outage is drawn step by step, in place of the heading. */
 const explainedIn = ({ view: { camera }, machines }: DrawnPanel) => {
@@ -25,9 +27,9 @@ const explainedIn = ({ view: { camera }, machines }: DrawnPanel) => {
   return isAsked && focus[0].pastOutages.length > 0 && !focus[0].outage ? focus[0] : null;
 };
 
-function Top({ panel }: { panel: DrawnPanel }) {
+function Top({ panel, each }: { panel: DrawnPanel; each: number }) {
   const vm = explainedIn(panel);
-  if (!vm) return <Heading panel={panel} />;
+  if (!vm) return <Heading panel={panel} each={each} />;
   return (
     <div className="stage-steps" style={placed(panel.plan.heading)}>
       <PhaseBar label={`Downtime of ${vm.name}`} phases={outagePhases(vm, vm.pastOutages[0], panel.state)} />
@@ -35,7 +37,7 @@ function Top({ panel }: { panel: DrawnPanel }) {
   );
 }
 
-export function Picture({ view, onSelect }: PictureProps) {
+export function Picture({ view, onPick }: PictureProps) {
   const ref = useRef<HTMLDivElement>(null);
   const instant = {
     state: useDatacenter((state) => state),
@@ -44,11 +46,12 @@ export function Picture({ view, onSelect }: PictureProps) {
   };
   const room = useSize(ref);
   const { panels, size } = drawingOf(instant, view, room);
+  const each = machinesPerPerson(panels);
   return (
     <div ref={ref} className="stage-picture">
       {panels.map((panel) => (
         <div key={panel.hosts[0]} className="stage-panel">
-          <Top panel={panel} />
+          <Top panel={panel} each={each} />
           {panel.rooms.map((room, i) => (
             <Fragment key={room.hosts[0]}>
               {room.kind !== 'open' && <Walls room={room} rect={panel.plan.rooms[i]} panel={panel} />}
@@ -56,7 +59,7 @@ export function Picture({ view, onSelect }: PictureProps) {
           ))}
           <ul aria-label="Hosts">
             {panel.servers.map((server) => (
-              <ServerBox key={server.id} server={server} selected={view.selected} onSelect={onSelect} />
+              <ServerBox key={server.id} server={server} />
             ))}
           </ul>
           {panel.shelves.map((shelf) => (
@@ -69,6 +72,7 @@ export function Picture({ view, onSelect }: PictureProps) {
           ))}
         </div>
       ))}
+      <TargetButtons targets={panels.flatMap(targetsOf)} view={view} onPick={onPick} />
     </div>
   );
 }

@@ -9,8 +9,6 @@ import { Vote } from './shapes.tsx';
 import { MachineTile } from './tile.tsx';
 import './server-box.css';
 
-type ServerProps = { server: Server; selected: string | null; onSelect: (id: string | null) => void };
-
 const SIGN = { least: 4.5, most: 11 };
 /** The name is set larger than the smallest type by this factor, if it has the room. */
 const LARGE = 1.2;
@@ -40,9 +38,8 @@ function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
   );
 }
 
-export function ServerBox({ server, selected, onSelect }: ServerProps) {
+export function ServerBox({ server }: { server: Server }) {
   const { id, name, row, box, tank, tiles, state, tone, words, free, hasVote } = server;
-  const isSelected = selected === id;
   const top = Math.min(
     tank.y + tank.h * (1 - server.keptMB / server.ramMB),
     ...tiles.map(({ rect }) => rect.y),
@@ -57,23 +54,11 @@ export function ServerBox({ server, selected, onSelect }: ServerProps) {
       className="stage-server"
       style={placed(box)}
       data-tone={tone}
-      data-selected={isSelected || undefined}
       data-narrow={textWidth(name) * LARGE > tank.w - SHAPE || undefined}
       {...(row ? partAttributes({ id, kind: 'host', state }) : { 'data-no-room': true })}
     >
       <div className="stage-server-head">
-        {row ? (
-          <button
-            type="button"
-            aria-label={name === row.name ? row.label : `${name}, ${row.label}`}
-            aria-pressed={isSelected}
-            onClick={() => onSelect(isSelected ? null : id)}
-          >
-            {name}
-          </button>
-        ) : (
-          <b>{name}</b>
-        )}
+        <b>{name}</b>
         <p>
           {words.length > 0 && (withShape !== '' || status === '') && <Sign server={server} />}
           {status}
@@ -92,12 +77,7 @@ export function ServerBox({ server, selected, onSelect }: ServerProps) {
       {tiles.length > 0 && (
         <ul aria-label="Virtual machines">
           {tiles.map((tile) => (
-            <MachineTile
-              key={tile.machine.vm.id}
-              tile={tile}
-              origin={box}
-              isSelected={tile.machine.vm.id === selected}
-            />
+            <MachineTile key={tile.machine.vm.id} tile={tile} origin={box} />
           ))}
         </ul>
       )}

@@ -66,7 +66,7 @@ const standingOf = (host: Host, { look, links, heartbeats }: HostRow, panel: Pla
       words: [...(state === 'fine' ? [] : [`Restarted, ${word.toLowerCase()}`]), 'Restarted'],
     };
   if (state === 'planned') return { state, tone, words: [`${word}, as planned`, word] };
-  return { state, tone, words: state === 'fine' ? [] : [word, word.split(' ')[0]] };
+  return { state, tone, words: state === 'fine' ? [] : [word, word.replace(/(?<!^No) .*/, '')] };
 };
 
 const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {

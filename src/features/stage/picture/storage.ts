@@ -23,7 +23,7 @@ export type Disk = Rect & {
 };
 export type Shelf = { array: ArrayPart; rect: Rect; disks: Disk[]; isShared: boolean };
 
-const DISK = { named: 30, quiet: 2.6, least: 8, h: 5.8, gap: 0.5, margin: 0.7 };
+const DISK = { named: 30, witness: 13, quiet: 2.6, least: 8, h: 5.8, gap: 0.5, margin: 0.7 };
 const GAP_BETWEEN_ARRAYS = 4;
 const MOST_PATHS = 2;
 
@@ -48,7 +48,9 @@ const diskOf = (lun: Lun, row: Part, users: readonly Machine[], panel: PlacedPan
     witness ??
     (transfers.length > 0 && row.state !== 'failed' ? { ...row, ...moving(transfers[0].text) } : row);
   const isForward =
-    part.isForward || transfers.length > 0 || (witness ? votes !== null : isNamed(panel, users));
+    part.isForward ||
+    transfers.length > 0 ||
+    (witness ? votes !== null || panel.view.isLive : isNamed(panel, users));
   const owner = lun.reservedBy ?? lun.mountedOn;
   const handover = transfers.find(({ step }) => step === 'handover');
   const below = (
@@ -67,18 +69,31 @@ const diskOf = (lun: Lun, row: Part, users: readonly Machine[], panel: PlacedPan
   };
 };
 
-/** Disks with the same middle share the width of their owner. Quiet ones give way to those that have a name. */
+/**
+ * Disks with the same middle share the width of their owner. Quiet ones give way to those that have a name, but not to a
+ * witness that has its name only so that it can be found and clicked.
+ */
 const linedUp = (all: readonly Disk[], shelf: Rect): Disk[] => {
   const bounds = { ...shelf, x: shelf.x + DISK.margin, w: shelf.w - 2 * DISK.margin };
   const named = all
     .filter(({ titles }) => titles.length > 0)
     .slice(0, Math.floor(bounds.w / (DISK.least + DISK.gap)));
-  const disks = named.length > 0 || all.length * (DISK.quiet + DISK.gap) > bounds.w ? named : all;
-  const sized = [...Map.groupBy(disks, ({ x }) => x)].flatMap(([middle, group]) => {
+  const isCalm = named.every(
+    ({ part, hasVote }) => part.kind === 'witness' && !part.isForward && hasVote === null,
+  );
+  const calmWidth = ({ titles }: Disk) => (titles.length > 0 ? DISK.witness : DISK.quiet);
+  const hasRoom = isCalm && sum(all.map((disk) => calmWidth(disk) + DISK.gap)) <= bounds.w;
+  const sized = [...Map.groupBy(hasRoom ? all : named, ({ x }) => x)].flatMap(([middle, group]) => {
     const share = Math.max(DISK.least, (group[0].w - 2 * DISK.margin) / group.length - DISK.gap);
-    const w = named.length > 0 ? Math.min(DISK.named, share, bounds.w / named.length - DISK.gap) : DISK.quiet;
-    const from = middle - (group.length * (w + DISK.gap) - DISK.gap) / 2;
-    return group.map((disk, i) => ({ ...disk, x: from + i * (w + DISK.gap), w }));
+    const widths = group.map((disk) =>
+      hasRoom ? calmWidth(disk) : Math.min(DISK.named, share, bounds.w / named.length - DISK.gap),
+    );
+    const length = sum(widths) + DISK.gap * (group.length - 1);
+    return spans(middle - length / 2, length, widths, DISK.gap).map(({ from: x, length: w }, i) => ({
+      ...group[i],
+      x,
+      w,
+    }));
   });
   return keptApart(sized, bounds, DISK.gap);
 };
@@ -149,9 +164,8 @@ const isLostWithSite = ({ id }: Part, { state: { tables }, votes }: PlacedPanel)
 
 /** The paths, their switches, and the servers outside the hosts that the cluster misses. */
 export const pathsOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[] } => {
-  const { parts, plan, votes } = panel;
+  const { parts, plan } = panel;
   const end = plan.paths.x + plan.paths.w;
-  const share = parts.witness?.isShare && (votes || parts.witness.isForward) ? [parts.witness] : [];
   return {
     wires: parts.paths.flatMap((paths) => pathWires(paths, panel)),
     labels: [
@@ -159,7 +173,6 @@ export const pathsOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[] } 
         parts.switches.filter((one) => isForStorage(one, panel)),
         middleOf(plan.paths),
       ),
-      ...share.map((part) => labelOf(part, middleOf(plan.paths))),
       ...parts.servers
         .filter((part) => part.isForward && !isLostWithSite(part, panel))
         .map((part) => labelOf(part, end)),

@@ -2,14 +2,12 @@
 import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { Shape } from '../../../explain/picture/shape.tsx';
 import { formatMB } from '../../../format/format.ts';
-import { Bar } from '../../../ui/bar.tsx';
 import { Icon } from '../../../ui/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Point } from './geometry.ts';
 import { User } from './shapes.tsx';
+import { HEIGHT, PADDING } from './named-tiles.ts';
 import type { Tile } from './tiles.ts';
 
-const HEIGHT = { oneLine: 3.25, twoLines: 6.5 };
-const PADDING = 1.6;
 const USER = 3.9;
 
 /** The memory of a machine that is copied live stays in use, so only the copy is drawn as moving. */
@@ -42,15 +40,7 @@ const contentOf = (tile: Tile) => {
   return { title, detail, hasUser, hasShape, isTall };
 };
 
-export function MachineTile({
-  tile,
-  origin,
-  isSelected,
-}: {
-  tile: Tile;
-  origin: Point;
-  isSelected: boolean;
-}) {
+export function MachineTile({ tile, origin }: { tile: Tile; origin: Point }) {
   const { machine, rect, role, level, megabytes } = tile;
   const { vm, state, titles, word, users, fraction } = machine;
   const { title, detail, hasUser, hasShape, isTall } = contentOf(tile);
@@ -74,11 +64,13 @@ export function MachineTile({
       data-hollow={level !== null && tone !== 'ok' ? true : undefined}
       data-tall={isTall || undefined}
       data-forward={(role === 'here' && machine.isForward) || undefined}
-      data-selected={(role === 'here' && isSelected) || undefined}
       {...meaning}
     >
       {level !== null && tone !== 'ok' && (
         <i className="stage-level" style={{ height: `${Math.round(100 * level)}%` }} />
+      )}
+      {role === 'here' && level === null && fraction !== undefined && (
+        <i className="stage-progress" style={{ width: `${Math.round(100 * fraction)}%` }} />
       )}
       {title === '' ? (
         role === 'here' && (
@@ -104,7 +96,6 @@ export function MachineTile({
           )}
         </>
       )}
-      {role === 'here' && level === null && fraction !== undefined && <Bar fraction={fraction} tone="busy" />}
     </li>
   );
 }

@@ -6,6 +6,7 @@ import type { Cell } from './floor-plan.ts';
 import type { Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { placesIn, type Change } from './memory-places.ts';
+import { withNames } from './named-tiles.ts';
 import { lastMoveOf, movesOfMachine, NO_ROOM, type PlacedPanel } from './panel.ts';
 
 export type Tile = {
@@ -39,7 +40,9 @@ const changesOf = (
 ): Change[] => {
   const arrives = (one: Machine): Change => ({ arrives: { id: one.vm.id, megabytes: sizeOf(one) } });
   const leaves = ({ vm }: Machine): Change => ({ leaves: vm.id });
-  const first = panel.machines.filter((one) => (movesOfMachine(panel, one).at(0)?.from ?? one.host) === host);
+  const first = panel.machines.filter(
+    (one) => !panel.newcomers.has(one.vm.id) && (movesOfMachine(panel, one).at(0)?.from ?? one.host) === host,
+  );
   const moves = panel.machines
     .flatMap((one) => movesOfMachine(panel, one).map((move) => ({ ...move, one })))
     .filter(({ from, to, done }) => done !== null && (from === host || to === host))
@@ -80,5 +83,5 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
       ? [{ ...common, rect: old, role: 'left', level: null }]
       : [];
   });
-  return { tiles, keptMB: kept };
+  return { tiles: panel.plan.rows === 1 ? withNames(tiles, tank) : tiles, keptMB: kept };
 };

@@ -2,6 +2,7 @@ import { Glyph, StateShape } from '../../../explain/picture/glyphs.tsx';
 import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { placed, type Point, type Size } from './geometry.ts';
 import { hasStateShape, type Chip, type Wire } from './marks.ts';
+import { Vote } from './shapes.tsx';
 
 const HEAD = { long: 2.4, wide: 1.6 };
 
@@ -52,7 +53,7 @@ export function Wires({ wires, size, isAbove }: { wires: readonly Wire[]; size: 
 }
 
 export function WireLabel({ chip }: { chip: Chip }) {
-  const { part, tone, text, isUpright } = chip;
+  const { part, tone, text, isUpright, hasVote } = chip;
   const shape = hasStateShape(part) && <StateShape state={part.state} />;
   return (
     <p
@@ -65,6 +66,7 @@ export function WireLabel({ chip }: { chip: Chip }) {
       {(isUpright && shape) || (part && <Glyph kind={part.kind} />)}
       {text}
       {!isUpright && shape}
+      {hasVote !== undefined && <Vote counts={hasVote} />}
     </p>
   );
 }

@@ -3,6 +3,9 @@ import type { PartState } from '../../../explain/picture/part-state.ts';
 
 const is = (state?: PartState): string => (state ? `[data-state=${state}]` : '');
 
+const lengthOf = (one: Element, side: string): number =>
+  Number(new RegExp(`${side}: ?calc\\(([\\d.]+)`).exec(one.getAttribute('style')!)![1]);
+
 export class Seen {
   readonly #root: Element | undefined;
 
@@ -61,12 +64,21 @@ export class Seen {
 
   /** The area of all machines. */
   get area(): number {
-    const lengthOf = (one: Element, side: string) =>
-      Number(new RegExp(`${side}: ?calc\\(([\\d.]+)`).exec(one.getAttribute('style')!)![1]);
     return this.all('[data-kind=vm]').reduce(
       (all, one) => all + lengthOf(one, 'width') * lengthOf(one, 'height'),
       0,
     );
+  }
+
+  /** The left and the right edge of an element. */
+  extentOf(selector: string): { from: number; to: number } {
+    const [one] = this.all(selector);
+    return { from: lengthOf(one, 'left'), to: lengthOf(one, 'left') + lengthOf(one, 'width') };
+  }
+
+  /** The people above the picture who wait. */
+  get crowd(): number {
+    return this.all('.stage-users [data-users=waiting]').length;
   }
 
   get panels(): Seen[] {

@@ -16,7 +16,10 @@ export const MONEY_AND_TIME: Phrases = [
             textContent.includes(words[1]),
         ),
   ],
-  [/the cluster (?:does not pay|pays)/, (s) => s.has('.stage-plan') && s.says('Cluster of three')],
+  [
+    /the cluster (?:does not pay|pays)/,
+    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('You are here'),
+  ],
   [/users waited (\d+ s)/, (s, { words }) => s.says(words[0]) && s.back > 0 && s.waiting === 0],
   [
     /(\d[\d mins]*s) without a partner, (\d+ s) with one/,
@@ -69,7 +72,8 @@ export const SIDES: Phrases = [
     (s, { n, m }) =>
       s.panel('left').waiting === n &&
       s.panel('right').waiting === m &&
-      s.panel('left').count('vm', 'failed') === n,
+      s.panel('left').count('vm', 'failed') === n &&
+      s.panel('left').crowd * m === s.panel('right').crowd * n,
   ],
   [/on the left, all # must move/, (s, { n }) => s.panel('left').count('vm', 'moving') === n],
   [/on the left, # machines are still unavailable/, (s, { n }) => s.panel('left').waiting === n],

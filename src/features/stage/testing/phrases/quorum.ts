@@ -17,8 +17,9 @@ export const QUORUM: Phrases = [
     (s) => s.says('No heartbeat from Room A') && s.says('No heartbeat from Room B'),
   ],
   [
-    /if both rooms continued, their data would drift apart/,
-    (s) => s.count('side') === 2 && s.loads.length === 4,
+    /if both rooms continued, both would write to one disk/,
+    (s) =>
+      s.count('side') === 2 && s.all('[data-way=write]').length === 2 && s.all('.stage-disk').length === 1,
   ],
   [
     /each room counts its votes: # of #/,
@@ -37,9 +38,12 @@ export const QUORUM: Phrases = [
     (s) => s.count('cluster', 'halted') === 1 && s.count('host', 'halted') > 0 && s.working === 0,
   ],
   [
-    /a second cluster with a witness disk|with a witness,/,
-    (s) => s.panel('with a witness').count('witness') === 1,
+    /with a witness, the outage ended before the repair/,
+    (s) =>
+      s.extentOf('[data-span="With a witness"]').to < s.extentOf('[data-line=Repair]').from &&
+      s.extentOf('[data-span="Without a witness"]').to > s.extentOf('[data-line=Repair]').from,
   ],
+  [/a second cluster with a witness disk/, (s) => s.panel('with a witness').count('witness') === 1],
   [/the witness disk fails/, (s) => s.count('witness', 'failed') === 1],
   [
     /one room runs all # machines/,

@@ -9,7 +9,10 @@ const hasCopy = (seen: Seen, site: 'A' | 'B', state: string): boolean =>
   null;
 
 export const SITES: Phrases = [
-  [/Site A does the work/, (s) => s.count('site', 'fine') === 2 && workIn(s, 'A')],
+  [
+    /Site A does the work/,
+    (s) => s.count('site', 'fine') === 2 && workIn(s, 'A') && s.all('[data-vote=true]').length === 5,
+  ],
   [/Site B gets a copy every hour/, (s) => hasCopy(s, 'B', 'fine') && s.says('every 1 h')],
   [/the line between the sites is cut/, (s) => s.has('[data-part^=siteLink][data-state=failed]')],
   [
@@ -32,7 +35,16 @@ export const SITES: Phrases = [
   ],
   [
     /the copy is from (\S+), so (.*) of work is lost/,
-    (s, { words }) => s.says(`Copy of ${words[0]}: ${words[1]}`),
+    (s, { words }) => {
+      const { from, to } = s.extentOf('[data-span="Work lost"]');
+      const isAt = (x: number, mark: string) => Math.abs(x - s.extentOf(`[data-line="${mark}"]`).from) < 0.1;
+      return (
+        s.says(`Last copy ${words[0]}`) &&
+        s.says(`Work lost: ${words[1]}`) &&
+        isAt(from, 'Last copy') &&
+        isAt(to, 'Site lost')
+      );
+    },
   ],
   [
     /the database starts first, and the web server last/,

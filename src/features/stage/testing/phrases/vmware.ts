@@ -2,7 +2,7 @@ import { onBothSides, WORKING, type Phrases } from './phrase.ts';
 
 export const VMWARE: Phrases = [
   [
-    /one console manages Hyper-V and VMware ESX/,
+    /the same two machines run on Hyper-V and on VMware ESX/,
     (s) => s.panel('Hyper-V').working === 2 && s.panel('VMware ESX').working === 2,
   ],
   [
@@ -10,14 +10,24 @@ export const VMWARE: Phrases = [
     (s) => s.panel('Hyper-V').goes('quick down') && s.panel('ESX').goes('live across'),
   ],
   [
-    /users waited (.*) on Hyper-V, and (.*) on ESX/,
-    (s, { words }) => words.every((time) => s.says(time)) && s.goes('quick done') && s.goes('live done'),
+    /in 2008, users waited (.*) on Hyper-V, and (.*) on ESX/,
+    (s, { words }) =>
+      words.every((time) => s.says(time)) &&
+      onBothSides(s, (side) => side.says('2008')) &&
+      s.goes('quick done') &&
+      s.goes('live done'),
   ],
   [/a server loses power on each side/, (s) => onBothSides(s, (side) => side.count('host', 'failed') === 1)],
   [/both rebooted/, (s) => onBothSides(s, (side) => side.goes('restart done'))],
   [
     /the web server on ESX is shut down and converted/,
-    (s) => s.panel('ESX').machines('Web server', WORKING).length === 0 && s.panel('Hyper-V').says('Convert'),
+    (s) =>
+      s.panel('ESX').machines('Web server', WORKING).length === 0 &&
+      s.goes('convert across') &&
+      s.count('host', 'fine') === 4,
   ],
-  [/it runs on Hyper-V/, (s) => s.panel('Hyper-V').machines('ESX-WEB', WORKING).length === 1],
+  [
+    /it runs on Hyper-V/,
+    (s) => s.panel('Hyper-V').machines('ESX-WEB', WORKING).length === 1 && s.goes('convert done'),
+  ],
 ];

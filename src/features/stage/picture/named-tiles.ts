@@ -1,0 +1,46 @@
+/** A machine that is in the news gets room for its name, even if that is more than its memory. */
+import { SHAPE, textWidth, type Rect } from './geometry.ts';
+import type { Tile } from './tiles.ts';
+
+export const HEIGHT = { oneLine: 3.25, twoLines: 6.5 };
+export const PADDING = 1.6;
+
+const TOUCH = 0.01;
+
+const overlaps = (a: Rect, b: Rect): boolean =>
+  a.x + TOUCH < b.x + b.w && b.x + TOUCH < a.x + a.w && a.y + TOUCH < b.y + b.h && b.y + TOUCH < a.y + a.h;
+
+const isBlank = ({ machine: { tone, titles, isForward }, rect }: Tile): boolean =>
+  (isForward || (tone !== 'ok' && tone !== 'stopped')) &&
+  (rect.h < HEIGHT.oneLine || rect.w < textWidth(titles.at(-1)!) + PADDING);
+
+/** The lowest free place: where it is, or else in a row above the others. Its longest name that has room wins there. */
+const roomFor = ({ machine, rect }: Tile, others: readonly Rect[], tank: Rect): Rect | undefined => {
+  const h = Math.max(rect.h, HEIGHT.oneLine);
+  const floors = [rect.y + rect.h, ...others.map(({ y }) => y).filter((y) => y <= rect.y + TOUCH)];
+  const edges = [rect.x, tank.x, ...others.map(({ x, w }) => x + w)];
+  const widths = machine.titles.map((title) => textWidth(title) + PADDING + SHAPE + TOUCH);
+  return floors
+    .toSorted((a, b) => b - a)
+    .flatMap((floor) => widths.flatMap((w) => edges.map((x) => ({ x, y: floor - h, w, h }))))
+    .find(
+      (place) =>
+        place.y >= tank.y &&
+        place.x + place.w <= tank.x + tank.w &&
+        !others.some((other) => overlaps(place, other)),
+    );
+};
+
+/** No other machine moves for it, so it stays small in a full host. */
+export const withNames = (all: readonly Tile[], tank: Rect): Tile[] => {
+  const tiles = all.filter(({ role }) => role !== 'left');
+  for (const [i, tile] of tiles.entries()) {
+    if (!isBlank(tile)) continue;
+    const others = tiles.filter((other) => other !== tile).map(({ rect }) => rect);
+    tiles[i] = { ...tile, rect: roomFor(tile, others, tank) ?? tile.rect };
+  }
+  const left = all.filter(
+    ({ role, rect }) => role === 'left' && !tiles.some((one) => overlaps(one.rect, rect)),
+  );
+  return [...left, ...tiles];
+};

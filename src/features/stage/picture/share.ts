@@ -1,0 +1,35 @@
+/** A file share or cloud witness: a place of its own above the rooms, with a line to each, and its vote. */
+import { siteOfShare } from '../../../domain/sites/share-site.ts';
+import { middleOf } from './geometry.ts';
+import { chipsIn, labelOf, wireOf, type Marks } from './marks.ts';
+import type { PlacedPanel } from './panel.ts';
+
+/** Room for the mark of the vote, beside the label. */
+const VOTE = 2;
+
+export const shareMarks = ({ parts, plan, rooms, votes, cluster, state: { tables } }: PlacedPanel): Marks => {
+  const { witness } = parts;
+  if (!witness?.isShare) return { wires: [], chips: [] };
+  const site = siteOfShare(parts.rooms, tables.clusters.get(cluster!)?.share?.name ?? '');
+  const label = labelOf(witness, middleOf(plan.share));
+  const texts = site ? [`${label.texts[0]} (${site.name})`, ...label.texts] : label.texts;
+  const hasVote = votes ? witness.votes || parts.sides.some(({ hasWitness }) => hasWitness) : undefined;
+  const chips = chipsIn({ ...plan.share, h: plan.share.h - 1 }, [{ ...label, texts }]).map((chip) => ({
+    ...chip,
+    x: chip.x - VOTE / 2,
+    w: chip.w + VOTE,
+    hasVote,
+  }));
+  const wires = chips.flatMap((chip) =>
+    plan.rooms.map((room, i) => {
+      const [x, y] = [middleOf(room), chip.y + chip.h / 2];
+      const end = rooms[i].kind === 'open' ? plan.network.y + plan.network.h / 2 : room.y;
+      return wireOf([
+        { x: middleOf(chip), y },
+        { x, y },
+        { x, y: end },
+      ]);
+    }),
+  );
+  return { wires, chips };
+};

@@ -1,0 +1,112 @@
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { afterEach, describe, expect, it } from 'vitest';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { vmNamed } from '../../engine/testing/run.ts';
+import { NoticesProvider, useNotify } from '../../ui/notices.tsx';
+import { openConsole } from '../faults/testing/console.tsx';
+import { Presentation } from './presentation.tsx';
+import type { Library } from './use-story.ts';
+
+const unused = () => Promise.reject(new Error('not part of these tests'));
+const library: Library = { stories: [], open: unused, toConsole: unused, onWatched: () => {} };
+
+const root = Object.assign(document.createElement('div'), { id: 'root' });
+afterEach(() => {
+  cleanup();
+  root.remove();
+});
+
+function Refuse() {
+  const notify = useNotify();
+  const refuse = () => notify({ kind: 'error', title: 'Refused', text: 'NODE1 is off.', about: 'now' });
+  return <button type="button" aria-label="Refuse" onClick={refuse} />;
+}
+
+const opened = () => {
+  document.body.append(root);
+  const console = openConsole({ nodes: 4, vmsPerNode: 1 });
+  console.render(
+    <NoticesProvider>
+      <Refuse />
+      <Presentation library={library} selected={null} onClose={() => {}} />
+    </NoticesProvider>,
+  );
+  const faults = () => Object.values(console.engine.world.faults).map(({ fault }) => fault.kind);
+  return { ...console, faults };
+};
+
+const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
+const click = (group: string | RegExp, name: string | RegExp, role = 'toolbar') =>
+  fireEvent.click(within(screen.getByRole(role, { name: group })).getByRole('button', { name }));
+const pick = (name: RegExp) => click('Parts of the datacenter', name);
+const choose = (name: string | RegExp) => click(/^Card of/, name);
+const request = async (name: string) => {
+  press('Escape');
+  await act(async () => click('Break', name, 'region'));
+};
+
+describe('a request from the audience', () => {
+  it.each([
+    [/^NODE2/, 'nodePowerLoss'],
+    [/^VM01/, 'guestHang'],
+    [/^Network Public/, 'networkDown'],
+    [/^Storage/, 'arrayDown'],
+    [/^Witness/, 'lunLost'],
+  ] as const)('given a click on %s, then its card injects %s, and then repairs it', async (name, kind) => {
+    const { faults } = opened();
+    pick(name);
+    choose(FAULT_CATALOGUE[kind].inject);
+    await waitFor(() => expect(faults()).toEqual([kind]));
+    const { heal } = FAULT_CATALOGUE[kind];
+    if (heal === null) return;
+    pick(name);
+    choose(heal);
+    await waitFor(() => expect(faults()).toEqual([]));
+  });
+
+  it('given the card of a machine, when it is to move, then the hosts are offered in the card', async () => {
+    const { engine } = opened();
+    pick(/^VM01/);
+    choose('Quick migrate to');
+    choose('NODE3');
+    await waitFor(() => expect(engine.world.vms[vmNamed(engine, 'VM01')].migration).not.toBeNull());
+  });
+
+  it('given an arrow key, then the focus is in the picture, and Esc closes a card and not the stage', () => {
+    opened();
+    press('ArrowRight');
+    const host = document.activeElement!;
+    expect(host.getAttribute('aria-label')).toMatch(/^NODE1/);
+    fireEvent.click(host);
+    press('Escape');
+    expect(screen.queryByRole('toolbar', { name: /^Card of/ })).toBeNull();
+    expect(document.activeElement).toBe(host);
+  });
+
+  it.each([
+    ['A host', ['nodePowerLoss']],
+    ['Two hosts', ['nodePowerLoss', 'nodePowerLoss']],
+    ['A switch', ['networkDown']],
+    ['An array', ['arrayDown']],
+    ['A site', ['sitePowerLoss']],
+  ])('given "%s" in the menu, then that breaks, and Repair mends it', async (name, kinds) => {
+    const { faults } = opened();
+    await request(name);
+    await waitFor(() => expect(faults()).toEqual(kinds));
+    await request('Repair everything');
+    await waitFor(() => expect(faults()).toEqual([]));
+  });
+
+  it('given nothing to repair, then the menu stays and says so', async () => {
+    opened();
+    await request('Repair everything');
+    expect(screen.getByRole('alert').textContent).toBe('Nothing is broken.');
+  });
+
+  it('given a refusal, then the foot tells it, and the picture stays', () => {
+    opened();
+    fireEvent.click(screen.getByRole('button', { name: 'Refuse' }));
+    expect(document.querySelector('.stage-foot [role=alert]')?.textContent).toBe('NODE1 is off.');
+    expect(document.querySelector('.stage-picture')).not.toBeNull();
+  });
+});

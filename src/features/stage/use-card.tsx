@@ -1,0 +1,85 @@
+/** The card of the object that was clicked on the stage. It is that of the Map, with submenus that open in its place. */
+import { useState } from 'react';
+import { useOrder, type Order } from '../../client/order.tsx';
+import { cardActions, type CardTools } from '../../explain/picture/card-actions.ts';
+import { Card, type OpenCard } from '../../explain/picture/card-view.tsx';
+import { cardOf } from '../../explain/picture/card.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
+import type { Action } from '../../ui/action.ts';
+import { EVERYTHING, framing } from './picture/framing.ts';
+import type { Picked } from './picture/target-buttons.tsx';
+import type { Command } from './use-commands.ts';
+import type { Show } from './use-show.ts';
+
+/** A card keeps the entries with which it opened. `faults`: those that were in effect when it opened. */
+type Opened = OpenCard & { picked: Picked; actions: readonly Action[]; faults: string };
+
+/** The stage has no dialogs, so every entry acts at once. */
+const toolsOf = (order: Order): Omit<CardTools, 'readOnly' | 'veiled'> => ({
+  order,
+  inject: (fault) => void order('injectFault', { fault }),
+  onResume: (host) => void order('resumeNode', { host }),
+  onCommand: (name, host) => void order(name, { host }),
+});
+
+/** A story can only have the power of a host cut or restored, which is what `power` does. */
+export const useCard = ({ talk, selected, select, setRefusal }: Show, power: Command | false) => {
+  const store = useStore();
+  const order = useOrder();
+  const readOnly = useReadOnly();
+  const faults = useDatacenter(({ tables }) => [...tables.faults.keys()].join());
+  const [opened, setOpened] = useState<Opened | null>(null);
+  // Its entries would be about a datacenter that is no longer shown.
+  if (opened && (opened.faults !== faults || (talk && opened.picked.id !== selected))) setOpened(null);
+
+  const pick = (picked: Picked): void => {
+    const { tables, veiled } = store.getState();
+    const card = cardOf(tables, picked.id);
+    if (!card) return;
+    // The selection decides which cluster of many is shown, and only hosts and machines are in just one.
+    if (picked.kind === 'host' || picked.kind === 'vm') select(picked.id);
+    const own = talk ? [] : cardActions(card, { ...toolsOf(order), readOnly, veiled });
+    const actions = own.map((action) => ({ ...action, label: action.label.replace('…', '') }));
+    setRefusal(null);
+    setOpened({
+      id: picked.button,
+      at: picked.at,
+      name: card.choices.name,
+      about: card.about,
+      picked,
+      actions,
+      faults,
+    });
+  };
+  const close = () => {
+    const { tables } = store.getState();
+    const shown = framing(tables, EVERYTHING, []).flatMap(({ hosts }) => hosts);
+    setOpened(null);
+    if (!talk && shown.length === tables.hosts.size) select(null);
+  };
+  if (!opened) return { pick, card: null };
+
+  const inPlace = ({ items, ...action }: Action): Action => ({
+    ...action,
+    run: () => {
+      if (items) return setOpened({ ...opened, about: action.label, actions: items });
+      close();
+      action.run?.();
+    },
+  });
+  // One switch in the picture stands for all that are fine.
+  const { networks } = store.getState().tables;
+  const others = [...networks.values()]
+    .filter(({ id }) => lookUp(networks, opened.picked.id) && id !== opened.picked.id)
+    .map(({ id, name }): Action => ({
+      id,
+      label: `Switch ${name}…`,
+      icon: 'network',
+      run: () => pick({ ...opened.picked, id }),
+    }));
+  const inStory: Action[] = power ? [{ id: 'power', icon: 'power', label: power.label, run: power.run }] : [];
+  const actions = [...(talk ? inStory : opened.actions).map(inPlace), ...others];
+  return { pick, card: actions.length > 0 && <Card card={opened} actions={actions} onClose={close} /> };
+};

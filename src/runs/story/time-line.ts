@@ -1,0 +1,70 @@
+/** The outages of a story so far as lengths, beside its repairs. After a site failover, also the work that was lost. */
+import type { Side, TimeLine } from '../../domain/runs/story.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { timeText } from '../../domain/text/clock-text.ts';
+import { formatQuantity } from '../../format/format.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { time } from './figures.ts';
+import type { Take } from './take.ts';
+
+type Lane = TimeLine['lanes'][number];
+
+const merged = (all: Lane['spans']): Lane['spans'] => {
+  const spans: Lane['spans'] = [];
+  for (const { from, to } of all.toSorted((a, b) => a.from - b.from)) {
+    const last = spans.at(-1);
+    if (last && from <= last.to) last.to = Math.max(last.to, to);
+    else spans.push({ from, to });
+  }
+  return spans;
+};
+
+const laneOf = ({ vms, now }: World, side?: Side): Lane => {
+  const hit = Object.values(vms).filter(
+    ({ name, outage, pastOutages }) =>
+      (side?.vms.includes(name) ?? true) && (outage ?? pastOutages.length > 0),
+  );
+  const spans = hit
+    .flatMap(({ outage, pastOutages }) => [...pastOutages, ...(outage ? [outage] : [])])
+    .map(({ from, to }) => ({ from, to: to ?? now }));
+  const longest = time(Math.max(0, ...spans.map(({ from, to }) => to - from))).value;
+  const length = hit.some(({ outage }) => outage) ? `${longest} so far` : `up to ${longest}`;
+  const text = side ? `${formatQuantity(hit.length, 'machine')} down, ${length}` : length;
+  return { label: side?.label ?? 'Downtime', text: hit.length > 0 ? text : 'none', spans: merged(spans) };
+};
+
+const labelOf = (order: Scenario['orders'][number]): string | null => {
+  if (order.do === 'healFault' || order.do === 'healEverything') return 'Repair';
+  return order.do === 'injectFault' && order.fault === 'siteLoss' ? 'Site lost' : null;
+};
+
+export const timeLineOf = ({ engine: { world }, given }: Take, sides: readonly Side[]): TimeLine => {
+  const losses = Object.values(world.arrays)
+    .flatMap(({ replication }) => replication?.takenOver ?? [])
+    .filter(({ workLostMs }) => workLostMs > 0)
+    .slice(0, 1);
+  const lanes = [
+    ...losses.map(({ currentTo, workLostMs }) => ({
+      label: 'Work lost',
+      text: time(workLostMs).value,
+      spans: [{ from: currentTo, to: currentTo + workLostMs }],
+    })),
+    ...(sides.length > 0 ? sides.map((side) => laneOf(world, side)) : [laneOf(world)]),
+  ];
+  const marks = [
+    ...losses.flatMap(({ currentTo, at }) => [
+      { at: currentTo, label: 'Last copy' },
+      { at, label: 'Failover' },
+    ]),
+    ...given.flatMap((order) => {
+      const label = labelOf(order);
+      return label === null ? [] : { at: order.at, label };
+    }),
+  ];
+  return {
+    lanes,
+    marks: [...Map.groupBy(marks, ({ at }) => at).values()]
+      .map(([mark]) => ({ ...mark, time: timeText(world.datacenter.startsAt, mark.at).slice(0, 5) }))
+      .toSorted((a, b) => a.at - b.at),
+  };
+};

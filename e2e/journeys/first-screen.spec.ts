@@ -50,7 +50,7 @@ const click = async (...clicks: Clicks) => {
 };
 const button = (page: Page, name: RegExp) => page.getByRole('button', { name }).first();
 const drawn = (page: Page, name: RegExp) => page.locator('.map-pane').getByRole('button', { name }).first();
-const onCard = (page: Page, name: RegExp) => page.locator('.map-card').getByRole('button', { name });
+const onCard = (page: Page, name: RegExp) => page.locator('.picture-card').getByRole('button', { name });
 const sentence = (page: Page) => page.getByRole('region', { name: 'What is happening' });
 
 const WAYS: Record<string, (lab: Lab) => Promise<void>> = {

@@ -4,7 +4,7 @@ import { HOUR, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
-import { actionFor, largestFirst, lastResortFor } from '../../engine/answers/recovery/moves.ts';
+import { actionFor, largestFirst, lastResortsIn } from '../../engine/answers/recovery/moves.ts';
 
 const LOOK_MS = 30 * SECOND;
 /** After so long without a repair, whatever is still down is looked at only once an hour. */
@@ -34,9 +34,10 @@ export class Administrator {
     const { world } = this.#engine;
     const down = this.#wanted.filter((id) => !isServing(world.vms[id]) && !this.overlooked.has(id));
     const isRepaired = Object.keys(world.faults).length === 0;
+    const lastResortFor = lastResortsIn(world);
     for (const vm of down.map((id) => world.vms[id]).sort(largestFirst)) {
       const blocker = blockerOf(world, vm);
-      const action = actionFor(world, vm, blocker) ?? (isRepaired ? lastResortFor(world, vm, blocker) : null);
+      const action = actionFor(world, vm, blocker) ?? (isRepaired ? lastResortFor(vm, blocker) : null);
       if (action) this.#engine.order(action.name, action.args);
     }
     const pause = world.now - this.repairedAt < PATIENCE_MS ? LOOK_MS : PATIENCE_MS;

@@ -1,6 +1,6 @@
 /** What an administrator can do: repairs that may help any virtual machine, and the action that a blocker calls for. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
-import type { ClusterId, HostId } from '../../../domain/ids.ts';
+import type { ClusterId, FactId, HostId } from '../../../domain/ids.ts';
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -125,9 +125,7 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
   return host === undefined ? null : { name: 'forceQuorum', args: { host } };
 };
 
-/** Returns the action that a blocker calls for when nothing else works. */
-export const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
-  if (blocker.kind === 'clusterStopped') return forceOf(world, blocker.cluster);
+const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
   if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle) && isRestorable(vm))
     return { name: 'restoreVm', args: { vm: vm.id, lun: null, newLunMB: null } };
   if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);
@@ -136,6 +134,21 @@ export const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): 
   return blocker.kind === 'obstacle' && blocker.obstacle.kind === 'savedState'
     ? { name: 'discardSavedState', args: { vm: vm.id } }
     : null;
+};
+
+/**
+ * Returns a function that gives the action that a blocker calls for when nothing else works. It serves one instant. All
+ * machines of a stopped cluster ask the same, so the cluster is diagnosed again only after an event.
+ */
+export const lastResortsIn = (world: ReadWorld) => {
+  const forces = new Map<ClusterId, { asOf: FactId; action: PlanAction | null }>();
+  return (vm: Machine, blocker: Blocker): PlanAction | null => {
+    if (blocker.kind !== 'clusterStopped') return lastResortFor(world, vm, blocker);
+    const { cluster } = blocker;
+    if (forces.get(cluster)?.asOf !== world.nextFact)
+      forces.set(cluster, { asOf: world.nextFact, action: forceOf(world, cluster) });
+    return forces.get(cluster)!.action;
+  };
 };
 
 /** The largest go first, while there is still room for them. */

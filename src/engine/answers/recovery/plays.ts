@@ -6,7 +6,7 @@ import { isActive } from '../../../domain/machines/vm-status.ts';
 import { partnersOf } from '../../cluster/affinity.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
-import { actionFor, largestFirst, lastResortFor } from './moves.ts';
+import { actionFor, largestFirst, lastResortsIn } from './moves.ts';
 import type { Rehearsal } from './rehearsal.ts';
 
 /** How often the administrator looks at the diagnosis while things are happening. */
@@ -62,19 +62,20 @@ export const improvise = (play: Rehearsal, { repairs, mayRiskData }: Means, limi
   // Nobody repairs a service on a host that has no power.
   let waiting = repairs.toSorted((a, b) => Number(restoresPower(world, b)) - Number(restoresPower(world, a)));
   let told = 0;
-  const help = (id: VmId): void => {
+  const help = (id: VmId, lastResortFor: ReturnType<typeof lastResortsIn>): void => {
     const vm = world.vms[id];
     const count = tries.get(id) ?? 0;
     if (count >= MOST_TRIES || !play.down.has(id) || waitsForPartner(world, id)) return;
     const blocker = blockerOf(world, vm);
-    const action = actionFor(world, vm, blocker) ?? (mayRiskData ? lastResortFor(world, vm, blocker) : null);
+    const action = actionFor(world, vm, blocker) ?? (mayRiskData ? lastResortFor(vm, blocker) : null);
     if (action !== null && play.take(action)) tries.set(id, count + 1);
   };
   do {
     if (world.nextFact !== told) {
       told = world.nextFact;
       waiting = waiting.filter((repair) => !play.take(repair));
-      for (const id of inTurn(play)) help(id);
+      const lastResortFor = lastResortsIn(world);
+      for (const id of inTurn(play)) help(id, lastResortFor);
     }
     runOn(play, from, limits, world.nextFact === told ? play.nextAt() : world.now);
   } while (goesOn(play, limits));

@@ -2,7 +2,7 @@
 import type { Scenario } from '../domain/scenario.ts';
 import { buildWorld } from './build.ts';
 import { engineOn, type Engine } from './wiring/core.ts';
-import { optimizeWorld } from './kernel/optimize-world.ts';
+import { optimizeWorld, playableCopy } from './kernel/optimize-world.ts';
 import type { Wiring } from './kernel/kernel.ts';
 import type { World } from './kernel/world.ts';
 import { later } from './wiring/later.ts';
@@ -30,3 +30,7 @@ export const reopenEngine = (
 
 /** A copy that goes its own way from this instant. */
 export const fork = (engine: Engine): Engine => engineOn(engine.snapshot(), wiring, orders);
+
+/** A copy of a world that goes on with other draws. */
+export const withSeed = (world: World, seed: string): Engine =>
+  engineOn({ ...playableCopy(world), seed }, wiring, orders);

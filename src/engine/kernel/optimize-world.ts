@@ -1,4 +1,5 @@
 import { KINDS } from '../../domain/records.ts';
+import { copy } from './copy.ts';
 import type { World } from './world.ts';
 
 /** What is looked up by names that are put together while the engine runs. */
@@ -27,6 +28,13 @@ const nameByKeys = (part: object, keys: ReadonlyMap<string, string>): void => {
     if (typeof value === 'string') into[place] = keys.get(value) ?? value;
     else if (typeof value === 'object' && value !== null) nameByKeys(value, keys);
   }
+};
+
+/** A copy that is as fast to play as the original, whose ids it shares. */
+export const playableCopy = (world: World): World => {
+  const made = copy(world);
+  tablesOf(made).forEach(asDictionary);
+  return made;
 };
 
 /** Makes a world that comes from storage as fast to play as the one that was built. It says the same as before. */

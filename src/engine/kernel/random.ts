@@ -21,11 +21,22 @@ export const hashText = (text: string, start = FNV_START): number => mix(fold(te
  * A number in [0, 1) that depends on nothing but seed, concern, entity and ordinal: the hash of all four, joined by
  * bars, which needn't be put together for it.
  */
-export const keyed = (seed: string, concern: string, entity: string, ordinal: number): number => {
+export const keyed = (seed: string, concern: string, entity: string, ordinal: number): number =>
+  drawOf(keyOf(seed, concern, entity), ordinal);
+
+const keyOf = (seed: string, concern: string, entity: string): number => {
   let h = fold('|', fold(seed, FNV_START));
   h = fold('|', fold(concern, h));
-  h = fold('|', fold(entity, h));
-  return mix(fold(String(ordinal), h)) / 4_294_967_296;
+  return fold('|', fold(entity, h));
+};
+
+const drawOf = (key: number, ordinal: number): number => mix(fold(String(ordinal), key)) / 4_294_967_296;
+
+/** Returns a function that gives the same numbers one after the other, from the ordinal 0 on. */
+export const keyedInTurn = (seed: string, concern: string, entity: string): (() => number) => {
+  const key = keyOf(seed, concern, entity);
+  let ordinal = 0;
+  return () => drawOf(key, ordinal++);
 };
 
 /** Multiplier of a transfer (sigma 0.10) and of the fixed steps of a move (sigma 0.12). */

@@ -11,7 +11,7 @@ import {
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
 import { teamOf } from '../../engine/hardware/network.ts';
-import { keyed } from '../../engine/kernel/random.ts';
+import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { timingOf } from '../../engine/kernel/timing.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { happenings, medianOf } from '../../engine/random-faults.ts';
@@ -78,8 +78,7 @@ export const failuresOf = (world: World, rates: Rates, seed: string): Failure[] 
   const things = { host: Object.keys(world.hosts), array: Object.keys(world.arrays), site: ['site'] };
   const ofKind = (name: RateName, on: string): Failure[] => {
     const [{ perYear, repairMs }, { spread }] = [rates[name], RATES[name]];
-    let ordinal = 0;
-    const draw = () => keyed(seed, name, on, ordinal++);
+    const draw = keyedInTurn(seed, name, on);
     const plan = { perYear, spread, repairMs: medianOf(repairMs, spread), from: world.now };
     return happenings(plan, draw, world.now + YEAR_MS).map(({ at, healed: until }) => ({
       name,

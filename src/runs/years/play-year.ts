@@ -7,8 +7,7 @@ import { ratesOf } from '../../domain/money/figures.ts';
 import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
-import { restoreEngine, type Engine } from '../../engine/engine.ts';
-import { copy } from '../../engine/kernel/copy.ts';
+import { withSeed, type Engine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
 import { createPlayer, type Step } from '../play/player.ts';
@@ -64,7 +63,7 @@ type Part = {
 
 /** Plays the failures from an instant on, on a new copy. Returns the instant of a deadlock, or null at the end of the year. */
 const playPart = ({ base, seed, failures, from, year, check }: Part): SimMs | null => {
-  const engine = restoreEngine({ ...copy(base), seed });
+  const engine = withSeed(base, seed);
   const { world } = engine;
   const administrator = new Administrator(engine, availableIn(base));
   const coming = failures.filter(({ at }) => at >= from);

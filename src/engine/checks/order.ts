@@ -1,6 +1,6 @@
 /** What orders are made of: checks one after the other, a refusal, or acceptance with a job that does it. */
 import { jobLabel } from '../../domain/actions.ts';
-import type { HostId } from '../../domain/ids.ts';
+import type { HostId, Ids } from '../../domain/ids.ts';
 import type { JobKind } from '../../domain/records/management.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
@@ -60,18 +60,11 @@ export const accept = (
   /** In place of what its job is on. */
   subject?: string,
 ) => {
-  const cause = ctx.tell(
-    'ordered',
-    {
-      vm: on.vm,
-      group: on.group,
-      guestCluster: on.guestCluster,
-      host: on.host ?? on.target,
-      ...(on.cluster && { cluster: on.cluster }),
-      ...(on.lun && { lun: on.lun }),
-    },
-    { data: { command: jobLabel(kind), subject: subject ?? subjectOf(ctx.world, on) } },
-  );
+  const ids: Ids = { vm: on.vm, group: on.group, guestCluster: on.guestCluster, host: on.host ?? on.target };
+  if (on.cluster) ids.cluster = on.cluster;
+  if (on.lun) ids.lun = on.lun;
+  const data = { command: jobLabel(kind), subject: subject ?? subjectOf(ctx.world, on) };
+  const cause = ctx.tell('ordered', ids, { data });
   noteStop(ctx, kind, on);
   return { cause, job: openJob(ctx, kind, on, cause) };
 };

@@ -291,11 +291,13 @@ const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned
   const serves = isServing(vm);
   if (served && !serves) vm.outage = newOutage({ from: ctx.world.now, planned, because });
   else if (!served && serves && vm.outage) {
-    listOutage(ctx.world as World, vm.id, { ...vm.outage, endedBy: because }, ctx.world.now);
-    vm.pastOutages = [{ ...vm.outage, to: ctx.world.now, endedBy: because }, ...vm.pastOutages].slice(
-      0,
-      OUTAGES_KEPT,
-    );
+    const ended = { ...vm.outage };
+    ended.to = ctx.world.now;
+    ended.endedBy = because;
+    listOutage(ctx.world as World, vm.id, ended, ctx.world.now);
+    const last = [ended];
+    for (const one of vm.pastOutages) if (last.length < OUTAGES_KEPT) last.push(one);
+    vm.pastOutages = last;
     vm.outage = null;
   } else if (!served && serves) (ctx.world.outages.firstAvailable ??= {})[vm.id] = ctx.world.now;
   else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {

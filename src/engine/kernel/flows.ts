@@ -50,10 +50,24 @@ export const newFlow = (given: Given<Flow, FlowFields | 'id' | 'since'>): Flow =
   timer: given.timer ?? null,
 });
 
+/** The tables of flows that are known to have no move and no backup. */
+const withoutCopies = new WeakSet<object>();
+
+const isCopy = ({ kind }: Pick<Flow, 'kind'>): boolean => kind === 'move' || kind === 'backup';
+
+/** The flows of moves and backups. Every change of an owner asks, and mostly there is none among many others. */
+export const copiesIn = ({ flows }: Pick<World, 'flows'>): Flow[] => {
+  if (withoutCopies.has(flows)) return [];
+  const copies = Object.values(flows).filter(isCopy);
+  if (copies.length === 0) withoutCopies.add(flows);
+  return copies;
+};
+
 /** Starts work that crosses shared links; `next` is the rule that goes on when it is done. */
 export const startFlow = (ctx: Ctx, flow: FlowStart): FlowId => {
   const world = ctx.world as World;
   const id: FlowId = world.spareFlows.pop() ?? `flow:${ctx.newNumber('flow')}`;
+  if (isCopy(flow)) withoutCopies.delete(world.flows);
   ctx.add(
     'flows',
     newFlow({

@@ -4,7 +4,7 @@
  */
 import type { Fact } from '../../domain/facts.ts';
 import type { FactId } from '../../domain/ids.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { allOf } from './small-tables.ts';
 import { listOf } from './list.ts';
 import type { World } from './world.ts';
@@ -107,13 +107,14 @@ const pointedAt = (world: World, from: FactId): Set<FactId> => {
   const note = (id: FactId | null): void => {
     if (id !== null && id < from) ids.add(id);
   };
+  const noteEnds = ({ because, endedBy }: Outage, lastFact: FactId): void => {
+    note(because);
+    note(endedBy ?? lastFact);
+  };
   /** The one that lasts, and the last failure: what was asked for and is over explains itself. */
   const noteOutage = ({ outage, pastOutages, lastFact }: Pick<Vm, 'outage' | 'pastOutages' | 'lastFact'>) => {
-    for (const one of [outage, pastOutages.find(({ planned }) => !planned)]) {
-      if (!one) continue;
-      note(one.because);
-      note(one.endedBy ?? lastFact);
-    }
+    if (outage) noteEnds(outage, lastFact);
+    for (const one of pastOutages) if (!one.planned) return noteEnds(one, lastFact);
   };
   for (const vm of allOf(world.vms)) {
     noteOutage(vm);
@@ -147,6 +148,21 @@ export const keepFacts = (world: World): void => {
   history.cutAt = Math.max(history.from + least, nextFact) + growth(world);
 };
 
+/** The facts that are remembered of ids in rising order, each once. A search for each of 20,000 took a tenth of the churn. */
+const factsAmong = (history: History, ids: Float64Array): Fact[] => {
+  const { older, from } = history;
+  const found = listOf<Fact>();
+  let place = 0;
+  for (let i = 0; i < ids.length; i += 1) {
+    const id = ids[i];
+    if (i > 0 && ids[i - 1] === id) continue;
+    while (place < older.length && older[place].id < id) place += 1;
+    if (id >= from) found.push(factOf(history, id)!);
+    else if (place < older.length && older[place].id === id) found.push(older[place]);
+  }
+  return found;
+};
+
 /** Drops the first blocks, but for what is needed of them. */
 const cut = (world: World, blocks: number): void => {
   const { history } = world;
@@ -159,15 +175,13 @@ const cut = (world: World, blocks: number): void => {
     const fact = factOf(history, id);
     if (fact !== null) needed.add(fact.cause);
   }
+  const ids = [...needed];
   // Without what led to them: thousands of outages would keep most of the history.
-  for (const { reasons } of world.outages.past) for (const id of reasons) if (id < from) needed.add(id);
+  for (const { reasons } of world.outages.past) for (const id of reasons) if (id < from) ids.push(id);
   // They have the names of nodes that are gone.
   if (hasEvicted(world))
-    for (const { id, kind } of allFacts(history)) if (kind === 'nodeEvicted' && id < from) needed.add(id);
-  history.older = [...needed]
-    .sort((a, b) => a - b)
-    .map((id) => factOf(history, id))
-    .filter((fact) => fact !== null);
+    for (const { id, kind } of allFacts(history)) if (kind === 'nodeEvicted' && id < from) ids.push(id);
+  history.older = factsAmong(history, new Float64Array(ids).sort());
   history.blocks = kept;
   history.from = from;
   forgetNames(world);

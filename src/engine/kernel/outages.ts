@@ -72,10 +72,18 @@ export const listOutage = (
 ): void => {
   const { past, dropped, turns } = world.outages;
   const turned = turns?.[vm];
-  delete turns?.[vm];
+  if (turned) delete turns[vm];
   if (to === outage.from) return;
-  const reasons = chainOf(world.history, outage.because).filter(namesCause);
-  past.push({ ...outage, ...turned, to, vm, reasons: reasons.map(({ id }) => id) });
+  const { from, planned, because, endedBy, memory, deleted } = outage;
+  const reasons = chainOf(world.history, because)
+    .filter(namesCause)
+    .map(({ id }) => id);
+  // Most have nothing optional, and are made much faster by a literal than by adding to a copy.
+  past.push(
+    (turned ?? memory ?? deleted)
+      ? { ...outage, ...turned, to, vm, reasons }
+      : { from, to, planned, because, endedBy, vm, reasons },
+  );
   if (past.length < Math.max(OUTAGES_LISTED, world.nextId.vm ?? 0) + AT_ONCE) return;
   for (const old of past.splice(0, AT_ONCE)) dropped[old.vm] = addDowntime(dropped[old.vm], old);
 };

@@ -1,5 +1,6 @@
 /** Rules that several facts trigger, or that a fact triggers only for some of the things it names. */
 import type { Ids } from '../../domain/ids.ts';
+import { copiesIn } from '../kernel/flows.ts';
 import type { World } from '../kernel/world.ts';
 import { esxLost } from '../manage/vmware/subscribers.ts';
 
@@ -76,7 +77,7 @@ export const moving = {
 export const copies = {
   rule: 'vmm.movesFollow',
   class: 8,
-  when: ({ flows }: World) => Object.values(flows).some(({ kind }) => kind === 'move'),
+  when: (world: World) => copiesIn(world).some(({ kind }) => kind === 'move'),
 } as const;
 export const vmEnds = [
   moving,

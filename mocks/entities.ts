@@ -2,10 +2,15 @@
 import { COLLECTIONS, type CollectionKind } from '../src/api/contract/collections.ts';
 import type { View } from '../src/api/contract/query.ts';
 import type { AnyId } from '../src/domain/ids.ts';
+import { unpacked } from '../src/domain/packed.ts';
+import type { EntityOf, Kind } from '../src/domain/records.ts';
 import type { Link } from '../src/link/link.ts';
 
-export const allOf = async (link: Link, kind: CollectionKind, view: View) =>
-  link.ask('entities', { kind }, view);
+/** Packed, because the simulation stands still while its answer is copied. */
+export const allOf = async (link: Link, kind: CollectionKind, view: View) => {
+  const found = await link.ask('packedEntities', { kind }, view);
+  return found.ok ? { ...found, value: unpacked<EntityOf<Kind>>(found.value) } : found;
+};
 
 /** Returns the object without the internal fields of the engine. */
 export const shown = (kind: CollectionKind, entity: { id: AnyId }): { id: string } =>

@@ -29,6 +29,7 @@ import { newNetwork } from './records/hardware.ts';
 import { awaitBalancing } from './manage/roles/build.ts';
 import { addEsx } from './manage/vmware/build.ts';
 import { WORLD_VERSION, type World } from './kernel/world.ts';
+import { forget } from './kernel/small-tables.ts';
 
 /** Nothing in it yet: what is built and what comes from storage begin with it. */
 export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): World => ({
@@ -97,6 +98,8 @@ export const buildWorld = (scenario: Scenario, seed: string): World => {
   awaitGrowth(world);
   awaitBalancing(world);
   fitMemoryFiles(world);
+  // The tables were filled without the kernel, so a list of one may be from before it was complete.
+  for (const kind of KINDS) forget(world[kind]);
   return world;
 };
 

@@ -5,5 +5,6 @@ export { checkInvariants } from './invariants.ts';
 export { optimizeWorld } from './kernel/optimize-world.ts';
 export { giveOrder, refusedText } from './wiring/by-name.ts';
 export { ordersOf } from './random-faults.ts';
-export { answer } from './answers/queries.ts';
+export { answerInSlices, hashInSlices } from './answers/queries.ts';
 export { readWorld } from './stored/read.ts';
+export { storedText } from './stored/text.ts';

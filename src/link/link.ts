@@ -20,7 +20,7 @@ import { createCalls } from './calls.ts';
 import { watchPulse } from './pulse.ts';
 import type { Surroundings } from './surroundings.ts';
 import { browserSurroundings } from './surroundings.ts';
-import type { Saved } from '../protocol/saved.ts';
+import { readState, type Saved } from '../protocol/saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from '../protocol/timeline.ts';
 import type { WorkerEnd } from './worker-end.ts';
 
@@ -233,9 +233,11 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
     },
     ask: async <N extends QueryName>(name: N, args: QueryArgs<N>, view: View = LIVE) => {
       await settled();
-      return calls.make<{ ok: true; value: Answer<N> }>(
+      const reply = await calls.make<{ ok: true; value: Answer<N> }>(
         (call) => ({ type: 'query', call, name, args, view }) as QueryMessage,
       );
+      if (reply.ok && name === 'saved') readState(reply.value as Answer<'saved'>);
+      return reply;
     },
     transport: async (order) => {
       await settled();

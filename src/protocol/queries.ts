@@ -234,6 +234,8 @@ type BasicQueries = {
     answer: {
       scenario: Scenario;
       past: Saved;
+      /** `past.state` on its way from the worker, as JSON. The link puts it into its place. */
+      stateText?: string;
       /** `revision` grows with every change that a user makes. `sum`: equal for equal work; empty without the state. */
       open: { run: number; keptAs?: number | null; revision: number; sum: string; isExercise?: true };
     };

@@ -7,6 +7,7 @@ import { phasesOf, stepsOf } from '../domain/outages/outage-steps.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';
+import { atOnce } from '../domain/slices.ts';
 import { createEngine } from '../engine/engine.ts';
 import { allFacts } from '../engine/kernel/history.ts';
 import type { World } from '../engine/kernel/world.ts';
@@ -23,7 +24,7 @@ import { sampleSize } from './sample-size.ts';
 /** What is said about each outage in a world. A virtual machine that was deleted gets no advice. */
 const explained = (world: World) => {
   const [tables, facts] = [tablesOf(world), allFacts(world.history)];
-  const present = outages(world, {}).outages.filter(({ vm }) => vm in world.vms);
+  const present = atOnce(outages(world, {})).outages.filter(({ vm }) => vm in world.vms);
   return present.map((listed) => {
     const answer = why(world, listed)!;
     const [told, vm] = [{ ...answer, outage: answer.outage! }, world.vms[listed.vm]];

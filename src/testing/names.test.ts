@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { factSentence, type NameOf } from '../domain/outages/fact-text.ts';
 import type { Fact } from '../domain/facts.ts';
 import { MINUTE } from '../domain/units.ts';
+import { atOnce } from '../domain/slices.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { allFacts, keepFacts, NAMES_KEPT, noteFact } from '../engine/kernel/history.ts';
 import { nameIn } from '../engine/checks/names.ts';
@@ -87,7 +88,7 @@ describe('a virtual machine that was deleted', () => {
   it('given that it was stored and read, then its outages keep its name and their causes', () => {
     const { engine, vm } = withDeleted();
     const world = readWorld(storedForm(engine.world), null);
-    expect(outages(world, { vm }).outages).toMatchObject([
+    expect(atOnce(outages(world, { vm })).outages).toMatchObject([
       { name: 'VM01', ms: MINUTE, planned: true, cause: expect.stringContaining('was deleted') },
       { name: 'VM01', from: 0, planned: false, cause: expect.stringContaining('NODE1 lost power') },
     ]);
@@ -124,7 +125,7 @@ describe('the names in events', () => {
       for (const nameOf of [nameIn(engine.world), followed, windowOn(engine)()]) expectNames(nameOf);
       expect
         .soft(
-          outages(engine.world, {}).outages.filter(({ cause }) => ID.test(cause)),
+          atOnce(outages(engine.world, {})).outages.filter(({ cause }) => ID.test(cause)),
           seed,
         )
         .toEqual([]);

@@ -1,6 +1,7 @@
 /** What the console says of the wait for an isolated node or for storage: forecast, outage bar, and advice. */
 import { expect, it } from 'vitest';
 import { stepsOf } from '../domain/outages/outage-steps.ts';
+import { atOnce } from '../domain/slices.ts';
 import { createEngine } from '../engine/engine.ts';
 import { allFacts } from '../engine/kernel/history.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
@@ -23,7 +24,7 @@ const toldOf = (id: string) => {
   }
   engine.runUntil(scenario.untilMs);
   const { world } = engine;
-  const [listed] = outages(world, {}).outages;
+  const [listed] = atOnce(outages(world, {})).outages;
   const answer = why(world, listed)!;
   const [outage, vm, facts] = [answer.outage!, world.vms[listed.vm], allFacts(world.history)];
   return {

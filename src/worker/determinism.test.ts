@@ -11,6 +11,7 @@ import { settled } from './testing/hand-clock.ts';
 import { createLab } from './testing/lab.ts';
 import { createMemoryDisk } from './testing/memory-journal.ts';
 import { parts } from './testing/parts.ts';
+import { stateHash } from '../engine/kernel/hash.ts';
 
 const SEEDS = ['alder', 'birch', 'cedar', 'elm', 'maple', 'hazel'];
 const STEPS = 60;
@@ -34,7 +35,7 @@ const plainRun = (seed: string, commands: readonly JournalEntry[], until: number
   }
   engine.runUntil(until);
   facts.push(...engine.takeChanges().facts);
-  return { facts, hash: parts.stateHash(engine.world) };
+  return { facts, hash: stateHash(engine.world) };
 };
 
 /** Plays a random run's orders through a worker under random handling; at each of `deaths` the worker is killed. */

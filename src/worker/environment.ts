@@ -2,6 +2,7 @@
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
+import type { Sliced } from '../domain/slices.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
@@ -35,12 +36,15 @@ export type EngineParts = {
   reopenEngine: (state: { version: number }, scenario: Scenario) => Engine;
   /** A copy of a world, as it is stored. */
   storedForm: (world: World) => { version: number; now: SimMs };
-  answer: <N extends WorldQueryName>(engine: Engine, name: N, args: QueryArgs<N>) => Answer<N>;
+  /** The same as JSON. */
+  storedText: (world: World) => Sliced<string>;
+  /** Like `stateHash` and `storedText`, about the instant of the first slice. The engine may run between the slices. */
+  answer: <N extends WorldQueryName>(engine: Engine, name: N, args: QueryArgs<N>) => Sliced<Answer<N>>;
   /** All timed actions of the datacenter file, including its random faults. */
   ordersOf: (scenario: Scenario) => ScenarioOrder[];
   giveOrder: (engine: Pick<Engine, 'world' | 'order'>, order: ScenarioOrder) => { ok: true } | Refusal;
   refusedText: (at: SimMs, order: ScenarioOrder, refusal: Refusal) => string;
   createDiagnoser: () => Diagnoser;
   checkInvariants: (world: World) => string[];
-  stateHash: (world: World) => string;
+  stateHash: (world: World) => Sliced<string>;
 };

@@ -19,7 +19,7 @@ import type { Journal } from './journal.ts';
 import { createKeeper } from './keeper.ts';
 import { claimOwnership } from './ownership.ts';
 import { createPlayback } from './playback.ts';
-import { answerQuery } from './query.ts';
+import { answerQuery, takingTurns } from './query.ts';
 import { createSession } from './session.ts';
 import type { Travel } from './travel/travel.ts';
 import { veiledPort } from './veiled-port.ts';
@@ -256,6 +256,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     return act(travel);
   };
 
+  const inTurn = takingTurns();
   const query = async (port: Port, message: QueryMessage) => {
     const no = await notReady();
     if (no) return no;
@@ -269,7 +270,9 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
       message.name === 'outline' ||
       message.name === 'jobAction'
       ? withTravel((its) => its.query(port, message))
-      : answerQuery(parts, standing, playback.transport(), message);
+      : inTurn(message, () =>
+          answerQuery({ parts, clock }, session.current(), playback.transport(), message),
+        );
   };
 
   const replace = async (message: Extract<ToWorker, { type: 'open' | 'startAgain' }>) => {

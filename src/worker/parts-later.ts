@@ -7,7 +7,6 @@ import { buildWorld } from '../engine/build.ts';
 import { engineOn } from '../engine/wiring/core.ts';
 import type * as Desk from '../engine/desk.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
-import { stateHash } from '../engine/kernel/hash.ts';
 import { storedForm } from '../engine/stored/form.ts';
 import { wiring } from '../engine/wiring/wiring.ts';
 import type { EngineParts } from './environment.ts';
@@ -41,11 +40,12 @@ export const partsLater: EngineParts = {
   reopenEngine: (state, scenario) =>
     engineOn(there().optimizeWorld(there().readWorld(state, scenario)), wiring, orders),
   storedForm,
-  stateHash,
+  storedText: (world) => there().storedText(world),
+  stateHash: (world) => there().hashInSlices(world),
   ordersOf: (scenario) => there().ordersOf(scenario),
   giveOrder: (engine, order) => there().giveOrder(engine, order),
   refusedText: (at, order, refusal) => there().refusedText(at, order, refusal),
-  answer: (engine, name, args) => there().answer(engine, name, args),
+  answer: (engine, name, args) => there().answerInSlices(engine, name, args),
   createDiagnoser: () => {
     let diagnoser: Diagnoser | undefined;
     // Before the first action, a datacenter that began healthy has nothing to diagnose.

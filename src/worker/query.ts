@@ -1,37 +1,67 @@
+/** Answers queries. A long one is worked on in slices, between which the simulation runs and other requests come in. */
+import type { Sliced } from '../domain/slices.ts';
 import type { Transport } from '../protocol/frames.ts';
 import type { LinkError, QueryMessage } from '../protocol/messages.ts';
 import type { Answer, HistoryQueryName, QueryName } from '../protocol/queries.ts';
-import type { EngineParts } from './environment.ts';
+import type { Clock, EngineParts } from './environment.ts';
 import type { Standing } from './session.ts';
 
 type Reply = { ok: true; value: Answer<QueryName> } | LinkError;
+type Query = Exclude<QueryMessage, { name: HistoryQueryName }>;
+
+const SLICE_MS = 15;
 
 const no = (error: LinkError['error'], message: string): Reply => ({ ok: false, error, message });
 
-/** Answers a query. Queries change nothing, so read-only windows can send them too. */
-export const answerQuery = (
-  parts: EngineParts,
+/** The first slice runs before this returns, so the answer is about the instant of the call. */
+export const inSlices = async <T>(clock: Clock, work: Sliced<T>): Promise<T> => {
+  let until = clock.now() + SLICE_MS;
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done) return step.value;
+    if (clock.now() < until) continue;
+    await new Promise<void>((resume) => clock.schedule(resume, 0));
+    until = clock.now() + SLICE_MS;
+  }
+};
+
+/** Queries change nothing, so read-only windows can send them too. */
+export const answerQuery = async (
+  { parts, clock }: { parts: EngineParts; clock: Clock },
   standing: Standing | null,
   transport: Transport,
-  { name, args }: Exclude<QueryMessage, { name: HistoryQueryName }>,
-): Reply => {
+  { name, args }: Query,
+): Promise<Reply> => {
   if (!standing) return no('no-datacenter', 'No datacenter is open.');
   const { engine, info, entries, crash } = standing;
   if (!engine) return no('crashed', crash?.message ?? 'The simulation stopped.');
-  if (name === 'summary') return { ok: true, value: { datacenter: info, at: engine.world.now, transport } };
+  const [datacenter, at] = [info, engine.world.now];
+  if (name === 'summary') return { ok: true, value: { datacenter, at, transport } };
   try {
-    if (name !== 'state') return { ok: true, value: parts.answer(engine, name, args) };
-    return {
-      ok: true,
-      value: {
-        datacenter: info,
-        at: engine.world.now,
-        hash: parts.stateHash(engine.world),
-        transport,
-        commands: entries.map(({ entry }) => entry),
-      },
-    };
+    if (name !== 'state') return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args)) };
+    const commands = entries.map(({ entry }) => entry);
+    const hash = await inSlices(clock, parts.stateHash(engine.world));
+    return { ok: true, value: { datacenter, at, hash, transport, commands } };
   } catch (cause) {
     return no('crashed', cause instanceof Error ? cause.message : String(cause));
   }
+};
+
+/**
+ * Returns a function through which equal queries take turns. Those that come while one is worked on share the next answer.
+ * A view that asks after each event would otherwise start them faster than they end.
+ */
+export const takingTurns = () => {
+  const turns = new Map<string, { running: Promise<Reply>; next?: Promise<Reply> }>();
+  const start = (key: string, answer: () => Promise<Reply>): Promise<Reply> => {
+    const running = answer().finally(() => {
+      if (!turns.get(key)!.next) turns.delete(key);
+    });
+    turns.set(key, { running });
+    return running;
+  };
+  return ({ name, args }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
+    const key = JSON.stringify([name, args]);
+    const turn = turns.get(key);
+    return turn ? (turn.next ??= turn.running.then(() => start(key, answer))) : start(key, answer);
+  };
 };

@@ -7,6 +7,8 @@ import { costly, createLab, createRunningLab } from './testing/lab.ts';
 import type { MemoryDisk } from './testing/memory-journal.ts';
 import { parts } from './testing/parts.ts';
 import { twoNodes } from './testing/two-nodes.ts';
+import { stateHash } from '../engine/kernel/hash.ts';
+import { readState } from '../protocol/saved.ts';
 
 const SQL01 = 'vm:1';
 const WEB01 = 'vm:2';
@@ -47,7 +49,7 @@ describe('resuming', () => {
     }
     whole.runUntil(resumed.at);
     expect(disk.stored().checkpoints.length).toBeGreaterThan(0);
-    expect(resumed.hash).toBe(parts.stateHash(whole.world));
+    expect(resumed.hash).toBe(stateHash(whole.world));
     expect(next.console.got[0]).toMatchObject({
       type: 'welcome',
       stored: true,
@@ -196,6 +198,7 @@ describe('a saved datacenter', () => {
     await console.transport({ kind: 'pause' });
     const reply = await console.query('saved', { withState });
     if (!reply?.ok) throw new Error('it was not saved');
+    readState(reply.value as Answer<'saved'>);
     return { ...(reply.value as Answer<'saved'>), before: await console.hash() };
   };
 

@@ -80,7 +80,10 @@ export const periodCostSchema = shows<PeriodCost>()({
   perHour: about(amount, 'What an hour costs at this instant'),
   recoveryMs: about(z.int(), 'How long services were still recovering after their virtual machines'),
   isGrowing: about(z.boolean(), 'The period reaches the present, and money is being lost'),
-  isComplete: about(z.boolean(), 'false if outages of the period are no longer listed'),
+  isComplete: about(
+    z.boolean(),
+    'false if outages or slowness of the period are no longer known, so that the amount may be too low',
+  ),
 });
 
 const design = shows<DesignCost>()({

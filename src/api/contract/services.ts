@@ -115,6 +115,10 @@ const status = z
     down: about(z.array(member), 'Those of its machines that are down'),
     unavailableMs: z.int(),
     cost: about(z.number(), 'What its outages have cost'),
+    isComplete: about(
+      z.boolean(),
+      'false if earlier outages or slowness are no longer known, so that `cost` and `unavailableMs` may be too low',
+    ),
     stakePerHour: about(
       z.number(),
       'What an hour without it and its dependents would cost at this time of day',

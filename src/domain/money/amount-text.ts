@@ -6,7 +6,11 @@ export const amountText = (amount: number, currency: string): string => {
   return `${amount <= -0.5 ? '−' : ''}${sign}${formatCount(Math.abs(amount))}`;
 };
 
-/** The same with three significant digits, for estimates. */
+/** The same for a sum that lacks what is no longer known, unless it `isComplete`. */
+export const countedText = (amount: number, currency: string, isComplete: boolean): string =>
+  `${isComplete ? '' : 'at least '}${amountText(amount, currency)}`;
+
+/** With three significant digits, for estimates. */
 export const roughText = (amount: number, currency: string): string =>
   amountText(Number(amount.toPrecision(3)), currency);
 

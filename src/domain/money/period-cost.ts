@@ -13,6 +13,6 @@ export type PeriodCost = Cost & {
   perHour: number;
   /** The period reaches the present, and money is being lost. */
   isGrowing: boolean;
-  /** false: the period begins before the oldest outage that is still listed, so the amount may be too low. */
+  /** false: outages or slowness of a part of the period are no longer known, so the amount may be too low. */
   isComplete: boolean;
 };

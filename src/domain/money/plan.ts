@@ -4,6 +4,7 @@ import { atLeastOnce, downtimeOf, type HourlyCost } from './design-downtime.ts';
 import { priceOf } from './design-price.ts';
 import { equipmentText, usualDesigns, type Design, type DesignKey } from './designs.ts';
 import type { Money } from './money.ts';
+import { mapInSlices, type Sliced } from '../slices.ts';
 
 export const PLAN_YEARS = 3;
 
@@ -105,8 +106,10 @@ const breakEvenOf = (cluster: DesignCost, others: readonly DesignCost[], perHour
 };
 
 /** `open` needs at least one workload. */
-export const planOf = (open: Design, money: Money, hourly: HourlyCost, lostDay: number): CostPlan => {
-  const designs = [open, ...usualDesigns(open.workloads)].map((design) => costed(design, money, hourly));
+export function* planOf(open: Design, money: Money, hourly: HourlyCost, lostDay: number): Sliced<CostPlan> {
+  const designs = yield* mapInSlices([open, ...usualDesigns(open.workloads)], (design) =>
+    costed(design, money, hourly),
+  );
   const perHour = hourly(open.workloads);
   const clusters = designs.filter(({ hasCluster }) => hasCluster);
   const others = designs.filter(({ hasCluster }) => !hasCluster);
@@ -119,4 +122,4 @@ export const planOf = (open: Design, money: Money, hourly: HourlyCost, lostDay: 
     designs,
     breakEvens: Array.from(compared, (cluster) => breakEvenOf(cluster, others, perHour)),
   };
-};
+}

@@ -1,7 +1,7 @@
 /** An incident in one line, as Outages, Services and the command line tell it. */
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { amountText, NOT_PRICED } from '../money/amount-text.ts';
+import { countedText, NOT_PRICED } from '../money/amount-text.ts';
 import type { SimMs } from '../units.ts';
 import type { ToldIncident } from './incidents.ts';
 
@@ -27,7 +27,7 @@ const waitOf = ({ to, vms, waitMs }: ToldIncident): string =>
     : `Users waited ${vms.length > 1 ? 'up to ' : ''}${formatDuration(waitMs)}.`;
 
 const costOf = ({ cost: { total, currency, isComplete, isGrowing } }: ToldIncident): string => {
-  const amount = `${isComplete ? '' : 'at least '}${amountText(total, currency)}`;
+  const amount = countedText(total, currency, isComplete);
   if (isGrowing) return `Cost so far: ${amount}.`;
   return total === 0 && isComplete ? `Cost: ${amount}, because ${NOT_PRICED}.` : `Cost: ${amount}.`;
 };

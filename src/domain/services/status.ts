@@ -36,6 +36,8 @@ export type ServiceStatus = Omit<Service, 'from' | 'until'> & {
   /** What its outages have cost, and what an hour without it and its dependents would cost at this time of day. */
   cost: number;
   stakePerHour: number;
+  /** false: earlier outages or slowness are no longer known, so `cost` and `unavailableMs` may be too low. */
+  isComplete: boolean;
   /** Without a cost of its own: the services in whose cost its outages appear. */
   countedUnder: string[];
 };

@@ -1,4 +1,5 @@
 /** From the outages of machines to the states of services. All other calculations of a state go through this one. */
+import { atOnce, type Sliced } from '../slices.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { inOrder } from './order.ts';
 import type { MemberDown, MemberId, MemberSlow, Need, Service, Stretch } from './service.ts';
@@ -42,10 +43,15 @@ const OWN = { through: [], recovering: false };
 /** What its own machines do to a service. Of a total loss, the cause is the last machine that went down. */
 const ownTroubles = (service: Service, { lifeOf, downsOf }: Evidence): Trouble[] => {
   const always = { from: 0, to: Infinity };
-  const lives = service.machines.flatMap((member) => lifeOf(member) ?? []);
-  const steady = lives.filter(({ from, to }) => from === 0 && to === Infinity).length;
-  const changing = lives.filter(({ from, to }) => from > 0 || to < Infinity);
-  const downs = service.machines.flatMap((member) => downsOf(member, service));
+  const changing: Span[] = [];
+  const downs: Down[] = [];
+  let steady = 0;
+  for (const member of service.machines) {
+    const life = lifeOf(member);
+    if (life?.from === 0 && life.to === Infinity) steady += 1;
+    else if (life) changing.push(life);
+    for (const down of downsOf(member, service)) downs.push(down);
+  }
   const troubles: Trouble[] = [];
   for (const { from, to, open } of segments<Span | Down>([always, ...changing, ...downs])) {
     const down = new Map<MemberId, MemberDown>();
@@ -125,7 +131,10 @@ const worstOf = ({ name, from: since = 0, until = Infinity }: Service, troubles:
 };
 
 /** The stretches of each service, by its name and in the order of time, as they go on if nothing changes. */
-export const stretchesFrom = (services: readonly Service[], evidence: Evidence): Map<string, Stretch[]> => {
+export function* stretchesFrom(
+  services: readonly Service[],
+  evidence: Evidence,
+): Sliced<Map<string, Stretch[]>> {
   const found = new Map<string, Stretch[]>();
   const of = (name: string) => found.get(name) ?? [];
   for (const service of inOrder(services)) {
@@ -141,9 +150,19 @@ export const stretchesFrom = (services: readonly Service[], evidence: Evidence):
         ...OWN,
       })),
     ];
+    yield;
     found.set(service.name, worstOf(service, troubles));
+    yield;
   }
   return found;
+}
+
+/** For how long after an outage services can still be recovering from it. */
+export const recoveryMs = (services: readonly Service[]): SimMs => {
+  const spans = new Map<string, SimMs>();
+  for (const { name, needs } of inOrder(services))
+    spans.set(name, Math.max(0, ...needs.map((need) => spans.get(need.service)! + need.recoversMs)));
+  return Math.max(0, ...spans.values());
 };
 
 /** How long ago an outage can have ended and still matter to the state of a service. */
@@ -172,5 +191,5 @@ export const stretchesWithout = (
     lifeOf: () => ({ from: 0, to: Infinity }),
     downsOf: (member) => (isDown(member) ? [{ from: 0, to: ms, cause: { ...outage, member } }] : []),
   });
-  return [...found.values()].flat();
+  return [...atOnce(found).values()].flat();
 };

@@ -2,6 +2,7 @@
 import { idsWithin, subjectOf, type Lookup } from '../../domain/outages/event-subject.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventNumbers, eventsOf, FACTS, type Fact, type Level } from '../../domain/facts.ts';
+import type { Sliced } from '../../domain/slices.ts';
 import type { Answer, QueryArgs } from '../../protocol/queries.ts';
 import { factsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
@@ -13,10 +14,12 @@ type Passes = (fact: Fact) => boolean;
 const RANK: Record<Level, number> = { info: 0, warning: 1, error: 2, critical: 3 };
 
 /**
- * A page ends after so many events that the filter leaves out, however few it found: the simulation stands still while it
- * looks, and the rest can be asked for.
+ * A page ends after so many events that the filter leaves out, however few it found, so that it comes soon. The rest
+ * can be asked for.
  */
 const MOST_LEFT_OUT = 20_000;
+
+const EVENTS_AT_ONCE = 100;
 
 const lookupIn = (world: World): Lookup => ({
   // A mapped type indexed by a generic key: the pair of id and entity is lost to the compiler.
@@ -52,7 +55,7 @@ const testsOf = (world: World, args: Args): Passes[] => {
     tests.push((fact) => Object.values(fact.ids).some((id) => ids.has(id)));
   }
   if (object) tests.push((fact) => subjectOf(fact, lookup)?.startsWith(`${object}:`) ?? false);
-  if (name) tests.push((fact) => has(Object.values(fact.ids).map(nameOf), name));
+  if (name) tests.push((fact) => has(Object.values(fact.ids).filter(Boolean).map(nameOf), name));
   if (text) tests.push((fact) => has([factSentence(fact, nameOf), eventNumbers(fact)], text));
   return tests;
 };
@@ -68,7 +71,7 @@ const countBefore = (facts: readonly Fact[], id: number): number => {
   return low;
 };
 
-export const events = (world: World, args: Args): Answer<'facts'> => {
+export function* events(world: World, args: Args): Sliced<Answer<'facts'>> {
   const { before = Number.POSITIVE_INFINITY, after = 0, oldestFirst = false, limit } = args;
   const all = factsSince(world.history, after + 1);
   const count = countBefore(all, before);
@@ -82,6 +85,7 @@ export const events = (world: World, args: Args): Answer<'facts'> => {
       return { facts: found, more: true, next: all[oldestFirst ? place - 1 : place + 1].id };
     if (tests.every((passes) => passes(all[place]))) found.push(all[place]);
     else leftOut += 1;
+    if (i % EVENTS_AT_ONCE === 0) yield;
   }
   return { facts: found, more: false, next: null };
-};
+}

@@ -2,6 +2,7 @@
 import { formatQuantity } from '../../format/format.ts';
 import { waitIn, type ListedIncident, type ToldIncident } from '../../domain/outages/incidents.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import { allIncidents, incidentOf, shownOutages, type AnyOutage } from '../business/incidents.ts';
 import { periodCost } from '../business/money/cost.ts';
 import { expectedStretches } from '../business/services/states.ts';
@@ -24,39 +25,46 @@ const firstOfEach = ({ history }: World, outages: readonly AnyOutage[]): AnyOuta
 
 const listing = (world: World) => {
   const causeOf = causeIn(world);
-  const causesOf = (outages: readonly AnyOutage[]): string => {
-    const all = [...new Set(firstOfEach(world, outages).map((one) => causeOf(one).replace(/\.$/, '')))];
-    // A later cause can name an earlier one among its circumstances.
-    const causes = all.filter(
-      (cause) => cause !== '' && !all.some((other) => other !== cause && other.includes(cause)),
-    );
+  function* causesOf(outages: readonly AnyOutage[]): Sliced<string> {
+    const texts = yield* mapInSlices(firstOfEach(world, outages), (one) => causeOf(one).replace(/\.$/, ''));
+    const all = [...new Set(texts)];
+    // A later cause can name an earlier one among its circumstances. An action has none.
+    const isNamed = (cause: string) => all.some((other) => other !== cause && other.includes(cause));
+    const kept = yield* mapInSlices(all, (cause) => cause !== '' && (outages[0].planned || !isNamed(cause)));
+    const causes = all.filter((_, i) => kept[i]);
     const more = causes.length - CAUSES_NAMED;
     return (
       causes.slice(0, CAUSES_NAMED).join('. ') +
       (more > 0 ? `, and ${formatQuantity(more, 'more cause')}` : '')
     );
-  };
-  return (outages: readonly AnyOutage[]): ListedIncident => {
+  }
+  return function* (outages: readonly AnyOutage[]): Sliced<ListedIncident> {
+    yield;
     const incident = incidentOf(world, outages);
     const { from, to, planned, vms, unavailable } = incident;
     const outagesFrom = [...new Set(outages.map((one) => one.from))].sort((a, b) => a - b);
     const waitMs = waitIn(incident, world.now);
-    return { from, to, planned, vms, unavailable, cause: causesOf(outages), waitMs, outagesFrom };
+    return { from, to, planned, vms, unavailable, cause: yield* causesOf(outages), waitMs, outagesFrom };
   };
 };
 
-export const incidents = (world: World): ListedIncident[] =>
-  allIncidents(world).slice(0, INCIDENTS_LISTED).map(listing(world));
+export function* incidents(world: World): Sliced<ListedIncident[]> {
+  const list = listing(world);
+  const listed: ListedIncident[] = [];
+  for (const outages of allIncidents(world).slice(0, INCIDENTS_LISTED)) listed.push(yield* list(outages));
+  return listed;
+}
 
-export const currentIncident = (world: World): ToldIncident | null => {
+export function* currentIncident(world: World): Sliced<ToldIncident | null> {
   const { failure, planned } = shownOutages(world);
   const outages = planned ?? failure;
   if (outages === undefined) return null;
-  const cost = periodCost(world, {});
-  const listed = listing(world)(outages);
+  const cost = yield* periodCost(world, {});
+  const listed = yield* listing(world)(outages);
   // One that was unavailable already was not interrupted.
-  const hit = expectedStretches(world, cost.from, cost.to + Number(cost.to === world.now)).filter(
+  const until = cost.to + Number(cost.to === world.now);
+  const hit = (yield* expectedStretches(world, cost.from, until, { contention: false })).stretches.filter(
     (stretch) => isUnavailable(stretch) && stretch.cause.since >= listed.outagesFrom[0],
   );
   return { ...listed, services: [...new Set(hit.map(({ service }) => service))], cost };
-};
+}

@@ -5,6 +5,7 @@ import { outageCause } from '../../domain/outages/outage-cause.ts';
 import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import type { Answer, QueryArgs, Why } from '../../protocol/queries.ts';
 import { chainOf, factOf, factsSince } from '../kernel/history.ts';
 import { addDowntime } from '../kernel/outages.ts';
@@ -52,12 +53,12 @@ const downtimeOf = (world: World, vm: VmId | undefined, listed: readonly Outage[
 
 const DELETED = ' (ended when the virtual machine was deleted)';
 
-export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): Answer<'outages'> => {
+export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>): Sliced<Answer<'outages'>> {
   const causeOf = causeIn(world);
   const nameOf = nameIn(world);
   const all = outagesOf(world, vm);
   const asked = all.filter(({ to }) => to === null || to >= since);
-  const listed = asked.map((one): ListedOutage => ({
+  const listed = yield* mapInSlices(asked, (one): ListedOutage => ({
     id: `${one.vm}@${one.from}`,
     vm: one.vm,
     name: nameOf(one.vm),
@@ -69,7 +70,7 @@ export const outages = (world: World, { vm, since = 0 }: QueryArgs<'outages'>): 
     cause: causeOf(one) + (one.deleted ? DELETED : ''),
   }));
   return { outages: listed, downtime: downtimeOf(world, vm, all) };
-};
+}
 
 /** The outage that began at an instant; without one the open outage, or else the last one. */
 const chosen = (world: World, id: VmId, from: SimMs | undefined): Outage | PastOutage | null => {

@@ -1,7 +1,8 @@
 /** Questions about the datacenter; none of them changes it. */
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { packed } from '../../domain/packed.ts';
-import type { Answer, MigrationTarget, Queries, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
+import { atOnce, type Sliced } from '../../domain/slices.ts';
+import type { Answer, MigrationTarget, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
 import { rivals } from '../cluster/failover-policy.ts';
 import { infrastructureQueries } from '../wiring/infrastructure.ts';
 import { busyWith, checkLive, processorsFit } from '../checks/live-checks.ts';
@@ -23,22 +24,26 @@ import { forecastMigrations } from './forecast/migrations.ts';
 import { forecastRestarts } from './forecast/restarts.ts';
 import { serviceAnswers } from '../business/services/answers.ts';
 import { growthOutlook } from '../business/customers/outlook.ts';
-import { moneyAnswers } from '../business/money/answers.ts';
+import { costForecast, costPlan } from '../business/money/answers.ts';
+import { periodCost } from '../business/money/cost.ts';
+import { moneyIn } from '../business/money/figures.ts';
+import { onFrozen } from '../kernel/frozen.ts';
+import { hashOf } from '../kernel/hash.ts';
 import { backupOutlook } from '../manage/backup/outlook.ts';
 import { replicationAnswers } from '../manage/replication/report.ts';
 import { forecastMove } from './forecast/move.ts';
 import { numberOf, type World } from '../kernel/world.ts';
 import { currentIncident, incidents } from './incident-list.ts';
 import { outages, why } from './outage-list.ts';
-import { placementAnswers } from '../manage/placement/settings.ts';
+import { checkedRatings, placementAnswers } from '../manage/placement/settings.ts';
 import { roleSettings } from '../manage/roles/settings.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
-import { toldDiagnosis, toldPlan } from './recovery/told.ts';
+import { diagnosisInSlices, toldPlan } from './recovery/told.ts';
 import { clusterUpdates, forecastUpdate } from './forecast/update.ts';
-import { tipsOf } from '../manage/pro/tips.ts';
+import { tipsInSlices } from '../manage/pro/tips.ts';
 import { validate } from '../manage/validation/report.ts';
-
-/** Answers that need nothing but the world; `state` belongs to whoever keeps the journal. */
+import { loadHistory } from '../load/history.ts';
+import { copy } from '../kernel/copy.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
 const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
@@ -73,53 +78,104 @@ const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
   });
 };
 
-const answers: { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => Answer<N> } = {
-  entities: (world, { kind }) => Object.values(world[kind]).sort((a, b) => numberOf(a.id) - numberOf(b.id)),
-  packedEntities: (world, args) => packed(answers.entities(world, args)),
+const entities = (world: World, { kind }: QueryArgs<'entities'>): Answer<'entities'> =>
+  Object.values(world[kind]).sort((a, b) => numberOf(a.id) - numberOf(b.id));
+
+const PACKED_AT_ONCE = 500;
+
+function* packedEntities(world: World, args: QueryArgs<'packedEntities'>): Sliced<Answer<'packedEntities'>> {
+  const ids = entities(world, args).map(({ id }) => id);
+  const items: Answer<'packedEntities'> = [];
+  for (let i = 0; i < ids.length; i += PACKED_AT_ONCE) {
+    yield;
+    // Each item follows from the record before it. The copy stays as it is when the simulation goes on.
+    const records = ids.slice(Math.max(0, i - 1), i + PACKED_AT_ONCE).map((id) => world[args.kind][id]);
+    items.push(...copy(packed(records).slice(i === 0 ? 0 : 1)));
+  }
+  return items;
+}
+
+/** Those that play copies or read all machines or a long past, and can take seconds in a large datacenter. */
+const slow = {
+  packedEntities,
+  loadHistory,
+  ratings: checkedRatings,
   facts: events,
   outages,
   incidents,
   currentIncident,
-  why,
-  diagnosis: toldDiagnosis,
+  diagnosis: diagnosisInSlices,
   recoveryPlan: toldPlan,
-  series: measurements,
-  ...placementAnswers,
-  roleSettings,
-  departures: (world, { host, machines }) =>
-    Object.hasOwn(world.hosts, host) ? departures(world, host, machines) : null,
-  migrationTargets: (world, { vm }) => migrationTargets(world, vm),
+  departures: (world, { host, machines }) => departures(world, host, machines),
   migrationForecast: (world, { way, moves }) => forecastMigrations(world, way, moves),
   actionForecast: forecastAction,
   siteFailoverForecast: forecastFailover,
   moveForecast: forecastMove,
+  deploymentForecast: forecastDeployment,
+  restartForecast: (world, { host }) => forecastRestarts(world, host),
+  updateForecast: forecastUpdate,
+  ...serviceAnswers,
+  cost: periodCost,
+  costPlan,
+  growth: growthOutlook,
+  proTips: (world) => tipsInSlices(world),
+} satisfies Partial<SlowAnswers>;
+
+type SlowAnswers = { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => Sliced<Answer<N>> };
+type QuickAnswers = { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => Answer<N> };
+
+const quick: Omit<QuickAnswers, keyof typeof slow> = {
+  entities,
+  why,
+  series: measurements,
+  ...placementAnswers,
+  roleSettings,
+  migrationTargets: (world, { vm }) => migrationTargets(world, vm),
   ...replicationAnswers,
   backupOutlook,
-  deploymentForecast: forecastDeployment,
-  restartForecast: (world, { host }) =>
-    Object.hasOwn(world.hosts, host) ? forecastRestarts(world, host) : null,
   power: (world) =>
     Object.values(world.hosts)
       .sort((a, b) => numberOf(a.id) - numberOf(b.id))
       .map(({ id }) => ({ host: id, ...drawOf(world, id) })),
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
-  ...serviceAnswers,
-  ...moneyAnswers,
-  growth: growthOutlook,
+  money: moneyIn,
+  costForecast,
   ...lifecycleQueries,
   validation: (world, { cluster }) => validate(world, cluster),
   ...infrastructureQueries,
   clusterUpdates: (world, { cluster }) => clusterUpdates(world, cluster),
-  updateForecast: forecastUpdate,
-  proTips: (world) => tipsOf(world),
   proSettings: ({ clusters }, { cluster }) =>
     Object.hasOwn(clusters, cluster) ? { automatic: clusters[cluster].proAutomation } : null,
   ...settings,
 };
 
+/** Each name is in one of the two tables, which the compiler cannot follow. */
+const slowAnswers: Partial<SlowAnswers> = slow;
+const quickAnswers = quick as QuickAnswers;
+
+type Asked = Pick<Engine, 'world'>;
+
 /** Answers a question at the present instant. */
 export const answer = <N extends WorldQueryName>(
-  engine: Pick<Engine, 'world'>,
+  { world }: Asked,
   name: N,
   args: QueryArgs<N>,
-): Queries[N]['answer'] => answers[name](engine.world, args);
+): Answer<N> => {
+  const inSlices = slowAnswers[name];
+  return inSlices ? atOnce(inSlices(world, args)) : quickAnswers[name](world, args);
+};
+
+/** The same answer, about the instant of the first slice. The engine may run between the slices. */
+export function* answerInSlices<N extends WorldQueryName>(
+  { world }: Asked,
+  name: N,
+  args: QueryArgs<N>,
+): Sliced<Answer<N>> {
+  const inSlices = slowAnswers[name];
+  return inSlices
+    ? yield* onFrozen(world, (frozen) => inSlices(frozen, args))
+    : quickAnswers[name](world, args);
+}
+
+/** The state hash in the same way. */
+export const hashInSlices = (world: World): Sliced<string> => onFrozen(world, hashOf);

@@ -4,6 +4,7 @@ import type { ArrayId, ClusterId } from '../../domain/ids.ts';
 import { serves } from '../hardware/lun-access.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { readAll } from '../kernel/small-tables.ts';
 
 export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
   const array = world.arrays[id];
@@ -15,7 +16,7 @@ export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
 /** Returns what keeps all nodes of a cluster from the disks of one of its arrays. */
 export const arrayObstacleOf = (world: ReadWorld, id: ClusterId): Stop['array'] => {
   const arrays = new Set(
-    Object.values(world.luns).flatMap(({ cluster, array }) => (cluster === id ? [array] : [])),
+    readAll(world.luns).flatMap(({ cluster, array }) => (cluster === id ? [array] : [])),
   );
   return [...arrays].map((array) => arrayObstacle(world, array)).find(Boolean) ?? null;
 };

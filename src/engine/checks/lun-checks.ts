@@ -12,6 +12,7 @@ import { arraysByRoom, freeLunName, unallocatedMB, type NewLun } from '../hardwa
 import type { ReadWorld } from '../kernel/context.ts';
 import { clusterIsUp, isSettled, ownerAnswers } from './cluster-checks.ts';
 import { firstOf, knownHost, refuse, type Check } from './order.ts';
+import { readAll } from '../kernel/small-tables.ts';
 
 /** The limit of a datacenter file. */
 const MOST_LUNS = 4_096;
@@ -47,7 +48,7 @@ export const isLunSize = (sizeMB: number): Check => {
 };
 
 const isNewName = (world: ReadWorld, name: string): Check => {
-  const other = Object.values(world.luns).find((lun) => nameKey(lun.name) === nameKey(name));
+  const other = readAll(world.luns).find((lun) => nameKey(lun.name) === nameKey(name));
   return other ? refuse('lun-name-taken', 'name', { lun: other.name, free: freeLunName(world, name) }) : null;
 };
 
@@ -161,7 +162,7 @@ export const dependentOfLun = (world: ReadWorld, id: LunId): string | null => {
   if (witness) return world.clusters[cluster!].name;
   const user =
     Object.values(world.guestClusters).find(({ lun }) => lun === id) ??
-    Object.values(world.luns).find((lun) => lun.mountedUnder === id);
+    readAll(world.luns).find((lun) => lun.mountedUnder === id);
   return user?.name ?? virtualCenter;
 };
 

@@ -14,6 +14,7 @@ import { openStorage, storageGroup } from './available-storage.ts';
 import { writeDatabase } from './database.ts';
 import { beginOnline, keeperOf, noteLeaving } from './group.ts';
 import { diskOf, isActiveNode, setState } from './resource.ts';
+import { allWhere } from '../kernel/small-tables.ts';
 
 /** A cluster, with the kind of volume that the LUN becomes there, or a single host. */
 export type LunOwner = { cluster: ClusterId; kind?: VolumeKind } | { host: HostId };
@@ -29,7 +30,7 @@ export const ownerName = (world: ReadWorld, owner: LunOwner): string =>
 
 /** The LUNs of a cluster or of a single host. */
 export const lunsOfOwner = (world: ReadWorld, owner: LunOwner) =>
-  Object.values(world.luns).filter(({ cluster, reservedBy }) =>
+  allWhere(world.luns, ({ cluster, reservedBy }) =>
     'host' in owner ? cluster === null && reservedBy === owner.host : cluster === owner.cluster,
   );
 

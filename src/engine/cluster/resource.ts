@@ -2,6 +2,7 @@ import type { CauseId, GroupId, LunId, NodeId, ResourceId, VmId } from '../../do
 import type { Resource, ResourceState } from '../../domain/records/groups.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { isFrozen } from '../kernel/origin.ts';
 
 /** Puts a resource into a state; whatever it waited for is void. */
 export const setState = (
@@ -33,14 +34,14 @@ type GroupAsRead = ReadWorld['groups'][string];
 type ResourceAsRead = ReadWorld['resources'][string];
 
 /** By the list of their ids, which is replaced when a group gets another resource. */
-const members = new WeakMap<readonly ResourceId[], readonly ResourceAsRead[]>();
+const members = new WeakMap<readonly ResourceId[], { table: object; all: readonly ResourceAsRead[] }>();
 
 /** All resources of a group. Each step of a move looks at them, and to find them one by one takes longer than the look. */
 export const resourcesOf = (world: ReadWorld, { resources }: GroupAsRead): readonly ResourceAsRead[] => {
   const known = members.get(resources);
-  if (known !== undefined) return known;
+  if (known?.table === world.resources) return known.all;
   const all = resources.map((id) => world.resources[id]);
-  members.set(resources, all);
+  if (!isFrozen(world)) members.set(resources, { table: world.resources, all });
   return all;
 };
 

@@ -6,18 +6,19 @@ import { nameKey } from '../../domain/names.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newLun } from '../records/hardware.ts';
 import { serves } from './lun-access.ts';
+import { readAll, readEach } from '../kernel/small-tables.ts';
 
 export type NewLun = { name: string; array: ArrayId; sizeMB: number };
 
 /** The part of an array that no LUN takes, MiB. */
 export const unallocatedMB = (world: ReadWorld, id: ArrayId): number => {
   const { capacityMB, luns } = world.arrays[id];
-  return Math.max(0, capacityMB - allocatedMB(luns.map((lun) => world.luns[lun])));
+  return Math.max(0, capacityMB - allocatedMB(readEach(world.luns, luns)));
 };
 
 /** `wanted` if no LUN has this name, or else `wanted` with a number. Without it, the first free one of LUN01, LUN02 and so on. */
 export const freeLunName = (world: ReadWorld, wanted?: string): string => {
-  const taken = new Set(Object.values(world.luns).map(({ name }) => nameKey(name)));
+  const taken = new Set(readAll(world.luns).map(({ name }) => nameKey(name)));
   const nameOf = (n: number): string => {
     if (wanted === undefined) return `LUN${String(n).padStart(2, '0')}`;
     return n === 1 ? wanted.slice(0, 63) : `${wanted.slice(0, 57)}-${n}`;

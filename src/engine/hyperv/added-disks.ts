@@ -6,6 +6,7 @@ import { growthMBh } from '../../domain/machines/virtual-disks.ts';
 import { vmStatus } from '../../domain/machines/vm-status.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { changeFiles, dropWork } from './vm-files.ts';
+import { forgetLoadAcrossArrays } from '../kernel/activity-log.ts';
 
 /** What can be attached while it runs depends on the Windows Server of its cluster. */
 export const osOf = (world: ReadWorld, id: VmId) => {
@@ -25,6 +26,7 @@ export const diskWritten: Rule = (ctx, ids) => {
   // It may have been started, saved or paused since.
   if (plugObstacle(vm, osOf(ctx.world, id), place) !== null)
     return diskNotAdded(ctx, id, `the state of the virtual machine is ${vmStatus(phase)}`);
+  forgetLoadAcrossArrays(ctx.world, id, lun);
   changeFiles(ctx, id, cause, (it) => {
     it.disks.push(adds);
     it.diskMB += adds.sizeMB;

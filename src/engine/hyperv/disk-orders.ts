@@ -11,6 +11,7 @@ import type { Ctx } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { newDisk } from '../records/virtual-machines.ts';
 import { changeFiles, keeperOf, occupy, writeFiles } from './vm-files.ts';
+import { forgetLoadAcrossArrays } from '../kernel/activity-log.ts';
 
 type DiskWork =
   | { kind: 'convert'; disk: string; type: OwnDiskType }
@@ -96,6 +97,7 @@ export const addDisk = (ctx: Ctx, id: VmId, disk: NewDisk, cause: CauseId): void
 /** Its file goes with it. The machine keeps its LUNs: which disks a resource depends on is for an administrator to say. */
 export const removeDisk = (ctx: Ctx, id: VmId, name: string, cause: CauseId): void => {
   const { lun } = diskNamed(ctx.world.vms[id], name)!;
+  forgetLoadAcrossArrays(ctx.world, id, lun);
   changeFiles(ctx, id, cause, (vm) => {
     const disk = diskNamed(vm, name)!;
     occupy(ctx, [disk], [disk.usedMB], -1);

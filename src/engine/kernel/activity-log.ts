@@ -2,9 +2,10 @@
  * What charts of load need to know of the past. Each log is a list of pairs: an instant, and what applied until then. What
  * applies now is in the records, so nothing is written while nothing changes. No rule reads these logs.
  */
-import type { ArrayId, HostId, VmId } from '../../domain/ids.ts';
+import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Surge } from '../../domain/load/profiles.ts';
 import type { CpuActivity } from '../../domain/load/activity.ts';
+import type { ReadWorld } from './context.ts';
 import { memoizeById } from './memoize-by-id.ts';
 import { numberOf, type World } from './world.ts';
 
@@ -38,3 +39,18 @@ export const capacityKey = (of: ArrayId | HostId): string => `capacity|${of}`;
 /** Unlike the other logs, this one has what applies from its instant on: I/Os per second, or guest ports with a link. */
 export const noteCapacity = (world: World, of: ArrayId | HostId, value: number): void =>
   noteUntilNow(world, capacityKey(of), value);
+
+/**
+ * Past load is calculated with the present processors, adapters and arrays of each machine. After a change of those, it is
+ * no longer exactly known, which is noted like a log that has dropped its beginning.
+ */
+export const forgetLoad = ({ series, now }: Pick<World, 'series' | 'now'>): void => {
+  series['settings'] = [now, FORGOTTEN];
+};
+
+/** Before a disk on this LUN is added to a machine or removed, or all its disks move there. */
+export const forgetLoadAcrossArrays = (world: ReadWorld, vm: VmId, lun: LunId): void => {
+  const isElsewhere = (disk: { lun: LunId | null }) =>
+    disk.lun !== null && world.luns[disk.lun].array !== world.luns[lun].array;
+  if (world.vms[vm].disks.some(isElsewhere)) forgetLoad(world);
+};

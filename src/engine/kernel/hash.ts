@@ -1,4 +1,6 @@
 import { KINDS } from '../../domain/records.ts';
+import { atOnce, type Sliced } from '../../domain/slices.ts';
+import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { pending } from './queue.ts';
 import { hashText } from './random.ts';
 import type { World } from './world.ts';
@@ -8,46 +10,58 @@ const HASHED_VERSION = 13;
 
 const hex = (n: number) => n.toString(16).padStart(8, '0');
 
+const SECOND_START = 0x9747b28c;
+const RECORDS_AT_ONCE = 200;
+
 /** 64 bits over text, as 16 hexadecimal digits. */
-export const digest = (text: string): string => hex(hashText(text)) + hex(hashText(text, 0x9747b28c));
+export const digest = (text: string): string => hex(hashText(text)) + hex(hashText(text, SECOND_START));
+
+const byKey = <T>(table: Record<string, T>): [string, T][] =>
+  Object.entries(table).sort(([a], [b]) => (a < b ? -1 : 1));
+
+const countersOf = ({ now, seed, timing, nextSeq, nextFact, nextId, ordinals }: World): unknown[] => [
+  HASHED_VERSION,
+  now,
+  seed,
+  timing,
+  nextSeq,
+  nextFact,
+  byKey(nextId),
+  byKey(ordinals),
+];
+
+const restOf = (world: World): unknown[] => [
+  pending(world.queue).sort((a, b) => a.seq - b.seq),
+  byKey(world.links).map(([key, { capacity, flows }]) => [key, capacity, flows]),
+  byKey(world.unheard),
+  ...(world.services ?? []),
+  ...(world.money ? [world.money] : []),
+  ...(world.customers ? [world.customers] : []),
+  ...(world.placement ? [world.placement] : []),
+];
 
 /**
  * The state hash: everything that the future depends on. The told history is left out (it has a bound of its own and
  * decides nothing), but not the number of facts told. Entities and pending entries are taken in a fixed order.
  */
-export const stateHash = (world: World): string => {
-  const tables = KINDS.map((kind) =>
-    Object.keys(world[kind])
-      .sort()
-      .map((id) => world[kind][id]),
-  );
-  const queue = pending(world.queue).sort((a, b) => a.seq - b.seq);
-  const links = Object.keys(world.links)
-    .sort()
-    .map((key) => [key, world.links[key].capacity, world.links[key].flows]);
-  const ordinals = Object.entries(world.ordinals).sort(([a], [b]) => (a < b ? -1 : 1));
-  const unheard = Object.entries(world.unheard).sort(([a], [b]) => (a < b ? -1 : 1));
-  const ids = Object.keys(world.nextId)
-    .sort()
-    .map((key) => [key, world.nextId[key]]);
-  return digest(
-    JSON.stringify([
-      HASHED_VERSION,
-      world.now,
-      world.seed,
-      world.timing,
-      world.nextSeq,
-      world.nextFact,
-      ids,
-      ordinals,
-      tables,
-      queue,
-      links,
-      unheard,
-      ...(world.services ?? []),
-      ...(world.money ? [world.money] : []),
-      ...(world.customers ? [world.customers] : []),
-      ...(world.placement ? [world.placement] : []),
-    ]),
-  );
-};
+export function* hashOf(world: World): Sliced<string> {
+  // The digest of one list in JSON, whose text is folded in piece by piece.
+  let halves = [FNV_START, SECOND_START];
+  const write = (text: string) => (halves = halves.map((half) => fold(text, half)));
+  const itemsOf = (list: readonly unknown[]) => JSON.stringify(list).slice(1, -1);
+  write(`[${itemsOf(countersOf(world))},[`);
+  for (const [place, kind] of KINDS.entries()) {
+    const ids = Object.keys(world[kind]).sort();
+    write(place === 0 ? '[' : ',[');
+    for (let i = 0; i < ids.length; i += RECORDS_AT_ONCE) {
+      yield;
+      write((i === 0 ? '' : ',') + itemsOf(ids.slice(i, i + RECORDS_AT_ONCE).map((id) => world[kind][id])));
+    }
+    write(']');
+  }
+  yield;
+  write(`],${itemsOf(restOf(world))}]`);
+  return halves.map((half) => hex(mix(half))).join('');
+}
+
+export const stateHash = (world: World): string => atOnce(hashOf(world));

@@ -5,7 +5,8 @@ import { ON_ESX } from '../../domain/vmware/wording.ts';
 import type { Changed, Removed } from '../../protocol/frames.ts';
 import { changeSetOf, noteChanged, noteRemoved, newChangeSets, takeChangeSets } from './changes.ts';
 import type { Ask, Ctx, Rule } from './context.ts';
-import { forget } from './small-tables.ts';
+import { editListenersOf } from './edit-listeners.ts';
+import { forget, readAll } from './small-tables.ts';
 import { factsSince, keepFacts, noteFact } from './history.ts';
 import { invariant } from './invariant.ts';
 import { before, dropWhere, first, isEmpty, newQueue, pop, push, UNPLACED, type Place } from './queue.ts';
@@ -86,6 +87,10 @@ export const createKernel = (
   const rules = new Map(Object.entries(wiring.rules));
   const hears = new Map(Object.entries(wiring.hears));
 
+  const listeners = editListenersOf(world);
+  /** Without a host of ESX, no event needs a look at its machine or host. */
+  let hasEsx = readAll(world.hosts).some(({ esx }) => esx);
+
   const place = placeIn(world);
   const put = (due: Due): void => {
     if (due.at !== world.now) return push(world.queue, due, place);
@@ -130,6 +135,7 @@ export const createKernel = (
       const entity = changeSet.table[id];
       // The words are put together only when they are needed: this is the busiest line of the engine.
       if (entity === undefined) invariant(false, `${kind} has no ${id}`);
+      if (listeners.length > 0) for (const listener of listeners) listener(kind, entity);
       noteChanged(changeSet, entity, id);
       return entity;
     },
@@ -138,6 +144,7 @@ export const createKernel = (
       const { id } = entity;
       changeSet.table[id] = entity;
       forget(changeSet.table);
+      if (kind === 'hosts') hasEsx = readAll(world.hosts).some(({ esx }) => esx) || hasEsx;
       noteChanged(changeSet, entity, id);
     },
     remove: (kind, id) => {
@@ -160,7 +167,7 @@ export const createKernel = (
       const id = world.nextFact;
       world.nextFact += 1;
       const why = options?.cause ?? ctx.cause;
-      const data = isAboutEsx(world, ids) ? { ...options?.data, ...ON_ESX } : options?.data;
+      const data = hasEsx && isAboutEsx(world, ids) ? { ...options?.data, ...ON_ESX } : options?.data;
       const fact: Fact =
         data === undefined
           ? { id, at: world.now, cause: why, kind, ids }
@@ -211,6 +218,7 @@ export const createKernel = (
     const changeSet = changeSetOf(changeSets, owner.kind);
     const entity = changeSet.table[owner.id];
     if (entity === undefined || entity.timer !== seq) return false;
+    if (listeners.length > 0) for (const listener of listeners) listener(owner.kind, entity);
     noteChanged(changeSet, entity, owner.id);
     entity.timer = null;
     return true;

@@ -2,7 +2,7 @@
  * A copy of a world that costs what is done with it: each entity is copied when somebody looks at it. To foretell what
  * becomes of one machine among thousands, a few dozen are looked at; a whole copy of 8,000 takes half a second.
  *
- * The original must stand still while the copy is used, so a copy lives no longer than the call that made it.
+ * The original must stand still while the copy is used: a copy that outlives the call that made it is made of a frozen world.
  */
 import { KINDS } from '../../domain/records.ts';
 import { copy } from './copy.ts';
@@ -10,44 +10,58 @@ import type { History } from './history.ts';
 import { listOf } from './list.ts';
 import { placeIn } from './kernel.ts';
 import { newQueue, push, type Queue } from './queue.ts';
+import { readAll, readEach, readWith } from './small-tables.ts';
 import type { Due, World } from './world.ts';
 
-type Table = Record<string, unknown>;
-
-/** A table that reads as the original does. An entry is copied when it is read first, the list of keys when one is added or removed. */
-const lazyTable = (original: Table): Table => {
-  const copied = new Map<string, unknown>();
-  let keys = original;
-  const ownKeys = (): Table => (keys === original ? (keys = { ...original }) : keys);
-  const read = (key: string): unknown => {
-    const known = copied.get(key);
-    if (known !== undefined) return known;
-    if (!Object.hasOwn(keys, key)) return undefined;
-    const value = copy(keys[key]);
-    copied.set(key, value);
+/** A table that reads as the original does. An entry is copied when it is read first. */
+const lazyTable = <T>(original: Readonly<Record<string, T>>): Record<string, T> => {
+  const own = new Map<string, T>();
+  /** In their order, which is after the keys of the original. */
+  const added = new Set<string>();
+  const deleted = new Set<string>();
+  const has = (key: string): boolean => own.has(key) || (Object.hasOwn(original, key) && !deleted.has(key));
+  const read = (key: string): T | undefined => {
+    const known = own.get(key);
+    if (known !== undefined || !has(key)) return known;
+    const value = copy(original[key]);
+    own.set(key, value);
     return value;
   };
-  return new Proxy<Table>(
+  const keys = (): string[] => {
+    const all = Object.keys(original);
+    return (deleted.size === 0 ? all : all.filter((key) => !deleted.has(key))).concat([...added]);
+  };
+  const table = new Proxy<Record<string, T>>(
     {},
     {
       get: (_, key) => (typeof key === 'string' ? read(key) : undefined),
-      has: (_, key) => Object.hasOwn(keys, key),
-      set: (_, key: string, value) => {
-        if (!Object.hasOwn(keys, key)) ownKeys()[key] = value;
-        copied.set(key, value);
+      has: (_, key: string) => has(key),
+      set: (_, key: string, value: T) => {
+        if (!has(key)) added.add(key);
+        own.set(key, value);
         return true;
       },
       deleteProperty: (_, key: string) => {
-        copied.delete(key);
-        return delete ownKeys()[key];
+        own.delete(key);
+        if (!added.delete(key)) deleted.add(key);
+        return true;
       },
-      ownKeys: () => Object.keys(keys),
+      ownKeys: keys,
       getOwnPropertyDescriptor: (_, key: string) =>
-        Object.hasOwn(keys, key)
-          ? { value: read(key), writable: true, enumerable: true, configurable: true }
-          : undefined,
+        has(key) ? { value: read(key), writable: true, enumerable: true, configurable: true } : undefined,
     },
   );
+  readWith(table, {
+    one: (key) => own.get(key) ?? readEach(original, [key])[0],
+    all: () => {
+      const all: unknown[] = [];
+      for (const entity of readAll(original) as readonly { id: string }[])
+        if (!deleted.has(entity.id)) all.push(own.get(entity.id) ?? entity);
+      for (const key of added) all.push(own.get(key));
+      return all;
+    },
+  });
+  return table;
 };
 
 /** Facts never change, so only the lists are made anew that others are added to. */
@@ -66,19 +80,27 @@ const queueWith = (world: World, isWanted: (due: Due) => boolean): Queue => {
   return queue;
 };
 
+/** A copy of all but the tables, the queue and the totals of dropped outages. Outages that are over never change. */
+export const looseParts = (world: World) => {
+  const { history, outages, links: _, series: __, queue: ___, ...rest } = world;
+  const { past, dropped: ____, ...open } = outages;
+  const small = Object.entries(rest).filter(([name]) => !(KINDS as readonly string[]).includes(name));
+  return {
+    ...copy(Object.fromEntries(small)),
+    outages: { past: past.slice(), dropped: {}, ...copy(open) },
+    history: withFacts(history),
+  };
+};
+
 /** `isWanted`: what is pending of the original and is to happen in the copy, too; null: all of it. */
 export const lazyCopy = (world: World, isWanted: ((due: Due) => boolean) | null = null): World => {
-  const { history, links, series, queue, ...rest } = world;
-  const tables = KINDS.map((kind) => [kind, lazyTable(world[kind])]);
-  const small = Object.fromEntries(
-    Object.entries(rest).filter(([name]) => !(KINDS as readonly string[]).includes(name)),
-  );
+  const loose = looseParts(world);
   return {
-    ...copy(small),
-    ...Object.fromEntries(tables),
-    queue: isWanted === null ? copy(queue) : queueWith(world, isWanted),
-    links: lazyTable(links),
-    series: lazyTable(series),
-    history: withFacts(history),
+    ...loose,
+    ...Object.fromEntries(KINDS.map((kind) => [kind, lazyTable<unknown>(world[kind])])),
+    outages: { ...loose.outages, dropped: lazyTable(world.outages.dropped) },
+    queue: isWanted === null ? copy(world.queue) : queueWith(world, isWanted),
+    links: lazyTable(world.links),
+    series: lazyTable(world.series),
   } as World;
 };

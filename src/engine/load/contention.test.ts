@@ -7,6 +7,7 @@ import { crowdedPair, sharedPorts } from '../testing/crowded.ts';
 import { datacenter } from '../testing/datacenters.ts';
 import { createEngine, type Engine } from '../engine.ts';
 import { contentionIn } from './contention.ts';
+import { loadChanges } from './past.ts';
 
 const slowNow = (engine: Engine, name: string) =>
   contentionIn(engine.world).at(engine.world.now)(vmNamed(engine, name));
@@ -23,7 +24,7 @@ describe('contention in a datacenter', () => {
     engine.runUntil(5 * MINUTE);
     inject(engine, { kind: 'diskFailure', array: 'array:1', rebuildMs: 10 * MINUTE });
     engine.runUntil(HOUR);
-    const { at, changes } = contentionIn(engine.world, 0);
+    const [{ at }, changes] = [contentionIn(engine.world, 0), loadChanges(engine.world, 0)];
     const [before, during, after] = [4, 10, 15].map((minute) =>
       at(minute * MINUTE)(vmNamed(engine, 'VM-EX01')),
     );
@@ -38,7 +39,7 @@ describe('contention in a datacenter', () => {
     for (const { id } of others.slice(0, 10))
       accepted(engine, 'injectFault', { fault: { kind: 'guestBugcheck', vm: id, autoReboot: true } });
     engine.runUntil(20 * MINUTE);
-    const { at, changes } = contentionIn(engine.world, -1);
+    const [{ at }, changes] = [contentionIn(engine.world, -1), loadChanges(engine.world, -1)];
     const factors = changes.map((instant) => at(instant)(vmNamed(engine, 'VM-SQL01')).factor);
     expect(Math.max(...factors)).toBeCloseTo(10.5, 1);
   });

@@ -1,23 +1,22 @@
 /** How much slower each virtual machine responds, now or in the past, and why. No rule waits for it. */
 import type { ArrayId, HostId, VmId } from '../../domain/ids.ts';
+import type { AppKey } from '../../domain/machines/guests.ts';
 import { EMULATED_MBPS } from '../../domain/machines/integration.ts';
 import { AT_REST, processorFactor, queueFactor, slowdownOf } from '../../domain/load/contention.ts';
 import type { Slowdown, Wait } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
+import { atOnce, type Sliced } from '../../domain/slices.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { mirrorOf, type Mirror } from './mirror-latency.ts';
 import { capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';
 import { covers, demandAt, loadsAt, peakDemand, type Demand, type User } from './demand.ts';
-import { growthChanges } from './growth.ts';
-import { spellsOn, surgeChanges } from './past.ts';
+import { spellsOn, surgedIn } from './past.ts';
 import { momentsIn } from './present.ts';
 
 export type Contention = {
   /** The slowdowns at an instant of the period. Only the hosts and arrays that are asked for are calculated. */
   at: (at: SimMs) => (vm: VmId) => Slowdown;
-  /** The instants of the period at which a machine, a surge, a capacity or the customers changed. Between them, only the curves move. */
-  changes: SimMs[];
   /** False only if the machine stays at or below this factor during the whole period, whatever the time of day. */
   canSlow: (vm: VmId, factor: number) => boolean;
 };
@@ -30,7 +29,13 @@ type Resource = {
   waits: (demand: Demand, capacity: number, added?: number) => Wait[];
 };
 /** A spell, with what the machine waits for during it. */
-type Stay = { spell: User['spell']; host: Resource; arrays: Resource[]; adapter: Resource | null };
+type Stay = {
+  spell: User['spell'];
+  app: AppKey;
+  host: Resource;
+  arrays: Resource[];
+  adapter: Resource | null;
+};
 
 const hostResource = (world: ReadWorld, host: HostId): Resource => ({
   users: [],
@@ -75,49 +80,46 @@ const cached = <K, V>(make: (key: K) => V, known = new Map<K, V>()) => {
 };
 
 /** The I/O of a virtual machine is divided evenly among its disks. */
-const staysSince = (world: ReadWorld, since: SimMs) => {
+function* staysSince(world: ReadWorld, since: SimMs): Sliced<Map<VmId, Stay[]>> {
   const stays = new Map<VmId, Stay[]>();
   const staysOf = cached((): Stay[] => [], stays);
   const arrayOf = cached((id: ArrayId) => arrayResource(world, id));
-  for (const { id } of Object.values(world.hosts)) {
+  for (const id of Object.keys(world.hosts) as HostId[]) {
+    yield;
     const host = hostResource(world, id);
     for (const spell of spellsOn(world, id, since, (vm) => vm !== null) as User['spell'][]) {
       if (spell.from === spell.to) continue;
-      const luns = world.vms[spell.vm].disks.flatMap(({ lun }) => (lun === null ? [] : [lun]));
-      const arrays = luns.map((lun) => arrayOf(world.luns[lun].array));
+      const { app, disks, integrationServices } = world.vms[spell.vm];
+      const arrays: Resource[] = [];
+      for (const { lun } of disks) if (lun !== null) arrays.push(arrayOf(world.luns[lun].array));
       host.users.push({ spell, share: 0 });
       for (const { users } of arrays) users.push({ spell, share: 1 / arrays.length });
-      const adapter = world.vms[spell.vm].integrationServices ? null : emulatedAdapter(spell, id);
-      staysOf(spell.vm).push({ spell, host, arrays, adapter });
+      const adapter = integrationServices ? null : emulatedAdapter(spell, id);
+      staysOf(spell.vm).push({ spell, app, host, arrays, adapter });
     }
   }
   return stays;
+}
+
+const longer = (a: Wait, b: Wait): Wait => (b.factor > a.factor ? b : a);
+
+/** A machine on several arrays waits for the slowest. */
+const slowdown = (
+  { app, host, arrays, adapter }: Stay,
+  waitsAt: (resource: Resource) => Wait[],
+): Slowdown => {
+  const [processors, ports] = waitsAt(host);
+  const network = adapter ? longer(ports, waitsAt(adapter)[0]) : ports;
+  if (arrays.length === 0) return slowdownOf(app, [processors, network]);
+  let [storage] = waitsAt(arrays[0]);
+  for (let i = 1; i < arrays.length; i += 1) storage = longer(storage, waitsAt(arrays[i])[0]);
+  return slowdownOf(app, [processors, network, storage]);
 };
 
-const changesOf = (world: ReadWorld, stays: readonly Stay[], since: SimMs): SimMs[] => {
-  const resources = new Set(stays.flatMap(({ host, arrays }) => [host, ...arrays]));
-  const instants = [
-    ...stays.flatMap(({ spell }) => [spell.from, spell.to, ...surgeChanges(world, spell.vm)]),
-    ...[...resources].flatMap(({ capacity, mirror }) => [...capacity.changes, ...(mirror?.changes ?? [])]),
-    ...growthChanges(world),
-  ];
-  return [...new Set(instants.filter((at) => at > since && at <= world.now))].sort((a, b) => a - b);
-};
-
-const longest = (waits: Wait[]): Wait[] => waits.sort((a, b) => b.factor - a.factor).slice(0, 1);
-
-/** The contention from an instant until now. A machine on several arrays waits for the slowest. */
-export const contentionIn = (world: ReadWorld, since: SimMs = world.now): Contention => {
-  const stays = staysSince(world, since);
-  const momentAt = momentsIn(world);
-  const slowdown = (
-    { spell, host, arrays, adapter }: Stay,
-    waitsAt: (resource: Resource) => Wait[],
-  ): Slowdown => {
-    const [processors, ports] = waitsAt(host);
-    const network = adapter ? longest([ports, ...waitsAt(adapter)]) : [ports];
-    return slowdownOf(world.vms[spell.vm].app, [processors, ...network, ...longest(arrays.flatMap(waitsAt))]);
-  };
+/** The contention from an instant until now. */
+export function* contentionSince(world: ReadWorld, since: SimMs): Sliced<Contention> {
+  const stays = yield* staysSince(world, since);
+  const [momentAt, surged] = [momentsIn(world), surgedIn(world)];
   const worstWaits = cached(({ users, capacity, mirror, waits }: Resource) => {
     const least = Math.min(...[since, ...capacity.changes.filter((at) => at > since)].map(capacity.at));
     const peak = peakDemand(world, users, since);
@@ -127,11 +129,10 @@ export const contentionIn = (world: ReadWorld, since: SimMs = world.now): Conten
     return waits(peak, least, added);
   });
   return {
-    changes: since < world.now ? changesOf(world, [...stays.values()].flat(), since) : [],
     canSlow: (vm, factor) =>
       stays.get(vm)?.some((stay) => slowdown(stay, worstWaits).factor > factor) ?? false,
     at: (at) => {
-      const loadOf = loadsAt(world, at, momentAt(at));
+      const loadOf = loadsAt(world, at, momentAt(at), surged);
       const waitsAt = cached(({ users, capacity, mirror, waits }: Resource) => {
         const demand = demandAt(users, at, loadOf);
         return waits(demand, capacity.at(at), mirror?.addedAt(at, demand.iops));
@@ -142,4 +143,7 @@ export const contentionIn = (world: ReadWorld, since: SimMs = world.now): Conten
       };
     },
   };
-};
+}
+
+export const contentionIn = (world: ReadWorld, since: SimMs = world.now): Contention =>
+  atOnce(contentionSince(world, since));

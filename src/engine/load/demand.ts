@@ -18,20 +18,22 @@ const none = (): Demand => ({ processors: 0, networkMbps: 0, iops: 0, bootIops: 
 const add = (demand: Demand, { spell, share }: User, load: Load, sign = 1): void => {
   demand.processors += sign * load.processors;
   demand.networkMbps += sign * load.networkMbps;
-  demand[spell.activity === 'starting' ? 'bootIops' : 'iops'] += sign * share * load.iops;
+  if (spell.activity === 'starting') demand.bootIops += sign * share * load.iops;
+  else demand.iops += sign * share * load.iops;
 };
 
 export const covers = ({ from, to }: Spell, at: SimMs): boolean => from <= at && at < to;
 
-/** Returns the load of each spell at an instant, calculated once. */
-export const loadsAt = (world: ReadWorld, at: SimMs, moment: Moment) => {
+/** Returns the load of each spell at an instant, calculated once. Only machines in `surged` can have had another surge than now. */
+export const loadsAt = (world: ReadWorld, at: SimMs, moment: Moment, surged: ReadonlySet<string>) => {
   const known = new Map<Spell, Load>();
   return (spell: User['spell']): Load => {
-    if (known.has(spell)) return known.get(spell)!;
+    let found = known.get(spell);
+    if (found !== undefined) return found;
     const vm = world.vms[spell.vm];
-    const { id, app, vcpus, ramMB, load } = vm;
-    const then = at >= world.now ? vm : { id, app, vcpus, ramMB, load, surge: surgeAt(world, id, at) };
-    return known.set(spell, loadDuring(spell.activity, then, moment)).get(spell)!;
+    const then = at < world.now && surged.has(vm.id) ? { ...vm, surge: surgeAt(world, vm.id, at) } : vm;
+    known.set(spell, (found = loadDuring(spell.activity, then, moment)));
+    return found;
   };
 };
 

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { PERIOD_NAMES, type LoadSubject, type Period } from '../../domain/load/history.ts';
 import { DAY, HOUR, MINUTE } from '../../domain/units.ts';
+import { atOnce } from '../../domain/slices.ts';
 import type { Engine } from '../engine.ts';
 import { storedForm } from '../stored/form.ts';
 import { readWorld } from '../stored/read.ts';
@@ -11,7 +12,7 @@ import { loadHistory } from './history.ts';
 
 const vm = 'vm:1';
 const chart = ({ world }: Engine, of: LoadSubject, period: Period = 'hour') =>
-  loadHistory(world, { of, period })!;
+  atOnce(loadHistory(world, { of, period }))!;
 const at = (engine: Engine, minute: number): Engine => {
   engine.runUntil(minute * MINUTE);
   return engine;

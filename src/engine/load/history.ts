@@ -10,6 +10,7 @@ import {
 } from '../../domain/load/history.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { loadDuring, NO_LOAD, PARENT_LOAD, type Load, type Moment } from '../../domain/load/utilisation.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { knownFrom, spellsOn, surgeAt, surgeChanges, type Spell } from './past.ts';
 import { momentsIn } from './present.ts';
@@ -41,7 +42,8 @@ const add = (
 ) => {
   const first = Math.max(0, Math.floor((from - slices[0].from) / (slices[0].to - slices[0].from)));
   for (let i = first; i < slices.length && slices[i].from < to; i += 1) {
-    const { sum, moment, ...slice } = slices[i];
+    const slice = slices[i];
+    const { sum, moment } = slice;
     const ms = weight * Math.max(0, Math.min(to, slice.to) - Math.max(from, slice.from));
     const load = loadAt(moment);
     sum.processors += ms * load.processors;
@@ -113,17 +115,22 @@ const subjectOf = (world: ReadWorld, of: LoadSubject): Subject | null => {
   return { hosts, shareOf: (vm) => shares.get(vm) ?? 0 };
 };
 
-export const loadHistory = (
+export function* loadHistory(
   world: ReadWorld,
   { of, period }: { of: LoadSubject; period: Period },
-): LoadHistory | null => {
+): Sliced<LoadHistory | null> {
   const subject = subjectOf(world, of);
   if (subject === null) return null;
   const { hosts, shareOf, runs } = subject;
   const since = knownFrom(world, hosts);
-  const spells = hosts.flatMap((host) => spellsOn(world, host, since, (vm) => shareOf(vm) > 0));
+  const spells = (yield* mapInSlices(hosts, (host) =>
+    spellsOn(world, host, since, (vm) => shareOf(vm) > 0),
+  )).flat();
   const slices = slicesOf(world, period);
-  for (const spell of spells) addSpell(world, slices, spell, shareOf(spell.vm));
+  for (const spell of spells) {
+    yield;
+    addSpell(world, slices, spell, shareOf(spell.vm));
+  }
   const { points: length, samples } = PERIODS[period];
   const points = Array.from({ length }, (_, i) => slices.slice(i * samples, (i + 1) * samples));
   const averages = (part: keyof Load, scale = 1, most = Infinity): number[] =>
@@ -142,4 +149,4 @@ export const loadHistory = (
     networkMbps: runs ? averages('networkMbps') : null,
     stays: runs ? staysOf(own, Math.max(since, slices[0].from), world.now) : [],
   };
-};
+}

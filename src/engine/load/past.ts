@@ -16,6 +16,28 @@ export const knownFrom = (world: ReadWorld, hosts: readonly HostId[]): SimMs =>
     return log[1] === FORGOTTEN ? Math.max(latest, log[0]) : latest;
   }, 0);
 
+/** Since when the past load of everything is known: no log has dropped it, and no machine was changed or deleted since. */
+export const loadKnownFrom = ({ series, removed }: ReadWorld): SimMs => {
+  let from = 0;
+  for (const log of Object.values(series)) if (log[1] === FORGOTTEN) from = Math.max(from, log[0]);
+  for (const { served } of Object.values(removed)) from = Math.max(from, served?.to ?? 0);
+  return from;
+};
+
+const LOGS_OF_LOAD = /^(activity|surge|capacity|mirror)\||^growth$/;
+
+/** The instants after `since` at which a machine, a surge, a capacity or the customers changed. Between them, only the curves move. */
+export const loadChanges = ({ series }: ReadWorld, since: SimMs): SimMs[] => {
+  const instants = new Set<SimMs>();
+  for (const [key, log] of Object.entries(series)) {
+    if (!LOGS_OF_LOAD.test(key)) continue;
+    const isOfHost = (code: number) => code < ACTIVITY_CODES.length && key.startsWith('activity');
+    for (let i = log.length - 2; i >= 0 && log[i] > since; i -= 2)
+      if (!isOfHost(log[i + 1])) instants.add(log[i]);
+  }
+  return [...instants].sort((a, b) => a - b);
+};
+
 /** Everything that executed on a host since an instant, of what `isWanted`. Deleted virtual machines are left out. */
 export const spellsOn = (
   world: ReadWorld,
@@ -45,6 +67,10 @@ export const spellsOn = (
 };
 
 const PARTS = ['processors', 'memoryMB'] as const;
+
+/** The virtual machines that have a log of surges. To ask for the log of each of thousands takes longer. */
+export const surgedIn = ({ series }: ReadWorld): Set<string> =>
+  new Set(Object.keys(series).flatMap((key) => (key.startsWith('surge|') ? key.split('|')[1] : [])));
 
 /** The instants at which a surge of a virtual machine began or ended. */
 export const surgeChanges = (world: ReadWorld, vm: VmId): SimMs[] =>

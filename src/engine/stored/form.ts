@@ -84,13 +84,15 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   series: Object.entries(world.series).map(([id, steps]) => ({ id, steps })),
 });
 
-/** A copy of a settled world, in the form in which it is stored. */
-export const storedForm = (world: World): StoredWorld =>
-  copy({
-    ...commonForm(world),
-    version: WORLD_VERSION,
-    pending: inHeapOrder(world.queue),
-    facts: allFacts(world.history),
-    outages: world.outages,
-    removed: world.removed,
-  });
+/** A settled world in the form in which it is stored, with its own records. */
+export const sharedForm = (world: World): StoredWorld => ({
+  ...commonForm(world),
+  version: WORLD_VERSION,
+  pending: inHeapOrder(world.queue),
+  facts: allFacts(world.history),
+  outages: world.outages,
+  removed: world.removed,
+});
+
+/** The same as a copy, which stays as it is. */
+export const storedForm = (world: World): StoredWorld => copy(sharedForm(world));

@@ -5,6 +5,7 @@ import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
+import { atOnce } from '../../domain/slices.ts';
 import type { Engine } from '../engine.ts';
 import { giveOrder } from '../wiring/by-name.ts';
 import { planRecovery } from '../answers/recovery/plan.ts';
@@ -63,7 +64,7 @@ const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
 /** Returns what is wrong with the plan for a history, and the kinds of step that it has. */
 export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
   const { world } = history.engine;
-  const plan = planRecovery(world);
+  const plan = atOnce(planRecovery(world));
   const orders = plan.steps.map((step) => orderOf(world, step));
   const lost = lostIn(plan);
   const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');

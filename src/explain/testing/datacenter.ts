@@ -23,7 +23,8 @@ export type DatacenterName =
   | (typeof DATACENTERS)[number]
   | 'two-sites'
   | 'four-in-two-sites'
-  | 'cloud-witness';
+  | 'cloud-witness'
+  | 'twelve-nodes';
 
 const fileOf = (name: DatacenterName): object =>
   JSON.parse(

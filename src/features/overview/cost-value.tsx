@@ -29,7 +29,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
         {cost ? amountText(cost.total, cost.currency) : '–'}
       </b>{' '}
       <small>
-        {cost && (hasLoss || hasIncident) && (
+        {cost && (hasLoss || (hasIncident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>{hasLoss ? noteOf(cost, clock) : NOT_PRICED}</LinkButton>
         )}
       </small>

@@ -1,6 +1,6 @@
 /** The cost of the period in the words of a report. */
 import { listed } from '../../domain/text/listed.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { countedText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { SECOND } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -13,7 +13,7 @@ const PARTS = [
 
 export const costText = (cost: PeriodCost): string => {
   const parts = PARTS.filter(([part]) => cost[part] >= 0.5).map(([, words]) => words);
-  const amount = `${cost.isComplete ? '' : 'at least '}${amountText(cost.total, cost.currency)}`;
+  const amount = countedText(cost.total, cost.currency, cost.isComplete);
   const recovery =
     cost.recoveryMs >= SECOND
       ? `, including ${formatDuration(cost.recoveryMs)} in which services were still recovering`

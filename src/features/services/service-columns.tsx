@@ -36,9 +36,10 @@ export const serviceColumns = (currency: string): readonly GridColumn<ServiceSta
     title: 'Cost So Far',
     width: 92,
     narrow: 84,
-    hint: 'What its outages have cost since the start. A service such as a database counts in those that need it.',
+    hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
     value: ({ cost }) => cost,
-    text: ({ cost, countedUnder }) => (countedUnder.length > 0 ? 'In others' : amountText(cost, currency)),
+    text: ({ cost, countedUnder, isComplete }) =>
+      countedUnder.length > 0 ? 'In others' : `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`,
     ...figure,
   },
   {

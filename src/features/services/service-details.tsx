@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { useServiceOutages } from '../../client/services.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { amountText, countedText } from '../../domain/money/amount-text.ts';
 import { dependenciesOf } from '../../domain/services/order.ts';
 import type { MemberId, Need } from '../../domain/services/service.ts';
 import { serviceSentence, type ServiceStatus } from '../../domain/services/status.ts';
@@ -79,7 +79,7 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
               value:
                 countedUnder.length > 0
                   ? `counted under ${listed(countedUnder)}`
-                  : amountText(cost, currency),
+                  : countedText(cost, currency, service.isComplete),
             },
           ]}
         />

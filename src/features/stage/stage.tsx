@@ -1,6 +1,6 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { countedText } from '../../domain/money/amount-text.ts';
 import { useIncidentCost } from '../../client/money.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
@@ -45,7 +45,11 @@ const useCaptionWithCost = (position: Position | null) => {
   );
   const cost = position
     ? position.figures.find(({ of }) => of === 'cost')
-    : open && { amount: open.total, value: amountText(open.total, open.currency), isBad: open.isGrowing };
+    : open && {
+        amount: open.total,
+        value: countedText(open.total, open.currency, open.isComplete),
+        isBad: open.isGrowing,
+      };
   if (!cost?.amount || caption.figures.length < 2) return caption;
   const isRecovering = !position && open?.recoveryMs;
   const label = !cost.isBad ? 'cost' : isRecovering ? 'services recovering' : 'cost so far';

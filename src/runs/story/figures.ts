@@ -8,6 +8,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Figure, Side } from '../../domain/runs/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
+import { atOnce } from '../../domain/slices.ts';
 import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { costIn, rateIn } from '../../engine/business/money/cost.ts';
@@ -84,7 +85,7 @@ const longest = (scope: Scope): SimMs =>
 /** The hosts of a side, or else the whole datacenter, beside other designs. Null without virtual machines. */
 export const planOfPart = ({ engine: { world } }: Take, side?: Pick<Side, 'label' | 'hosts'>) => {
   const hosts = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name));
-  return planIn(world, side && { name: side.label, hosts: new Set(hosts.map(({ id }) => id)) });
+  return atOnce(planIn(world, side && { name: side.label, hosts: new Set(hosts.map(({ id }) => id)) }));
 };
 
 const verdict = (scope: Scope): Measured => {

@@ -7,6 +7,7 @@ import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { atOnce } from '../../domain/slices.ts';
 import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { serviceTroubles } from '../../engine/business/services/outages.ts';
@@ -58,7 +59,7 @@ export const reelOf: ReelOf = (scenario, money) => {
   return {
     frameAt,
     measure: (figure, since) => measured(figure, run.take, since),
-    services: () => serviceTroubles(run.take.engine.world),
+    services: () => atOnce(serviceTroubles(run.take.engine.world)),
     marks: [...run.marks],
   };
 };

@@ -10,6 +10,7 @@ import { bundledDrill } from '../../runs/drill/testing/drills.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { parts } from '../testing/parts.ts';
 import { openExamRoom } from './testing/exam-room.ts';
+import { stateHash } from '../../engine/kernel/hash.ts';
 
 const STEPS = 14;
 const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, i) => `attempt ${i}`);
@@ -80,6 +81,6 @@ it.each(SEEDS)(
       text: drill.debrief,
     });
     replay.catchUp(deedsOf(drill, attempt), end);
-    expect((await room.window().hash()).hash).toBe(parts.stateHash(replay.world));
+    expect((await room.window().hash()).hash).toBe(stateHash(replay.world));
   },
 );

@@ -1,11 +1,11 @@
 import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, reopenEngine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
 import { giveOrder, refusedText } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
-import { answer } from '../../engine/answers/queries.ts';
+import { answerInSlices, hashInSlices } from '../../engine/answers/queries.ts';
 import { storedForm } from '../../engine/stored/form.ts';
+import { storedText } from '../../engine/stored/text.ts';
 import type { EngineParts } from '../environment.ts';
 
 /** The real engine, as the worker's entry hands it in. */
@@ -14,11 +14,12 @@ export const parts: EngineParts = {
   createEngine,
   reopenEngine,
   storedForm,
-  answer,
+  storedText,
+  answer: answerInSlices,
   ordersOf,
   giveOrder,
   refusedText,
   createDiagnoser,
   checkInvariants,
-  stateHash,
+  stateHash: hashInSlices,
 };

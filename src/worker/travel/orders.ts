@@ -1,6 +1,7 @@
 /** Carries out the requests of `protocol/timeline.ts`. */
 import type { ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/runs/timeline.ts';
+import { atOnce } from '../../domain/slices.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from '../../protocol/timeline.ts';
 import { forked, switched, undone, without } from '../../runs/timeline/branching.ts';
@@ -201,7 +202,7 @@ export const ORDERS: {
     if (session.undone.has(gesture ?? '')) throw new Refused(UNDONE);
     playback.catchUp();
     const { end } = presentOf(asker);
-    const plan = parts.answer(session.current()!.engine!, 'recoveryPlan', {});
+    const plan = atOnce(parts.answer(session.current()!.engine!, 'recoveryPlan', {}));
     checkPlan(plan, mayRiskData);
     const by = { ...end, gesture: gesture ?? `plan:${end.at}:${end.entries}` };
     await session.plan(

@@ -13,7 +13,7 @@ import { positionOf, type Cursor, type Line } from '../../runs/timeline/replay.t
 import { save, workSum } from '../../runs/timeline/saved.ts';
 import { outagesIn, stretchesWithin, type Outages } from '../../runs/timeline/stretches.ts';
 import { branchInfo, currentOf, FIRST_TREE, isAt, type Tree } from '../../runs/timeline/tree.ts';
-import { answerQuery } from '../query.ts';
+import { answerQuery, inSlices } from '../query.ts';
 import { valueOf } from './context.ts';
 import type { Asker } from './orders.ts';
 import { lineOf, positionIn, presentOf, seek } from './seek.ts';
@@ -60,15 +60,19 @@ const savedBranches = async (asker: Asker, tree: Tree): Promise<Pick<Saved, 'bra
 const saved = async (asker: Asker, view: View, args: QueryArgs<'saved'>): Promise<Answer<'saved'>> => {
   const standing = await standingAt(asker, view);
   const { scenario, tree, engine, record, revision } = standing;
-  const past = save(standing, args.withState ? asker.parts.storedForm : null);
+  const past = save(standing, null);
   if (args.testsActions && !past.exact)
     past.exact = isQuickToReplay(engine.world) && isRepeatable(asker.parts, scenario, past);
-  if (args.withState && engine === presentOf(asker).engine)
-    Object.assign(past, await savedBranches(asker, tree));
+  const [stateText, branches] = await Promise.all([
+    args.withState && inSlices(asker.clock, asker.parts.storedText(engine.world)),
+    args.withState && engine === presentOf(asker).engine && savedBranches(asker, tree),
+  ]);
+  Object.assign(past, branches);
   const sum = args.withState ? workSum(scenario, past) : '';
   return {
     scenario,
     past,
+    ...(stateText && { stateText }),
     open: {
       run: record.run,
       keptAs: record.keptAs,
@@ -158,7 +162,7 @@ export const answer = async (asker: Asker, message: QueryMessage): Promise<Answe
       return saved(asker, view, message.args);
     default: {
       const { playback } = (view.asOf === 'shown' && asker.visits.of(asker.port)) || asker;
-      return valueOf(answerQuery(asker.parts, await standingAt(asker, view), playback.transport(), message));
+      return valueOf(await answerQuery(asker, await standingAt(asker, view), playback.transport(), message));
     }
   }
 };

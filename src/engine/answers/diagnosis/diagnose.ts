@@ -11,7 +11,7 @@ import { same } from '../../../domain/same.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { allOf } from '../../kernel/small-tables.ts';
+import { allOf, readAll } from '../../kernel/small-tables.ts';
 import { diagnoseCluster, troubledClusters } from './clusters.ts';
 import { blockedAmong, isHeld, stalledOn } from './machines.ts';
 import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
@@ -31,11 +31,11 @@ export const diagnoseAmong = (world: ReadWorld, { clusters, vms, luns }: Among):
 });
 
 export const unavailableIn = (world: ReadWorld): VmId[] =>
-  allOf(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
+  readAll(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
 
 /** The virtual machines whose I/O is paused. They have no outage yet, but no count calls them available. */
 export const frozenIn = (world: ReadWorld): Set<VmId> => {
-  const held = allOf(world.luns).flatMap((lun) => (isHeld(lun) ? lun.id : []));
+  const held = readAll(world.luns).flatMap((lun) => (isHeld(lun) ? lun.id : []));
   return new Set(stalledOn(world, held).flatMap(({ vms }) => vms));
 };
 

@@ -3,7 +3,7 @@ import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { EntityOf } from '../../../domain/records.ts';
 import type { Changed } from '../../../protocol/frames.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { allOf } from '../../kernel/small-tables.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 import { numberOf } from '../../kernel/world.ts';
 import { isImpaired } from './warnings/paths.ts';
 
@@ -45,7 +45,7 @@ const note = (suspects: Suspects, table: Table, records: readonly { id: string }
 
 export const suspectsIn = (world: ReadWorld): Suspects => {
   const suspects = Object.fromEntries(TABLES.map((table) => [table, new Set()])) as Suspects;
-  for (const table of TABLES) note(suspects, table, allOf<{ id: string }>(world[table]));
+  for (const table of TABLES) note(suspects, table, readAll<{ id: string }>(world[table]));
   return suspects;
 };
 

@@ -5,6 +5,7 @@ import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { HOUR } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { firstAt } from '../../kernel/queue.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
@@ -32,7 +33,7 @@ const endingOf = (world: World, after: World): Ending => ({
   isComplete: (firstAt(after.queue) ?? Infinity) > world.now + HORIZON_MS,
 });
 
-export const forecastAction = (world: World, planned: PlannedAction): ActionForecast => {
+export function* forecastAction(world: World, planned: PlannedAction): Sliced<ActionForecast> {
   const { action, ...args } = planned;
   const cluster = clusterOf(world, planned);
   const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
@@ -54,14 +55,14 @@ export const forecastAction = (world: World, planned: PlannedAction): ActionFore
         seen.whileAway = countOf(copy, cluster);
     },
   };
-  const played = plays(world, withAction);
+  const played = yield* plays(world, withAction);
   if (played === null) return { refusal, quorum: null, machines: [] };
   const endings = played.map(({ world: after, started }) => ({ ...endingOf(world, after), ...started }));
   // A failover that is in progress would also go on without the action.
-  const without = endingOf(world, playUsually(world, { ...course, start: () => true })!.world);
+  const without = endingOf(world, (yield* playUsually(world, { ...course, start: () => true }))!.world);
   return {
     refusal: null,
     quorum: cluster && quorumOutlook(world, cluster, endings),
     machines: machineOutlooks(world, endings, without),
   };
-};
+}

@@ -3,6 +3,7 @@ import type { HostId, JobId } from '../../../domain/ids.ts';
 import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Leaving } from '../../../domain/records/hardware.ts';
 import { refusalText } from '../../../domain/refusals.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { Departure } from '../../../protocol/queries.ts';
 import type { Engine } from '../../wiring/core.ts';
 import { factsSince } from '../../kernel/history.ts';
@@ -29,11 +30,12 @@ const leftAfter = (world: World, { job, from, machines }: Started, i: number, no
   return (moved?.endedAt ?? step.endedAt!) - now;
 };
 
-export const departures = (world: World, host: HostId, choice: DepartureChoice): Departure[] => {
+export function* departures(world: World, host: HostId, choice: DepartureChoice): Sliced<Departure[] | null> {
+  if (!Object.hasOwn(world.hosts, host)) return null;
   const machines = leavingOf(world, host, choice);
   const { cluster } = world.hosts[host];
   let refused = '';
-  const played = plays<Started>(world, {
+  const played = yield* plays<Started>(world, {
     clusters: [cluster],
     start: (engine) => {
       const from = lastMigration(engine.world);
@@ -75,6 +77,6 @@ export const departures = (world: World, host: HostId, choice: DepartureChoice):
       afterRange: { leastMs, mostMs },
     };
   });
-};
+}
 
 const TOO_LONG = 'its migration takes too long to predict';

@@ -8,6 +8,7 @@ import type {
 import { STORAGE_FIELDS } from '../../../domain/machines/deployment.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { playUsually } from './play.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import type { World } from '../../kernel/world.ts';
@@ -33,22 +34,22 @@ const choicesFor = (world: World, arrival: Arrival): LunChoice[] => {
   );
 };
 
-const timesOf = (
+function* timesOf(
   world: World,
   { action, ...args }: PlannedDeployment,
   host: Arrival['host'],
-): DeploymentPlan['times'] => {
+): Sliced<DeploymentPlan['times']> {
   const vm: VmId = `vm:${(world.nextId.vm ?? 0) + 1}`;
   const { cluster } = world.hosts[host];
   const source = 'vm' in args ? world.hosts[world.vms[args.vm].lastHost].cluster : null;
-  const { world: after, started: id } = playUsually(world, {
+  const { world: after, started: id } = (yield* playUsually(world, {
     clusters: [cluster, source].filter((it) => it !== null),
     start: (engine) => {
       const reply = engine.order(action, { ...args, host });
       return reply.ok ? reply.value.job : null;
     },
     isOver: ({ vms }) => !(vm in vms) || (args.start ? isServing(vms[vm]) : vms[vm].job === null),
-  })!;
+  }))!;
   const job = after.jobs[id];
   if (job?.state !== 'completed') return null;
   const copiedAt = job.steps[0].endedAt!;
@@ -57,14 +58,14 @@ const timesOf = (
     setupMs: job.endedAt! - copiedAt,
     startMs: isServing(after.vms[vm]) ? after.now - job.endedAt! : 0,
   };
-};
+}
 
 /** The other LUNs are listed even if the chosen one is refused, so that a user can change to one of them. */
-export const forecastDeployment = (world: World, planned: PlannedDeployment): DeploymentForecast => {
+export function* forecastDeployment(world: World, planned: PlannedDeployment): Sliced<DeploymentForecast> {
   const plan = planDeployment(world, planned);
   if (!('ok' in plan)) {
     const { host, highlyAvailable } = plan;
-    const [lun, times] = [choiceOf(world, plan.home), timesOf(world, planned, host)];
+    const [lun, times] = [choiceOf(world, plan.home), yield* timesOf(world, planned, host)];
     return {
       refusal: null,
       plan: { host, highlyAvailable, lun, filesMB: filesMB(plan.wish), times },
@@ -78,4 +79,4 @@ export const forecastDeployment = (world: World, planned: PlannedDeployment): De
     plan: null,
     luns: isPlaced ? choicesFor(world, arrivalAt(world, planned, wish, host)) : [],
   };
-};
+}

@@ -3,6 +3,7 @@ import type { MigrationParts, Move } from '../../../domain/forecast.ts';
 import type { HostId, JobId, VmId } from '../../../domain/ids.ts';
 import type { Migration, Vm } from '../../../domain/records/virtual-machines.ts';
 import { refusalText } from '../../../domain/refusals.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { ForetoldMigration, MigrationForecast } from '../../../protocol/queries.ts';
 import { factOf } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
@@ -45,17 +46,17 @@ const whyNot = (world: World, migration: Migration | undefined, job: JobId | nul
     : 'the migration takes too long to predict';
 };
 
-export const forecastMigrations = (
+export function* forecastMigrations(
   world: World,
   way: 'quick' | 'live',
   moves: readonly Move[],
-): MigrationForecast => {
+): Sliced<MigrationForecast> {
   const order = way === 'live' ? 'liveMigrate' : 'quickMigrate';
   const clusters = moves.flatMap(({ vm }) => {
     const group = (world.vms[vm] as Vm | undefined)?.group ?? null;
     return group === null ? [] : [world.groups[group].cluster];
   });
-  const played = plays<Started>(world, {
+  const played = (yield* plays<Started>(world, {
     clusters,
     start: (engine) => {
       const from = lastMigration(engine.world);
@@ -70,7 +71,7 @@ export const forecastMigrations = (
       jobs.every(
         (job) => job === null || copy.jobs[job].migration !== null || copy.jobs[job].endedAt !== null,
       ) && migrationsSince(copy, from).every(({ endedAt }) => endedAt !== null),
-  })!;
+  }))!;
   const [usual] = played;
   const { from, jobs, refused } = usual.started;
   const begun = migrationsSince(usual.world, from);
@@ -113,4 +114,4 @@ export const forecastMigrations = (
     ),
   );
   return { machines: [...ordered, ...along], all: spanOf(ends) };
-};
+}

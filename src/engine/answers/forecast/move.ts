@@ -5,6 +5,7 @@ import type { Refusal } from '../../../domain/refusals.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { MoveChoice, MoveForecast } from '../../../domain/machines/vm-move.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { MOST_WORK, plays, spanOf } from './play.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { factOf } from '../../kernel/history.ts';
@@ -18,12 +19,12 @@ import { checkReceiver, checkSan, filesMB, receiversOf, sparesFor } from '../../
 const LIMITS = { ms: 7 * 24 * HOUR, work: 4 * MOST_WORK };
 const MOST_LUNS = 50;
 
-const outcomeOf = (
+function* outcomeOf(
   world: World,
   choice: MoveChoice,
   { from, to }: MovePlan,
-): Pick<MoveForecast, 'duration' | 'failure'> => {
-  const played = plays<JobId>(world, {
+): Sliced<Pick<MoveForecast, 'duration' | 'failure'>> {
+  const played = (yield* plays<JobId>(world, {
     clusters: [from, to].map((host) => world.hosts[host].cluster),
     limits: LIMITS,
     start: (engine) => {
@@ -33,7 +34,7 @@ const outcomeOf = (
       return reply.ok ? reply.value.job : null;
     },
     isOver: (copy, job) => copy.jobs[job].state !== 'running',
-  })!;
+  }))!;
   const jobs = played.map(({ world: after, started }) => after.jobs[started]);
   const [{ world: usually }] = played;
   const error = jobs[0].error === null ? null : factOf(usually.history, jobs[0].error);
@@ -42,10 +43,10 @@ const outcomeOf = (
     duration: isDone ? spanOf(jobs.map(({ endedAt }) => endedAt! - world.now)) : null,
     failure: error && `${factSentence(error, nameIn(usually))}.`,
   };
-};
+}
 
 /** Returns a refusal only if the virtual machine, the host or the LUN does not exist. */
-export const forecastMove = (world: World, choice: MoveChoice): MoveForecast | Refusal => {
+export function* forecastMove(world: World, choice: MoveChoice): Sliced<MoveForecast | Refusal> {
   const unknown = checkNames(world, choice);
   if (unknown) return unknown;
   const vm = world.vms[choice.vm];
@@ -68,6 +69,6 @@ export const forecastMove = (world: World, choice: MoveChoice): MoveForecast | R
     ...(movesRunning(world, vm, plan)
       ? { resumes: false, live: true as const }
       : { resumes: isActive(vm.phase) }),
-    ...(refusal ? { duration: null, failure: null } : outcomeOf(world, choice, plan)),
+    ...(refusal ? { duration: null, failure: null } : yield* outcomeOf(world, choice, plan)),
   };
-};
+}

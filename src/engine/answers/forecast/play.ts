@@ -6,6 +6,7 @@ import type { Fact } from '../../../domain/facts.ts';
 import type { Span } from '../../../domain/forecast.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { HOUR } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { engineOn, type Engine } from '../../wiring/core.ts';
 import type { Chance } from '../../kernel/kernel.ts';
 import { lazyCopy } from '../../kernel/lazy-copy.ts';
@@ -17,7 +18,7 @@ import { concerning } from './bystanders.ts';
 /** Whatever is not over by then is not foretold: the manager gives up earlier than that. */
 const LONGEST_MS = 4 * HOUR;
 
-/** Queue entries that all plays of a forecast may work through, about 50 ms. Only a storm in one cluster has more. */
+/** Queue entries that all plays of a forecast may work through. Only a storm in one cluster has more. */
 export const MOST_WORK = 8_000;
 
 export type Action<T> = {
@@ -37,18 +38,20 @@ export type Ending = { after: World; facts: readonly Fact[]; isComplete: boolean
 
 type Played<T> = { world: World; started: T };
 
-export const playOnce = <T>(
+export function* playOnce<T>(
   world: World,
   { start, isOver, watch, limits = { ms: LONGEST_MS, work: MOST_WORK } }: Action<T>,
   isConcerned: ReturnType<typeof concerning>,
   chance?: Chance,
-): Played<T> | null => {
+): Sliced<Played<T> | null> {
+  yield;
   const engine = engineOn(lazyCopy(world, isConcerned), wiring, () => later, chance);
   const until = world.now + limits.ms;
   const lastSeq = world.nextSeq + limits.work;
   const started = start(engine);
   if (started === null) return null;
   const { world: copy } = engine;
+  yield;
   // Only what is told can end an action.
   for (let told = 0; copy.nextFact === told || !isOver(copy, started);) {
     told = copy.nextFact;
@@ -56,16 +59,17 @@ export const playOnce = <T>(
     const at = engine.nextAt();
     if (at === null || at > until || copy.nextSeq > lastSeq) break;
     engine.runUntil(at);
+    yield;
   }
   return { world: copy, started };
-};
+}
 
 export const hasChance = ({ timing }: World): boolean => timing.jitter && timing.profile === 'calibrated';
 
 const usual: Chance = () => 0.5;
 
 /** Plays an action once, with every draw at its middle. */
-export const playUsually = <T>(world: World, action: Action<T>): Played<T> | null =>
+export const playUsually = <T>(world: World, action: Action<T>): Sliced<Played<T> | null> =>
   playOnce(world, action, concerning(world, action.clusters), hasChance(world) ? usual : undefined);
 
 /** Probabilities one standard deviation below and above the middle of a normal distribution. */
@@ -94,8 +98,8 @@ const balanced = (places: Map<string, number>, runs: number, run: number): Chanc
 };
 
 /** Plays an action: as it usually goes first, then as chance may have it. Null: it is refused. */
-export const plays = <T>(world: World, action: Action<T>): [Played<T>, ...Played<T>[]] | null => {
-  const first = playUsually(world, action);
+export function* plays<T>(world: World, action: Action<T>): Sliced<[Played<T>, ...Played<T>[]] | null> {
+  const first = yield* playUsually(world, action);
   if (first === null) return null;
   if (!hasChance(world)) return [first];
   const work = first.world.nextSeq - world.nextSeq;
@@ -104,11 +108,13 @@ export const plays = <T>(world: World, action: Action<T>): [Played<T>, ...Played
   const runs = [16, 8, 4].find((count) => count * work <= MOST_WORK) ?? 4;
   const isConcerned = concerning(world, action.clusters);
   const places = new Map<string, number>();
-  const others = Array.from({ length: runs }, (_, run) =>
-    playOnce(world, action, isConcerned, balanced(places, runs, run)),
-  );
-  return [first, ...others.filter((played) => played !== null)];
-};
+  const all: [Played<T>, ...Played<T>[]] = [first];
+  for (let run = 0; run < runs; run += 1) {
+    const played = yield* playOnce(world, action, isConcerned, balanced(places, runs, run));
+    if (played !== null) all.push(played);
+  }
+  return all;
+}
 
 /** 90 % of a normal distribution lie within so many standard deviations. */
 const WITHIN = 1.645;

@@ -6,6 +6,7 @@ import { phasesOf, stepsOf } from '../../../domain/outages/outage-steps.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { countedSpan, samples } from './samples.ts';
@@ -44,14 +45,15 @@ const restartOf = (world: World, id: VmId, ends: readonly { vm: Vm; facts: reado
   };
 };
 
-export const forecastRestarts = (world: World, host: HostId): Restart[] => {
+export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] | null> {
+  if (!Object.hasOwn(world.hosts, host)) return null;
   const { cluster, vms } = world.hosts[host];
   const hit = vms.filter((vm) => isActive(world.vms[vm].phase));
   const isSettled = ({ phase, group, esx }: Vm, now: number): boolean =>
     isActive(phase)
       ? phase.kind === 'running' && phase.guest.kind === 'ready'
       : (group === null && !esx?.restart) || now > world.now + PATIENCE_MS;
-  const played = samples(
+  const played = yield* samples(
     world,
     {
       clusters: [cluster],
@@ -70,4 +72,4 @@ export const forecastRestarts = (world: World, host: HostId): Restart[] => {
       played.map((ends) => ends[i]),
     ),
   );
-};
+}

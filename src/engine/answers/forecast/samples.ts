@@ -3,6 +3,7 @@
  * from a normal distribution, so their range is counted from many plays.
  */
 import type { Span } from '../../../domain/forecast.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { Chance } from '../../kernel/kernel.ts';
 import { keyed } from '../../kernel/random.ts';
 import type { World } from '../../kernel/world.ts';
@@ -33,18 +34,19 @@ const stratified = (runs: number): Chance[] => {
 };
 
 /** Plays an action many times, or once without chance, and reads each outcome. Empty: it is refused or too much work. */
-export const samples = <T, R>(world: World, action: Action<T>, read: (after: World) => R): R[] => {
+export function* samples<T, R>(world: World, action: Action<T>, read: (after: World) => R): Sliced<R[]> {
   const isConcerned = concerning(world, action.clusters);
-  const first = playOnce(world, action, isConcerned);
+  const first = yield* playOnce(world, action, isConcerned);
   if (first === null) return [];
   const work = first.world.nextSeq - world.nextSeq;
   if (work > MOST_WORK) return [];
   if (!hasChance(world)) return [read(first.world)];
   const affordable = Math.floor((2 * MOST_WORK) / (work + (world.nextId.vm ?? 0) / VMS_PER_ENTRY));
-  return stratified(Math.max(FEWEST_RUNS, Math.min(MOST_RUNS, affordable))).map((chance) =>
-    read(playOnce(world, action, isConcerned, chance)!.world),
-  );
-};
+  const outcomes: R[] = [];
+  for (const chance of stratified(Math.max(FEWEST_RUNS, Math.min(MOST_RUNS, affordable))))
+    outcomes.push(read((yield* playOnce(world, action, isConcerned, chance))!.world));
+  return outcomes;
+}
 
 /** The median, and the range around it that comes closest to 90 % of all outcomes. Equal outcomes cannot be split. */
 export const countedSpan = (outcomes: readonly number[]): Span => {

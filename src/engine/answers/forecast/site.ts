@@ -3,6 +3,7 @@ import type { Refusal } from '../../../domain/refusals.ts';
 import type { SiteArgs } from '../../../domain/sites/actions.ts';
 import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { MOST_WORK, playUsually } from './play.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
@@ -10,9 +11,9 @@ import type { World } from '../../kernel/world.ts';
 /** A link that has fallen behind may need days for its backlog. */
 const LIMITS = { ms: 7 * DAY, work: 4 * MOST_WORK };
 
-export const forecastFailover = (world: World, args: SiteArgs['failOverSite']): FailoverForecast => {
+export function* forecastFailover(world: World, args: SiteArgs['failOverSite']): Sliced<FailoverForecast> {
   let refusal: Refusal | null = null;
-  const played = playUsually(world, {
+  const played = yield* playUsually(world, {
     clusters: Object.values(world.clusters).map(({ id }) => id),
     limits: LIMITS,
     start: (engine) => {
@@ -31,4 +32,4 @@ export const forecastFailover = (world: World, args: SiteArgs['failOverSite']): 
     refusal,
     outcome: copy({ ...course, vms, leftOff, unreached, workLostMs, downSince, availableAt }),
   };
-};
+}

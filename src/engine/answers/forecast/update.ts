@@ -9,6 +9,7 @@ import type {
   UpdateMove,
   UpdateSettings,
 } from '../../../domain/hosts/updates.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { playUsually } from './play.ts';
 import { factsSince } from '../../kernel/history.ts';
@@ -106,14 +107,14 @@ const NOTHING = {
 };
 
 /** Plays the update with these settings; while one is in progress, the rest of that one. */
-export const forecastUpdate = (
+export function* forecastUpdate(
   world: World,
   { cluster, ...settings }: UpdateSettings & { cluster: ClusterId },
-): UpdateForecast => {
+): Sliced<UpdateForecast> {
   const isKnown = Object.hasOwn(world.clusters, cluster);
   const outages = new Map<string, { vm: VmId; ms: number }>();
   let refusal: Refusal | null = null;
-  const played = playUsually<Run>(world, {
+  const played = yield* playUsually<Run>(world, {
     clusters: isKnown ? [cluster] : [],
     limits: LIMITS,
     start: (engine) => {
@@ -148,4 +149,4 @@ export const forecastUpdate = (
     moves,
     machines,
   };
-};
+}

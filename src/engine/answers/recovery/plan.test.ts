@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { openDatacenter } from '../../../explain/testing/datacenter.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
@@ -8,6 +8,7 @@ import { forget } from '../../kernel/small-tables.ts';
 import { checkPlan } from '../../testing/plan-checks.ts';
 import { randomHistory } from '../../testing/random-history.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../testing/run.ts';
+import { Rehearsal } from './rehearsal.ts';
 import { toldDiagnosis } from './told.ts';
 
 type Lab = ReturnType<typeof openDatacenter>;
@@ -193,6 +194,24 @@ describe('the recovery plan', () => {
     expect(orders.filter((order) => order.do === 'startVm')).toMatchObject([{ vm: 'HARD' }, { vm: 'SOFT' }]);
     expect(lost).toEqual([]);
   });
+
+  it.each([
+    [7, 1],
+    [12, 6],
+  ])(
+    'given %d of 12 nodes without power, then %d are enough, which is found in 40,000 queue entries',
+    (lost, needed) => {
+      const lab = openDatacenter('twelve-nodes');
+      for (let i = 1; i <= lost; i += 1) inject(lab.engine, { kind: 'nodePowerLoss', host: `host:${i}` });
+      lab.after(5 * MINUTE);
+      const { mock } = vi.spyOn(Rehearsal.prototype, 'runUntil');
+      const { texts, back } = planOf(lab);
+      expect([texts.length, back.length]).toEqual([needed, 120]);
+      const work = [...new Set(mock.contexts as Rehearsal[])].reduce((sum, play) => sum + play.work, 0);
+      expect(work).toBeGreaterThan(0);
+      expect(work).toBeLessThanOrEqual(40_000);
+    },
+  );
 
   it('given random histories, then each plan keeps its promise, needs every step, and is there if healing would work', () => {
     const kinds = new Set<string>();

@@ -13,8 +13,10 @@ import type { VmId } from '../../../domain/ids.ts';
 import { risksData, type PlanStep, type RecoveryPlan } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
-import { diagnose, diagnoseAmong } from '../diagnosis/diagnose.ts';
+import { diagnose, diagnoseAmong, unavailableIn } from '../diagnosis/diagnose.ts';
+import { blockedAmong } from '../diagnosis/machines.ts';
 import { inOrder } from '../diagnosis/suspects.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
@@ -23,10 +25,12 @@ import { repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
 import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
 
-/** The queue entries that all plays of a plan may work through, which is about a second. */
+/** The queue entries that all plays of a plan may work through. */
 const MOST_WORK = 250_000;
 /** A repair is not worth asking for if it saves less time than this, or than a quarter of the recovery. */
 const SLACK_MS = 2 * MINUTE;
+/** Up to this many repairs are only left out in turn. */
+const FEW_REPAIRS = 3;
 /** Up to this many steps are each left out in turn. */
 const FEW_STEPS = 12;
 
@@ -41,21 +45,28 @@ class Planner {
     this.#leftAlone = leftAlone;
   }
 
-  improvise(means: Means, by: SimMs = Infinity): Outcome | null {
+  /** The queue entries of all plays so far. */
+  get work(): number {
+    return MOST_WORK - this.#workLeft;
+  }
+
+  improvise(means: Means, by: SimMs = Infinity): Sliced<Outcome | null> {
     return this.#play(by, (play, limits) => improvise(play, means, limits));
   }
 
-  follow(steps: readonly PlanStep[], by: SimMs): Outcome | null {
+  *follow(steps: readonly PlanStep[], by: SimMs): Sliced<Outcome | null> {
     return (
-      this.#played.get(JSON.stringify(steps)) ?? this.#play(by, (play, limits) => follow(play, steps, limits))
+      this.#played.get(JSON.stringify(steps)) ??
+      (yield* this.#play(by, (play, limits) => follow(play, steps, limits)))
     );
   }
 
   /** Plays until it is known what is back at `by`. Returns null if the work is used up. */
-  #play(by: SimMs, act: (play: Rehearsal, limits: Limits) => void): Outcome | null {
+  *#play(by: SimMs, act: (play: Rehearsal, limits: Limits) => Sliced<void>): Sliced<Outcome | null> {
     if (this.#workLeft <= 0) return null;
+    yield;
     const play = new Rehearsal(this.#world, this.#leftAlone);
-    act(play, { until: by + CALM_MS, work: this.#workLeft });
+    yield* act(play, { until: by + CALM_MS, work: this.#workLeft });
     this.#workLeft -= play.work;
     if (this.#workLeft <= 0) return null;
     const outcome = play.outcome();
@@ -64,57 +75,77 @@ class Planner {
   }
 }
 
+type Attempt = { means: Means; outcome: Outcome };
+
 const isAsGood = (outcome: Outcome | null, { down }: Outcome, by: SimMs): outcome is Outcome =>
   outcome !== null && outcome.at <= by && outcome.down.size <= down.size;
 
 /** Returns the best that can be done, with steps that risk data only if they bring back more. */
-const utmost = (planner: Planner, world: World): { means: Means; outcome: Outcome } | null => {
+function* utmost(planner: Planner, world: World): Sliced<Attempt | null> {
   const safe = { repairs: repairsIn(world), mayRiskData: false };
-  const outcome = planner.improvise(safe);
+  const outcome = yield* planner.improvise(safe);
   const restoring = { repairs: safe.repairs.filter((it) => !givesWayToBackup(world, it)), mayRiskData: true };
-  const restored = restoring.repairs.length < safe.repairs.length ? planner.improvise(restoring) : null;
+  const restored =
+    restoring.repairs.length < safe.repairs.length ? yield* planner.improvise(restoring) : null;
   if (outcome && restored && restored.down.size <= outcome.down.size)
     return { means: restoring, outcome: restored };
   if (outcome === null || outcome.down.size === 0) return outcome && { means: safe, outcome };
   const means = { ...safe, mayRiskData: true };
-  const risky = planner.improvise(means);
+  const risky = yield* planner.improvise(means);
   return risky !== null && risky.down.size < outcome.down.size
     ? { means, outcome: risky }
     : { means: safe, outcome };
-};
+}
 
 const countRisks = ({ steps }: Outcome): number => steps.filter(risksData).length;
 
-/** Leaves out the repairs that bring nothing back and save little time. */
-const withFewRepairs = (planner: Planner, from: SimMs, best: { means: Means; outcome: Outcome }): Outcome => {
+/**
+ * Leaves out the repairs that bring nothing back and save little time, the last first.
+ *
+ * The first few alone are often enough, as after the loss of many nodes, and fewer than those cost nothing to play, because
+ * the cluster does not start. So it begins by adding one after another, until that has cost as much as the plays before it.
+ * This takes 30,000 queue entries instead of 96,000 when 7 of 12 nodes are lost.
+ */
+function* withFewRepairs(planner: Planner, from: SimMs, best: Attempt): Sliced<Outcome> {
   let { means, outcome } = best;
   const by = outcome.at + Math.max(SLACK_MS, (outcome.at - from) / 4);
-  for (const repair of means.repairs.toReversed()) {
-    const fewer = { ...means, repairs: means.repairs.filter((other) => other !== repair) };
-    const tried = planner.improvise(fewer, by);
-    if (isAsGood(tried, outcome, by) && countRisks(tried) <= countRisks(outcome))
-      [means, outcome] = [fewer, tried];
+  const tried = new Set<string>();
+  function* makesDoWith(repairs: Means['repairs']): Sliced<boolean> {
+    const key = JSON.stringify(repairs);
+    if (tried.has(key)) return false;
+    tried.add(key);
+    const fewer = { ...means, repairs };
+    const next = yield* planner.improvise(fewer, by);
+    if (!isAsGood(next, outcome, by) || countRisks(next) > countRisks(outcome)) return false;
+    [means, outcome] = [fewer, next];
+    return true;
   }
+  const affordable = 2 * planner.work;
+  if (means.repairs.length > FEW_REPAIRS)
+    for (let count = 0; count < means.repairs.length && planner.work < affordable; count += 1)
+      yield* makesDoWith(means.repairs.slice(0, count));
+  for (const repair of means.repairs.toReversed())
+    yield* makesDoWith(means.repairs.filter((other) => other !== repair));
   return outcome;
-};
+}
 
 /**
  * Returns the steps that may be unnecessary. Of many starts, those are not whose virtual machines stay down without any of
  * them: one play instead of one for each.
  */
-const doubtfulSteps = (planner: Planner, { steps, at }: Outcome): readonly PlanStep[] => {
+function* doubtfulSteps(planner: Planner, { steps, at }: Outcome): Sliced<readonly PlanStep[]> {
   if (steps.length <= FEW_STEPS) return steps;
-  const without = planner.follow(
+  const without = yield* planner.follow(
     steps.filter(({ name }) => name !== 'startVm'),
     at,
   );
   return steps.filter((step) => step.name !== 'startVm' || without?.down.has(step.args.vm) === false);
-};
+}
 
 /** Leaves out steps, without moving the others, until the result would be worse or later without any one of them. */
-const withFewSteps = (planner: Planner, outcome: Outcome): Outcome => {
+function* withFewSteps(planner: Planner, outcome: Outcome): Sliced<Outcome> {
   const { steps, at } = outcome;
-  const doubtful = doubtfulSteps(planner, outcome);
+  const doubtful = yield* doubtfulSteps(planner, outcome);
   // Several at once come first: the attempts for what is lost anyway, and all doubtful starts.
   const choices = [
     steps.filter((step) => step.at > at || ('vm' in step.args && outcome.down.has(step.args.vm))),
@@ -122,14 +153,14 @@ const withFewSteps = (planner: Planner, outcome: Outcome): Outcome => {
     ...doubtful.toReversed().map((step) => [step]),
   ];
   for (const left of choices.filter(({ length }) => length > 0)) {
-    const tried = planner.follow(
+    const tried = yield* planner.follow(
       steps.filter((step) => !left.includes(step)),
       at,
     );
-    if (isAsGood(tried, outcome, at)) return withFewSteps(planner, tried);
+    if (isAsGood(tried, outcome, at)) return yield* withFewSteps(planner, tried);
   }
   return outcome;
-};
+}
 
 /** Why nothing brings these back: what still blocks them after every repair. */
 const lostIn = ({ world, down }: Outcome): Diagnosis => {
@@ -140,19 +171,25 @@ const lostIn = ({ world, down }: Outcome): Diagnosis => {
 };
 
 const stoppedIn = (world: World): VmId[] =>
-  diagnose(world).machines.flatMap(({ vms, blocker }) => (blocker.kind === 'stopped' ? vms : []));
+  blockedAmong(world, inOrder(unavailableIn(world))).flatMap(({ vms, blocker }) =>
+    blocker.kind === 'stopped' ? vms : [],
+  );
 
 /** A job that is running may be about to stop more, such as a save or maintenance mode. */
-const stoppedOnPurpose = (world: World): VmId[] => {
+function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
   const isWorking = Object.values(world.jobs).some(({ endedAt }) => endedAt === null);
-  const later = isWorking ? new Planner(world, new Set()).follow([], world.now) : null;
-  return inOrder(new Set([...stoppedIn(world), ...(later ? stoppedIn(later.world) : [])]));
-};
+  const later = isWorking ? yield* new Planner(world, new Set()).follow([], world.now) : null;
+  yield;
+  const stopped = stoppedIn(world);
+  yield;
+  return inOrder(new Set([...stopped, ...(later ? stoppedIn(later.world) : [])]));
+}
 
-export const planRecovery = (world: World): RecoveryPlan => {
+export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const { now: at } = world;
   const { clusters, machines } = diagnose(world);
-  const keptDown = stoppedOnPurpose(world);
+  yield;
+  const keptDown = yield* stoppedOnPurpose(world);
   const nothing = {
     at,
     isTried: true,
@@ -168,11 +205,11 @@ export const planRecovery = (world: World): RecoveryPlan => {
     leftAlone: [],
   };
   const planner = new Planner(world, new Set(keptDown));
-  const best = utmost(planner, world);
+  const best = yield* utmost(planner, world);
   if (best === null) return { ...nothing, isTried: false };
-  const outcome = withFewSteps(planner, withFewRepairs(planner, at, best));
+  const outcome = yield* withFewSteps(planner, yield* withFewRepairs(planner, at, best));
   const { steps, down, hit } = outcome;
-  const untouched = steps.length === 0 ? null : planner.follow([], at);
+  const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
   return {
@@ -188,4 +225,4 @@ export const planRecovery = (world: World): RecoveryPlan => {
     lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome),
     leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
-};
+}

@@ -3,6 +3,7 @@ import type { VmId } from '../../../domain/ids.ts';
 import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { partnersOf } from '../../cluster/affinity.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
@@ -55,7 +56,7 @@ const inTurn = ({ world, down }: Rehearsal): Set<VmId> =>
 
 export type Means = { repairs: readonly PlanAction[]; mayRiskData: boolean };
 
-export const improvise = (play: Rehearsal, { repairs, mayRiskData }: Means, limits: Limits): void => {
+export function* improvise(play: Rehearsal, { repairs, mayRiskData }: Means, limits: Limits): Sliced<void> {
   const { world } = play;
   const from = world.now;
   const tries = new Map<VmId, number>();
@@ -75,18 +76,19 @@ export const improvise = (play: Rehearsal, { repairs, mayRiskData }: Means, limi
       told = world.nextFact;
       waiting = waiting.filter((repair) => !play.take(repair));
       const lastResortFor = lastResortsIn(world);
-      for (const id of inTurn(play)) help(id, lastResortFor);
+      for (const id of inTurn(play)) yield help(id, lastResortFor);
     }
-    runOn(play, from, limits, world.nextFact === told ? play.nextAt() : world.now);
+    yield runOn(play, from, limits, world.nextFact === told ? play.nextAt() : world.now);
   } while (goesOn(play, limits));
-};
+}
 
 /** Steps that are refused are skipped, as they are in a datacenter file. */
-export const follow = (play: Rehearsal, steps: readonly PlanStep[], limits: Limits): void => {
+export function* follow(play: Rehearsal, steps: readonly PlanStep[], limits: Limits): Sliced<void> {
   const from = play.world.now;
   for (const step of steps) {
-    play.runUntil(step.at);
+    while (play.world.now < step.at) yield play.runUntil(Math.min(nextLook(play, from), step.at));
     play.take(step);
+    yield;
   }
-  while (goesOn(play, limits)) runOn(play, from, limits);
-};
+  while (goesOn(play, limits)) yield runOn(play, from, limits);
+}

@@ -8,6 +8,7 @@ import type { VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { World } from '../../kernel/world.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
@@ -37,7 +38,6 @@ class Protector {
   #seen = -1;
 
   constructor(world: World, plan: RecoveryPlan, from: SimMs, hopeless: ReadonlySet<string>) {
-    // A search of the copy would copy every record.
     const suspects = suspectsIn(world);
     this.play = new Rehearsal(world, new Set(plan.keptDown), (changed) =>
       followChanges(suspects, this.play.world, changed),
@@ -49,17 +49,22 @@ class Protector {
   }
 
   /** Returns false if a step of the plan was refused, or the work is used up. */
-  run(): boolean {
+  *run(): Sliced<boolean> {
     const { play } = this;
     const { world } = play;
     const rest = [...this.#plan.steps];
     do {
-      while (rest[0]?.at <= world.now) if (!play.take(rest.shift()!)) return false;
+      while (rest[0]?.at <= world.now) {
+        if (!play.take(rest.shift()!)) return false;
+        yield;
+      }
       this.#look();
-      if (world.now >= this.#from) while (this.warnings.some((warning) => this.#help(warning))) this.#look();
+      if (world.now >= this.#from)
+        while (this.warnings.some((warning) => this.#help(warning))) yield this.#look();
       const ahead = [rest[0]?.at, this.#from].filter((at) => at > world.now);
       play.runUntil(Math.min(nextLook(play, this.#plan.at), this.#endsAt, ...ahead));
       if (play.work > MOST_WORK) return false;
+      yield;
     } while (world.now < this.#endsAt);
     this.#look();
     return true;
@@ -116,22 +121,23 @@ const nextStepFor = ({ repairs: [repair], action }: Warning, at: SimMs): AnyStep
 };
 
 /** Plays once more without the actions that ended nothing. A repair is a gain even so. Returns null if the plan suffers. */
-const protectFrom = (
+function* protectFrom(
   world: World,
   plan: RecoveryPlan,
   from: SimMs,
   hopeless = new Set<string>(),
-): Protector | null => {
+): Sliced<Protector | null> {
+  yield;
   const protector = new Protector(world, plan, from, hopeless);
-  if (!protector.run()) return null;
+  if (!(yield* protector.run())) return null;
   const { added, endedAt, play } = protector;
   const isOpen = (topic: string) => endedAt.get(topic) === Infinity;
   const futile = added.flatMap(({ step, topics }) => (!step.fault && topics.every(isOpen) ? topics : []));
-  if (futile.length > 0) return protectFrom(world, plan, from, new Set([...hopeless, ...futile]));
+  if (futile.length > 0) return yield* protectFrom(world, plan, from, new Set([...hopeless, ...futile]));
   const lost = new Set(lostIn(plan));
   const keepsPromise = [...play.downAt(plan.backAt), ...play.down].every((vm) => lost.has(vm));
   return keepsPromise || added.length === 0 ? protector : null;
-};
+}
 
 /** A warning counts as mended if none of its topics has had another for as long as a virtual machine has to stay back. */
 const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly Warning[], at: SimMs) => {
@@ -164,13 +170,14 @@ const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<Reco
   };
 };
 
-export const withProtection = (world: World, plan: RecoveryPlan): WholePlan => {
+export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholePlan> {
   const warnings = warningsIn(world);
   const hasWork = plan.steps.length > 0 || warnings.some(({ isIntended }) => !isIntended);
   // Repairs can get in the way of a recovery, for example by making a start needless. Then they wait for its end.
   const protector =
     plan.isTried && hasWork
-      ? (protectFrom(world, plan, plan.at) ?? protectFrom(world, plan, plan.backAt + SECOND))
+      ? ((yield* protectFrom(world, plan, plan.at)) ??
+        (yield* protectFrom(world, plan, plan.backAt + SECOND)))
       : null;
   if (protector === null) {
     const protection = {
@@ -200,4 +207,4 @@ export const withProtection = (world: World, plan: RecoveryPlan): WholePlan => {
       quickens: better !== null,
     },
   };
-};
+}

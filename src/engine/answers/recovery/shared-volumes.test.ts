@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { forecastAction } from '../forecast/actions.ts';
@@ -53,7 +54,9 @@ describe('maintenance of a shared volume', () => {
   };
 
   it('before it begins, then its forecast names every virtual machine on the volume', () => {
-    const { machines } = forecastAction(onOneVolume().world, { action: 'startVolumeMaintenance', lun });
+    const { machines } = atOnce(
+      forecastAction(onOneVolume().world, { action: 'startVolumeMaintenance', lun }),
+    );
     expect(machines.map(({ vm }) => vm)).toEqual(['vm:1', 'vm:2']);
   });
 

@@ -9,6 +9,7 @@ import type { AnyId } from '../../../domain/ids.ts';
 import type { AnyStep, ToldPlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
+import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { Answer } from '../../../protocol/queries.ts';
 import { accepts } from '../diagnosis/accepts.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
@@ -37,8 +38,9 @@ const isReady = (world: World, step: AnyStep): boolean => {
   return vms.some((vm) => blockerOf(world, world.vms[vm]).kind !== 'obstacle');
 };
 
-export const toldPlan = (world: World): ToldPlan => {
-  const plan = withProtection(world, planRecovery(world));
+export function* toldPlan(world: World): Sliced<ToldPlan> {
+  const plan = yield* withProtection(world, yield* planRecovery(world));
+  yield;
   const words = wordsIn(world);
   const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
   // At the same instant, the steps for virtual machines come first, as they did when they were played.
@@ -62,7 +64,7 @@ export const toldPlan = (world: World): ToldPlan => {
     disturbed: protection.disturbed,
     outlook: outlookText(plan, words),
   };
-};
+}
 
 /** Returns a step as a datacenter file has it, with names for ids. A repair names its fault without the amounts. */
 export const orderOf = (world: World, { at, name, args, fault }: AnyStep): ScenarioOrder => {
@@ -84,9 +86,10 @@ export const orderOf = (world: World, { at, name, args, fault }: AnyStep): Scena
   } as ScenarioOrder;
 };
 
-export const toldDiagnosis = (world: World): Answer<'diagnosis'> => {
+export function* diagnosisInSlices(world: World): Sliced<Answer<'diagnosis'>> {
+  const plan = yield* toldPlan(world);
+  yield;
   const diagnosis = diagnose(world);
-  const plan = toldPlan(world);
   const orders = plan.stages.flatMap(({ steps }) => steps.map((step) => orderOf(world, step)));
   const words = wordsIn(world);
   return {
@@ -96,4 +99,6 @@ export const toldDiagnosis = (world: World): Answer<'diagnosis'> => {
     plan,
     orders,
   };
-};
+}
+
+export const toldDiagnosis = (world: World): Answer<'diagnosis'> => atOnce(diagnosisInSlices(world));

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE } from '../../../domain/units.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine, type Engine } from '../../engine.ts';
@@ -13,6 +14,7 @@ import { storedForm } from '../../stored/form.ts';
 import { readWorld } from '../../stored/read.ts';
 import { accepted, inject, kill, vmNamed } from '../../testing/run.ts';
 import { growthOutlook } from './outlook.ts';
+import { loadChanges } from '../../load/past.ts';
 
 const sample = (name: string): Scenario => {
   const read = parseScenarioText(readFileSync(`public/datacenters/${name}-company.json`, 'utf8'));
@@ -52,7 +54,7 @@ describe('given the software company', () => {
   });
 
   it('when it has the customers with which its array gives way, then the databases become slow, and not before', () => {
-    const [{ kind, givesWayAt }] = growthOutlook(onTuesdayAt('09:00').world, {})!.strains;
+    const [{ kind, givesWayAt }] = atOnce(growthOutlook(onTuesdayAt('09:00').world, {}))!.strains;
     const slowdownWith = (count: number) => {
       const engine = onTuesdayAt('15:30');
       accepted(engine, 'changeCustomers', { count: Math.round(count) });
@@ -69,14 +71,16 @@ describe('given the software company', () => {
     const engine = onTuesdayAt('09:00');
     for (const host of ['HVNODE09', 'HVNODE10', 'HVNODE11', 'HVNODE12']) kill(engine, host);
     engine.runUntil(15 * MINUTE);
-    expect(growthOutlook(engine.world, {})!.sentence).toMatch(/^The processors of HVNODE0\d give way first/);
+    expect(atOnce(growthOutlook(engine.world, {}))!.sentence).toMatch(
+      /^The processors of HVNODE0\d give way first/,
+    );
   });
 
   it('when its array loses a controller, then it gives way with fewer customers than planned', () => {
     const engine = onTuesdayAt('09:00');
     inject(engine, { kind: 'controllerFailover', array: 'array:1', controller: 'A' });
     engine.runUntil(2 * MINUTE);
-    const { strains, sentence } = growthOutlook(engine.world, { count: 7_200 })!;
+    const { strains, sentence } = atOnce(growthOutlook(engine.world, { count: 7_200 }))!;
     expect(strains[0].givesWayAt! / ((7_200 * (4_000 - 761)) / 3_906)).toBeCloseTo(1, 2);
     expect(sentence).toMatch(
       /^The array PS-GROUP gives way first, .* the busiest hour needs 93 % of the capacity/,
@@ -97,9 +101,10 @@ describe('given the software company', () => {
     engine.runUntil(HOUR);
     const { iops } = answer(engine, 'loadHistory', { of: vm, period: 'hour' })!;
     expect([iops[10], iops[30], iops[50]].map((value) => Math.round(value / 100))).toEqual([1, 10, 1]);
-    const { at, canSlow, changes } = contentionIn(readWorld(storedForm(engine.world), SOFTWARE), 0);
+    const reopened = readWorld(storedForm(engine.world), SOFTWARE);
+    const { at, canSlow } = contentionIn(reopened, 0);
     expect([10, 30, 50].map((minutes) => at(minutes * MINUTE)(vm).factor > 3)).toEqual([false, true, false]);
-    expect([canSlow(vm, 3), changes]).toEqual([true, [20 * MINUTE, 40 * MINUTE]]);
+    expect([canSlow(vm, 3), loadChanges(reopened, 0)]).toEqual([true, [20 * MINUTE, 40 * MINUTE]]);
   });
 });
 

@@ -15,6 +15,7 @@ import {
   type Load,
   type Moment,
 } from '../../../domain/load/utilisation.ts';
+import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { capacityOfArray, capacityOfPorts } from '../../load/capacity.ts';
 import { ARRAY_LIMIT, PORT_LIMITS } from '../../manage/pro/conditions.ts';
@@ -97,24 +98,27 @@ const peakWith =
     );
 
 /** Bisects, because a virtual machine stops growing when all of its processors are busy. `above` is too many. */
-const leastTooMany = (resource: Resource, peak: Peak, above: number): number => {
+function* leastTooMany(resource: Resource, peak: Peak, above: number): Sliced<number> {
   let [fits, tooMany] = [-1, above];
   while (tooMany - fits > 1) {
     const middle = Math.floor((fits + tooMany) / 2);
     if (peak(resource, middle) > resource.limit) tooMany = middle;
     else fits = middle;
+    yield;
   }
   return tooMany;
-};
+}
 
 /** Of resources of one kind. Only one that gives way before the earliest so far is searched. */
-const strainOf = (resources: readonly Resource[], peak: Peak, count: number): Strain => {
+function* strainOf(resources: readonly Resource[], peak: Peak, count: number): Sliced<Strain> {
   let first: Resource | null = null;
   let at = MOST_CUSTOMERS + 1;
-  for (const resource of resources)
+  for (const resource of resources) {
+    yield;
     if (at > 0 && peak(resource, at - 1) > resource.limit)
-      [first, at] = [resource, leastTooMany(resource, peak, at - 1)];
-  const uses = first ? [] : resources.map((resource) => peak(resource, count));
+      [first, at] = [resource, yield* leastTooMany(resource, peak, at - 1)];
+  }
+  const uses = first ? [] : yield* mapInSlices(resources, (resource) => peak(resource, count));
   const shown = first ?? resources[uses.indexOf(Math.max(...uses))];
   return {
     kind: shown.kind,
@@ -123,17 +127,19 @@ const strainOf = (resources: readonly Resource[], peak: Peak, count: number): St
     limitPercent: Math.round(100 * Math.min(1, shown.limit)),
     givesWayAt: first && at,
   };
-};
+}
 
-export const growthOutlook = (world: ReadWorld, asked: { count?: number }): GrowthOutlook | null => {
+export function* growthOutlook(world: ReadWorld, asked: { count?: number }): Sliced<GrowthOutlook | null> {
   const { customers } = world;
   if (!customers) return null;
   const count = asked.count ?? customers.count;
   const resources = resourcesIn(world);
   const place = ({ givesWayAt }: Strain) => givesWayAt ?? MOST_CUSTOMERS + 1;
-  const strains = RESOURCE_KINDS.map((kind) => resources.filter((resource) => resource.kind === kind))
-    .filter((some) => some.length > 0)
-    .map((some) => strainOf(some, peakWith(customers), count))
-    .sort((a, b) => place(a) - place(b));
+  const strains: Strain[] = [];
+  for (const kind of RESOURCE_KINDS) {
+    const some = resources.filter((resource) => resource.kind === kind);
+    if (some.length > 0) strains.push(yield* strainOf(some, peakWith(customers), count));
+  }
+  strains.sort((a, b) => place(a) - place(b));
   return { count, plannedFor: customers.plannedFor, strains, sentence: outlookText(count, strains) };
-};
+}

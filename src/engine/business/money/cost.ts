@@ -4,83 +4,123 @@ import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import type { Period } from '../../../domain/outages/report.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { atOnce, type Sliced } from '../../../domain/slices.ts';
+import type { Service } from '../../../domain/services/service.ts';
 import type { World } from '../../kernel/world.ts';
 import { incidentsIn } from '../incidents.ts';
+import { servicesIn } from '../services/defined.ts';
+import { pastStretches, presentStretches, stretchesIn } from '../services/states.ts';
 import { moneyIn } from './figures.ts';
-import { lossesIn, lossesNow, machineOutages, type CausedLoss } from './losses.ts';
+import { lossesIn, machineOutages, type CausedLoss } from './losses.ts';
 
 /** Services that are still slow after this time are an incident of their own. */
 const LONGEST_AFTERMATH_MS = DAY;
+
+/** Most services are back within this time, and then the load of the rest of the day need not be calculated. */
+const USUAL_AFTERMATH_MS = 10 * MINUTE;
 
 type Only = ReadonlySet<string> | undefined;
 
 const causedBy = (losses: CausedLoss[], only: Only) =>
   only ? losses.filter(({ by }) => by !== null && only.has(by)) : losses;
 
+type Services = readonly Service[];
+
+function* lossesNow(world: World, services: Services): Sliced<CausedLoss[]> {
+  const stretches = yield* presentStretches(world, { services });
+  return lossesIn(world, { from: world.now, to: world.now + 1 }, stretches, services);
+}
+
 /** `only` limits it to what the outages of these machines cause. */
-export const costIn = (world: World, period: Period, only?: Only): Cost =>
-  costOf(causedBy(lossesIn(world, period), only), moneyIn(world), world.datacenter.startsAt);
+export const costIn = (world: World, period: Period, only?: Only): Cost => {
+  const losses = lossesIn(world, period, stretchesIn(world, period.from, period.to));
+  return costOf(causedBy(losses, only), moneyIn(world), world.datacenter.startsAt);
+};
 
 /** What an hour costs at this instant. */
-export const rateIn = (world: World, only?: Only): number =>
-  rateAt(causedBy(lossesNow(world), only), moneyIn(world), world.datacenter.startsAt, world.now);
+export const rateIn = (world: World, only?: Only): number => {
+  const losses = atOnce(lossesNow(world, servicesIn(world)));
+  return rateAt(causedBy(losses, only), moneyIn(world), world.datacenter.startsAt, world.now);
+};
 
-type Counted = Period & { losses: CausedLoss[]; recoveryMs?: SimMs };
+/** Before `knownFrom`, there may have been more losses. */
+type Found = { losses: CausedLoss[]; knownFrom: SimMs };
+type Counted = Period & { losses: CausedLoss[]; isComplete: boolean; recoveryMs?: SimMs };
 
-const cutTo = (losses: readonly CausedLoss[], { from, to }: Period): Counted => ({
+function* lossesOver(world: World, services: Services, period: Period): Sliced<Found> {
+  const { stretches, knownFrom } = yield* pastStretches(world, period.from, period.to, { services });
+  yield;
+  return { losses: lossesIn(world, period, stretches, services), knownFrom };
+}
+
+const cutTo = (losses: readonly CausedLoss[], { from, to }: Period) => ({
   from,
   to,
   losses: losses.map((loss) => ({ ...loss, from: Math.max(loss.from, from), to: Math.min(loss.to, to) })),
 });
 
+/** Until when losses that no virtual machine causes follow each other without a gap. */
+const aftermathEnd = (losses: readonly CausedLoss[], from: SimMs): SimMs =>
+  losses
+    .filter(({ isAftermath }) => isAftermath)
+    .sort((a, b) => a.from - b.from)
+    .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), from);
+
 /** If a period ends with the return of a virtual machine, it lasts until services are back too, or the next outage begins. */
-const withAftermath = (world: World, { from, to }: Period): Counted => {
+function* withAftermath(world: World, services: Services, { from, to }: Period): Sliced<Counted> {
   const outages = machineOutages(world);
   const isReturn = outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND);
   const latest = outages.reduce(
     (next, outage) => (outage.from >= to ? Math.min(next, outage.from) : next),
     isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to,
   );
-  const losses = lossesIn(world, { from, to: latest });
-  const end = losses
-    .filter(({ isAftermath }) => isAftermath)
-    .sort((a, b) => a.from - b.from)
-    .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), to);
-  return { ...cutTo(losses, { from, to: end }), recoveryMs: end - to };
-};
+  // A large datacenter samples only the end of a long period, so the outage itself is asked for apart from the day after it.
+  const soon = Math.min(latest, to + USUAL_AFTERMATH_MS);
+  const first = yield* lossesOver(world, services, { from, to: soon });
+  const goesOn = soon < latest && aftermathEnd(first.losses, to) >= soon;
+  const rest = goesOn ? yield* lossesOver(world, services, { from: soon, to: latest }) : null;
+  const losses = [...first.losses, ...(rest?.losses ?? [])];
+  const end = aftermathEnd(losses, to);
+  const isComplete = first.knownFrom <= from && (rest === null || rest.knownFrom <= soon);
+  return { ...cutTo(losses, { from, to: end }), isComplete, recoveryMs: end - to };
+}
 
 /** Returns the losses up to now that no virtual machine causes, as when a service is slow or has lost its directory. */
-const otherTrouble = (world: World, from: SimMs): Counted | undefined => {
-  const later = lossesIn(world, { from, to: world.now }).filter(({ isAftermath }) => isAftermath);
+function* otherTrouble(world: World, services: Services, from: SimMs): Sliced<Counted> {
+  const { losses, knownFrom } = yield* lossesOver(world, services, { from, to: world.now });
+  const later = losses.filter(({ isAftermath }) => isAftermath);
   let last: Period | undefined;
   for (const loss of later.toSorted((a, b) => a.from - b.from))
     last = last && loss.from < last.to + MINUTE ? { from: last.from, to: Math.max(last.to, loss.to) } : loss;
-  return last && cutTo(later, last);
-};
+  if (last === undefined) return { from: 0, to: 0, losses: [], isComplete: true };
+  // Trouble that is there from the first instant that was looked at may have begun earlier.
+  return { ...cutTo(later, last), isComplete: knownFrom === 0 || last.from > knownFrom };
+}
 
 /** The incident that all views tell. Before the first one, other trouble takes its place. */
-const incidentIn = (world: World, present: readonly CausedLoss[]): Counted => {
+const incidentIn = (world: World, services: Services, present: readonly CausedLoss[]): Sliced<Counted> => {
   const { now } = world;
   const incident = shownIncident(incidentsIn(world));
-  if (incident) return withAftermath(world, { from: incident.from, to: incident.to ?? now });
+  if (incident) return withAftermath(world, services, { from: incident.from, to: incident.to ?? now });
   const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
-  return (
-    otherTrouble(world, Math.max(0, Math.min(oldest, now - LONGEST_AFTERMATH_MS))) ??
-    cutTo([], { from: 0, to: 0 })
-  );
+  return otherTrouble(world, services, Math.max(0, Math.min(oldest, now - LONGEST_AFTERMATH_MS) - 1));
 };
 
-export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): PeriodCost => {
-  const { now, outages, datacenter } = world;
-  const [money, present] = [moneyIn(world), lossesNow(world)];
+export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): Sliced<PeriodCost> {
+  const { now, datacenter } = world;
+  const [money, services] = [moneyIn(world), servicesIn(world)];
+  const present = yield* lossesNow(world, services);
+  yield;
   const {
     from,
     to,
     losses,
+    isComplete,
     recoveryMs = 0,
-  } = asked.from === undefined
-    ? incidentIn(world, present)
-    : withAftermath(world, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
+  } = yield* asked.from === undefined
+    ? incidentIn(world, services, present)
+    : withAftermath(world, services, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
+  yield;
   const perHour = rateAt(present, money, datacenter.startsAt, now);
   return {
     ...costOf(losses, money, datacenter.startsAt),
@@ -90,6 +130,6 @@ export const periodCost = (world: World, asked: { from?: SimMs; to?: SimMs }): P
     currency: money.currency,
     perHour,
     isGrowing: to === now && perHour > 0,
-    isComplete: Object.keys(outages.dropped).length === 0 || from >= outages.past[0].to,
+    isComplete,
   };
-};
+}

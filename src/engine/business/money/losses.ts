@@ -8,8 +8,8 @@ import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
 import { servicesIn } from '../services/defined.ts';
-import { stretchesIn, troubledNow } from '../services/states.ts';
 import { amountsIn, moneyIn } from './figures.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 
 /** `since`: when its cause began. `isAftermath`: its cause is not a virtual machine that is down at the time. */
 export type CausedLoss = Loss & { by: MemberId | null; since: SimMs; isAftermath: boolean };
@@ -17,9 +17,9 @@ export type CausedLoss = Loss & { by: MemberId | null; since: SimMs; isAftermath
 /** The listed outages of virtual machines, and those in progress. */
 export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs | null }[] => [
   ...world.outages.past,
-  ...Object.values(world.vms).flatMap(({ id, outage }) =>
-    outage ? { vm: id, from: outage.from, to: null } : [],
-  ),
+  ...readAll(world.vms)
+    .filter(({ outage }) => outage !== null)
+    .map(({ id, outage }) => ({ vm: id, from: outage!.from, to: null })),
 ];
 
 export const ofServices = (
@@ -60,12 +60,10 @@ const ofMachines = (world: World, period: Period): CausedLoss[] => {
 
 const isCostly = ({ work, sales, perHour }: Stake): boolean => work + sales + perHour > 0;
 
-/** The losses in a period that is not in the future. A caller that has the stretches of the period can pass them. */
+/** The losses in a period that is not in the future, from the stretches of its services. */
 export const lossesIn = (
   world: World,
   period: Period,
-  stretches: readonly Stretch[] = stretchesIn(world, period.from, period.to),
-): CausedLoss[] => [...ofServices(world, stretches), ...ofMachines(world, period)].filter(isCostly);
-
-export const lossesNow = (world: World): CausedLoss[] =>
-  lossesIn(world, { from: world.now, to: world.now + 1 }, [...troubledNow(world).values()]);
+  stretches: readonly Stretch[],
+  services?: readonly Service[],
+): CausedLoss[] => [...ofServices(world, stretches, services), ...ofMachines(world, period)].filter(isCostly);

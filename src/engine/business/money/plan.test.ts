@@ -4,6 +4,7 @@ import { moneyOf } from '../../../domain/money/figures.ts';
 import type { OwnMoney } from '../../../domain/money/money.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { MINUTE } from '../../../domain/units.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { createEngine } from '../../engine.ts';
 import { datacenter } from '../../testing/datacenters.ts';
@@ -12,7 +13,7 @@ import { planIn } from './plan.ts';
 const [REFERENCE] = PRODUCT_DATACENTERS;
 const TEN = /DC01|EX01|SQL0|WEB01|STATIC01|SP01|FS01|APP01|LNX01/;
 
-const planOf = (scenario: Scenario) => planIn(createEngine(scenario).world)!;
+const planOf = (scenario: Scenario) => atOnce(planIn(createEngine(scenario).world))!;
 
 /** Ten workloads of the reference datacenter, all with Windows. */
 const ten = (money: OwnMoney = {}) => {

@@ -6,6 +6,7 @@ import { hourText } from '../../../domain/money/hour-text.ts';
 import { planText, type PlanText } from '../../../domain/money/plan-text.ts';
 import { planOf, type CostPlan } from '../../../domain/money/plan.ts';
 import { HOUR } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { World } from '../../kernel/world.ts';
 import { moneyIn } from './figures.ts';
 import { stakesIn } from './if-down.ts';
@@ -15,23 +16,25 @@ import { openDesign } from './open-design.ts';
 const WORKING_DAY = { startsAt: '2008-11-04T08:30:00', from: 0, to: 9 * HOUR };
 
 /** Returns null without virtual machines. */
-export const planIn = (
+export function* planIn(
   world: World,
   part?: { name: string; hosts: ReadonlySet<HostId> },
-): (CostPlan & PlanText) | null => {
+): Sliced<(CostPlan & PlanText) | null> {
   const open = openDesign(world, part);
   if (open.workloads.length === 0) return null;
   const money = moneyIn(world);
+  yield;
   const stakesOfMachines = stakesIn(world);
   const stakes = (down: readonly Workload[]) => stakesOfMachines(down.map(({ id }) => id));
   const { startsAt, ...day } = WORKING_DAY;
+  yield;
   const all = stakes(open.workloads);
   const lostDay = all.map((stake, i) => ({ ...stake, ...day, name: String(i) }));
-  const plan = planOf(
+  const plan = yield* planOf(
     open,
     money,
     (down) => averageCost(stakes(down), money).total,
     costOf(lostDay, money, startsAt).total,
   );
   return { ...plan, ...planText(plan), hour: hourText(all, money) };
-};
+}

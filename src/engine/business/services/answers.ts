@@ -7,11 +7,12 @@ import { sessionsAt } from '../../../domain/services/sessions.ts';
 import type { ServiceStatus } from '../../../domain/services/status.ts';
 import { isUnavailable, runsOf, stretchesWithout } from '../../../domain/services/stretches.ts';
 import { MINUTE } from '../../../domain/units.ts';
+import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { ServiceQueries } from '../../../protocol/services.ts';
 import type { World } from '../../kernel/world.ts';
 import { moneyIn } from '../money/figures.ts';
 import { lossesIn } from '../money/losses.ts';
-import { presentServices } from './defined.ts';
+import { isPresent, servicesIn } from './defined.ts';
 import { evidenceIn } from './evidence.ts';
 import { lengthOf, outagesThrough, serviceOutages, serviceTroubles, toldOf } from './outages.ts';
 import { expectedStretches } from './states.ts';
@@ -34,14 +35,18 @@ const stateOf = (world: World, service: Service, own: readonly Stretch[]) => {
   return { state: last.state, since: from, trouble: toldOf(world, service, last) };
 };
 
-const statuses = (world: World): ServiceStatus[] => {
+function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
   const { now, datacenter } = world;
-  const services = presentServices(world);
-  const stretches = expectedStretches(world, 0, now + 1);
+  const all = servicesIn(world);
+  const services = all.filter(isPresent);
+  const { stretches, knownFrom } = yield* expectedStretches(world, 0, now + 1, { services: all });
   const past = stretches.map((it) => ({ ...it, to: Math.min(it.to, now) }));
-  const costs = costByName(lossesIn(world, { from: 0, to: now }, past), moneyIn(world), datacenter.startsAt);
+  const losses = lossesIn(world, { from: 0, to: now }, past, all);
+  yield;
+  const costs = costByName(losses, moneyIn(world), datacenter.startsAt);
+  yield;
   const { downsOf } = evidenceIn(world, now);
-  return services.map((service) => {
+  const items = yield* mapInSlices(services, (service): ServiceStatus => {
     const { from: _, until: __, ...settings } = service;
     const own = stretches.filter((it) => it.service === service.name);
     return {
@@ -54,26 +59,29 @@ const statuses = (world: World): ServiceStatus[] => {
       down: service.machines.filter((id) => downsOf(id, service).some(({ to }) => to > now)),
       unavailableMs: lengthOf(world, own.filter(isUnavailable)),
       cost: costs.get(service.name) ?? 0,
+      isComplete: knownFrom === 0,
       stakePerHour: stakePerHour(world, services, service),
       countedUnder: countedUnder(service, services),
     };
   });
-};
+  return { items, fromRoles: world.services === undefined, currency: moneyIn(world).currency };
+}
 
 /** A list that is read by a person. */
 const MOST_OUTAGES = 200;
 
 export const serviceAnswers: {
-  [N in keyof ServiceQueries]: (world: World, args: ServiceQueries[N]['args']) => ServiceQueries[N]['answer'];
+  [N in keyof ServiceQueries]: (
+    world: World,
+    args: ServiceQueries[N]['args'],
+  ) => Sliced<ServiceQueries[N]['answer']>;
 } = {
-  services: (world) => ({
-    items: statuses(world),
-    fromRoles: world.services === undefined,
-    currency: moneyIn(world).currency,
-  }),
+  services: statuses,
   serviceTroubles,
-  serviceOutages: (world, { from = 0, to, vm, service }) => {
-    const all = vm === undefined ? serviceOutages(world, from, to) : outagesThrough(world, vm, from, to);
+  *serviceOutages(world, { from = 0, to, vm, service }) {
+    const all = yield* vm === undefined
+      ? serviceOutages(world, from, to)
+      : outagesThrough(world, vm, from, to);
     const asked =
       service === undefined
         ? all

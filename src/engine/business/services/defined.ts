@@ -7,6 +7,7 @@ import type { Span } from '../../../domain/services/stretches.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 
 const ALWAYS: Span = { from: 0, to: Infinity };
 
@@ -22,10 +23,11 @@ export const lifeIn = (world: ReadWorld, member: MemberId): Span | null => {
 
 const machinesIn = (world: ReadWorld): Candidate[] => {
   const roles = new Map(Object.values(world.servers).map((server) => [server.vm, server.roles]));
-  const present = Object.values(world.vms).flatMap(({ id, app, guest, load, guestCluster }) => {
+  const present: Candidate[] = [];
+  for (const { id, app, guest, load, guestCluster } of readAll(world.vms)) {
     const life = guestCluster === null ? lifeIn(world, id) : null;
-    return life ? { id, life, app, guest, curve: load?.curve, roles: roles.get(id) } : [];
-  });
+    if (life) present.push({ id, life, app, guest, curve: load?.curve, roles: roles.get(id) });
+  }
   const deleted = Object.entries(world.removed).flatMap(([id, { served }]) =>
     served ? { ...served, id: id as VmId, life: served } : [],
   );
@@ -48,5 +50,6 @@ const candidatesIn = (world: ReadWorld): Candidate[] => [
 export const servicesIn = (world: ReadWorld): Service[] =>
   world.services ?? servicesByRole(candidatesIn(world));
 
-export const presentServices = (world: ReadWorld): Service[] =>
-  servicesIn(world).filter(({ until }) => until === undefined);
+export const isPresent = ({ until }: Service): boolean => until === undefined;
+
+export const presentServices = (world: ReadWorld): Service[] => servicesIn(world).filter(isPresent);

@@ -1,12 +1,14 @@
 /** The outages of everything that a service can be made of, from what the datacenter remembers. */
 import type { ServerRole } from '../../../domain/records/hardware.ts';
 import type { Outage } from '../../../domain/records/virtual-machines.ts';
-import type { MemberId } from '../../../domain/services/service.ts';
-import type { Down, Evidence } from '../../../domain/services/stretches.ts';
+import type { MemberId, Service } from '../../../domain/services/service.ts';
+import { recoveryMs, type Down, type Evidence } from '../../../domain/services/stretches.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { memberOf, type ReadGuestCluster } from '../../guests/member.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { OUTAGES_LISTED } from '../../kernel/outages.ts';
 import { lifeIn } from './defined.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 
 type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
 type Noted = Down & { role: ServerRole | undefined };
@@ -14,6 +16,17 @@ type Noted = Down & { role: ServerRole | undefined };
 /** Otherwise its application starts again, on the same node or another. */
 const isOnlyFrozen = ({ application, members }: ReadGuestCluster): boolean =>
   application.kind === 'online' && !memberOf({ members }, application.on).silent?.gone;
+
+/** Until when outages that were dropped from their lists can have affected a service; 0 if none was dropped. */
+export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Service[]): SimMs => {
+  const { past, dropped, others = [] } = outages;
+  const ends = [
+    // The list is in the order in which outages ended, so none that was dropped ended after the first one in it.
+    ...(Object.keys(dropped).length > 0 ? [past.at(0)?.to ?? 0] : []),
+    ...(others.length >= OUTAGES_LISTED ? [others[0].to ?? others[0].from] : []),
+  ];
+  return ends.length === 0 ? 0 : Math.max(...ends) + recoveryMs(services);
+};
 
 /** Outages that ended before `since` are left out. */
 export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
@@ -26,7 +39,7 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   const { past } = world.outages;
   for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
   for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
-  for (const { id, outage } of Object.values(world.vms)) if (outage) note(id, outage);
+  for (const { id, outage } of readAll(world.vms)) if (outage) note(id, outage);
   for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)
       note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });

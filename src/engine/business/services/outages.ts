@@ -6,10 +6,11 @@ import type { ServiceOutage, ServiceTroubles, Told } from '../../../domain/servi
 import { isUnavailable, memoryMs, runsOf } from '../../../domain/services/stretches.ts';
 import { causeText, noticeOf } from '../../../domain/services/words.ts';
 import type { SimMs } from '../../../domain/units.ts';
+import { mapInSlices, type Sliced } from '../../../domain/slices.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
-import { presentServices, servicesIn } from './defined.ts';
-import { expectedStretches, troubledNow } from './states.ts';
+import { isPresent, servicesIn } from './defined.ts';
+import { expectedStretches, presentStretches } from './states.ts';
 
 export const toldOf = (world: World, service: Service, stretch: Stretch): Told => {
   const { cause, to } = stretch;
@@ -22,9 +23,10 @@ export const toldOf = (world: World, service: Service, stretch: Stretch): Told =
   };
 };
 
-export const serviceTroubles = (world: World): ServiceTroubles => {
-  const services = presentServices(world);
-  const now = troubledNow(world);
+export function* serviceTroubles(world: World): Sliced<ServiceTroubles> {
+  const all = servicesIn(world);
+  const services = all.filter(isPresent);
+  const now = new Map((yield* presentStretches(world, { services: all })).map((it) => [it.service, it]));
   const troubled = services
     .flatMap((service) => (now.has(service.name) ? { service, stretch: now.get(service.name)! } : []))
     .sort((a, b) => b.stretch.lost - a.stretch.lost)
@@ -34,7 +36,7 @@ export const serviceTroubles = (world: World): ServiceTroubles => {
       ...toldOf(world, service, stretch),
     }));
   return { total: services.length, troubled };
-};
+}
 
 export const lengthOf = ({ now }: World, stretches: readonly Stretch[]): SimMs =>
   stretches.reduce((sum, { from, to }) => sum + Math.min(to, now) - from, 0);
@@ -55,39 +57,50 @@ const outageOf = (world: World, service: Service, run: readonly Stretch[]): Serv
 };
 
 /** The longest loss of service first. */
-const outagesOf = (world: World, stretches: readonly Stretch[]): ServiceOutage[] =>
-  servicesIn(world)
-    .flatMap((service) =>
-      runsOf(stretches, (it) => it.service === service.name).map((run) => outageOf(world, service, run)),
-    )
-    .sort((a, b) => b.unavailableMs - a.unavailableMs || b.degradedMs - a.degradedMs);
+function* outagesOf(
+  world: World,
+  services: readonly Service[],
+  stretches: readonly Stretch[],
+): Sliced<ServiceOutage[]> {
+  const runs = services.flatMap((service) =>
+    runsOf(stretches, (it) => it.service === service.name).map((run) => ({ service, run })),
+  );
+  const outages = yield* mapInSlices(runs, ({ service, run }) => outageOf(world, service, run));
+  return outages.sort((a, b) => b.unavailableMs - a.unavailableMs || b.degradedMs - a.degradedMs);
+}
 
 /** A period that reaches the present includes it, so that what lasts can be told from what has just ended. */
 const endOf = ({ now }: World, to: SimMs): SimMs => (to < now ? to : now + 1);
 
-export const serviceOutages = (world: World, from: SimMs = 0, to: SimMs = world.now): ServiceOutage[] =>
-  outagesOf(world, expectedStretches(world, from, endOf(world, to)));
+export function* serviceOutages(
+  world: World,
+  from: SimMs = 0,
+  to: SimMs = world.now,
+): Sliced<ServiceOutage[]> {
+  const services = servicesIn(world);
+  const { stretches } = yield* expectedStretches(world, from, endOf(world, to), { services });
+  return yield* outagesOf(world, services, stretches);
+}
 
 /** What an outage of a virtual machine did to its services and their dependents, including the time they took to follow. */
-export const outagesThrough = (
+export function* outagesThrough(
   world: World,
   vm: VmId,
   from: SimMs,
   to: SimMs | undefined,
-): ServiceOutage[] => {
+): Sliced<ServiceOutage[]> {
   const services = servicesIn(world);
   const members: (string | null)[] = [vm, Object.hasOwn(world.vms, vm) ? world.vms[vm].guestCluster : null];
   const own = services
     .filter(({ machines }) => machines.some((id) => members.includes(id)))
     .map(({ name }) => name);
   const end = to ?? Infinity;
-  const stretches = expectedStretches(world, from, endOf(world, end + memoryMs(services)), {
-    contention: false,
-  })
+  const until = endOf(world, end + memoryMs(services));
+  const stretches = (yield* expectedStretches(world, from, until, { contention: false, services })).stretches
     .filter(({ service, through, cause }) => own.includes(through.at(-1) ?? service) && cause.since < end)
     .map((it) =>
       'member' in it.cause && members.includes(it.cause.member) ? it : { ...it, to: Math.min(it.to, end) },
     )
     .filter((it) => it.to > it.from);
-  return outagesOf(world, stretches);
-};
+  return yield* outagesOf(world, services, stretches);
+}

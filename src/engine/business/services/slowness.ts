@@ -8,15 +8,21 @@ import {
   type Slowdown,
 } from '../../../domain/load/contention.ts';
 import type { Service } from '../../../domain/services/service.ts';
-import type { Evidence, Slow } from '../../../domain/services/stretches.ts';
+import type { Evidence, Slow, Span } from '../../../domain/services/stretches.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { contentionIn } from '../../load/contention.ts';
+import { contentionSince } from '../../load/contention.ts';
+import { loadChanges, loadKnownFrom } from '../../load/past.ts';
+import { forgottenUntil } from './evidence.ts';
+import { samplesIn, type Sample, type TooSlow } from './samples.ts';
 
-const GRID_MS = 5 * MINUTE;
+export const GRID_MS = 5 * MINUTE;
 const NOTICED_MS = 5 * SECOND;
-/** Samples times virtual machines: older samples are left out, so that a long period of a large datacenter answers soon. */
+/** Samples times virtual machines: older samples are left out, and the answer says so, or a long period would take minutes. */
 const MOST_WORK = 100_000;
+
+const NONE_SLOW: Sample = new Map();
 
 /** The instants whose samples cover a period, which do not depend on where it begins. */
 const instantsOf = (changes: readonly SimMs[], start: SimMs, from: SimMs, to: SimMs): SimMs[] => {
@@ -43,19 +49,43 @@ const HARMLESS = { own: 2, database: 3.5 };
 const continues = (last: Slow | undefined, next: Slow): boolean =>
   last?.to === next.from && last.share === next.share && last.cause.member === next.cause.member;
 
-/** The stretches in which each service was too slow, by its name. A machine that is down is not slow. */
-export const slownessIn = (
+/** A machine of a service, with the times in which it can be slow: from its first day, except while it is down. */
+type Member = { vm: VmId; from: SimMs; downs: readonly Span[] };
+type Suspect = { service: Service; own: Member[]; databases: Member[] };
+
+const isUp = (member: Member, at: SimMs): boolean =>
+  member.from <= at && !member.downs.some(({ from, to }) => from <= at && at < to);
+
+const tooSlowAt = (
+  { own, databases }: Suspect,
+  at: SimMs,
+  slowdownOf: (vm: VmId) => Slowdown,
+): TooSlow | null => {
+  let database = AT_REST;
+  for (const member of databases) if (isUp(member, at)) database = slowest(database, slowdownOf(member.vm));
+  let worst: (Slowdown & { vm: VmId }) | null = null;
+  let [up, slow] = [0, 0];
+  for (const member of own) {
+    if (!isUp(member, at)) continue;
+    up += 1;
+    const { factor, by } = serviceSlowdown(slowdownOf(member.vm), database);
+    if (factor <= DEGRADED_ABOVE) continue;
+    slow += 1;
+    if (worst === null || factor > worst.factor) worst = { vm: member.vm, factor, by };
+  }
+  return worst && { ...worst, share: slow / up };
+};
+
+/** The services that can be too slow at some time of day. */
+function* suspectsAmong(
   world: ReadWorld,
   services: readonly Service[],
   { lifeOf, downsOf }: Evidence,
-  period: { from: SimMs; to: SimMs },
-): Map<string, Slow[]> => {
-  const most = Math.ceil(MOST_WORK / (world.nextId.vm ?? 1));
-  const to = Math.min(period.to, world.now);
-  const start = Math.floor(Math.max(period.from, to - most * GRID_MS) / GRID_MS) * GRID_MS;
-  const { at, changes, canSlow } = contentionIn(world, start - 1);
-  const nameOf = (id: string) => (Object.hasOwn(world.hosts, id) ? world.hosts : world.arrays)[id].name;
-  const suspects = services.flatMap((service) => {
+  canSlow: (vm: VmId, factor: number) => boolean,
+): Sliced<Suspect[]> {
+  const suspects: Suspect[] = [];
+  for (const service of services) {
+    yield;
     const own = machinesOf(world, service);
     const databases = services
       .filter(({ name, client }) => client === 'sql' && service.needs.some((it) => it.service === name))
@@ -63,20 +93,39 @@ export const slownessIn = (
     const mayBeSlow =
       own.some((vm) => canSlow(vm, databases.length > 0 ? HARMLESS.own : DEGRADED_ABOVE)) ||
       databases.some((vm) => canSlow(vm, HARMLESS.database));
-    return mayBeSlow ? { service, own, databases, slows: [] as Slow[] } : [];
-  });
-  const instants = suspects.length === 0 ? [] : instantsOf(changes, start, period.from, to).slice(-most);
-  for (const [i, from] of instants.entries()) {
-    const slowdownOf = at(from);
-    for (const { service, own, databases, slows } of suspects) {
-      const isUp = (vm: VmId) =>
-        (lifeOf(vm)?.from ?? Infinity) <= from &&
-        !downsOf(vm, service).some((down) => down.from <= from && from < down.to);
-      const database = databases.filter(isUp).map(slowdownOf).reduce(slowest, AT_REST);
-      const up = own.filter(isUp).map((vm) => ({ vm, ...serviceSlowdown(slowdownOf(vm), database) }));
-      const slow = up.filter(({ factor }) => factor > DEGRADED_ABOVE);
-      if (slow.length === 0) continue;
-      const { vm: member, factor, by } = slow.reduce(slowest);
+    const memberOf = (vm: VmId): Member => ({
+      vm,
+      from: lifeOf(vm)?.from ?? Infinity,
+      downs: downsOf(vm, service),
+    });
+    if (mayBeSlow) suspects.push({ service, own: own.map(memberOf), databases: databases.map(memberOf) });
+  }
+  return suspects;
+}
+
+function* sampleAt(
+  suspects: readonly Suspect[],
+  at: SimMs,
+  slowdownOf: (vm: VmId) => Slowdown,
+): Sliced<Sample> {
+  const sample = new Map<string, TooSlow>();
+  for (const suspect of suspects) {
+    yield;
+    const found = tooSlowAt(suspect, at, slowdownOf);
+    if (found) sample.set(suspect.service.name, found);
+  }
+  return sample;
+}
+
+/** Each sample lasts until the next one. */
+const slowsFrom = (
+  world: ReadWorld,
+  samples: readonly { at: SimMs; sample: Sample }[],
+): Map<string, Slow[]> => {
+  const nameOf = (id: string) => (Object.hasOwn(world.hosts, id) ? world.hosts : world.arrays)[id].name;
+  const all = new Map<string, Slow[]>();
+  for (const [i, { at: from, sample }] of samples.entries())
+    for (const [service, { vm: member, factor, by, share }] of sample) {
       const cause = {
         kind: 'slow' as const,
         member,
@@ -84,10 +133,50 @@ export const slownessIn = (
         factor,
         reason: bottleneckText(by!, nameOf),
       };
-      const next = { from, to: instants[i + 1] ?? Infinity, share: slow.length / up.length, cause };
+      const next = { from, to: samples[i + 1]?.at ?? Infinity, share, cause };
+      const slows = all.get(service) ?? all.set(service, []).get(service)!;
       if (continues(slows.at(-1), next)) next.from = cause.since = slows.pop()!.from;
       slows.push(next);
     }
-  }
-  return new Map(suspects.map(({ service, slows }) => [service.name, slows]));
+  return all;
 };
+
+/**
+ * The stretches in which each service was too slow, by its name. A machine that is down is not slow, so the evidence must
+ * begin `GRID_MS` before the period. Before `knownFrom`, load was not sampled, or is no longer known.
+ */
+export function* slownessIn(
+  world: ReadWorld,
+  services: readonly Service[],
+  evidence: Evidence,
+  period: Span,
+): Sliced<{ slows: Map<string, Slow[]>; knownFrom: SimMs }> {
+  const most = Math.ceil(MOST_WORK / (world.nextId.vm ?? 1));
+  const to = Math.min(period.to, world.now);
+  const start = Math.floor(Math.max(period.from, to - most * GRID_MS) / GRID_MS) * GRID_MS;
+  const all = instantsOf(loadChanges(world, start - 1), start, period.from, to);
+  const instants = all.slice(-most);
+  const remembered = Math.max(loadKnownFrom(world), forgottenUntil(world, []));
+  const known = samplesIn(world, services, remembered);
+  const samples = instants.map((at) => ({ at, sample: at < world.now ? known.get(at) : undefined }));
+  const missing = samples.filter(({ sample }) => sample === undefined);
+  // Samples that are left out are no loss if no service can be slow. One more than `most` is only the rounding of `start`.
+  const since = all.length > most + 1 ? start : missing.at(0)?.at;
+  let sampledFrom = instants.at(0) ?? start;
+  if (since !== undefined) {
+    const { at: slowdownsAt, canSlow } = yield* contentionSince(world, since - 1);
+    const suspects = yield* suspectsAmong(world, services, evidence, canSlow);
+    if (suspects.length === 0 && all.length > most + 1) sampledFrom = start;
+    for (const one of missing) {
+      one.sample = suspects.length === 0 ? NONE_SLOW : yield* sampleAt(suspects, one.at, slowdownsAt(one.at));
+      if (one.at < world.now) known.set(one.at, one.sample);
+    }
+  }
+  return {
+    slows: slowsFrom(
+      world,
+      samples.map(({ at, sample }) => ({ at, sample: sample! })),
+    ),
+    knownFrom: Math.max(sampledFrom, remembered),
+  };
+}

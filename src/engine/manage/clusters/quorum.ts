@@ -19,6 +19,7 @@ import { goesOn, isNode, isOn, serviceIsStopped } from '../hosts/nodes.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { versionHas } from '../../checks/version-has.ts';
 import { checkVoteSettings, keepsVotes, voteChangeOf } from './vote-settings.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 
 export const WITNESS_LEAST_MB = 512;
 
@@ -70,7 +71,7 @@ export const userOf = (world: ReadWorld, id: ClusterId | null, lunId: LunId): st
   if (guests !== undefined) return guests.name;
   // No mount point may lead from or to a witness.
   if (mountedUnder !== null) return world.luns[mountedUnder].name;
-  const folder = Object.values(world.luns).find((it) => it.mountedUnder === lunId);
+  const folder = readAll(world.luns).find((it) => it.mountedUnder === lunId);
   if (folder !== undefined) return folder.name;
   if (cluster !== null) return cluster === id ? null : world.clusters[cluster].name;
   return reservedBy === null ? null : world.hosts[reservedBy].name;

@@ -21,6 +21,7 @@ import { accept, refuse, type Check, type CommandRule } from '../../checks/order
 import { isReadable } from '../../checks/vm-at-rest.ts';
 import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
 import { changesIn, checkChanges, type Changes } from './vm-properties.ts';
+import { forgetLoad } from '../../kernel/activity-log.ts';
 
 /** Its group and its resources are named after it. */
 const rename = (ctx: Ctx, vm: Vm, name: string): void => {
@@ -46,7 +47,8 @@ const SETTERS: { [K in keyof Own]: (vm: Vm, value: Own[K], ctx: Ctx) => string }
     rename(ctx, vm, name);
     return text;
   },
-  vcpus: (vm, vcpus) => {
+  vcpus: (vm, vcpus, { world }) => {
+    forgetLoad(world);
     vm.vcpus = vcpus;
     return `processors: ${vcpus}`;
   },
@@ -64,7 +66,8 @@ const SETTERS: { [K in keyof Own]: (vm: Vm, value: Own[K], ctx: Ctx) => string }
     vm.dvd = dvd && { iso: dvd.iso, host };
     return `DVD drive: ${dvd === null ? 'empty' : `${dvd.iso}, ${host ? `on ${world.hosts[host].name}` : 'shared'}`}`;
   },
-  integrationServices: (vm, isInstalled) => {
+  integrationServices: (vm, isInstalled, { world }) => {
+    forgetLoad(world);
     vm.integration = integrationOf(isInstalled);
     vm.integrationServices = isInstalled;
     return `integration components: ${isInstalled ? 'installed' : 'removed'}`;

@@ -13,6 +13,7 @@ import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { releaseSpace, switchFiles } from './files.ts';
 import { keepOnline } from './live.ts';
 import { applySettings, settingsOf } from './settings.ts';
+import { forgetLoad } from '../../kernel/activity-log.ts';
 
 /** An empty LUN stays with its single host, or goes into Available Storage of its cluster. */
 const leaveEmpty = (ctx: Ctx, id: LunId, cause: CauseId): void => {
@@ -63,6 +64,7 @@ export const arrive = (ctx: Ctx, id: VmId, move: VmMove): CauseId => {
   for (const it of emptied) leaveEmpty(ctx, it, told);
   Object.assign(ctx.edit('vms', id), { lastHost: to, lastFact: told });
   // The conversion replaces VMware Tools with the integration components.
+  if (move.converts && !ctx.world.vms[id].integrationServices) forgetLoad(ctx.world);
   if (move.converts)
     Object.assign(ctx.edit('vms', id), {
       esx: null,

@@ -5,6 +5,7 @@ import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { deleteFiles } from '../../hyperv/removal.ts';
 import type { Ctx } from '../../kernel/context.ts';
 import { filesMB } from './storage.ts';
+import { forgetLoadAcrossArrays } from '../../kernel/activity-log.ts';
 
 const changeUsed = (ctx: Ctx, id: LunId, moreMB: number, cause: CauseId) => {
   settleGrowth(ctx, id);
@@ -28,6 +29,7 @@ export const releaseSpace = (ctx: Ctx, vm: VmId, id: LunId, sizeMB: number, caus
 
 /** Deletes the originals. From now on all files of the virtual machine are on the one LUN with the copies. */
 export const switchFiles = (ctx: Ctx, id: VmId, to: LunId, cause: CauseId): void => {
+  forgetLoadAcrossArrays(ctx.world, id, to);
   deleteFiles(ctx, id, cause);
   const vm = ctx.edit('vms', id);
   const lun = changeUsed(ctx, to, filesMB(vm), cause);

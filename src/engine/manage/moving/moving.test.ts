@@ -3,6 +3,7 @@ import type { Scenario, ScenarioVm } from '../../../domain/scenario.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { MoveChoice, MoveForecast } from '../../../domain/machines/vm-move.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { checkInvariants } from '../../invariants.ts';
 import { datacenter } from '../../testing/datacenters.ts';
@@ -40,7 +41,7 @@ describe('a move with the files', () => {
     'given %o, then its forecast is its one planned outage',
     (asked) => {
       const engine = opened();
-      const { duration } = forecastMove(engine.world, asked) as MoveForecast;
+      const { duration } = atOnce(forecastMove(engine.world, asked)) as MoveForecast;
       accepted(engine, 'moveVm', asked);
       runTo(engine, 15 * MINUTE);
       expect(engine.world.vms['vm:1'].pastOutages).toMatchObject([

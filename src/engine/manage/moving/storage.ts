@@ -9,6 +9,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { checkOwner, mayLeave, shortage, userOfLun } from '../../checks/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';
 import type { Machine } from './route.ts';
+import { allWhere, readAll } from '../../kernel/small-tables.ts';
 
 export type Target = { to: HostId; clustered: boolean };
 type Lun = ReadWorld['luns'][string];
@@ -43,7 +44,7 @@ export const usualLunMB = (world: ReadWorld, vm: Machine): number => {
 };
 
 const isMountPoint = (world: ReadWorld, { id, mountedUnder }: Lun): boolean =>
-  mountedUnder !== null || Object.values(world.luns).some((other) => other.mountedUnder === id);
+  mountedUnder !== null || readAll(world.luns).some((other) => other.mountedUnder === id);
 
 const whyNoSan = (world: ReadWorld, vm: Machine, lun: Lun): string | null => {
   const other = [...lun.vms, ...lun.incoming].find((it) => it !== vm.id);
@@ -123,7 +124,7 @@ export const receiversOf = (world: ReadWorld, vm: Machine, target: Target): Lun[
 
 /** The same of the LUNs that are presented to no host. One of them is taken only if it is named. */
 export const sparesFor = (world: ReadWorld, vm: Machine, target: Target): Lun[] => {
-  const spare = Object.values(world.luns).filter(({ id }) => ownerOfLun(world, id) === null);
+  const spare = allWhere(world.luns, ({ id }) => ownerOfLun(world, id) === null);
   return byFreeSpace(
     world,
     spare.filter((lun) => whyNotOn(world, vm, lun, target) === null),

@@ -4,6 +4,7 @@ import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { isBlocked } from '../../../domain/load/placement.ts';
 import type { HostRating, PlannedVm, RatingRequest, Ratings } from '../../../domain/load/placement.ts';
 import { addLoad, NO_LOAD, type Load } from '../../../domain/load/utilisation.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { rivals } from '../../cluster/failover-policy.ts';
 import { stateFileMB } from '../../hyperv/memory.ts';
 import { travellers } from '../../hyperv/migration-forecast.ts';
@@ -94,8 +95,11 @@ export const starsInTurn = (world: ReadWorld): ((vm: VmId, host: HostId) => numb
 };
 
 /** The virtual machines of the request must exist. */
-export const ratings = (world: ReadWorld, request: RatingRequest): Ratings => {
-  const site = siteOf(world, request.goal);
+export const ratings = (
+  world: ReadWorld,
+  request: RatingRequest,
+  site = siteOf(world, request.goal),
+): Ratings => {
   const rated = (movers: readonly Mover[], hosts = Object.values(world.hosts)) => ({
     settings: site.settings,
     items: bestFirst(
@@ -116,3 +120,15 @@ export const ratings = (world: ReadWorld, request: RatingRequest): Ratings => {
   const by = (way: 'quick' | 'live') => (vms.length > 1 ? spread(site, vms, way) : []);
   return { ...rated(movers, nodes), spread: { quick: by('quick'), live: by('live') } };
 };
+
+/** Most of the time for all hosts of a large datacenter goes into their load and space, so those come first, in slices. */
+export function* ratingsInSlices(world: ReadWorld, request: RatingRequest): Sliced<Ratings> {
+  const site = siteOf(world, request.goal);
+  if ('planned' in request || request.among === 'datacenter')
+    for (const host of Object.keys(world.hosts) as HostId[]) {
+      site.carried(host);
+      site.spaceMB(host, true);
+      yield;
+    }
+  return ratings(world, request, site);
+}

@@ -9,16 +9,16 @@ import {
   type Amounts,
   type PlacementArgs,
 } from '../../../domain/load/placement.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { PlacementQueries } from '../../../protocol/placement.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
-import { loadHistory } from '../../load/history.ts';
 import { hostStatuses, vmStatuses } from './readings.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { completeStep, type JobOn } from '../../vmm/job.ts';
-import { ratings } from './ratings.ts';
+import { ratingsInSlices } from './ratings.ts';
 import { placementOf, reservesOf } from './score.ts';
 import { slotsOf } from './slot-nodes.ts';
 
@@ -108,7 +108,7 @@ const configureClusterReserve: CommandRule<'configureClusterReserve'> = (ctx, { 
 export const placementOrders = { configurePlacement, configureHostReserves, configureClusterReserve };
 
 export const placementAnswers: {
-  [N in keyof PlacementQueries]: (
+  [N in Exclude<keyof PlacementQueries, 'ratings' | 'loadHistory'>]: (
     world: ReadWorld,
     args: PlacementQueries[N]['args'],
   ) => PlacementQueries[N]['answer'];
@@ -119,11 +119,14 @@ export const placementAnswers: {
   clusterReserve: (world, { cluster }) =>
     knownCluster(world, cluster) ? null : { nodes: world.clusters[cluster].reserveNodes },
   clusterSlots: (world, { cluster }) => (knownCluster(world, cluster) ? null : slotsOf(world, cluster)),
-  loadHistory,
   vmStatuses,
   hostStatuses,
-  ratings: (world, request) => {
-    const id = 'vms' in request ? request.vms.find((vm) => !Object.hasOwn(world.vms, vm)) : undefined;
-    return id === undefined ? ratings(world, request) : refuse('unknown-vm', 'vms', { id });
-  },
 };
+
+export function* checkedRatings(
+  world: ReadWorld,
+  request: PlacementQueries['ratings']['args'],
+): Sliced<PlacementQueries['ratings']['answer']> {
+  const id = 'vms' in request ? request.vms.find((vm) => !Object.hasOwn(world.vms, vm)) : undefined;
+  return id === undefined ? yield* ratingsInSlices(world, request) : refuse('unknown-vm', 'vms', { id });
+}

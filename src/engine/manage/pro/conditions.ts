@@ -4,6 +4,7 @@ import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Finding, TipKind } from '../../../domain/load/pro.ts';
 import { SECOND } from '../../../domain/units.ts';
+import type { Sliced } from '../../../domain/slices.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../../format/format.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { isController } from '../updates/moves.ts';
@@ -150,15 +151,20 @@ const watch = <Id extends string>(
 const [watchHost, watchVm, watchArray] = [watch(OF_HOSTS), watch(OF_VMS), watch({ arrayLoad })];
 
 /** The conditions of these hosts and their virtual machines; without `hosts`, of the whole datacenter. */
-export const findingsOf = (monitor: Monitor, hosts?: readonly HostId[]): Finding[] => {
+export function* findingsOf(monitor: Monitor, hosts?: readonly HostId[]): Sliced<Finding[]> {
   const { world } = monitor;
   const found: Finding[] = [];
-  for (const { id, power, cluster, vms } of hosts?.map((host) => world.hosts[host]) ?? allOf(world.hosts)) {
+  for (const id of hosts ?? allOf(world.hosts).map((host) => host.id)) {
+    yield;
+    const { power, cluster, vms } = world.hosts[id];
     if (power.kind !== 'on') continue;
     watchHost(monitor, id, { host: id, cluster }, found);
     for (const vm of vms) watchVm(monitor, vm, { vm, cluster }, found);
   }
   if (hosts === undefined)
-    for (const { id } of allOf(world.arrays)) watchArray(monitor, id, { array: id }, found);
+    for (const { id } of allOf(world.arrays)) {
+      yield;
+      watchArray(monitor, id, { array: id }, found);
+    }
   return found;
-};
+}

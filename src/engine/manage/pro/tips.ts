@@ -2,6 +2,7 @@
 import type { HostId } from '../../../domain/ids.ts';
 import { isOpen, type Finding, type ProTip } from '../../../domain/load/pro.ts';
 import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
+import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { factOf } from '../../kernel/history.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -46,10 +47,11 @@ const tipOf = (world: ReadWorld, finding: Finding, state: ProTip['state'], job: 
 const rankOf = (tip: ProTip): number => (isOpen(tip) ? 0 : 2) + (tip.severity === 'Critical' ? 0 : 1);
 
 /** The tips of the datacenter, or of some hosts; with those that were implemented in the last hour. */
-export const tipsOf = (world: ReadWorld, hosts?: readonly HostId[]): ProTip[] => {
+export function* tipsInSlices(world: ReadWorld, hosts?: readonly HostId[]): Sliced<ProTip[]> {
   const monitor = monitorOf(world);
+  const findings = yield* findingsOf(monitor, hosts);
   const lastJobs = new Map(allOf(world.jobs).flatMap((job) => (job.tipWork ? [[job.proTipId!, job]] : [])));
-  const present = findingsOf(monitor, hosts).map((finding) => {
+  const present = findings.map((finding) => {
     const job = lastJobs.get(finding.id);
     lastJobs.delete(finding.id);
     const state = stateOf(monitor, finding, job);
@@ -62,4 +64,7 @@ export const tipsOf = (world: ReadWorld, hosts?: readonly HostId[]): ProTip[] =>
     return tipOf(world, job.tipWork!.finding, state, job);
   });
   return [...present, ...past].toSorted((a, b) => rankOf(a) - rankOf(b));
-};
+}
+
+export const tipsOf = (world: ReadWorld, hosts?: readonly HostId[]): ProTip[] =>
+  atOnce(tipsInSlices(world, hosts));

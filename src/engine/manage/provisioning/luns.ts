@@ -15,6 +15,7 @@ import { filesMB } from './blueprint.ts';
 import { isCopy } from './copy.ts';
 import { checkMountPoint, newLunField } from './paths.ts';
 import type { Wish } from './sources.ts';
+import { readAll } from '../../kernel/small-tables.ts';
 
 /** A virtual machine that is to go to a host. */
 export type Arrival = { wish: Wish; host: HostId; highlyAvailable: boolean };
@@ -125,7 +126,7 @@ export const fittingLuns = (world: ReadWorld, arrival: Arrival, among: readonly 
     .sort((a, b) => freeSpaceMB(world, b) - freeSpaceMB(world, a));
 
 export const allLuns = (world: ReadWorld): LunId[] =>
-  Object.values(world.luns).flatMap((lun) =>
+  readAll(world.luns).flatMap((lun) =>
     lun.kind === 'plain' && lun.cluster !== null && lun.vms.length > 0 ? [] : lun.id,
   );
 

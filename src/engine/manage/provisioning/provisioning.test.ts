@@ -3,6 +3,7 @@ import type { PlannedDeployment } from '../../../domain/machines/deployment.ts';
 import type { Scenario, ScenarioOrder } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
 import { diagnose } from '../../answers/diagnosis/diagnose.ts';
 import { createEngine, reopenEngine, type Engine } from '../../engine.ts';
@@ -61,10 +62,12 @@ describe('a new virtual machine', () => {
     const anywhere = { host: null, lun: null, newLun: null, highlyAvailable: null, start: true };
     const args = { vm: 'vm:1', name: 'SECOND', ...anywhere } as const;
     const hash = stateHash(engine.world);
-    const { plan } = forecastDeployment(engine.world, {
-      action: 'cloneVm',
-      ...args,
-    } satisfies PlannedDeployment);
+    const { plan } = atOnce(
+      forecastDeployment(engine.world, {
+        action: 'cloneVm',
+        ...args,
+      } satisfies PlannedDeployment),
+    );
     expect(stateHash(engine.world)).toBe(hash);
     const { copyMs, setupMs, startMs } = plan!.times!;
     engine.order('cloneVm', args);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { ClusterRoles } from '../../../domain/roles/settings.ts';
 import { MINUTE } from '../../../domain/units.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import { departures } from '../../answers/forecast/departures.ts';
 import { roleCluster } from '../../testing/role-clusters.ts';
 import { accepted, factsOf, firstAt, kill } from '../../testing/run.ts';
@@ -20,7 +21,7 @@ describe('the queue of live migrations', () => {
     ['2022', 1],
   ] as const)('given %s, when ten machines are drained, then %i move at once, as foretold', (os, most) => {
     const { engine, world, runFor } = onFirst(os, 2, 5);
-    const foretold = departures(world, 'host:1', 'move').map(({ afterMs }) => afterMs);
+    const foretold = atOnce(departures(world, 'host:1', 'move'))!.map(({ afterMs }) => afterMs);
     const { job } = accepted(engine, 'evacuateNode', { host: 'host:1' });
     expect(Object.values(world.vms).filter(({ queued }) => queued)).toHaveLength(10 - most);
     expect(runFor(5 * MINUTE, () => liveNow(world).length)).toBe(most);

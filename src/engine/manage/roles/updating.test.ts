@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR, MINUTE } from '../../../domain/units.ts';
 import { USUAL_UPDATE } from '../../../domain/hosts/updates.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import type { Shape } from '../../testing/datacenters.ts';
 import { roleCluster } from '../../testing/role-clusters.ts';
 import { accepted, factsOf, kill } from '../../testing/run.ts';
@@ -10,7 +11,7 @@ const args = { cluster: 'cluster:1', ...USUAL_UPDATE } as const;
 
 const updating = (shape: Shape) => {
   const cluster = roleCluster(shape);
-  const forecast = forecastUpdate(cluster.world, args);
+  const forecast = atOnce(forecastUpdate(cluster.world, args));
   const { job } = accepted(cluster.engine, 'updateCluster', args);
   return { ...cluster, forecast, job: cluster.world.jobs[job] };
 };

@@ -10,6 +10,7 @@ import { livingMembers } from '../../cluster/component.ts';
 import { isPossibleOwner } from '../../cluster/failover-policy.ts';
 import { isActiveNode, resourcesOf } from '../../cluster/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { isFrozen } from '../../kernel/origin.ts';
 
 export type Group = ReadWorld['groups'][string];
 
@@ -30,12 +31,10 @@ const known = new WeakMap<object, { version: string; groups: Group[] }>();
 export const configuredIn = (world: ReadWorld, id: ClusterId): Group[] => {
   const cluster = world.clusters[id];
   const version = `${cluster.dbEpoch} ${cluster.epoch} ${cluster.groups.length}`;
-  if (known.get(cluster)?.version !== version) {
-    const groups = cluster.groups
-      .map((group) => world.groups[group])
-      .filter(({ role }) => role !== undefined);
-    known.set(cluster, { version, groups });
-  }
+  const search = () =>
+    cluster.groups.map((group) => world.groups[group]).filter(({ role }) => role !== undefined);
+  if (isFrozen(world)) return search();
+  if (known.get(cluster)?.version !== version) known.set(cluster, { version, groups: search() });
   return known.get(cluster)!.groups;
 };
 

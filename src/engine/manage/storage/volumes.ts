@@ -6,6 +6,7 @@ import type { Reply } from '../../../protocol/commands.ts';
 import { chainOf } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { allWhere, readAll } from '../../kernel/small-tables.ts';
 
 const knownLun = (world: ReadWorld, lun: LunId): Check =>
   Object.hasOwn(world.luns, lun) ? null : refuse('unknown-lun', 'lun', { id: lun });
@@ -13,7 +14,8 @@ const knownLun = (world: ReadWorld, lun: LunId): Check =>
 /** Those whose letters have to differ: of one cluster, or of one host outside of clusters. */
 const beside = (world: ReadWorld, id: LunId) => {
   const { cluster, reservedBy } = world.luns[id];
-  return Object.values(world.luns).filter(
+  return allWhere(
+    world.luns,
     (lun) => lun.id !== id && lun.cluster === cluster && (cluster !== null || lun.reservedBy === reservedBy),
   );
 };
@@ -28,7 +30,7 @@ const isMounted = (world: ReadWorld, id: LunId): Check => {
 
 /** Files of what runs from it, or from a disk in one of its folders, are found by its path. */
 const isUnused = (world: ReadWorld, id: LunId): Check => {
-  for (const vm of Object.values(world.vms)) {
+  for (const vm of readAll(world.vms)) {
     if (
       (vm.phase.kind === 'off' && vm.fileWork === null) ||
       !vm.luns.some((lun) => chainOf(world, lun).includes(id))

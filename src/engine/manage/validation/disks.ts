@@ -2,22 +2,25 @@
 import type { LunId } from '../../../domain/ids.ts';
 import { isApart } from '../../../domain/sites/reach.ts';
 import { reaches } from '../../hardware/lun-access.ts';
-import { names, notApplicable, type Host, type Look, type Seen, type Site } from './site.ts';
+import { names, notApplicable, onceForSite, type Host, type Look, type Seen, type Site } from './site.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 
 export type Disk = Site['world']['luns'][string];
 
 /** Every disk of the cluster: those of its services, the witness, and those in Available Storage. */
-export const clustered = ({ world, cluster }: Site): Disk[] =>
-  Object.values(world.luns).filter((lun) => lun.cluster === cluster.id);
+export const clustered = onceForSite(({ world, cluster }): Disk[] =>
+  allWhere(world.luns, (lun) => lun.cluster === cluster.id),
+);
 
 /** LUNs that no cluster, host or guest cluster uses: disks that could be added to the cluster. */
-const unclustered = ({ world }: Site): Disk[] => {
+const unclustered = onceForSite(({ world }): Disk[] => {
   const byGuests = new Set(Object.values(world.guestClusters).map(({ lun }) => lun));
-  return Object.values(world.luns).filter(
+  return allWhere(
+    world.luns,
     ({ id, cluster, vms, reservedBy, kind }) =>
       kind !== 'vmfs' && cluster === null && vms.length === 0 && reservedBy === null && !byGuests.has(id),
   );
-};
+});
 
 export const allDisks = (site: Site): Disk[] => [...clustered(site), ...unclustered(site)];
 

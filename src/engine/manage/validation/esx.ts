@@ -3,10 +3,11 @@ import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
 import { isCoveredByPolicy, isValidated } from '../../../domain/vmware/support.ts';
 import { vmsOf } from './machines.ts';
 import { names, seen, verb, warning, type Look } from './site.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 
 export const supportedApplications: Look = (site) => {
   const { world } = site;
-  const onEsx = Object.values(world.vms).filter(({ esx }) => esx !== null);
+  const onEsx = allWhere(world.vms, ({ esx }) => esx !== null);
   const esxHosts = Object.values(world.hosts).filter(({ esx }) => esx !== null);
   const findings = [...Map.groupBy(esxHosts, ({ esx }) => esx!.version)]
     .filter(([version]) => !isValidated(version))

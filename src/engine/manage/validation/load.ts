@@ -5,6 +5,7 @@ import type { ClusterLoad, LoadVm } from '../../../domain/clusters/reserve.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 
 const loadOf = (world: ReadWorld, id: VmId): LoadVm[] => {
   const { name, ramMB, resource } = world.vms[id];
@@ -13,9 +14,6 @@ const loadOf = (world: ReadWorld, id: VmId): LoadVm[] => {
   const may = world.resources[resource].possibleOwners;
   return [{ id, name, mb: vmMemoryMB(ramMB), may: may === null ? null : [...may] }];
 };
-
-const isStopped = (world: ReadWorld, id: ClusterId, { phase, group }: ReadWorld['vms'][string]) =>
-  group !== null && world.groups[group].cluster === id && !isActive(phase);
 
 export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
   id,
@@ -30,7 +28,8 @@ export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
       receives: !paused,
       vms: world.hosts[host].vms.flatMap((vm) => loadOf(world, vm)),
     })),
-  stopped: Object.values(world.vms)
-    .filter((vm) => isStopped(world, id, vm))
-    .flatMap((vm) => loadOf(world, vm.id)),
+  stopped: allWhere(
+    world.vms,
+    ({ phase, group }) => !isActive(phase) && group !== null && world.groups[group].cluster === id,
+  ).flatMap((vm) => loadOf(world, vm.id)),
 });

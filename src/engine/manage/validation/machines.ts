@@ -1,12 +1,13 @@
-import { names, note, seen, verb, type Look, type Site } from './site.ts';
+import { names, note, onceForSite, seen, verb, type Look, type Site } from './site.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 
 export type Machine = Site['world']['vms'][string];
 
 /** The highly available virtual machines of the cluster. */
-export const vmsOf = ({ world, cluster }: Site): Machine[] =>
-  Object.values(world.vms).filter(
-    ({ group }) => group !== null && world.groups[group].cluster === cluster.id,
-  );
+export const vmsOf = onceForSite(({ world, cluster }): Machine[] => {
+  const groups = new Set<string | null>(cluster.groups);
+  return allWhere(world.vms, ({ group }) => groups.has(group));
+});
 
 export const integrationComponents: Look = (site) => {
   const without = vmsOf(site).filter(({ integrationServices }) => !integrationServices);

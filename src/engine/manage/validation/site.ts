@@ -28,6 +28,12 @@ export const siteOf = (world: ReadWorld, id: ClusterId): Site => {
   return { world, cluster, hosts: hosts.filter(({ power }) => power.kind === 'on') };
 };
 
+/** For a search of the whole datacenter, which many tests need: it is made once for a report. */
+export const onceForSite = <T>(search: (site: Site) => T[]): ((site: Site) => T[]) => {
+  const known = new WeakMap<Site, T[]>();
+  return (site) => [...(known.get(site) ?? known.set(site, search(site)).get(site)!)];
+};
+
 export const seen = (says: string, findings: ValidationFinding[] = []): Seen => ({
   says,
   findings,

@@ -2,6 +2,7 @@
 import { sameFault } from '../../../domain/faults.ts';
 import { risksData, type PlanStep } from '../../../domain/outages/recovery-plan.ts';
 import type { SimMs } from '../../../domain/units.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import type { Engine } from '../../../engine/engine.ts';
 import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
 import { improvise } from '../../../engine/answers/recovery/plays.ts';
@@ -23,7 +24,7 @@ const take = (engine: Engine, steps: readonly PlanStep[], until: SimMs): void =>
 /** Plays the par on `engine`, up to `end`. Returns null if there is no plan, or nothing to do. */
 export const playPar = (engine: Engine, faults: readonly NightFault[], end: SimMs): Par | null => {
   const { world } = engine;
-  const plan = planRecovery(world);
+  const plan = atOnce(planRecovery(world));
   if (plan.steps.length === 0 || plan.lost.machines.length > 0) return null;
   const repairs = faults
     .filter(
@@ -35,7 +36,7 @@ export const playPar = (engine: Engine, faults: readonly NightFault[], end: SimM
   const actions: PlanStep[] = [];
   const actUntil = (until: SimMs, mayRiskData: boolean) => {
     const play = new Rehearsal(world, new Set(plan.keptDown));
-    improvise(play, { repairs: onHosts, mayRiskData }, { until, work: MOST_WORK });
+    atOnce(improvise(play, { repairs: onHosts, mayRiskData }, { until, work: MOST_WORK }));
     const steps = play.outcome().steps.filter(({ at }) => at < until);
     actions.push(...steps);
     take(engine, steps, until);

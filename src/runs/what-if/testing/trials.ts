@@ -4,6 +4,7 @@ import { changesToTry, examinedOutage } from '../../../explain/changes-to-try.ts
 import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/runs/changes.ts';
 import { KINDS } from '../../../domain/records.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { outages, why } from '../../../engine/answers/outage-list.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
@@ -45,7 +46,7 @@ export const comparisonTrial = (series: string, number: number): Trial =>
     const changed = headlessWith(file, change, original);
     const names = [original, changed].flatMap((world) => [
       ...Object.values(world.vms),
-      ...outages(world, {}).outages,
+      ...atOnce(outages(world, {})).outages,
     ]);
     const expected = [...new Set(names.map(({ name }) => name))]
       .toSorted((a, b) => a.localeCompare(b))
@@ -67,7 +68,9 @@ export const incidentTrials = (series: string, number: number): Trial[] =>
     const { world } = engine;
     // Why? tries nothing for a deleted virtual machine, and the runs below find one by its name.
     const isRenamed = (vm: string) => file.orders.some((it) => 'vm' in it && 'name' in it && it.name === vm);
-    const all = outages(world, {}).outages.filter(({ vm, name }) => vm in world.vms && !isRenamed(name));
+    const all = atOnce(outages(world, {})).outages.filter(
+      ({ vm, name }) => vm in world.vms && !isRenamed(name),
+    );
     if (all.length === 0) return null;
     const outage = diceOf(seed).pick(all);
     const answer = why(world, outage)!;

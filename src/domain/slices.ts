@@ -1,0 +1,21 @@
+/**
+ * Long calculations that let others work in between. Each `yield` is a point at which the calculation can wait. Whoever runs
+ * it decides whether it does, so the result never depends on a clock.
+ */
+
+export type Sliced<T> = Generator<void, T, void>;
+
+/** Runs a calculation to its end. */
+export const atOnce = <T>(work: Sliced<T>): T => {
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+  }
+};
+
+/** `map`, which can wait after each `every` items. */
+export function* mapInSlices<A, B>(items: readonly A[], each: (item: A) => B, every = 1): Sliced<B[]> {
+  const results: B[] = [];
+  for (const item of items) if (results.push(each(item)) % every === 0) yield;
+  return results;
+}

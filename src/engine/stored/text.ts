@@ -1,0 +1,36 @@
+/** The stored form of a world as JSON. Text can be made in slices, and passes to another thread in no time, unlike records. */
+import { KINDS } from '../../domain/records.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
+import { onFrozen } from '../kernel/frozen.ts';
+import type { World } from '../kernel/world.ts';
+import { sharedForm } from './form.ts';
+
+const ITEMS_AT_ONCE = 200;
+
+function* listText<T>(items: readonly T[], read: (item: T) => unknown = (item) => item): Sliced<string> {
+  const texts = yield* mapInSlices(items, (item) => JSON.stringify(read(item)), ITEMS_AT_ONCE);
+  return `[${texts.join()}]`;
+}
+
+function* recordsText(world: World): Sliced<string> {
+  const fields: string[] = [];
+  for (const kind of KINDS)
+    fields.push(`"${kind}":${yield* listText(Object.keys(world[kind]), (id) => world[kind][id])}`);
+  return `{${fields.join()}}`;
+}
+
+function* textOf(world: World): Sliced<string> {
+  const fields: string[] = [];
+  for (const [name, value] of Object.entries(sharedForm(world))) {
+    yield;
+    if (name === 'records') fields.push(`"${name}":${yield* recordsText(world)}`);
+    else
+      fields.push(
+        `"${name}":${Array.isArray(value) ? yield* listText<unknown>(value) : JSON.stringify(value)}`,
+      );
+  }
+  return `{${fields.join()}}`;
+}
+
+/** Of the instant of the first slice. The engine may run between the slices. */
+export const storedText = (world: World): Sliced<string> => onFrozen(world, textOf);

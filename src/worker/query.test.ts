@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineParts } from './environment.ts';
+import { createHandClock, settled } from './testing/hand-clock.ts';
+import { createRunningLab } from './testing/lab.ts';
+import { parts } from './testing/parts.ts';
+
+/** A worker on which each slice of a query takes 10 ms. */
+const slowLab = async () => {
+  const clock = createHandClock();
+  const seen = { started: 0, slices: 0 };
+  const answer: EngineParts['answer'] = function* (engine, name, args) {
+    seen.started += 1;
+    const work = parts.answer(engine, name, args);
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done) return step.value;
+      seen.slices += 1;
+      clock.spend(10);
+      yield;
+    }
+  };
+  const { console } = await createRunningLab({ clock, parts: { answer } });
+  const replies = () => console.got.filter((it) => it.type === 'reply' && it.to === 'query');
+  const turn = async () => {
+    clock.turn(0);
+    await settled();
+  };
+  return { console, seen, replies, turn };
+};
+
+describe('a long query', () => {
+  it('given a playing datacenter, then it goes on between the slices, and the answer is about the instant of the question', async () => {
+    const { console, seen, replies, turn } = await slowLab();
+    await console.query('diagnosis', {});
+    expect(await console.order('turnOffVm', { vm: 'vm:1' })).toMatchObject({ ok: true });
+    for (let i = 0; i < 1_000 && replies().length === 0; i += 1) {
+      const before = seen.slices;
+      await turn();
+      expect(seen.slices - before).toBeLessThanOrEqual(2);
+    }
+    expect(replies()).toMatchObject([{ reply: { value: { diagnosis: { machines: [] }, plan: { at: 0 } } } }]);
+    expect(console.frames().at(-1)!.at).toBeGreaterThan(100);
+  });
+
+  it('given the same query five times at once, then the last four share one later answer', async () => {
+    const { console, seen, replies, turn } = await slowLab();
+    for (let i = 0; i < 5; i += 1) await console.query('recoveryPlan', {});
+    for (let i = 0; i < 1_000 && replies().length < 5; i += 1) await turn();
+    expect([replies().length, seen.started]).toEqual([5, 2]);
+  });
+});

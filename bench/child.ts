@@ -10,6 +10,7 @@ import { measureMemory } from './heap.ts';
 import { benchEngine, carryOut, playEngine } from './play-engine.ts';
 import { benchYardstick, playYardstick } from './play-yardstick.ts';
 import { playParts, type Parts, type Played } from './played.ts';
+import { msOf } from './row.ts';
 
 export type Task = { size: Size; warmUpMs: SimMs; simulatedMs: SimMs };
 export type Timed = Played & { cpuMs: number };
@@ -25,18 +26,14 @@ export type Frames = {
   snapshotBytes: number;
 };
 
-/** Processor time of this thread beside the wall's: the machine may have other things to do. */
-const timed = (play: () => Played): Timed => {
-  const before = process.threadCpuUsage();
-  const played = play();
-  const { user, system } = process.threadCpuUsage(before);
-  return { ...played, cpuMs: (user + system) / 1_000 };
+const took = <T>(run: () => T): { ms: number; value: T } => {
+  let value!: T;
+  return { ms: msOf(() => (value = run())), value };
 };
 
-const took = <T>(run: () => T): { ms: number; value: T } => {
-  const began = performance.now();
-  const value = run();
-  return { ms: performance.now() - began, value };
+const timed = (play: () => Played): Timed => {
+  const { ms, value } = took(play);
+  return { ...value, cpuMs: ms };
 };
 
 const heapMB = (): number => {

@@ -2,8 +2,9 @@
 import { SECOND } from '../src/domain/units.ts';
 import type { Timed } from './child.ts';
 import type { Size } from './datacenter.ts';
+import { ENGINE_MEASURES } from './engine-measures.ts';
 import { inChild } from './in-child.ts';
-import { fastest, speedOf, type Parts } from './played.ts';
+import type { Parts } from './played.ts';
 import { told, type Row } from './row.ts';
 
 export type Case = Size & { must: number; goal: number; seconds: number; yardstickSeconds: number };
@@ -30,8 +31,10 @@ const whole = (value: number) => Math.round(value).toLocaleString('en-US');
 const effort = (rounds: readonly Timed[]): number =>
   Math.max(...rounds.map(({ simulatedMs, cpuMs }) => simulatedMs / cpuMs));
 
+const fastest = (parts: readonly Timed[]): Timed => parts.reduce((a, b) => (b.cpuMs < a.cpuMs ? b : a));
+
 const howEngine = (played: Timed, parts: number): string =>
-  `fastest of ${parts} parts; ${whole(played.simulatedMs / SECOND)} s simulated, ${whole(played.events)} events, ${whole(played.facts)} facts, ` +
+  `fastest of ${parts} parts; ${whole(played.simulatedMs / SECOND)} s simulated, ${whole(played.events)} queue entries, ${whole(played.facts)} facts, ` +
   `${whole(played.migrations)} migrations, ${whole(played.failovers)} failovers, ${played.refused} refused`;
 
 const rowsOf = async (
@@ -48,20 +51,14 @@ const rowsOf = async (
   const events = ({ events, simulatedMs }: Timed) => events / simulatedMs;
   return [
     {
-      what: `simulated s per wall s, ${sizeText(size)}`,
-      value: speedOf(mine),
+      what: `simulated s per s of processor time, ${sizeText(size)}`,
+      value: effort(engine),
       unit: '',
       better: 'more',
       must,
       goal,
       how: howEngine(mine, engine.length),
     },
-    told(
-      '  the same per second of processor time',
-      effort(engine),
-      '',
-      'what a machine that is free would show',
-    ),
     told(
       '  against the yardstick',
       effort(engine) / effort(yardstick),
@@ -74,7 +71,7 @@ const rowsOf = async (
 export const engineRows = async (quick: boolean): Promise<Row[]> => {
   const rows: Row[] = [];
   for (const each of CASES) rows.push(...(await rowsOf(each, quick)));
-  return rows;
+  return quick ? rows : [...rows, ...ENGINE_MEASURES.years()];
 };
 
 export const memoryRows = async (quick: boolean): Promise<Row[]> => {

@@ -1,7 +1,7 @@
 /** The largest cluster of Windows Server 2025: 64 nodes and 8,000 virtual machines, opened and losing a node. */
 import { MINUTE } from '../src/domain/units.ts';
 import { isServing } from '../src/domain/machines/vm-status.ts';
-import { createEngine } from '../src/engine/engine.ts';
+import { createEngine, type Engine } from '../src/engine/engine.ts';
 import { parseScenario } from '../src/scenario/parse.ts';
 import { msOf, told, type Row } from './row.ts';
 
@@ -63,9 +63,8 @@ const open = (file: unknown) => {
 
 export const largeClusterRows = async (): Promise<Row[]> => {
   const file = largeClusterFile();
-  const from = performance.now();
-  const engine = open(file);
-  const openMs = performance.now() - from;
+  let engine!: Engine;
+  const openMs = msOf(() => (engine = open(file)));
   const lossMs = msOf(() => {
     engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
     engine.runUntil(15 * MINUTE);

@@ -1,9 +1,11 @@
-/** How long the ratings of 400 hosts and the charts of load take. */
+/** How long the ratings of 400 hosts, the charts of load and other queries take. */
 import type { VmId } from '../src/domain/ids.ts';
 import { HOUR } from '../src/domain/units.ts';
 import { answer } from '../src/engine/answers/queries.ts';
+import { ENGINE_MEASURES } from './engine-measures.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
-import { msOf, type Row } from './row.ts';
+import { queryRows } from './query-rows.ts';
+import { median, msOf, type Row } from './row.ts';
 
 const SIZE = { hosts: 400, vms: 8_000 };
 
@@ -11,7 +13,7 @@ const timedRow = (what: string, must: number | null, rounds: number, work: () =>
   const times = Array.from({ length: rounds }, () => msOf(work));
   return {
     what,
-    value: times.toSorted((a, b) => a - b)[rounds >> 1],
+    value: median(times),
     unit: 'ms',
     better: 'less',
     must,
@@ -42,5 +44,7 @@ export const placementRows = async (quick: boolean): Promise<Row[]> => {
     timedRow('chart of a year for host:1', null, rounds, () =>
       answer(engine, 'loadHistory', { of: 'host:1', period: 'year' }),
     ),
+    ...ENGINE_MEASURES.cost(),
+    ...(quick ? [] : queryRows()),
   ];
 };

@@ -20,8 +20,13 @@ export const told = (what: string, value: number, unit: string, how: string): Ro
   how,
 });
 
+/** Processor time of this thread, which other work on the computer hardly changes. */
 export const msOf = (work: () => unknown): number => {
-  const from = performance.now();
+  const before = process.threadCpuUsage();
   work();
-  return performance.now() - from;
+  const { user, system } = process.threadCpuUsage(before);
+  return (user + system) / 1_000;
 };
+
+export const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 1];

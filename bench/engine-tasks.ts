@@ -1,0 +1,136 @@
+/**
+ * The measures in Node that any checkout can be put to: `node bench/engine-tasks.ts TASK [CHECKOUT]` prints the rows of one
+ * as JSON. They use the processor time of the thread, which other work on the computer hardly changes, and queue entries.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
+import { median, msOf, told, type Row } from './row.ts';
+
+type Queries = typeof import('../src/engine/answers/queries.ts');
+type Rehearsals = typeof import('../src/engine/answers/recovery/rehearsal.ts');
+
+const [task, root = join(import.meta.dirname, '..')] = process.argv.slice(2);
+
+/** A module of the checkout, by the paths that it has had. */
+const moduleAt = <T>(...paths: string[]): Promise<T> => {
+  const found = paths.map((path) => resolve(root, path)).find((path) => existsSync(path));
+  if (found === undefined) throw new Error(`${root} has no ${paths[0]}. Name a checkout of Failover Lab.`);
+  return import(pathToFileURL(found).href) as Promise<T>;
+};
+
+const { benchEngine, playEngine } = await moduleAt<typeof import('./play-engine.ts')>('bench/play-engine.ts');
+const { answer } = await moduleAt<Queries>('src/engine/answers/queries.ts', 'src/engine/queries.ts');
+
+const open = async (name: string) => {
+  const { createEngine } = await moduleAt<typeof import('../src/engine/engine.ts')>('src/engine/engine.ts');
+  const { parseScenario } =
+    await moduleAt<typeof import('../src/scenario/parse.ts')>('src/scenario/parse.ts');
+  const read = parseScenario(
+    JSON.parse(readFileSync(resolve(root, `public/datacenters/${name}.json`), 'utf8')),
+  );
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return createEngine(read.scenario);
+};
+
+const MIGRATIONS_IN_A_PART = 15_000;
+const PARTS = 4;
+
+/** The first part warms the compiler up, and the fastest of the others counts. */
+const churn = (hosts: number, vms: number) => async (): Promise<Row[]> => {
+  const engine = benchEngine({ hosts, vms });
+  const partMs = Math.round((MIGRATIONS_IN_A_PART * 10_000) / vms) * SECOND;
+  const times = Array.from({ length: PARTS }, () => msOf(() => playEngine(engine, { hosts, vms }, partMs)));
+  const each = (1_000 * Math.min(...times.slice(1))) / MIGRATIONS_IN_A_PART;
+  return [
+    told(`churn, ${vms} VMs, each migration`, each, 'µs', `${engine.world.nextSeq} queue entries in all`),
+  ];
+};
+
+const YEARS = 100;
+
+const years = (name: string) => async (): Promise<Row[]> => {
+  const { atRest } =
+    await moduleAt<typeof import('../src/runs/years/at-rest.ts')>('src/runs/years/at-rest.ts');
+  const { playYear } = await moduleAt<typeof import('../src/runs/years/play-year.ts')>(
+    'src/runs/years/play-year.ts',
+  );
+  const base = atRest(await open(name));
+  const count = name === 'reference' ? 10 * YEARS : YEARS;
+  let downtimeMs = 0;
+  const ms = msOf(() => {
+    for (let year = 0; year < count; year += 1)
+      downtimeMs += playYear(base, `year-${year}`).machineDowntimeMs;
+  });
+  return [told(`${count} years of ${name}.json`, ms / SECOND, 's', `${downtimeMs} ms of downtime`)];
+};
+
+/** As Overview asks while money is lost: once a second. */
+const cost = async (): Promise<Row[]> => {
+  const engine = benchEngine({ hosts: 400, vms: 8_000 });
+  const repeated = (when: string): Row => {
+    const [first, ...times] = Array.from({ length: 6 }, () => {
+      engine.runUntil(engine.world.now + SECOND);
+      return msOf(() => answer(engine, 'cost', {}));
+    });
+    const how = `median of ${times.length}, a second apart; the first took ${first.toFixed(0)} ms`;
+    return told(`repeated cost query, 8,000 VMs, ${when}`, median(times), 'ms', how);
+  };
+  engine.runUntil(3 * HOUR);
+  const healthy = repeated('no incident');
+  engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+  engine.runUntil(engine.world.now + 20 * MINUTE);
+  return [healthy, repeated('after a failover')];
+};
+
+const plan = async (): Promise<Row[]> => {
+  const { Rehearsal } = await moduleAt<Rehearsals>(
+    'src/engine/answers/recovery/rehearsal.ts',
+    'src/engine/recovery/rehearsal.ts',
+  );
+  // The plan keeps its plays to itself, so they are noted as they run.
+  const plays = new Set<{ work: number }>();
+  // oxlint-disable-next-line typescript/unbound-method
+  const { runUntil } = Rehearsal.prototype;
+  Rehearsal.prototype.runUntil = function (end) {
+    plays.add(this);
+    runUntil.call(this, end);
+  };
+  const rows: Row[] = [];
+  for (const lost of [0, 7, 12]) {
+    const engine = await open('twelve-nodes');
+    if (lost === 0) engine.order('injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+    for (let host = 1; host <= lost; host += 1)
+      engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: `host:${host}` } });
+    engine.runUntil(5 * MINUTE);
+    const times = Array.from({ length: 5 }, () => {
+      plays.clear();
+      return msOf(() => answer(engine, 'recoveryPlan', {}));
+    });
+    const what = `recovery plan, 120 VMs, ${lost === 0 ? 'the array is off' : `${lost} of 12 nodes are lost`}`;
+    const work = [...plays].reduce((sum, play) => sum + play.work, 0);
+    rows.push(
+      { ...told(what, median(times), 'ms', `median of ${times.length}`), must: 300, goal: 100 },
+      { ...told(`${what}, work`, work, 'entries', `in ${plays.size} plays`), must: 40_000 },
+    );
+  }
+  return rows;
+};
+
+const TASKS = {
+  'churn-1024': churn(16, 1_024),
+  'churn-8000': churn(400, 8_000),
+  'churn-25000': churn(1_000, 25_000),
+  'years-reference': years('reference'),
+  'years-twelve': years('twelve-nodes'),
+  cost,
+  plan,
+};
+export type EngineTask = keyof typeof TASKS;
+
+if (!Object.hasOwn(TASKS, task)) {
+  console.error(`Name one of ${Object.keys(TASKS).join(', ')}, and then another checkout if you like.`);
+  process.exit(2);
+}
+console.log(JSON.stringify(await TASKS[task as EngineTask]()));

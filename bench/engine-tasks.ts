@@ -6,10 +6,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
+import type * as Queries from '../src/engine/answers/queries.ts';
+import type * as Rehearsals from '../src/engine/answers/recovery/rehearsal.ts';
+import type * as Engines from '../src/engine/engine.ts';
+import type * as AtRest from '../src/runs/years/at-rest.ts';
+import type * as Years from '../src/runs/years/play-year.ts';
+import type * as Parser from '../src/scenario/parse.ts';
+import type * as Churn from './play-engine.ts';
 import { median, msOf, told, type Row } from './row.ts';
-
-type Queries = typeof import('../src/engine/answers/queries.ts');
-type Rehearsals = typeof import('../src/engine/answers/recovery/rehearsal.ts');
 
 const [task, root = join(import.meta.dirname, '..')] = process.argv.slice(2);
 
@@ -20,13 +24,12 @@ const moduleAt = <T>(...paths: string[]): Promise<T> => {
   return import(pathToFileURL(found).href) as Promise<T>;
 };
 
-const { benchEngine, playEngine } = await moduleAt<typeof import('./play-engine.ts')>('bench/play-engine.ts');
-const { answer } = await moduleAt<Queries>('src/engine/answers/queries.ts', 'src/engine/queries.ts');
+const { benchEngine, playEngine } = await moduleAt<typeof Churn>('bench/play-engine.ts');
+const { answer } = await moduleAt<typeof Queries>('src/engine/answers/queries.ts', 'src/engine/queries.ts');
 
 const open = async (name: string) => {
-  const { createEngine } = await moduleAt<typeof import('../src/engine/engine.ts')>('src/engine/engine.ts');
-  const { parseScenario } =
-    await moduleAt<typeof import('../src/scenario/parse.ts')>('src/scenario/parse.ts');
+  const { createEngine } = await moduleAt<typeof Engines>('src/engine/engine.ts');
+  const { parseScenario } = await moduleAt<typeof Parser>('src/scenario/parse.ts');
   const read = parseScenario(
     JSON.parse(readFileSync(resolve(root, `public/datacenters/${name}.json`), 'utf8')),
   );
@@ -51,11 +54,8 @@ const churn = (hosts: number, vms: number) => async (): Promise<Row[]> => {
 const YEARS = 100;
 
 const years = (name: string) => async (): Promise<Row[]> => {
-  const { atRest } =
-    await moduleAt<typeof import('../src/runs/years/at-rest.ts')>('src/runs/years/at-rest.ts');
-  const { playYear } = await moduleAt<typeof import('../src/runs/years/play-year.ts')>(
-    'src/runs/years/play-year.ts',
-  );
+  const { atRest } = await moduleAt<typeof AtRest>('src/runs/years/at-rest.ts');
+  const { playYear } = await moduleAt<typeof Years>('src/runs/years/play-year.ts');
   const base = atRest(await open(name));
   const count = name === 'reference' ? 10 * YEARS : YEARS;
   let downtimeMs = 0;
@@ -85,7 +85,7 @@ const cost = async (): Promise<Row[]> => {
 };
 
 const plan = async (): Promise<Row[]> => {
-  const { Rehearsal } = await moduleAt<Rehearsals>(
+  const { Rehearsal } = await moduleAt<typeof Rehearsals>(
     'src/engine/answers/recovery/rehearsal.ts',
     'src/engine/recovery/rehearsal.ts',
   );

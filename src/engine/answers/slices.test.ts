@@ -72,8 +72,9 @@ const seeds = (name: string, usual: number) =>
   Array.from({ length: sampleSize(usual, 50 * usual) }, (_, i) => `${name}-${i}`);
 
 describe('a query in slices', () => {
-  it('given random actions after its first slice, then its world stays as it was, with the same hash and text', () => {
-    for (const seed of seeds('frozen', 8)) {
+  it.each(seeds('frozen', 8))(
+    'given random actions after its first slice, then its world stays as it was, with the same hash and text (%s)',
+    (seed) => {
       const [{ engine }, dice] = [randomHistory(seed, PRODUCT_DATACENTERS), diceOf(seed)];
       const before = storedForm(engine.world);
       const work = onFrozen(engine.world, function* (frozen) {
@@ -81,14 +82,14 @@ describe('a query in slices', () => {
         yield;
         return storedForm(frozen);
       });
-      expect(disturbed(work, engine, dice), seed).toEqual(before);
+      expect(disturbed(work, engine, dice)).toEqual(before);
       const hash = stateHash(engine.world);
-      expect(disturbed(hashInSlices(engine.world), engine, dice), seed).toBe(hash);
+      expect(disturbed(hashInSlices(engine.world), engine, dice)).toBe(hash);
       const text = JSON.stringify(storedForm(engine.world));
-      expect(JSON.parse(disturbed(storedText(engine.world), engine, dice)), seed).toEqual(JSON.parse(text));
+      expect(JSON.parse(disturbed(storedText(engine.world), engine, dice))).toEqual(JSON.parse(text));
       expect(editListenersOf(engine.world)).toEqual([]);
-    }
-  });
+    },
+  );
 
   it('given random actions between its slices, then it answers as it would have at once', () => {
     for (const seed of seeds('slices', 2)) {

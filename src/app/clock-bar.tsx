@@ -43,7 +43,7 @@ export function ClockBar() {
   );
 }
 
-/** Never announced by itself: it changes ten times a second. */
+/** Never announced by itself: it changes up to ten times a second. */
 function Clock() {
   const startsAt = useDatacenter((state) => state.datacenter?.startsAt ?? '1970-01-01T00:00:00');
   const at = useNow();

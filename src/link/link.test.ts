@@ -78,12 +78,12 @@ describe('connecting', () => {
     await turn(clock, 3_000);
     const late: Frame[] = [];
     const stop = link.onFrame((frame) => late.push(frame));
-    await turn(clock, 500);
+    await turn(clock, 3_000);
     expect(late[0]).toMatchObject({ full: true });
     expect(late.length).toBeGreaterThan(2);
     stop();
     const count = late.length;
-    await turn(clock, 500);
+    await turn(clock, 3_000);
     expect(late).toHaveLength(count);
   });
 

@@ -11,7 +11,7 @@ describe('simulated time between two frames', () => {
     ['playing, at the frame', playing(20), 5_000, 90_000],
     ['playing, half a frame later', playing(20), 5_050, 91_000],
     ['slower than asked: with the speed that is reached', playing(4), 5_050, 90_200],
-    ['a frame that is late: no further than it can bring', playing(20), 9_999, 92_000],
+    ['a frame that is late: no further than it can bring', playing(20), 9_999, 100_000],
     ['a wall clock before the frame: not earlier', playing(20), 4_000, 90_000],
   ])('%s', (_, transport, wall, expected) => {
     expect(simNow({ at: 90_000, receivedAt: 5_000, transport }, wall)).toBe(expected);

@@ -1,8 +1,8 @@
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 
-/** Time between two frames while the simulation plays. */
-const FRAME_MS = 100;
+/** The longest time between two pictures while something moves (`pace.ts`). */
+const LONGEST_GAP_MS = 500;
 
 type Clocks = Pick<DatacenterState, 'at' | 'receivedAt' | 'transport'>;
 
@@ -12,7 +12,7 @@ type Clocks = Pick<DatacenterState, 'at' | 'receivedAt' | 'transport'>;
  */
 export const simNow = ({ at, receivedAt, transport }: Clocks, wallNow: number): SimMs => {
   if (transport.mode === 'paused') return at;
-  const elapsed = Math.min(Math.max(0, wallNow - receivedAt), FRAME_MS);
+  const elapsed = Math.min(Math.max(0, wallNow - receivedAt), LONGEST_GAP_MS);
   return at + elapsed * transport.reached;
 };
 

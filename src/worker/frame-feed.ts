@@ -2,6 +2,8 @@ import { HEALTHY } from '../domain/diagnosis.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
+import { SECOND } from '../domain/units.ts';
+import { pending } from '../engine/kernel/queue.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
 import { followIncidents, fullContent, removedNames } from '../runs/play/frames.ts';
@@ -12,6 +14,12 @@ import type { Windows } from './windows.ts';
 
 /** Ten frames per second. Views calculate movement between frames from the times in the objects. */
 const FRAME_EVERY_MS = 100;
+/** While no record changes, but bars grow and times count. */
+const PROGRESS_EVERY_MS = 250;
+/** Real time after a change during which the views may still be moving objects to their new places. */
+const SETTLING_MS = 1_000;
+/** Simulated time before a pending entry during which the views may be counting down to it. */
+const COUNTDOWN_MS = 30 * SECOND;
 
 type FrameSource = Omit<Viewpoint, 'branch'> & {
   engine: Engine;
@@ -21,6 +29,8 @@ type FrameSource = Omit<Viewpoint, 'branch'> & {
   /** The steps of a recovery plan that are still to come. The past has none. */
   planned?: PlanStep[];
   exercise: ShownExercise | null;
+  /** Whether a story is playing. The stage draws its movements only with frames. */
+  isStaged?: boolean;
 };
 
 export type FrameFeed = {
@@ -30,12 +40,19 @@ export type FrameFeed = {
   flush: () => void;
   /** To be called when the engine was replaced: each window gets a full frame next. */
   reset: () => void;
+  /** Whether only the clock moves. One frame a second is sent then. */
+  isCalm: (engine: Engine) => boolean;
 };
 
 const isEmpty = (lists: Changed | Removed) => Object.values(lists).every((list) => list.length === 0);
 
-const sameTransport = (a: Transport, b: Transport) =>
-  a.mode === b.mode && a.speed === b.speed && a.reached === b.reached;
+type Posted = { at: number; now?: number; transport: Transport };
+
+/** Whether an object waits for a timer, as for the end of a boot or a transfer, or anything else is due soon. */
+const isInProgress = ({ world }: Engine): boolean =>
+  pending(world.queue).some(({ at, owner }) => owner !== null || at - world.now <= COUNTDOWN_MS);
+
+const secondOf = (at: number) => Math.floor(at / SECOND);
 
 type Options = {
   parts: Pick<EngineParts, 'createDiagnoser'>;
@@ -47,7 +64,8 @@ type Options = {
 export const createFrameFeed = ({ parts, clock, windows, source }: Options): FrameFeed => {
   let seq = 0;
   let postedAt = Number.NEGATIVE_INFINITY;
-  let posted: { at: number; now?: number; transport: Transport } | null = null;
+  let posted: Posted | null = null;
+  let changedAt = Number.NEGATIVE_INFINITY;
   let waiting = false;
   let patch = createPatcher();
   let diagnose = parts.createDiagnoser();
@@ -58,15 +76,24 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
     exercise: null,
   };
 
-  const delta = ({
-    engine,
-    transport,
-    tree,
-    epoch,
-    past,
-    planned = [],
-    exercise,
-  }: FrameSource): Frame | null => {
+  const isSettled = () => clock.now() - changedAt >= SETTLING_MS;
+  const isCalm = (engine: Engine) => isSettled() && !isInProgress(engine);
+
+  /** Whether the windows need a frame in which no record has changed. A picture costs nearly as much as any other. */
+  const isClockDue = (from: FrameSource, last: Posted, isUrgent: boolean): boolean => {
+    const { engine, transport, past, isStaged } = from;
+    const { now } = engine.world;
+    if (isUrgent || isStaged || past !== null || transport.mode === 'paused' || !isSettled())
+      return last.at !== now || last.now !== past?.now || last.transport.reached !== transport.reached;
+    // At 1x, the clock shows each of its seconds when that begins.
+    if (transport.speed === 1 && secondOf(now) !== secondOf(last.at)) return true;
+    const waitedMs = clock.now() - postedAt;
+    if (last.at === now || waitedMs < PROGRESS_EVERY_MS) return false;
+    return (transport.speed !== 1 && waitedMs >= SECOND) || isInProgress(engine);
+  };
+
+  const delta = (from: FrameSource, isUrgent: boolean): Frame | null => {
+    const { engine, transport, tree, epoch, past, planned = [], exercise } = from;
     const { changed, removed, facts } = engine.takeChanges();
     const at = engine.world.now;
     const diagnosis = diagnose(engine.world, changed);
@@ -77,13 +104,11 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
     sent = { diagnosis, planned, exercise };
-    const quiet =
-      Object.keys(news).length === 0 &&
-      posted !== null &&
-      posted.at === at &&
-      posted.now === past?.now &&
-      sameTransport(posted.transport, transport);
-    if (quiet && facts.length === 0 && isEmpty(changed) && isEmpty(removed)) return null;
+    const hasNews =
+      Object.keys(news).length > 0 || facts.length > 0 || !isEmpty(changed) || !isEmpty(removed);
+    if (hasNews || posted?.transport.mode !== transport.mode || posted.transport.speed !== transport.speed)
+      changedAt = clock.now();
+    else if (!isClockDue(from, posted, isUrgent)) return null;
     posted = { at, now: past?.now, transport };
     seq += 1;
     return {
@@ -118,10 +143,10 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
     branches: tree.branches.map(branchInfo),
   });
 
-  const flush = () => {
+  const send = (isUrgent: boolean) => {
     const from = source();
     if (!from) return;
-    const change = delta(from);
+    const change = delta(from, isUrgent);
     let whole: Frame | null = null;
     for (const window of windows.awake()) {
       if (!window.greeted) continue;
@@ -135,17 +160,18 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
   const poke = () => {
     if (waiting) return;
     const left = postedAt + FRAME_EVERY_MS - clock.now();
-    if (left <= 0) return flush();
+    if (left <= 0) return send(false);
     waiting = true;
     clock.schedule(() => {
       waiting = false;
-      flush();
+      send(false);
     }, left);
   };
 
   return {
     poke,
-    flush,
+    flush: () => send(true),
+    isCalm,
     reset: () => {
       posted = null;
       patch = createPatcher();

@@ -10,15 +10,15 @@ import { twoNodes } from './testing/two-nodes.ts';
 const SQL01 = 'vm:1';
 
 describe('frames', () => {
-  it('given a playing datacenter, when seconds pass, then at most ten frames a second come, numbered without a gap', async () => {
+  it('given a virtual machine that is being saved, when seconds pass, then at most ten frames a second come, numbered without a gap', async () => {
     const { console, clock } = await createRunningLab();
-    await console.transport({ kind: 'speed', speed: 20 });
+    await console.order('saveVm', { vm: SQL01 });
     clock.turn(150);
     const before = console.frames().length;
     clock.turn(5_000);
     const frames = console.frames();
     expect(frames.length - before).toBeLessThanOrEqual(50);
-    expect(frames.length - before).toBeGreaterThan(30);
+    expect(frames.length - before).toBeGreaterThan(15);
     expect(frames[0]).toMatchObject({ full: true, datacenter: { name: 'Two nodes', run: 1 } });
     const numbers = frames.map(({ seq }) => seq);
     expect(numbers).toEqual(numbers.map((_, i) => numbers[0] + i));
@@ -56,7 +56,8 @@ describe('frames', () => {
     console.thaw();
     clock.turn(500);
     expect(console.frames()[asleep].full).toBe(true);
-    expect(console.frames().at(-1)?.at).toBeLessThan(at + 1_000);
+    // The last frame before the silence can be a second old.
+    expect(console.frames().at(-1)?.at).toBeLessThan(at + 2_000);
   });
 
   it('given nobody who looks, when time passes, then nothing is simulated', async () => {

@@ -18,7 +18,7 @@ import { createHealthCheck } from './health.ts';
 import type { Journal } from './journal.ts';
 import { createKeeper } from './keeper.ts';
 import { claimOwnership } from './ownership.ts';
-import { createPlayback } from './playback.ts';
+import { createPlayback, type Playback } from './playback.ts';
 import { answerQuery, takingTurns } from './query.ts';
 import { createSession } from './session.ts';
 import type { Travel } from './travel/travel.ts';
@@ -62,9 +62,10 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const health = createHealthCheck(clock, parts.checkInvariants);
   const gate = createFrameGate(() => feed.flush());
 
-  const playback = createPlayback({
+  const playback: Playback = createPlayback({
     clock,
     failed: (cause) => session.fail(cause),
+    isCalm: (engine) => feed.isCalm(engine),
     afterSlice: (busyMs) => {
       const engine = session.current()?.engine;
       const wrong = engine ? health(engine.world) : [];
@@ -127,6 +128,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
             epoch,
             past: null,
             exercise: session.shown(),
+            isStaged: playback.hasLegs(),
           }
         : null;
     },

@@ -17,10 +17,49 @@ describe('time', () => {
     },
   );
 
+  it.each([1, 5, 100, 'max'] as const)(
+    'given speed %s, while only the clock moves, then a window gets one frame a second',
+    async (speed) => {
+      const { console, clock } = await createRunningLab();
+      await console.transport({ kind: 'speed', speed });
+      clock.turn(2_000);
+      const before = console.frames().length;
+      clock.turn(5_000);
+      expect(console.frames().length - before).toBe(5);
+    },
+  );
+
+  it('given a calm datacenter, when a virtual machine boots, then frames come ten times a second after each change, four times in between, and once when all is over', async () => {
+    const { console, clock } = await createRunningLab();
+    const framesIn = (ms: number) => {
+      const before = console.frames().length;
+      clock.turn(ms);
+      return console.frames().length - before;
+    };
+    await console.order('turnOffVm', { vm: SQL01 });
+    clock.turn(20_000);
+    await console.order('startVm', { vm: SQL01 });
+    clock.turn(200);
+    expect(framesIn(500)).toBe(5);
+    clock.turn(7_300);
+    expect(framesIn(1_000)).toBe(4);
+    clock.turn(300_000);
+    expect(framesIn(3_000)).toBe(3);
+  });
+
   const LEGS = [
     { to: 1_000, speed: 1, leastMs: 3_000 },
     { to: 41_000, speed: 20, leastMs: 0 },
   ] as const;
+
+  it('given legs, while only the clock moves, then frames come ten times a second', async () => {
+    const { console, clock } = await createRunningLab();
+    await console.transport({ kind: 'play', legs: [{ to: 60_000, speed: 1, leastMs: 0 }] });
+    clock.turn(2_000);
+    const before = console.frames().length;
+    clock.turn(1_000);
+    expect(console.frames().length - before).toBe(10);
+  });
 
   it('given legs, when they are played, then the clock waits where one is too short, and pauses at the end', async () => {
     const { console, clock } = await createRunningLab();

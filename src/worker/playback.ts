@@ -12,6 +12,8 @@ import { createSpeedGauge } from './speed-gauge.ts';
 
 const SLICE_EVERY_MS = 16;
 const BUDGET_MS = 8;
+/** While only the clock moves, so that a laptop's processor can sleep. */
+const CALM_EVERY_MS = 100;
 /** "As fast as possible" and "advance" leave only enough room for messages to come in. */
 const GREEDY_BUDGET_MS = 30;
 const GREEDY_EVERY_MS = 1;
@@ -33,6 +35,7 @@ export type Playback = {
    * a pause meanwhile.
    */
   tempo: () => Pick<Transport, 'mode' | 'speed'>;
+  hasLegs: () => boolean;
   load: (engine: Engine, transport: Pick<Transport, 'mode' | 'speed'>) => void;
   unload: () => void;
   /** Simulates up to the current time, so that an action takes effect at the time that the user sees. */
@@ -52,11 +55,13 @@ type Options = {
   /** After every slice, with the milliseconds that it took. */
   afterSlice: (busyMs: number) => void;
   failed: (error: unknown) => void;
+  /** Whether only the clock moves. Left out, slices always follow each other closely. */
+  isCalm?: (engine: Engine) => boolean;
 };
 
 const factor = (speed: Speed): number => (speed === 'max' ? MAX_FACTOR : speed);
 
-export const createPlayback = ({ clock, afterSlice, failed }: Options): Playback => {
+export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): Playback => {
   const gauge = createSpeedGauge();
   const itinerary = new Itinerary();
   let engine: Engine | null = null;
@@ -122,16 +127,20 @@ export const createPlayback = ({ clock, afterSlice, failed }: Options): Playback
       if (reached) endAdvance();
     });
 
+  const sleepMs = (): number => {
+    if (greedy()) return GREEDY_EVERY_MS;
+    if (itinerary.leg || !isCalm?.(engine!)) return SLICE_EVERY_MS;
+    // Until a round simulated time, so that the seconds of the clock are equally long.
+    return Math.ceil(CALM_EVERY_MS - ((exact / factor(speed)) % CALM_EVERY_MS));
+  };
+
   const keepGoing = () => {
     if (cancel || !running()) return;
-    cancel = clock.schedule(
-      () => {
-        cancel = null;
-        if (running()) slice();
-        keepGoing();
-      },
-      greedy() ? GREEDY_EVERY_MS : SLICE_EVERY_MS,
-    );
+    cancel = clock.schedule(() => {
+      cancel = null;
+      if (running()) slice();
+      keepGoing();
+    }, sleepMs());
   };
 
   const halt = () => {
@@ -200,6 +209,7 @@ export const createPlayback = ({ clock, afterSlice, failed }: Options): Playback
   return {
     transport: () => ({ mode, speed, reached: running() ? gauge.reached() : 0 }),
     tempo: () => (itinerary.leg ? { mode: 'paused', speed: 1 } : { mode: advance ? 'paused' : mode, speed }),
+    hasLegs: () => Boolean(itinerary.leg),
     load: (next, transport) => {
       unload();
       engine = next;

@@ -41,15 +41,18 @@ export const boot = (): Lab => {
   // Read and checked while the app was built. It is fetched while the worker starts; whoever has a datacenter needs none.
   const first = import('virtual:first-datacenter');
   first.catch(() => {});
-  const link = connectLink({ openFirst: async () => (await first).default });
+  const pace = paced({
+    // A gap asks for a full frame; the link does that by itself when its sequence breaks.
+    show: (frames) => void applyFrames(store, frames),
+    vms: () => store.getState().tables.vms.size,
+  });
+  const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
   const files = filesLater(link, store, base);
   const { api, load } = lazily(async () => (await import('./start-api.ts')).startApi(link, base, files));
   link.onStatus((status) => applyStatus(store, status));
-  // A gap asks for a full frame; the link does that by itself when its sequence breaks.
-  const show = paced((frames) => void applyFrames(store, frames));
   let drawn: Promise<void> | null = null;
   link.onFrame((frame) => {
-    show(frame);
+    pace.take(frame);
     drawn ??= idle();
     void drawn.then(load);
   });

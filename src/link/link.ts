@@ -53,6 +53,8 @@ export type Link = {
 export type LinkOptions = {
   /** The datacenter to open when nothing is stored. */
   openFirst: () => Promise<Scenario>;
+  /** Is called just before the reply to anything but a query is handed on. */
+  acted?: () => void;
 };
 
 const GONE: LinkError = {
@@ -63,7 +65,10 @@ const GONE: LinkError = {
 
 const reason = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
 
-export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = browserSurroundings()): Link => {
+export const connectLink = (
+  { openFirst, acted }: LinkOptions,
+  page: Surroundings = browserSurroundings(),
+): Link => {
   const frameListeners = new Set<(frame: Frame) => void>();
   const statusListeners = new Set<(status: LinkStatus) => void>();
   let status: LinkStatus = { kind: 'connecting' };
@@ -162,6 +167,7 @@ export const connectLink = ({ openFirst }: LinkOptions, page: Surroundings = bro
       case 'frame':
         return takeFrame(from.frame);
       case 'reply':
+        if (from.to !== 'query') acted?.();
         return calls.settle(from);
       case 'crashed':
         return setStatus({

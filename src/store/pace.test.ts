@@ -8,16 +8,19 @@ import { paced } from './pace.ts';
 import { vmRows } from './vm-rows.ts';
 import { frame } from './testing/frame.ts';
 
+const PLAYING = { transport: { mode: 'playing', speed: 1, reached: 1 } } as const;
+
 /** A page for which each picture is `work` ms of work; frames come every 100 ms. */
-const page = (work: number) => {
+const page = (work: number, vms = 10) => {
   let now = 0;
   const due: { at: number; act: () => void }[] = [];
   const shown: number[][] = [];
-  const take = paced(
-    (frames) => {
-      shown.push(frames.map(({ seq }) => seq));
-      now += work;
-    },
+  const show = (frames: readonly Frame[]) => {
+    shown.push(frames.map(({ seq }) => seq));
+    now += work;
+  };
+  const { take, hurry } = paced(
+    { show, vms: () => vms },
     { now: () => now, after: (ms, act) => void due.push({ at: now + ms, act }) },
   );
   const until = (at: number) => {
@@ -33,10 +36,15 @@ const page = (work: number) => {
   return {
     shown,
     until,
+    hurry,
+    send: (seq: number, fields: Partial<Frame> = {}) => {
+      until(seq * 100);
+      take(frame(seq, { ...PLAYING, ...fields }));
+    },
     receive: (count: number, timers = true) => {
       for (let seq = 1; seq <= count; seq += 1) {
         if (timers) until(seq * 100);
-        take(frame(seq));
+        take(frame(seq, PLAYING));
       }
     },
   };
@@ -61,6 +69,42 @@ describe('frames at the pace of the page', () => {
     const { receive, shown } = page(150);
     receive(100, false);
     expect(Math.max(...shown.map(({ length }) => length))).toBe(20);
+  });
+
+  it.each([
+    [1_999, 10],
+    [2_000, 3],
+  ])(
+    'given %i virtual machines, when frames come for a second, then %i pictures show all of them',
+    (vms, pictures) => {
+      const { receive, shown, until } = page(10, vms);
+      receive(10);
+      until(5_000);
+      expect(shown.flat()).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+      expect(shown).toHaveLength(pictures);
+    },
+  );
+
+  it('given a large datacenter, when an action is answered, then the frames before and after its reply are shown at once', () => {
+    const { send, hurry, shown } = page(10, 8_000);
+    send(1);
+    send(2);
+    hurry();
+    expect(shown).toEqual([[1], [2]]);
+    send(3);
+    send(4);
+    expect(shown).toEqual([[1], [2], [3]]);
+  });
+
+  it.each([
+    ['a jump', { epoch: 7 }],
+    ['a pause', { transport: { mode: 'paused', speed: 1, reached: 0 } }],
+  ] as const)('given a large datacenter, when a frame brings %s, then it is shown at once', (_, fields) => {
+    const { send, shown } = page(10, 8_000);
+    send(1);
+    send(2);
+    send(3, fields);
+    expect(shown).toEqual([[1], [2, 3]]);
   });
 
   it('given several frames at once, then the mirror says what it says after one by one', () => {

@@ -100,11 +100,11 @@ export const stableValue = <T>(make: (state: DatacenterState) => T): ((store: Da
 };
 
 const LARGE = 2_000;
-const SAMPLED_FRAMES = 10;
+const SAMPLED_FRAMES = 2;
 
 /**
  * The same for a value that takes a pass over all virtual machines. While a large datacenter is playing, it is made again
- * only with every tenth frame, and after a jump in time.
+ * only with every second picture, which is once a second, and after a jump in time.
  */
 export const sampledValue = <T>(make: (state: DatacenterState) => T): ((store: DatacenterStore) => T) => {
   const derive = stableValue(make);

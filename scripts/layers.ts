@@ -9,7 +9,7 @@ import { parseSync, Visitor } from 'vite';
 type Layer = { folders: readonly string[]; packages: readonly string[] };
 
 const components = ['react', 'react-dom', '@base-ui/react', 'recharts'];
-const views = [...components, '@tanstack/react-query', 'zustand', 'wouter', 'zod'];
+const views = [...components, '@tanstack/react-query', 'zustand', 'zod'];
 
 /** What a folder may import besides itself and `format`. */
 const layers: Record<string, Layer> = {

@@ -1,5 +1,5 @@
 /** The address after the hash: which view, what is selected, which tab, what is looked for. */
-import { useHashLocation } from 'wouter/use-hash-location';
+import { useEffect, useState } from 'react';
 import type { IconName } from '../ui/icons.tsx';
 import { LONGEST_FILTER, type ViewName } from '../ui/view-props.ts';
 
@@ -96,7 +96,6 @@ export const writePlace = ({ view, selected, tab, query, within }: Place): strin
   return `/${view}${search === '' ? '' : `?${search}`}`;
 };
 
-/** The library's own `navigate` moves what follows the question mark in front of the hash, where a server would see it. */
 const navigate = (to: string, replace: boolean): void => {
   history[replace ? 'replaceState' : 'pushState'](null, '', `#${to}`);
   dispatchEvent(new HashChangeEvent('hashchange'));
@@ -112,7 +111,21 @@ const go = (next: Partial<Place>): void => {
   navigate(writePlace(to), to.view === place.view);
 };
 
+const hashNow = (): string => `/${location.hash.replace(/^#?\/?/, '')}`;
+
+/**
+ * The address is a state, because React draws the change of an external store before the next paint, even if a list has asked
+ * for that to wait (`ui/use-shown-first.ts`).
+ */
 export const usePlace = () => {
-  const [hash] = useHashLocation();
-  return { place: readPlace(hash), go };
+  // Another object with each event: the stage changes its part of the address without one, so the same text can be news.
+  const [{ hash }, setAddress] = useState(() => ({ hash: hashNow() }));
+  useEffect(() => {
+    const follow = () => setAddress({ hash: hashNow() });
+    // The effects of children come first, and may have gone elsewhere.
+    follow();
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
+  return { place: readPlace(hash), hash, go };
 };

@@ -1,11 +1,10 @@
 /** Says so when the address names a view or an object that does not exist. Views with details say it there. */
 import { useEffect, useEffectEvent } from 'react';
-import { useHashLocation } from 'wouter/use-hash-location';
 import type { Tables } from '../store/datacenter-store.ts';
 import { useStore } from '../store/hooks.tsx';
 import { tableOf, wasRemoved } from '../store/name-of.ts';
 import { useNotify } from '../ui/notices.tsx';
-import { isUnknownView, type Place } from './routing.ts';
+import { isUnknownView, usePlace, type Place } from './routing.ts';
 
 /** A part of the picture, such as a cable, has the id of its record and a suffix after a period. */
 const isMissing = (tables: Tables, id: string | null): boolean => {
@@ -38,7 +37,7 @@ const NO_OBJECT = {
 export const useUnknownPlace = (place: Place, go: (next: Partial<Place>) => void): void => {
   const store = useStore();
   const notify = useNotify();
-  const [hash] = useHashLocation();
+  const { hash } = usePlace();
   const check = useEffectEvent((address: string) => {
     // Learn is a dialog, which replaces this address when it opens.
     if (address.startsWith('/learn')) return;

@@ -1,9 +1,11 @@
 import { Icon } from './icons.tsx';
+import { useShownFirst } from './use-shown-first.ts';
 import { LONGEST_FILTER } from './view-props.ts';
 
 type SearchBoxProps = { value: string; onChange: (text: string) => void; label?: string };
 
 export function SearchBox({ value, onChange, label = 'Filter' }: SearchBoxProps) {
+  const [text, type] = useShownFirst(value, onChange);
   return (
     <span className="ui-filter">
       <Icon name="search" />
@@ -12,10 +14,10 @@ export function SearchBox({ value, onChange, label = 'Filter' }: SearchBoxProps)
         type="search"
         aria-label={label}
         placeholder={label}
-        value={value}
+        value={text}
         maxLength={LONGEST_FILTER}
         spellCheck={false}
-        onChange={(event) => onChange(event.target.value)}
+        onChange={(event) => type(event.target.value)}
       />
     </span>
   );

@@ -26,6 +26,7 @@ import { useGridModel } from './use-grid-model.ts';
 import { useGridWindow } from './use-grid-window.ts';
 import { useLineKeys } from './use-line-keys.ts';
 import { useHeldOrder } from '../use-held-order.ts';
+import { useShownFirst } from '../use-shown-first.ts';
 import { useTypeahead } from '../typeahead.ts';
 import './data-grid.css';
 
@@ -41,7 +42,8 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   const { label, rows, getRowId, singleSelect = false, groupBy = null, filterText = '' } = props;
   const gridId = useId();
   const frame = useRef<HTMLDivElement>(null);
-  const [selection, setSelection] = useControllable(props.selection, nothing, props.onSelectionChange);
+  const [owned, setOwned] = useControllable(props.selection, nothing, props.onSelectionChange);
+  const [selection, setSelection] = useShownFirst(owned, setOwned);
   const [sort, setSort] = useControllable<GridSort | null>(props.sort, null, props.onSortChange);
   const [sizing, setSizing] = useControllable(props.columnSizing, noSizing, props.onColumnSizingChange);
   const [collapsed, setCollapsed] = useState(nothing);
@@ -77,7 +79,7 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   useImperativeHandle(props.listRef, () => ({ ...props, sort }));
   const { copy } = useListExport();
 
-  const moveTo = (index: number, mode: SelectMode) => {
+  const moveTo = (index: number, mode: SelectMode, change = setSelection) => {
     const target = entries[index];
     if (!target) return;
     setHeaderColumn(null);
@@ -86,10 +88,11 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
     const effective = singleSelect && mode !== 'keep' ? 'only' : mode;
     const next = select({ entries, selection, anchor, target, mode: effective });
     // An empty selection would jump to the first row.
-    if (next.size > 0 || !props.selectFirst) setSelection(next);
+    if (next.size > 0 || !props.selectFirst) change(next);
     grid.scrollTo(index);
   };
-  useFirstSelected(props, entries, selection, (index) => moveTo(index, 'only'));
+  // No input caused this, so the owner would hear of it later, and might have gone elsewhere by then.
+  useFirstSelected(props, entries, selection, (index) => moveTo(index, 'only', setOwned));
   const toggleGroup = (id: string) => {
     const next = new Set(collapsed);
     if (!next.delete(id)) next.add(id);

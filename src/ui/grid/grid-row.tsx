@@ -17,7 +17,7 @@ type RowProps<Row> = {
   active: boolean;
 };
 
-function PlainRow<Row>({ gridId, id, row, columns, index, selected, active, draggable }: RowProps<Row>) {
+function RowLine<Row>({ gridId, id, row, columns, index, selected, active, draggable }: RowProps<Row>) {
   return (
     <div
       id={entryElementId(gridId, id)}
@@ -45,9 +45,6 @@ function PlainRow<Row>({ gridId, id, row, columns, index, selected, active, drag
     </div>
   );
 }
-
-// The grid redraws on every update; this line is what keeps that to the rows that changed.
-const MemoRow = memo(PlainRow) as typeof PlainRow;
 
 type GroupProps = {
   gridId: string;
@@ -93,19 +90,11 @@ type EntryProps<Row> = {
   active: boolean;
 };
 
-export function GridLine<Row>({
-  gridId,
-  entry,
-  columns,
-  index,
-  selected,
-  active,
-  draggable,
-}: EntryProps<Row>) {
+function PlainLine<Row>({ gridId, entry, columns, index, selected, active, draggable }: EntryProps<Row>) {
   if (entry.kind === 'group')
     return <GroupRow gridId={gridId} entry={entry} index={index} span={columns.length} active={active} />;
   return (
-    <MemoRow
+    <RowLine
       gridId={gridId}
       id={entry.id}
       row={entry.row}
@@ -117,6 +106,9 @@ export function GridLine<Row>({
     />
   );
 }
+
+// The grid redraws on every update; this line is what keeps that to the rows that changed.
+export const GridLine = memo(PlainLine) as typeof PlainLine;
 
 function placeOfLine(index: number) {
   return { transform: `translateY(${index * 100}%)` };

@@ -61,22 +61,41 @@ const positionsIn = (order: readonly number[], count: number): Int32Array => {
   return positions;
 };
 
+/** The line of each row, by its place. They outlast a change of the order or the filter. */
+export class Lines<Row> {
+  readonly all: Line<Row>[] = [];
+  readonly #getRowId: (row: Row) => string;
+  readonly #grouped: GridColumn<Row> | undefined;
+  #rows: readonly Row[] = [];
+
+  constructor({ columns, getRowId, groupBy }: Pick<Arrangement<Row>, 'columns' | 'getRowId' | 'groupBy'>) {
+    this.#getRowId = getRowId;
+    this.#grouped = columns.find(({ id }) => id === groupBy);
+  }
+
+  follow(rows: readonly Row[]): void {
+    for (const place of changedPlaces(rows, this.#rows)) {
+      const row = rows[place];
+      const group = this.#grouped?.value(row) ?? undefined;
+      this.all[place] = { kind: 'row', id: this.#getRowId(row), row, group };
+    }
+    this.#rows = rows;
+  }
+}
+
 /** Returns a function from rows to lines. Of the rows of its last call it compares only the identity, and reads none. */
-export const createGridModel = <Row>(arrangement: Arrangement<Row>) => {
-  const { columns, getRowId, passes, groupBy } = arrangement;
+export const createGridModel = <Row>(arrangement: Arrangement<Row>, kept = new Lines(arrangement)) => {
+  const { columns, passes, groupBy } = arrangement;
   const grouped = columns.find(({ id }) => id === groupBy);
   const sorted = createSorter(passes, sortKeys(arrangement));
-  const lines: Line<Row>[] = [];
+  const lines = kept.all;
   let before: readonly Row[] = [];
   let order: readonly number[] | undefined;
   let positions: Int32Array;
   let shown: Line<Row>[] = [];
   return (rows: readonly Row[]): readonly GridEntry<Row>[] => {
     const changed = changedPlaces(rows, before);
-    for (const place of changed) {
-      const row = rows[place];
-      lines[place] = { kind: 'row', id: getRowId(row), row, group: grouped?.value(row) ?? undefined };
-    }
+    kept.follow(rows);
     const next = sorted(rows, changed);
     if (next === order) {
       shown = shown.slice();

@@ -22,6 +22,23 @@ const comparing =
     return a - b;
   };
 
+/** Sorts places that are in ascending order. Where many rows share a value, as the machines of a host do, only the values are compared. */
+const sortPlaces = <Row>(places: number[], keys: readonly Filled<Row>[], compare: Compare): number[] => {
+  if (keys.length === 0) return places;
+  const { of } = keys[0];
+  const groups = new Map<OrderKey, number[]>();
+  for (const place of places) {
+    const group = groups.get(of[place]);
+    if (group) group.push(place);
+    else if (groups.size * 4 < places.length) groups.set(of[place], [place]);
+    else return places.sort(compare);
+  }
+  const sorted: number[] = [];
+  for (const group of [...groups.values()].sort((a, b) => compare(a[0], b[0])))
+    for (const place of keys.length > 1 ? group.sort(compare) : group) sorted.push(place);
+  return sorted;
+};
+
 /** Merges two sorted lists. Each of the few is placed by bisection, so most of the many are never compared. */
 const merged = (many: readonly number[], few: readonly number[], compare: Compare): number[] => {
   const all: number[] = [];
@@ -69,7 +86,12 @@ export const createSorter = <Row>(passes: (row: Row) => boolean, wanted: readonl
       const leaves = new Uint8Array(count).fill(1, rows.length);
       for (const place of moved) leaves[place] = 1;
       const staying = order.filter((place) => leaves[place] === 0);
-      order = merged(staying, moved.filter((place) => passed[place]).sort(compare), compare);
+      const arriving = sortPlaces(
+        moved.filter((place) => passed[place]),
+        keys,
+        compare,
+      );
+      order = staying.length === 0 ? arriving : merged(staying, arriving, compare);
     }
     count = rows.length;
     return order;

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { createGridModel, type Arrangement } from './grid-model.ts';
+import { createGridModel, Lines, type Arrangement } from './grid-model.ts';
 import { filterBy, rowTextOf } from './grid-search.ts';
 import type { GridEntry } from './grid-types.ts';
 
@@ -10,9 +10,10 @@ export function useGridModel<Row extends object>(input: ModelInput<Row>): readon
   'use no memo'; // The model keeps what it made last and continues from there; the compiler would not see it.
   const { rows, columns, getRowId, sort, groupBy, filterText, collapsed, heldOrder } = input;
   const textOf = useMemo(() => rowTextOf(columns), [columns]);
+  const lines = useMemo(() => new Lines({ columns, getRowId, groupBy }), [columns, getRowId, groupBy]);
   const entriesOf = useMemo(() => {
     const passes = filterBy(filterText, textOf);
-    return createGridModel({ columns, getRowId, passes, sort, groupBy, collapsed, heldOrder });
-  }, [columns, getRowId, filterText, textOf, sort, groupBy, collapsed, heldOrder]);
+    return createGridModel({ columns, getRowId, passes, sort, groupBy, collapsed, heldOrder }, lines);
+  }, [columns, getRowId, filterText, textOf, sort, groupBy, collapsed, heldOrder, lines]);
   return useMemo(() => entriesOf(rows), [entriesOf, rows]);
 }

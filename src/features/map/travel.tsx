@@ -1,7 +1,7 @@
 /** Shifts objects from their old slot to their new one. Only this is drawn with every refresh of the screen. */
 import { useLayoutEffect, useRef } from 'react';
 import { useAnimationTime, useDatacenter, useNow, usePrefersReducedMotion } from '../../store/hooks.tsx';
-import { boxOf } from './geometry.ts';
+import { boxOf, type Point } from './geometry.ts';
 import type { Places } from './places.ts';
 import { tripsOf, wayLeft, type Trip } from './trips.ts';
 
@@ -22,16 +22,18 @@ export function Travel({ places }: { places: Places }) {
   );
 }
 
-const shiftsOf = (frame: Element, { id, from }: Trip, left: number) => {
+/** `way`: from the place of the element back to where it came from. */
+type Route = { trip: Trip; element: HTMLElement; way: Point };
+
+const routesOf = (frame: Element, trip: Trip): Route[] => {
+  const { id, from } = trip;
   const origin =
     frame.querySelector(`:is([data-host="${from}"], [data-disks="${from}"]) [data-slot="${id}"]`) ??
     frame.querySelector(`[data-host="${from}"]`);
-  if (!origin) return [];
-  const start = boxOf(origin);
   const element = frame.querySelector<HTMLElement>(`[data-id="${id}"]`);
-  if (!element) return [];
-  const end = boxOf(element);
-  return [{ element, translate: `${(start.x - end.x) * left}px ${(start.y - end.y) * left}px` }];
+  if (!origin || !element) return [];
+  const [start, end] = [boxOf(origin), boxOf(element)];
+  return [{ trip, element, way: { x: start.x - end.x, y: start.y - end.y } }];
 };
 
 const shift = (element: HTMLElement, translate: string): void => {
@@ -41,15 +43,22 @@ const shift = (element: HTMLElement, translate: string): void => {
 
 function Traveling({ trips }: { trips: readonly Trip[] }) {
   const anchor = useRef<HTMLSpanElement>(null);
+  const routes = useRef<Route[]>([]);
   const now = useAnimationTime();
+  // Measuring lays the page out, so it is done for each frame of the simulation, not for each refresh of the screen.
   useLayoutEffect(() => {
     const frame = anchor.current?.closest('.map-frame');
-    // All are measured before the first is shifted, so that the page is laid out once.
-    const shifts = frame ? trips.flatMap((trip) => shiftsOf(frame, trip, wayLeft(trip, now))) : [];
-    for (const { element, translate } of shifts) shift(element, translate);
+    const measured = frame ? trips.flatMap((trip) => routesOf(frame, trip)) : [];
+    routes.current = measured;
     return () => {
-      for (const { element } of shifts) shift(element, '');
+      for (const { element } of measured) shift(element, '');
     };
+  }, [trips]);
+  useLayoutEffect(() => {
+    for (const { trip, element, way } of routes.current) {
+      const left = wayLeft(trip, now);
+      shift(element, `${way.x * left}px ${way.y * left}px`);
+    }
   });
   return <span ref={anchor} hidden />;
 }

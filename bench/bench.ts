@@ -10,10 +10,10 @@ import { parseArgs } from 'node:util';
 import { pathToWrite } from '../src/lab/typed-path.mjs';
 import { SECOND } from '../src/domain/units.ts';
 import { buildApp, weighApp } from './app-build.ts';
-import { measureColdLoad, measureMainThread, measureRoundTrip } from './app-rows.ts';
-import { measureInteractions } from './interactions.ts';
+import { measureColdLoad, measureRoundTrip } from './app-rows.ts';
+import { PAGE_MEASURES } from './console/measures.ts';
 import { launchChromium, withServer } from './chromium.ts';
-import { engineRows, frameRows, LARGEST, memoryRows } from './engine-rows.ts';
+import { engineRows, frameRows, memoryRows } from './engine-rows.ts';
 import { largeClusterRows } from './large-cluster.ts';
 import { placementRows } from './placement-rows.ts';
 import { planRows } from './plan-rows.ts';
@@ -27,7 +27,7 @@ const { values } = parseArgs({
   options: {
     quick: { type: 'boolean', default: false },
     json: { type: 'string' },
-    only: { type: 'string', default: 'engine,memory,frames,plan,cluster,placement,weak-points,chromium,app' },
+    only: { type: 'string' },
   },
 });
 const { quick } = values;
@@ -57,24 +57,35 @@ const attempt = async (name: string, measure: () => Promise<Row[]>): Promise<Row
   }
 };
 
-const appRows = async (): Promise<Row[]> => {
-  const dist = mkdtempSync(join(tmpdir(), 'failover-lab-bench-'));
-  try {
-    await buildApp(dist);
-    const weight: Row = {
-      what: 'JavaScript before the first live grid, compressed',
-      value: await weighApp(dist),
-      unit: 'kB',
-      better: 'less',
-      must: 280,
-      goal: 120,
-      how: 'the total of npm run size',
-    };
-    return [weight, ...(await withServer(dist, rowsInApp))];
-  } finally {
-    rmSync(dist, { recursive: true, force: true });
-  }
+const folder = mkdtempSync(join(tmpdir(), 'failover-lab-bench-'));
+process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+let building: Promise<void> | undefined;
+
+/** Returns the folder of the app, which is built for the first section that needs it. */
+const built = async (): Promise<string> => {
+  await (building ??= buildApp(folder));
+  return folder;
 };
+
+const appRows = async (): Promise<Row[]> => {
+  const dist = await built();
+  const weight: Row = {
+    what: 'JavaScript before the first live grid, compressed',
+    value: await weighApp(dist),
+    unit: 'kB',
+    better: 'less',
+    must: 280,
+    goal: null,
+    how: 'the total of npm run size',
+  };
+  return [weight, ...(await withServer(dist, rowsInApp))];
+};
+
+const pageSections = Object.entries(PAGE_MEASURES).map(([name, measure]) => {
+  const rows = async (browser: Browser) =>
+    (await measure({ root: join(import.meta.dirname, '..'), dist: await built() }))(browser);
+  return [name, () => inBrowser(rows)] as const;
+});
 
 const coldRow = async (browser: Browser, url: string): Promise<Row> => {
   const rounds = quick ? 1 : 5;
@@ -102,39 +113,10 @@ const roundTripRow = async (browser: Browser, url: string): Promise<Row> => {
   };
 };
 
-const mainThreadRow = async (browser: Browser, url: string): Promise<Row> => {
-  const main = await measureMainThread(browser, url, LARGEST, quick ? 5 : 20);
-  return {
-    what: 'main thread per frame at 25,000 VMs, churn at 20x, grid open',
-    value: main.msPerFrame,
-    unit: 'ms',
-    better: 'less',
-    must: 4,
-    goal: 1.2,
-    how: `all tasks over ${main.frames} frames; ${main.ordersPerSecond.toFixed(0)} orders a second, from another window`,
-  };
-};
-
-/** As large as people still look through by hand. */
-const PEOPLE = { hosts: 400, vms: 8_000 };
-
-const interactionRow = async (browser: Browser, url: string): Promise<Row> => {
-  const { nextPaintMs, count } = await measureInteractions(browser, url, PEOPLE, quick ? 1 : 4);
-  return {
-    what: 'Interaction to Next Paint at 8,000 VMs, churn at 20x',
-    value: nextPaintMs,
-    unit: 'ms',
-    better: 'less',
-    must: 100,
-    goal: 40,
-    how: `select, sort, walk and filter: ${count} interactions of 16 ms or more`,
-  };
-};
-
 /** Each in a browser of its own: one that can't be measured takes none of the others with it. */
 const rowsInApp = async (url: string): Promise<Row[]> => {
   const rows: Row[] = [];
-  for (const row of [coldRow, roundTripRow, interactionRow, promptRow, mainThreadRow])
+  for (const row of [coldRow, roundTripRow, promptRow])
     rows.push(...(await attempt(row.name, () => inBrowser(async (browser) => [await row(browser, url)]))));
   return rows;
 };
@@ -149,10 +131,11 @@ const sections: Record<string, () => Promise<Row[]>> = {
   'weak-points': () => weakPointRows(quick),
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,
+  ...Object.fromEntries(pageSections),
 };
 
 const load = () => loadavg()[0].toFixed(1);
-const wanted = values.only.split(',');
+const wanted = values.only?.split(',') ?? Object.keys(sections);
 const unknown = wanted.find((name) => !Object.hasOwn(sections, name));
 if (unknown !== undefined) {
   console.error(`--only knows ${Object.keys(sections).join(', ')}, not ${unknown}`);

@@ -1,7 +1,7 @@
 /** The table that `npm run bench` prints, and how a figure stands against what it must be. */
 import type { Row } from './row.ts';
 
-const shown = (value: number): string =>
+export const shown = (value: number): string =>
   value >= 100
     ? Math.round(value).toLocaleString('en-US')
     : value.toLocaleString('en-US', { maximumSignificantDigits: 3 });

@@ -1,0 +1,42 @@
+/** What the console costs its main thread, in processor time. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { manyMachines, powerLoss, withOrders } from '../../e2e/datacenters.ts';
+import { SECOND } from '../../src/domain/units.ts';
+import { told } from '../row.ts';
+import { clicks } from './clicks.ts';
+import { inView, mainThreadMs, put, type Measure } from './page.ts';
+import { pictures } from './pictures.ts';
+
+const IDLE_SECONDS = 15;
+
+const idle: Measure =
+  async ({ dist }) =>
+  (browser) =>
+    inView(browser, dist, '#/overview', async (page) => {
+      // Past the first minute of the datacenter, and until what follows the first picture is loaded.
+      await put(page, 'transport', { kind: 'advance', ms: 120 * SECOND });
+      await put(page, 'transport', { kind: 'play' });
+      await sleep(5 * SECOND);
+      const ms = await mainThreadMs(page, () => sleep(IDLE_SECONDS * SECOND));
+      return [told('idle Overview, each second', ms / IDLE_SECONDS, 'ms', `${IDLE_SECONDS} s at 1x`)];
+    });
+
+/** At 5×: from just before the failure until the first virtual machines are available again. */
+const FAILOVER_SECONDS = 15;
+
+// This address leads to the picture of the cluster in every release.
+const failover: Measure =
+  async ({ dist }) =>
+  (browser) =>
+    inView(browser, dist, '#/map', async (page) => {
+      await put(page, 'datacenter', { scenario: withOrders(manyMachines(), powerLoss('HVNODE05')) });
+      await put(page, 'transport', { kind: 'pause' });
+      await put(page, 'transport', { kind: 'speed', speed: 5 });
+      await sleep(3 * SECOND);
+      await put(page, 'transport', { kind: 'play' });
+      const ms = await mainThreadMs(page, () => sleep(FAILOVER_SECONDS * SECOND));
+      const how = `12 nodes, 120 VMs, ${FAILOVER_SECONDS} s at 5x`;
+      return [told('failover on the picture, each second', ms / FAILOVER_SECONDS, 'ms', how)];
+    });
+
+export const PAGE_MEASURES: Record<string, Measure> = { idle, failover, pictures, clicks };

@@ -1,0 +1,63 @@
+/** What the measures of the console share. They use only addresses, roles and the API, so that they fit older builds, too. */
+import type { Browser, Page } from '@playwright/test';
+import { Lab } from '../../e2e/console.ts';
+import { withPage, withServer } from '../chromium.ts';
+import type { Row } from '../row.ts';
+
+/** A folder with the project, and its build. */
+export type Checkout = { root: string; dist: string };
+
+/** Prepares what a checkout needs, and returns a function that measures once. */
+export type Measure = (checkout: Checkout) => Promise<(browser: Browser) => Promise<Row[]>>;
+
+/** Opens a view in a new profile that saves data, so that no parts are loaded in the background. */
+export const inView = <T>(
+  browser: Browser,
+  dist: string,
+  hash: string,
+  use: (page: Page) => Promise<T>,
+): Promise<T> =>
+  withServer(dist, (url) =>
+    withPage(browser, async (page) => {
+      page.setDefaultTimeout(120_000);
+      await page.addInitScript(() =>
+        Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+      );
+      await page.goto(url + hash);
+      await page.getByRole('timer').first().waitFor();
+      return use(page);
+    }),
+  );
+
+export const put = async (page: Page, path: string, body: object): Promise<void> => {
+  // The service worker controls the page a moment before it answers for the API.
+  await new Lab(page).read('/transport');
+  await page.evaluate(
+    async ([address, text]) => {
+      const headers = { 'Content-Type': 'application/json', 'If-Match': '*' };
+      const answer = await fetch(address, { method: 'PUT', headers, body: text });
+      if (!answer.ok) throw new Error(`${answer.status} ${await answer.text()}`);
+    },
+    [`api/v1/${path}`, JSON.stringify(body)],
+  );
+};
+
+/** The milliseconds of processor time that the main thread uses meanwhile. Other load hardly changes them. */
+export const mainThreadMs = async (page: Page, meanwhile: () => Promise<unknown>): Promise<number> => {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const used = async () => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'TaskDuration')!.value * 1_000;
+  };
+  const before = await used();
+  await meanwhile();
+  const ms = (await used()) - before;
+  await session.detach();
+  return ms;
+};
+
+export const median = (values: readonly number[]): number => {
+  const sorted = values.toSorted((a, b) => a - b);
+  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
+};

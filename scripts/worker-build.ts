@@ -8,6 +8,7 @@
  */
 import { basename, dirname, resolve } from 'node:path';
 import { build, normalizePath, type Plugin, type ResolvedConfig, type Rolldown } from 'vite';
+import { chunkGroups } from './chunk-groups.ts';
 
 type Options = {
   /** The folder whose modules the page imports from the workers' build. */
@@ -21,28 +22,6 @@ const WORKER_URL = /new URL\(['"]([^'"]+\.worker\.ts)['"], import\.meta\.url\)/g
 
 /** Stands for an entry in the page's code until the name of its file is known. */
 const PLACEHOLDER = /worker-build:([\w./-]+)/g;
-
-/** Collects what each of `chunks` imports, directly or not. */
-function chunkGroups(root: string, chunks: Options['chunks']) {
-  const groups = Object.entries(chunks).map(([name, file]) => ({ name, file, modules: new Set<string>() }));
-  const plugin: Plugin = {
-    name: 'chunk-groups',
-    buildEnd() {
-      for (const { file, modules } of groups) {
-        modules.add(normalizePath(resolve(root, file)));
-        for (const id of modules) this.getModuleInfo(id)?.importedIds.forEach((next) => modules.add(next));
-      }
-    },
-  };
-  return {
-    plugin,
-    // The code that starts a worker stays in its entry, because others import these chunks.
-    groups: groups.map(({ name, modules }) => ({
-      name,
-      test: (id: string) => modules.has(id) && !id.endsWith('.worker.ts'),
-    })),
-  };
-}
 
 async function buildEntries(page: ResolvedConfig, entries: string[], { chunks, plugins }: Options) {
   const { root, mode, logLevel } = page;

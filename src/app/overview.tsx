@@ -1,5 +1,5 @@
 /** The Overview, with the picture of the datacenter and its charts. */
-import { DetailsLine } from '../features/map/selection-details.tsx';
+import { DetailsLine } from '../features/map/later-parts.tsx';
 import { useLiveMap, type LiveMapProps } from '../features/map/use-live-map.tsx';
 import { OverviewView, type OverviewDoors } from '../features/overview/overview-view.tsx';
 import { later } from '../ui/later.tsx';

@@ -5,8 +5,11 @@
 import { plugObstacle } from '../domain/machines/disk-places.ts';
 import { groupState, unsettledAs, type Group } from '../domain/records/groups.ts';
 import { type Vm } from '../domain/records/virtual-machines.ts';
-import { refusalText, type Refusal } from '../domain/refusals.ts';
-import { reasonAndNext } from '../domain/refusals/refusal-info.ts';
+import type { Refusal } from '../domain/refusals.ts';
+import { groupRefusals } from '../domain/refusals/groups.ts';
+import { filled, reasonAndNext } from '../domain/refusals/refusal-info.ts';
+import { virtualMachineRefusals } from '../domain/refusals/virtual-machines.ts';
+import { vmwareRefusals } from '../domain/refusals/vmware.ts';
 import { FILE_WORK, isBlocked, vmHost, vmStatus } from '../domain/machines/vm-status.ts';
 import { hasHa, inSameEsxCluster } from '../domain/vmware/esx.ts';
 import type { Tables } from './datacenter-store.ts';
@@ -15,9 +18,14 @@ import { busyWithBackup } from '../domain/backup/backup.ts';
 import { can } from '../domain/versions.ts';
 import { DEFAULT_OS } from '../domain/cluster-os.ts';
 
+/** The first picture needs this file. The texts of all refusals would add 10 kB to it. */
+const TEXTS = { ...groupRefusals, ...virtualMachineRefusals, ...vmwareRefusals };
+
+export type Obstacle = Refusal<keyof typeof TEXTS>;
+
 type Read = Pick<Tables, 'clusters' | 'groups' | 'nodes' | 'hosts' | 'resources'>;
 
-const refuse = (because: Refusal['because'], facts: Refusal['facts']): Refusal => ({
+const refuse = (because: Obstacle['because'], facts: Obstacle['facts']): Obstacle => ({
   ok: false,
   because,
   field: 'vm',
@@ -30,7 +38,7 @@ const groupOf = (vm: Vm, { groups }: Read): Group | undefined =>
 const stateOf = (group: Group, { resources }: Read) =>
   groupState(group.resources.map((id) => resources.get(id)?.state ?? 'Offline'));
 
-const withoutQuorum = (group: Group, { clusters }: Read): Refusal | null => {
+const withoutQuorum = (group: Group, { clusters }: Read): Obstacle | null => {
   const cluster = clusters.get(group.cluster);
   if (!cluster || cluster.component !== null) return null;
   return refuse('no-quorum', { cluster: cluster.name, why: 'is not running' });
@@ -38,7 +46,7 @@ const withoutQuorum = (group: Group, { clusters }: Read): Refusal | null => {
 
 const TRANSIENT: ReadonlySet<Vm['phase']['kind']> = new Set(['starting', 'saving', 'restoring', 'stopping']);
 
-const busy = (vm: Vm, group: Group | undefined, tables: Read): Refusal | null => {
+const busy = (vm: Vm, group: Group | undefined, tables: Read): Obstacle | null => {
   const transient = TRANSIENT.has(vm.phase.kind);
   if (vm.move) return refuse('operation-pending', { group: vm.name, state: 'moving with its files' });
   const backup = busyWithBackup(vm.backupWork);
@@ -58,18 +66,18 @@ const busy = (vm: Vm, group: Group | undefined, tables: Read): Refusal | null =>
 };
 
 /** The management service of the host that it is on, or would start on, answers. */
-const unmanaged = (vm: Vm, group: Group | undefined, { hosts, nodes }: Read): Refusal | null => {
+const unmanaged = (vm: Vm, group: Group | undefined, { hosts, nodes }: Read): Obstacle | null => {
   const owner = group?.owner ? nodes.get(group.owner)?.host : undefined;
   const host = hosts.get(vmHost(vm.phase) ?? owner ?? vm.lastHost);
   return host?.vmms === 'stopped' ? refuse('vmms-stopped', { vm: vm.name, host: host.name }) : null;
 };
 
-const notRunning = (vm: Vm, orPaused = false): Refusal | null =>
+const notRunning = (vm: Vm, orPaused = false): Obstacle | null =>
   vm.phase.kind === 'running' || (orPaused && vm.phase.kind === 'paused')
     ? null
     : refuse('vm-not-running', { vm: vm.name, state: vmStatus(vm.phase) });
 
-const noHost = (vm: Vm, group: Group | undefined, { nodes, hosts, resources }: Read): Refusal | null => {
+const noHost = (vm: Vm, group: Group | undefined, { nodes, hosts, resources }: Read): Obstacle | null => {
   if (!group) {
     const own = hosts.get(vm.lastHost)!;
     const homes = hasHa(vm, own) ? [...hosts.values()].filter((it) => inSameEsxCluster(own, it)) : [own];
@@ -85,17 +93,17 @@ const noHost = (vm: Vm, group: Group | undefined, { nodes, hosts, resources }: R
 };
 
 /** A failure that the cluster has not looked at yet. */
-const unnoticed = (vm: Vm, { resources }: Read): Refusal | null =>
+const unnoticed = (vm: Vm, { resources }: Read): Obstacle | null =>
   vm.resource !== null && resources.get(vm.resource)?.state === 'Online'
     ? refuse('failure-not-noticed', { vm: vm.name })
     : null;
 
-const notStartable = (vm: Vm, group: Group | undefined, tables: Read): Refusal | null =>
+const notStartable = (vm: Vm, group: Group | undefined, tables: Read): Obstacle | null =>
   vm.phase.kind === 'off' || vm.phase.kind === 'saved'
     ? (noHost(vm, group, tables) ?? unnoticed(vm, tables))
     : refuse('vm-not-stopped', { vm: vm.name, state: vmStatus(vm.phase) });
 
-const deaf = (vm: Vm): Refusal | null => {
+const deaf = (vm: Vm): Obstacle | null => {
   if (!vm.integrationServices) return refuse('no-integration-services', { vm: vm.name });
   if (!vm.integration.shutdown) return refuse('shutdown-component-off', { vm: vm.name });
   if (vm.phase.kind !== 'running') return null;
@@ -105,24 +113,24 @@ const deaf = (vm: Vm): Refusal | null => {
   return kind === 'shuttingDown' ? refuse('guest-not-ready', { vm: vm.name, state: 'shutting down' }) : null;
 };
 
-const notOnline = (group: Group, tables: Read): Refusal | null =>
+const notOnline = (group: Group, tables: Read): Obstacle | null =>
   // Thousands may be selected, and nearly all of them are.
   group.resources.every((id) => tables.resources.get(id)?.state === 'Online')
     ? null
     : refuse('group-not-online', { group: group.name, state: stateOf(group, tables) });
 
-const notAlone = (group: Group, tables: Read): Refusal | null => {
+const notAlone = (group: Group, tables: Read): Obstacle | null => {
   const count = group.resources.filter((id) => tables.resources.get(id)?.type === 'Virtual Machine').length;
   return count > 1 ? refuse('several-in-group', { group: group.name, count }) : null;
 };
 
 /** What asks for more than any move does. */
-const beforeR2 = (group: Group | undefined, { clusters }: Read): Refusal | null => {
+const beforeR2 = (group: Group | undefined, { clusters }: Read): Obstacle | null => {
   const cluster = group && clusters.get(group.cluster);
   return cluster && !can(cluster.os, 'liveMigration') ? refuse('needs-r2', { cluster: cluster.name }) : null;
 };
 
-const ofOrder = (order: VmOrder, vm: Vm, group: Group | undefined, tables: Read): Refusal | null => {
+const ofOrder = (order: VmOrder, vm: Vm, group: Group | undefined, tables: Read): Obstacle | null => {
   switch (order) {
     case 'startVm':
       return notStartable(vm, group, tables);
@@ -155,11 +163,11 @@ const ofOrder = (order: VmOrder, vm: Vm, group: Group | undefined, tables: Read)
 };
 
 /** What stands against every order alike: it is asked once for a machine, however many orders are asked about. */
-const ofAll = (vm: Vm, group: Group | undefined, tables: Read): Refusal | null =>
+const ofAll = (vm: Vm, group: Group | undefined, tables: Read): Obstacle | null =>
   (group && withoutQuorum(group, tables)) ?? busy(vm, group, tables) ?? unmanaged(vm, group, tables);
 
 /** The same checks in the same order as the datacenter makes them; null for an order that nothing stands against. */
-export const obstacles = (orders: readonly VmOrder[], vm: Vm, tables: Read): (Refusal | null)[] => {
+export const obstacles = (orders: readonly VmOrder[], vm: Vm, tables: Read): (Obstacle | null)[] => {
   const group = groupOf(vm, tables);
   const common = ofAll(vm, group, tables);
   return orders.map((order) => {
@@ -172,13 +180,13 @@ export const obstacles = (orders: readonly VmOrder[], vm: Vm, tables: Read): (Re
 };
 
 /** What keeps its virtual hard disks as they are. */
-export const diskObstacle = ({ name: vm, phase, checkpoints }: Vm): Refusal | null => {
+export const diskObstacle = ({ name: vm, phase, checkpoints }: Vm): Obstacle | null => {
   if (phase.kind !== 'off') return refuse('disk-in-use', { vm, state: vmStatus(phase) });
   return checkpoints.length === 0 ? null : refuse('disk-has-checkpoints', { vm, count: checkpoints.length });
 };
 
 /** What keeps it from getting a disk, or from losing one: on SCSI it may run. */
-export const plugging = (vm: Vm, tables: Read): Refusal | null => {
+export const plugging = (vm: Vm, tables: Read): Obstacle | null => {
   const group = groupOf(vm, tables);
   const common = ofAll(vm, group, tables);
   if (common !== null) return common;
@@ -192,4 +200,5 @@ export const plugging = (vm: Vm, tables: Read): Refusal | null => {
 };
 
 /** Reason and next step, for an entry that can't be chosen. */
-export const obstacleText = (obstacle: Refusal): string => reasonAndNext(refusalText(obstacle));
+export const obstacleText = ({ because, facts }: Obstacle): string =>
+  reasonAndNext(filled(TEXTS[because], facts));

@@ -246,7 +246,7 @@ describe('cards', () => {
       const { engine } = opened({ nodes: 4, vmsPerNode: 2, os });
       fireEvent.click(thing(/^VM01/));
       expect(entries()).toEqual([way, 'Crash the guest (blue screen)', 'Hang the guest', 'Show details']);
-      expect(stage().getAllByText('Move here')).toHaveLength(3);
+      expect(await stage().findAllByText('Move here')).toHaveLength(3);
       const here = await stage().findByRole('button', { name: /^Move here: VM01 to NODE3\. About/ });
       const told = here.title;
       fireEvent.click(here);

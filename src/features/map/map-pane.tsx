@@ -4,7 +4,7 @@ import { formatQuantity } from '../../format/format.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { ToolButton } from '../../ui/tool-button.tsx';
-import { DetailsLine } from './selection-details.tsx';
+import { DetailsLine } from './later-parts.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { HeatMap } from './heat-map.tsx';
 import { layersWithRoom } from './layout.ts';

@@ -7,7 +7,7 @@ import { formatQuantity } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import type { Heartbeats } from '../../explain/picture/heartbeats.ts';
 import { NO_POWER } from '../../explain/picture/host-rows.ts';
-import { MoveHere } from './drop-downtime.tsx';
+import { MoveHere } from './later-parts.tsx';
 import type { Layout } from './layout.ts';
 import { freeHeight, Squares, Tiles } from './machines.tsx';
 import type { NodeRow } from './node-rows.ts';

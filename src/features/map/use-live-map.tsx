@@ -23,7 +23,7 @@ import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
 import type { Point } from './geometry.ts';
 import { MapPane } from './map-pane.tsx';
-import { SelectedDetails } from './selection-details.tsx';
+import { SelectedDetails } from './later-parts.tsx';
 import { mapViewActions } from './view-actions.ts';
 
 export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &

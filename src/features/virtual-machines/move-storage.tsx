@@ -5,7 +5,7 @@ import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import type { MoveChoice, MoveForecast } from '../../domain/machines/vm-move.ts';
 import { formatMB } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
-import { obstacleText } from '../../store/vm-obstacles.ts';
+import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
 import { FormRow, gigabytesAsMB, GigabytesInput, NOT_GIGABYTES } from '../../ui/form-row.tsx';
 
 /** `size` is the text in the field for a new LUN. */
@@ -36,7 +36,7 @@ export const choiceOf = (vm: VmId, to: HostId | null, storage: Storage | undefin
 };
 
 export const problemAt = ({ refusal }: Offered, ...fields: string[]): string | undefined =>
-  refusal && fields.includes(refusal.field) ? obstacleText(refusal) : undefined;
+  refusal && fields.includes(refusal.field) ? reasonAndNext(refusalText(refusal)) : undefined;
 
 type MoveStorageProps = {
   storage: Storage;

@@ -1,16 +1,15 @@
 /** The entries that open a form about one virtual machine. */
 import type { CommandName } from '../../client/order.tsx';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { Refusal } from '../../domain/refusals.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { diskObstacle, obstacleText, plugging } from '../../store/vm-obstacles.ts';
+import { diskObstacle, obstacleText, plugging, type Obstacle } from '../../store/vm-obstacles.ts';
 import type { Action } from '../../ui/action.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import { esxObstacle } from './esx-actions.ts';
 
 export type OpenForm = (name: CommandName, on: string) => void;
 
-const textOf = (obstacle: Refusal | null) => (obstacle ? obstacleText(obstacle) : undefined);
+const textOf = (obstacle: Obstacle | null) => (obstacle ? obstacleText(obstacle) : undefined);
 
 /** `blocked`: why none of the forms can be opened. */
 export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string | undefined) => {

@@ -1,4 +1,5 @@
 /** The headline. In an untouched datacenter, a failover is one click away. */
+import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useServiceTroubles } from '../../client/services.ts';
 import { isFirstResult, isUntouched, useInject } from '../../explain/first-failover.ts';
@@ -84,9 +85,13 @@ export const focusSentence = (): void => document.querySelector<HTMLElement>('.h
 export function FirstButton() {
   const victim = useDerived(firstVictim);
   const readOnly = useReadOnly();
-  const inject = useInject(useOrder());
+  const order = useOrder();
+  // On a slow network the first action takes seconds. A second press would be refused: the power is already off.
+  const [isSent, setSent] = useState(false);
+  const inject = useInject((name, args) => order(name, args).finally(() => setSent(false)));
   if (!victim) return null;
   const kill = () => {
+    setSent(true);
     focusSentence();
     inject({ kind: 'nodePowerLoss', host: victim.id });
   };
@@ -96,8 +101,7 @@ export function FirstButton() {
       icon="bolt"
       disabled={readOnly !== undefined}
       title={readOnly}
-      // The second half of a double-click would be refused: the power is already off.
-      onClick={({ detail }) => detail < 2 && kill()}
+      onClick={({ detail }) => detail < 2 && !isSent && kill()}
     >
       <span className="overview-line">Cut the power to {victim.name}</span>
     </Button>

@@ -4,8 +4,10 @@ import { msw } from 'msw/vite';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
+import { chunkGroups } from './scripts/chunk-groups.ts';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
+import { still } from './scripts/still/plugin.ts';
 import { workerBuild } from './scripts/worker-build.ts';
 import { parseScenarioText } from './src/scenario/parse.ts';
 
@@ -78,6 +80,10 @@ const SELDOM_FIRST =
 /** Many parts export something, and each small file of the door would be an entry in their lists. */
 const DOOR = /src[\\/]ui[\\/]door[\\/](let-out|use-let-out|copy-out)/;
 
+const overview = chunkGroups(fileURLToPath(new URL('.', import.meta.url)), {
+  overview: 'src/app/overview.tsx',
+});
+
 export default defineConfig({
   // Relative, so that one build runs from any folder of any static host.
   base: './',
@@ -86,6 +92,8 @@ export default defineConfig({
     msw({ mode: 'worker-only' }),
     firstDatacenter(),
     relaxPolicyInDevelopment(),
+    overview.plugin,
+    still([firstDatacenter()]),
     workerBuild({
       shared: 'src/engine',
       chunks: { simulation: 'src/worker/simulation.worker.ts', desk: 'src/engine/desk.ts' },
@@ -117,6 +125,7 @@ export default defineConfig({
           groups: [
             // What the page needs at once is one file: twenty small ones compress worse and need more requests.
             { name: 'first', tags: ['$initial'] },
+            ...overview.groups,
             { name: 'door', test: DOOR },
           ],
         },

@@ -59,10 +59,14 @@ export class Lab {
    * takes three times the processor time of the start.
    */
   static async open(page: Page, hash = ''): Promise<Lab> {
+    await Lab.saveData(page);
+    return Lab.visit(page, hash);
+  }
+
+  static async saveData(page: Page): Promise<void> {
     await page.addInitScript(() =>
       Object.defineProperty(navigator, 'connection', { value: { saveData: true }, configurable: true }),
     );
-    return Lab.visit(page, hash);
   }
 
   /** Another window on the same datacenter. */

@@ -4,18 +4,29 @@ import { App } from './app/app.tsx';
 import { boot } from './app/boot.ts';
 import { readPlace } from './app/routing.ts';
 import { shortcutOf } from './app/shortcuts.ts';
+import { mayShowStill, replaceStill } from './app/still.ts';
 import { loadView } from './app/view.tsx';
+import { holdParts } from './ui/later.tsx';
 import { startTheme } from './ui/theme.ts';
 import { startWaitingInput } from './ui/waiting-input.ts';
 import './ui/base.css';
+import './app/still.css';
 
+const root = document.getElementById('root')!;
+const firstPicture = replaceStill(root);
+holdParts(firstPicture);
 startTheme();
 startWaitingInput(shortcutOf);
-const lab = boot();
-loadView(readPlace(location.hash.slice(1)).view);
+const lab = boot(firstPicture);
+const view = loadView(readPlace(location.hash.slice(1)).view);
 
-createRoot(document.getElementById('root')!).render(
-  <StrictMode>
-    <App lab={lab} />
-  </StrictMode>,
-);
+const draw = () =>
+  createRoot(root).render(
+    <StrictMode>
+      <App lab={lab} />
+    </StrictMode>,
+  );
+
+// A window whose view is still loading would show less than the still.
+if (mayShowStill()) void view.then(draw);
+else draw();

@@ -8,12 +8,11 @@ import {
   type DatacenterStore,
 } from '../store/datacenter-store.ts';
 import { paced } from '../store/pace.ts';
-import { idle } from '../ui/idle.ts';
 import { filesLater, type FilesLater } from './datacenters/files-later.ts';
 
 export type Lab = { store: DatacenterStore; api: Api; files: FilesLater };
 
-/** The picture needs no API: it is loaded once the first one is drawn, or with the first request. */
+/** The picture needs no API: it is loaded once the first one is drawn, and again with the next request if that fails. */
 const lazily = (start: () => Promise<Api>): { api: Api; load: () => void } => {
   let started: Promise<Api> | null = null;
   let there: Api | null = null;
@@ -35,7 +34,7 @@ const lazily = (start: () => Promise<Api>): { api: Api; load: () => void } => {
   };
 };
 
-export const boot = (): Lab => {
+export const boot = (firstPicture: Promise<void>): Lab => {
   const base = new URL('.', document.baseURI);
   const store = createDatacenterStore();
   // Read and checked while the app was built. It is fetched while the worker starts; whoever has a datacenter needs none.
@@ -48,13 +47,14 @@ export const boot = (): Lab => {
   });
   const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
   const files = filesLater(link, store, base);
-  const { api, load } = lazily(async () => (await import('./start-api.ts')).startApi(link, base, files));
-  link.onStatus((status) => applyStatus(store, status));
-  let drawn: Promise<void> | null = null;
-  link.onFrame((frame) => {
-    pace.take(frame);
-    drawn ??= idle();
-    void drawn.then(load);
+  const { api, load } = lazily(async () => {
+    await firstPicture;
+    return (await import('./start-api.ts')).startApi(link, base, files);
   });
+  link.onStatus((status) => applyStatus(store, status));
+  link.onFrame(pace.take);
+  load();
+  // Any query makes the worker load the rest of the engine, without which it checks nothing.
+  void firstPicture.then(() => link.ask('summary', {}));
   return { store, api, files };
 };

@@ -2,12 +2,15 @@
 import { use, useRef, useState } from 'react';
 import { Button } from '../ui/button.tsx';
 import { ActionsSheetContext, useIsColumn } from '../ui/column.ts';
+import { later } from '../ui/later.tsx';
 import { MenuButton } from '../ui/menu.tsx';
+import { DialogPart } from '../ui/part.tsx';
 import { placeOf } from '../ui/place-of.ts';
-import { Sheet } from '../ui/sheet.tsx';
 import { Tree } from '../ui/tree.tsx';
 import { EVERYTHING, useTree } from './navigation.tsx';
 import { VIEWS, type Place } from './routing.ts';
+
+const Sheet = later(async () => (await import('../ui/sheet.tsx')).Sheet);
 
 type ColumnBarProps = { place: Place; go: (next: Partial<Place>) => void };
 
@@ -44,7 +47,11 @@ export function ColumnBar({ place, go }: ColumnBarProps) {
           </Button>
         </>
       )}
-      {isTreeOpen && <TreeSheet place={place} go={go} onClose={closeTree} />}
+      {isTreeOpen && (
+        <DialogPart title="Hosts and storage" onClose={() => closeTree(false)}>
+          <TreeSheet place={place} go={go} onClose={closeTree} />
+        </DialogPart>
+      )}
     </>
   );
 }

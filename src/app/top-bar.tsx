@@ -6,7 +6,7 @@ import { later } from '../ui/later.tsx';
 import type { BarMenu } from '../ui/menu-parts.tsx';
 import { MenuBar, MenuButton } from '../ui/menu.tsx';
 import { Part } from '../ui/part.tsx';
-import { VersionPart } from './version-part.tsx';
+import { VersionSwitch } from './version-switch.tsx';
 import './top-bar.css';
 
 const ProButton = later(async () => (await import('../features/pro/pro-button.tsx')).ProButton);
@@ -46,7 +46,9 @@ export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
         <h1 className={isColumn ? 'ui-visually-hidden' : 'app-name'} data-may-cut>
           {name}
         </h1>
-        <VersionPart />
+        <Part name="The version" look="line" loading={null}>
+          <VersionSwitch />
+        </Part>
       </div>
       <Part name="The PRO tips" look="line" loading={null}>
         <ProButton />

@@ -15,6 +15,7 @@ import type { DatacenterState } from '../store/datacenter-store.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useReadOnly } from '../store/rows.ts';
 import { useNotify } from '../ui/notices.tsx';
+import './version-switch.css';
 
 /** After the first picture, and after the parts that are loaded ahead have begun. */
 const IDLE_MS = 2_000;

@@ -60,7 +60,7 @@ const VIEW_PARTS = {
 } satisfies Record<ViewName, unknown>;
 
 /** While the datacenter starts there is time for it. Whoever draws it is told when it does not come. */
-export const loadView = (name: ViewName): void => void VIEW_PARTS[name].load().catch(() => {});
+export const loadView = (name: ViewName): Promise<unknown> => VIEW_PARTS[name].load().catch(() => {});
 
 /** What views open or order that is no view's own. */
 type Doors = {

@@ -40,6 +40,14 @@ const loaders: (() => Promise<unknown>)[] = [];
 /** Loads something soon after the first picture, so that it is there when the server no longer is. */
 export const loadLater = (load: () => Promise<unknown>): void => void loaders.push(load);
 
+let firstPicture: Promise<void> | null = null;
+
+/** Parts that are drawn before `picture` resolves are requested only then: they would share the network and the processor with it. */
+export const holdParts = (picture: Promise<void>): void => {
+  firstPicture = picture;
+  void picture.then(() => (firstPicture = null));
+};
+
 type Later<P> = ComponentType<P> & {
   /** Fetches it before it is drawn. */
   load: () => Promise<unknown>;
@@ -49,9 +57,9 @@ type Later<P> = ComponentType<P> & {
 export const later = <P extends object>(load: () => Promise<ComponentType<P>>): Later<P> => {
   let loaded: ComponentType<P> | null = null;
   let isFailed = false;
-  const send = () => {
+  const send = (after: Promise<void> | null = null) => {
     isFailed = false;
-    const request = loadPatiently(load).then(
+    const request = (after ? after.then(() => loadPatiently(load)) : loadPatiently(load)).then(
       (part) => (loaded = part),
       (cause: unknown) => {
         isFailed = true;
@@ -67,7 +75,7 @@ export const later = <P extends object>(load: () => Promise<ComponentType<P>>): 
   function Later(props: P) {
     // Chosen once: another type in its place would begin again with empty state. After a failure nothing is requested
     // here: drawing the part again has to show that failure.
-    const [{ Part }] = useState(() => ({ Part: loaded ?? (last ??= send()).Lazy }));
+    const [{ Part }] = useState(() => ({ Part: loaded ?? (last ??= send(firstPicture)).Lazy }));
     return <Part {...props} />;
   }
   loaders.push(loadOnce);

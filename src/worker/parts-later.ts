@@ -1,6 +1,6 @@
 /**
- * The parts of the engine that the worker uses. Those for actions and queries are loaded after the first frame, or with
- * the first action.
+ * The parts of the engine that the worker uses. Those for actions and queries are loaded with the first of them. A
+ * window sends a query as soon as it has drawn its first picture.
  */
 import { HEALTHY } from '../domain/diagnosis.ts';
 import { buildWorld } from '../engine/build.ts';
@@ -52,10 +52,5 @@ export const partsLater: EngineParts = {
     return (world, changed) =>
       desk === null ? HEALTHY : (diagnoser ??= desk.createDiagnoser())(world, changed);
   },
-  checkInvariants: (world) => {
-    if (desk !== null) return desk.checkInvariants(world);
-    // The first look is too early for an answer, and a good instant to fetch what gives one.
-    void ready().catch(() => {});
-    return [];
-  },
+  checkInvariants: (world) => desk?.checkInvariants(world) ?? [],
 };

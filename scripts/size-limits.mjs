@@ -1,0 +1,9 @@
+/** `npm run size` checks these in the build, and a journey the first two in a browser. Sizes are compressed bytes. */
+export const LIMITS = {
+  /** Scripts and style sheets before the live picture. */
+  requests: 20,
+  /** The script among them. */
+  script: 360_000,
+  /** Every visitor downloads all scripts in the end. A second copy of the engine would not fit. */
+  allScripts: 2_500_000,
+};

@@ -1,0 +1,110 @@
+/** The thread that draws the still: the real console on the real worker's first frame, for several screens. */
+import { asked, setRoom, setScreen, type Screen } from './screen.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parentPort, workerData } from 'node:worker_threads';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import scenario from 'virtual:first-datacenter';
+import { App } from '../../src/app/app.tsx';
+import type { Lab } from '../../src/app/boot.ts';
+import { loadView } from '../../src/app/view.tsx';
+import { connectLink } from '../../src/link/link.ts';
+import { createPage } from '../../src/link/testing/fake-page.ts';
+import { applyFrames, applyStatus, createDatacenterStore } from '../../src/store/datacenter-store.ts';
+import { holdParts } from '../../src/ui/later.tsx';
+import { createHost } from '../../src/worker/host.ts';
+import { partsLater } from '../../src/worker/parts-later.ts';
+import { createHandClock } from '../../src/worker/testing/hand-clock.ts';
+import { createMemoryDisk } from '../../src/worker/testing/memory-journal.ts';
+import { fluidPictures, roomsOf } from './fluid.ts';
+import { joinFrames, type Frame } from './frames.ts';
+import { createSheet, stillOf } from './markup.ts';
+import type { Still } from './plugin.ts';
+
+/** One between each two breakpoints of the console. */
+const SCREENS: Screen[] = [390, 800, 1000, 1440].flatMap((width) =>
+  [false, true].map((isTouch) => ({ width, isTouch })),
+);
+
+/** The room of the picture on common screens, for each size of text in the theme: a phone and a small laptop; then a desk. */
+const ROOMS = [
+  [
+    { width: 390, height: 300 },
+    { width: 808, height: 345 },
+  ],
+  [{ width: 1400, height: 450 }],
+];
+
+const never = () => new Promise<never>(() => {});
+
+/** The clock stands, and no query is answered: as in the first picture of a visit. */
+async function firstLab(): Promise<Lab> {
+  const clock = createHandClock();
+  const journal = createMemoryDisk().journal();
+  const host = createHost({ parts: partsLater, clock, journal, locks: null, writerLock: '', build: '' });
+  const link = connectLink({ openFirst: async () => scenario }, createPage(clock, host).page);
+  const store = createDatacenterStore();
+  link.onFrame((frame) => applyFrames(store, [frame]));
+  await new Promise<void>((live) =>
+    link.onStatus((status) => {
+      applyStatus(store, status);
+      if (status.kind === 'crashed') throw new Error(status.message);
+      if (status.kind === 'live') live();
+    }),
+  );
+  return { store, api: { fetch: never, mode: () => 'page' }, files: never };
+}
+
+/** The sizes of the smallest text, with the media query in which each applies. */
+function textSizes(root: string) {
+  const theme = readFileSync(join(root, 'src/ui/theme.css'), 'utf8');
+  const [usual, large] = Array.from(theme.matchAll(/--font-size-small: (\d+)px/g), ([, px]) => Number(px));
+  const [, query] = /@media (\(.+\)) \{\s*:root \{\s*--font-size-small/.exec(theme)!;
+  return [
+    { em: usual, media: `not ${query}` },
+    { em: large, media: query },
+  ];
+}
+
+function withConsole<T>(lab: Lab, screen: Screen, look: (window: HTMLElement, pane: Element) => T): T {
+  setScreen(screen);
+  const element = document.createElement('div');
+  const root = createRoot(element, {
+    onCaughtError(error) {
+      throw error;
+    },
+  });
+  flushSync(() => root.render(<App lab={lab} />));
+  const pane = element.querySelector('.map-pane');
+  if (!pane) throw new Error(`The still has no picture, but: ${element.textContent}`);
+  const seen = look(element, pane);
+  root.unmount();
+  return seen;
+}
+
+holdParts(never());
+await loadView('overview');
+const lab = await firstLab();
+const sheet = createSheet();
+
+const pictures = withConsole(lab, SCREENS.at(-1)!, (_, pane) =>
+  textSizes(workerData as string).flatMap(({ em, media }, i) =>
+    fluidPictures(ROOMS[i], (w, h) => {
+      flushSync(() => setRoom({ w, h, em }));
+      return pane.innerHTML;
+    }).map((picture) => ({ ...picture, media })),
+  ),
+).map((picture, i) => {
+  // Where the rooms of two pictures overlap, the later one wins.
+  const shown = `#still [data-picture]{display:none}#still [data-picture="${i}"]{display:block}`;
+  sheet.add(`@media ${picture.media}{@container still ${roomsOf(picture)}{${shown}}}`);
+  const html = sheet.withoutStyles(stillOf(picture.html).innerHTML, (_, nth) => picture.styles[nth]);
+  return `<div data-picture="${i}" hidden>${html}</div>`;
+});
+
+const frames = SCREENS.map((screen) =>
+  withConsole(lab, screen, (window): Frame => ({ html: window.innerHTML, answers: [...asked] })),
+);
+const html = joinFrames(frames, pictures.join(''), sheet);
+parentPort!.postMessage({ html, css: sheet.css() } satisfies Still);

@@ -1,0 +1,42 @@
+/**
+ * The only script that the still of index.html waits for. It shows the still on a first visit of the Overview, and notes what
+ * is pressed there for `still.ts`. The build emits it alone, so it can import nothing.
+ */
+const page = document.documentElement;
+
+const isAtOverview = (): boolean => /^(#\/?(overview)?)?$/.test(location.hash);
+
+/** A theme or a folded pane would make the live window differ from the still. */
+const hasUsualLook = (): boolean =>
+  !Object.keys(localStorage).some((key) => key.startsWith('ui.')) &&
+  !matchMedia('(prefers-contrast: more)').matches;
+
+/** Every release has stored the datacenter under this name. */
+const hasDatacenter = async (): Promise<boolean> =>
+  (await indexedDB.databases()).some(
+    ({ name }) => name === `failover-lab ${new URL('.', document.baseURI).pathname}`,
+  );
+
+const hide = (): void => void delete page.dataset.still;
+
+const showOnFirstVisit = async (): Promise<void> => {
+  if (!isAtOverview() || !hasUsualLook()) return;
+  page.dataset.still = 'undecided';
+  if ((await hasDatacenter()) || !isAtOverview()) hide();
+  else page.dataset.still = 'shown';
+};
+
+let presses = 0;
+
+const notePress = (event: MouseEvent): void => {
+  const control = (event.target as Element).closest<HTMLElement>('#still [data-control]');
+  if (!control) return;
+  event.preventDefault();
+  control.dataset.pressed ??= String((presses += 1));
+};
+
+// Where storage is blocked, nobody knows what another window shows.
+showOnFirstVisit().catch(hide);
+addEventListener('hashchange', () => isAtOverview() || hide());
+// Before the console's own listener, which holds input back while it starts.
+addEventListener('click', notePress, { capture: true });

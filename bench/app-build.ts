@@ -19,12 +19,12 @@ export const buildApp = async (outDir: string): Promise<void> => {
   );
 };
 
-/** kB of JavaScript, compressed, before the first live grid: the total of `npm run size`, which may be above its limit. */
+/** kB of JavaScript, compressed, before the live picture, by `npm run size`. It may be above its limit. */
 export const weighApp = async (dist: string): Promise<number> => {
   const { stdout } = await run('scripts/size.mjs', dist).catch(
     (error: unknown) => error as { stdout: string },
   );
-  const total = /^total\s+([\d.]+) kB/m.exec(stdout);
+  const total = /^script among them\s+([\d.]+) kB/m.exec(stdout);
   if (!total) throw new Error('scripts/size.mjs told no total');
   return Number(total[1]);
 };

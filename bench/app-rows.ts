@@ -1,56 +1,10 @@
-/** What a person waits for in the built app: the first grid, and an answer of the API. */
+/** What a person waits for in the built app: an answer of the API. */
 import type { Browser, Page } from '@playwright/test';
 import { Lab } from '../e2e/console.ts';
 import { withPage } from './chromium.ts';
 import { benchFile, type Size } from './datacenter.ts';
 
-declare global {
-  var gridAt: number | undefined;
-}
-
 const GRID = '#/virtual-machines';
-const MBIT = 1_000_000 / 8;
-
-// --------------------------------------------------------------------------------------------------- cold load
-
-/** Runs in the page before everything else: notes when the first cell of a grid is there. */
-const noteGrid = () => {
-  const look = () => {
-    if (document.querySelector('[role=grid] [role=gridcell]')) globalThis.gridAt = performance.now();
-    else requestAnimationFrame(look);
-  };
-  look();
-};
-
-/** 10 Mbit/s with 40 ms, also for the workers that the page starts, and a processor four times as slow. */
-const throttle = async (page: Page): Promise<void> => {
-  const session = await page.context().newCDPSession(page);
-  const conditions = {
-    offline: false,
-    latency: 40,
-    downloadThroughput: 10 * MBIT,
-    uploadThroughput: 10 * MBIT,
-  };
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', conditions);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-};
-
-/** Milliseconds from the navigation to the first live grid, each time in a fresh profile; the median. */
-export const measureColdLoad = async (browser: Browser, url: string, rounds: number): Promise<number> => {
-  const times: number[] = [];
-  for (let round = 0; round < rounds; round += 1)
-    times.push(
-      await withPage(browser, async (page) => {
-        await throttle(page);
-        await page.addInitScript(noteGrid);
-        await page.goto(url + GRID, { waitUntil: 'commit' });
-        await page.waitForFunction(() => globalThis.gridAt !== undefined);
-        return page.evaluate(() => globalThis.gridAt!);
-      }),
-    );
-  return times.sort((a, b) => a - b)[times.length >> 1];
-};
 
 // ---------------------------------------------------------------------------------------------------- the API
 

@@ -7,10 +7,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { LIMITS } from '../scripts/size-limits.mjs';
 import { pathToWrite } from '../src/lab/typed-path.mjs';
-import { SECOND } from '../src/domain/units.ts';
 import { buildApp, weighApp } from './app-build.ts';
-import { measureColdLoad, measureRoundTrip } from './app-rows.ts';
+import { measureRoundTrip } from './app-rows.ts';
 import { PAGE_MEASURES } from './console/measures.ts';
 import { launchChromium, withServer } from './chromium.ts';
 import { engineRows, frameRows, memoryRows } from './engine-rows.ts';
@@ -70,13 +70,13 @@ const built = async (): Promise<string> => {
 const appRows = async (): Promise<Row[]> => {
   const dist = await built();
   const weight: Row = {
-    what: 'JavaScript before the first live grid, compressed',
+    what: 'JavaScript before the live picture, compressed',
     value: await weighApp(dist),
     unit: 'kB',
     better: 'less',
-    must: 280,
+    must: LIMITS.script / 1_000,
     goal: null,
-    how: 'the total of npm run size',
+    how: 'as npm run size weighs it',
   };
   return [weight, ...(await withServer(dist, rowsInApp))];
 };
@@ -86,19 +86,6 @@ const pageSections = Object.entries(PAGE_MEASURES).map(([name, measure]) => {
     (await measure({ root: join(import.meta.dirname, '..'), dist: await built() }))(browser);
   return [name, () => inBrowser(rows)] as const;
 });
-
-const coldRow = async (browser: Browser, url: string): Promise<Row> => {
-  const rounds = quick ? 1 : 5;
-  return {
-    what: 'cold load to live grid, 10 Mbit/s and 40 ms, CPU slowed four-fold',
-    value: (await measureColdLoad(browser, url, rounds)) / SECOND,
-    unit: 's',
-    better: 'less',
-    must: 2.5,
-    goal: 1.2,
-    how: `median of ${rounds}, each in a fresh profile`,
-  };
-};
 
 const roundTripRow = async (browser: Browser, url: string): Promise<Row> => {
   const commands = quick ? 40 : 400;
@@ -116,7 +103,7 @@ const roundTripRow = async (browser: Browser, url: string): Promise<Row> => {
 /** Each in a browser of its own: one that can't be measured takes none of the others with it. */
 const rowsInApp = async (url: string): Promise<Row[]> => {
   const rows: Row[] = [];
-  for (const row of [coldRow, roundTripRow, promptRow])
+  for (const row of [roundTripRow, promptRow])
     rows.push(...(await attempt(row.name, () => inBrowser(async (browser) => [await row(browser, url)]))));
   return rows;
 };

@@ -12,6 +12,7 @@ import { pathToRead } from '../src/lab/typed-path.mjs';
 import { launchChromium } from './chromium.ts';
 import { PAGE_MEASURES } from './console/measures.ts';
 import { median } from './console/page.ts';
+import { ENGINE_MEASURES } from './engine-measures.ts';
 import { shown } from './report.ts';
 import type { Row } from './row.ts';
 
@@ -60,6 +61,8 @@ const inNewBrowser = async (measure: (browser: Browser) => Promise<Row[]>): Prom
 };
 
 const measurerOf = async (root: string, name: string): Promise<() => Promise<Row[]>> => {
+  const ofEngine = Object.entries(ENGINE_MEASURES).find(([one]) => one === name)?.[1];
+  if (ofEngine) return async () => ofEngine(root);
   if (!Object.hasOwn(PAGE_MEASURES, name)) return async () => ownSection(root, name);
   const measure = await PAGE_MEASURES[name]({ root, dist: join(root, 'dist') });
   return () => inNewBrowser(measure);

@@ -122,7 +122,7 @@ export class Lab {
   async show(view: ViewTitle): Promise<void> {
     if (view === 'Validation') {
       await this.page.keyboard.press('Alt+7');
-      return this.details.getByRole('article').waitFor();
+      return this.details.getByRole('article').or(this.details.getByText('No cluster to validate')).waitFor();
     }
     if (view === 'Assessment') {
       await this.choose('File', /^Import/);

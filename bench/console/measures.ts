@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { manyMachines, powerLoss, withOrders } from '../../e2e/datacenters.ts';
 import { SECOND } from '../../src/domain/units.ts';
 import { told } from '../row.ts';
+import { firstPictureRows } from '../first-picture.ts';
 import { clicks } from './clicks.ts';
 import { inView, mainThreadMs, put, type Measure } from './page.ts';
 import { pictures } from './pictures.ts';
@@ -39,4 +40,9 @@ const failover: Measure =
       return [told('failover on the picture, each second', ms / FAILOVER_SECONDS, 'ms', how)];
     });
 
-export const PAGE_MEASURES: Record<string, Measure> = { idle, failover, pictures, clicks };
+const first: Measure =
+  async ({ dist }) =>
+  (browser) =>
+    withServer(dist, (url) => firstPictureRows(browser, url));
+
+export const PAGE_MEASURES: Record<string, Measure> = { first, idle, failover, pictures, clicks };

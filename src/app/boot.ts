@@ -1,5 +1,6 @@
 /** Puts the parts together: worker link, mirror, API. Nothing is drawn here. */
 import type { Api } from '../../mocks/browser.ts';
+import type { Transporter } from '../client/call.ts';
 import { connectLink } from '../link/link.ts';
 import {
   applyFrames,
@@ -13,11 +14,11 @@ import { filesLater, type FilesLater } from './datacenters/files-later.ts';
 export type Lab = { store: DatacenterStore; api: Api; files: FilesLater };
 
 /** The picture needs no API: it is loaded once the first one is drawn, and again with the next request if that fails. */
-const lazily = (start: () => Promise<Api>): { api: Api; load: () => void } => {
+const lazily = (ready: Promise<void>, start: () => Promise<Api>): { api: Api; load: () => void } => {
   let started: Promise<Api> | null = null;
   let there: Api | null = null;
   const load = () =>
-    (started ??= start().then(
+    (started ??= ready.then(start).then(
       (api) => (there = api),
       (error: unknown) => {
         // Whoever asks next tries again: a chunk may only have been late.
@@ -25,9 +26,11 @@ const lazily = (start: () => Promise<Api>): { api: Api; load: () => void } => {
         throw error;
       },
     ));
+  const send: Transporter = async (path, init) => (await load()).fetch(path, init);
+  send.ready = ready;
   return {
     api: {
-      fetch: async (path, init) => (await load()).fetch(path, init),
+      fetch: send,
       mode: () => there?.mode() ?? 'page',
     },
     load: () => void load().catch(() => {}),
@@ -47,10 +50,9 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   });
   const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
   const files = filesLater(link, store, base);
-  const { api, load } = lazily(async () => {
-    await firstPicture;
-    return (await import('./start-api.ts')).startApi(link, base, files);
-  });
+  const { api, load } = lazily(firstPicture, async () =>
+    (await import('./start-api.ts')).startApi(link, base, files),
+  );
   link.onStatus((status) => applyStatus(store, status));
   link.onFrame(pace.take);
   load();

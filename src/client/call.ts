@@ -4,7 +4,11 @@ import type { View } from '../api/contract/query.ts';
 import { ApiProblem, noAnswer } from './problem.ts';
 
 /** Sends a request to a path of the API. The app decides how: through a service worker or directly. */
-export type Transporter = (path: string, init?: RequestInit) => Promise<Response>;
+export type Transporter = {
+  (path: string, init?: RequestInit): Promise<Response>;
+  /** Until this resolves, requests wait, and their code is not loaded. */
+  ready?: Promise<void>;
+};
 
 export type QueryValue = string | number | readonly string[] | undefined;
 
@@ -34,6 +38,7 @@ export const callTagged = async <N extends OperationName>(
   options: CallOptions<N> = {},
 ): Promise<Tagged<AnswerOf<N>>> => {
   try {
+    await transporter.ready;
     // Loaded with the first request, like the contract, because the first view needs neither.
     const { ask } = await import('./ask.ts');
     return await ask(transporter, name, options);

@@ -82,7 +82,7 @@ test('given the still, when a host is clicked, then its card opens in the live p
   const release = await openStill(page);
   await page.locator('#still .map-node-head:visible', { hasText: 'HVNODE03' }).click();
   release();
-  await expect(page.locator('.map-card')).toContainText('HVNODE03');
+  await expect(page.locator('.picture-card')).toContainText('HVNODE03');
 });
 
 async function expectNoStill(page: Page, hash = ''): Promise<void> {

@@ -2,8 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { manyMachines, powerLoss, withOrders } from '../../e2e/datacenters.ts';
 import { SECOND } from '../../src/domain/units.ts';
-import { told } from '../row.ts';
+import { withServer } from '../chromium.ts';
 import { firstPictureRows } from '../first-picture.ts';
+import { told } from '../row.ts';
 import { clicks } from './clicks.ts';
 import { inView, mainThreadMs, put, type Measure } from './page.ts';
 import { pictures } from './pictures.ts';

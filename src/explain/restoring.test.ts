@@ -19,11 +19,11 @@ it('given a lost LUN, when its virtual machine is restored, then the headline te
   expect(timeText('2008-11-03T08:00:00', vm.lastBackup!.at)).toBe('22:00:00');
   // 2,400 of its 9,976 MB have arrived.
   expect(nextStep(vm, lab.state())).toBe('Restoring from backup 24 %, 40 MB/s.');
-  expect(Object.values(lab.headline()).join(' ')).toMatch(
+  expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
     /SQL01 is being restored from backup\. Copying takes about 3 min/,
   );
   lab.after(4 * MINUTE + 50_000);
-  expect(Object.values(lab.headline()).join(' ')).toMatch(
+  expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
     /available again after 14 min .*The restore lost 10 h 1 min of work/,
   );
 });

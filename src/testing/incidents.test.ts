@@ -168,7 +168,7 @@ it('given a machine whose host loses power while it is saved, then it is down an
   after(10 * SECOND);
   inject({ kind: 'nodePowerLoss', host: engine.world.vms[vm].lastHost });
   after(7 * MINUTE);
-  expect(Object.values(headline()).join(' ')).toContain('It failed while being saved');
+  expect(`${headline().sentence} ${headline().detail}`).toContain('It failed while being saved');
   expect(answer(engine, 'recoveryPlan', {}).back).toEqual([vm]);
 });
 

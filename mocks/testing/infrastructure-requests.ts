@@ -1,4 +1,13 @@
 /** A good request for each operation that sets up hosts, host groups and clusters. */
+import { readFileSync } from 'node:fs';
+
+const scenario: unknown = JSON.parse(
+  readFileSync(new URL('../../public/datacenters/reference.json', import.meta.url), 'utf8'),
+);
+const IN_REFERENCE: [request: string, body: object, waitMs: number][] = [
+  ['PUT /datacenter', { scenario, seed: 'infrastructure' }, 0],
+];
+
 export const INFRASTRUCTURE_REQUESTS = {
   configureHeartbeat: { path: '/clusters/cluster:1/heartbeat', body: { threshold: 10 } },
   heartbeat: { path: '/clusters/cluster:1/heartbeat' },
@@ -6,6 +15,11 @@ export const INFRASTRUCTURE_REQUESTS = {
   networkRole: { path: '/networks/network:2/role' },
   clusterProposal: { path: '/cluster-proposal?node=host:4' },
   createCluster: { path: '/clusters', body: { name: 'NEW', nodes: ['host:4'], ignoreFailedTests: true } },
+  createGuestCluster: {
+    path: '/guest-clusters',
+    body: { name: 'SQL', kind: 'sql-server-fci', members: ['vm:4', 'vm:5'] },
+    before: IN_REFERENCE,
+  },
   addHost: { path: '/hosts', body: { name: 'ADDED' } },
   removeHost: { path: '/hosts/host:5/remove', body: {} },
   createHostGroup: { path: '/host-groups', body: { name: 'Rack 1', parent: 'hostGroup:1' } },

@@ -146,6 +146,10 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     'POST /sites/site:1/failover {"to":null,"forced":true,"updateDns":true}',
   ],
   updateSiteAddresses: [{ site: 'site:2' }, 'POST /sites/site:2/update-addresses {}'],
+  createGuestCluster: [
+    { name: 'SQL', kind: 'sql-server-fci', members: ['vm:1', 'vm:2'], lun: null, keepApart: true },
+    'POST /guest-clusters {"name":"SQL","kind":"sql-server-fci","members":["vm:1","vm:2"],"lun":null,"keepApart":true}',
+  ],
   changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
   configurePlacement: [{ cpuWeight: 9 }, 'POST /placement/settings {"cpuWeight":9}'],
   configureHostReserves: [{ host: 'host:1', memoryMB: 512 }, 'POST /hosts/host:1/reserves {"memoryMB":512}'],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { REDESIGNS } from './testing/random-orders.ts';
 import { randomRun } from './testing/random-run.ts';
 import { addTally, COLUMNS, newTally, sorted } from './testing/tally.ts';
 import { sampleSize } from '../testing/sample-size.ts';
@@ -30,4 +31,14 @@ it('given an isolated node with two groups of one anti-affinity class, when it c
   const { wrong, tally } = randomRun('run-751', { heal: true });
   expect(wrong).toEqual([]);
   expect(sorted(tally.facts).map(([kind]) => kind)).toContain('groupMonitored');
+});
+
+it('given random runs in which the design is changed often, then no invariant is broken', () => {
+  const also = Array.from({ length: 8 }, () => REDESIGNS).flat();
+  const results = Array.from({ length: sampleSize(10, 300) }, (_, i) =>
+    randomRun(`redesign-${i}`, { heal: true, also }),
+  );
+  expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
+  const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
+  expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated']));
 });

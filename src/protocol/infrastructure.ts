@@ -29,6 +29,8 @@ export type InfrastructureCommands = {
   };
   /** It can be refused for whatever keeps a node from joining, or a LUN from becoming a witness. */
   createCluster: { args: InfrastructureArgs['createCluster']; ok: { job: JobId }; no: RefusalCode };
+  /** It can be refused for whatever keeps a LUN from being created, too. */
+  createGuestCluster: { args: InfrastructureArgs['createGuestCluster']; ok: { job: JobId }; no: RefusalCode };
   addHost: {
     args: InfrastructureArgs['addHost'];
     ok: { job: JobId };

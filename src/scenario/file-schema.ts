@@ -7,7 +7,7 @@ import { LARGEST_DISK_MB, USUAL_CHANGES_MB } from '../domain/machines/virtual-di
 import { APPS, GUESTS, type AppKey, type GuestKey } from '../domain/machines/guests.ts';
 import { MPIO_POLICIES } from '../domain/storage/mpio.ts';
 import { POWER_PLANS } from '../domain/hosts/power.ts';
-import { GUEST_CLUSTERS, type GuestClusterKind } from '../domain/clusters/guest-clusters.ts';
+import { GUEST_CLUSTER_KINDS, GUEST_NODES } from '../domain/clusters/guest-clusters.ts';
 import { LARGEST } from '../domain/versions.ts';
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
 import { assumptions } from './assumption-schema.ts';
@@ -368,8 +368,8 @@ const vm = z.strictObject({
 
 const guestCluster = z.strictObject({
   name,
-  kind: oneOf(keysOf<GuestClusterKind>(GUEST_CLUSTERS)),
-  members: list(name, 16, 2).meta({
+  kind: oneOf(GUEST_CLUSTER_KINDS),
+  members: list(name, GUEST_NODES.most, GUEST_NODES.least).meta({
     description: 'Its nodes: virtual machines, in the order in which they take over the application',
   }),
   active: name

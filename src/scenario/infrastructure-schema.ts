@@ -1,6 +1,7 @@
 /** Schema of host groups, and of the timed actions that set up hosts, host groups and clusters. */
 import { z } from 'zod';
 import { HEARTBEAT_SETTINGS } from '../domain/clusters/cluster-networks.ts';
+import { GUEST_CLUSTER_KINDS, GUEST_NODES } from '../domain/clusters/guest-clusters.ts';
 import { OS_KEYS } from '../domain/cluster-os.ts';
 import { FABRIC_NAMES } from '../domain/storage/fabric-names.ts';
 import { HOST_LIMITS } from '../domain/hosts/new-host.ts';
@@ -82,6 +83,21 @@ export const infrastructureOrders = [
       .boolean()
       .default(false)
       .meta({ description: 'Create the cluster even if a validation test fails' }),
+  }),
+  z.strictObject({
+    at,
+    do: z.literal('createGuestCluster'),
+    name,
+    kind: oneOf(GUEST_CLUSTER_KINDS),
+    members: list(name, GUEST_NODES.most, GUEST_NODES.least).meta({
+      description: 'Its nodes: running virtual machines. The application starts on the first one',
+    }),
+    lun: name.optional().meta({
+      description: 'The disk that its nodes share over iSCSI; default: a new LUN, or none for exchange-ccr',
+    }),
+    keepApart: z.boolean().default(true).meta({
+      description: 'Put its nodes in the same anti-affinity class, so that they fail over to different hosts',
+    }),
   }),
   z.strictObject({
     at,

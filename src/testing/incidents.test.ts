@@ -7,7 +7,7 @@ import { answer } from '../engine/answers/queries.ts';
 import { incidentsIn } from '../engine/business/incidents.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { diceOf } from '../engine/testing/dice.ts';
-import { ORDERS } from '../engine/testing/random-orders.ts';
+import { ORDER_NAMES, ORDERS } from '../engine/testing/random-orders.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import { vmNamed } from '../engine/testing/run.ts';
 import { reasonsIn } from '../explain/down.ts';
@@ -200,7 +200,7 @@ const LIKELY: readonly CommandName[] = [
 ];
 /** New figures price an incident again, and the users and shares of services are such figures. */
 const REPRICING: readonly CommandName[] = ['configureMoney', 'changeService'];
-const ACTIONS = (Object.keys(ORDERS) as CommandName[]).filter((name) => !REPRICING.includes(name));
+const ACTIONS = ORDER_NAMES.filter((name) => !REPRICING.includes(name));
 
 /** Watches the records at each settled instant, and notes when the first machine fails and the last is back. */
 const watchFailures = (engine: Engine) => {

@@ -63,6 +63,7 @@ export const MANUAL_PAGES = {
     'New guest OS profile',
     'Remove library item',
   ],
+  'managing/guest-clusters.html': ['Create guest cluster'],
   'managing/replication-and-backup.html': [
     'Change replication',
     'Resynchronize replication',

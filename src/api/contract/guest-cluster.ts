@@ -1,9 +1,8 @@
 /** Guest clusters in answers of the API. */
 import {
-  GUEST_CLUSTERS,
+  GUEST_CLUSTER_KINDS,
   type ApplicationPhase,
   type GuestCluster,
-  type GuestClusterKind,
   type GuestDiskTrouble,
   type GuestMember,
 } from '../../domain/clusters/guest-clusters.ts';
@@ -46,7 +45,7 @@ const member = z.object({
 export const guestClusterSchema = shows<GuestCluster>()({
   id: guestClusterId,
   name: z.string(),
-  kind: z.enum(Object.keys(GUEST_CLUSTERS) as GuestClusterKind[]),
+  kind: z.enum(GUEST_CLUSTER_KINDS),
   quorumModel: z.enum(['NM', 'NDM', 'NFSM']),
   members: z.array(member),
   lun: lunId.nullable().meta({

@@ -1,6 +1,7 @@
 /** The operations that set up hosts, host groups and clusters. */
 import { clusterResiliencyShape } from './resiliency.ts';
 import { HEARTBEAT_SETTINGS, NETWORK_ROLES } from '../../domain/clusters/cluster-networks.ts';
+import { GUEST_CLUSTER_KINDS, GUEST_CLUSTERS, GUEST_NODES } from '../../domain/clusters/guest-clusters.ts';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
 import { FABRIC_NAMES } from '../../domain/storage/fabric-names.ts';
 import type { HeartbeatSettings } from '../../domain/hosts/infrastructure.ts';
@@ -10,7 +11,7 @@ import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { hostSchema } from './hardware.ts';
-import { clusterId, hostGroupId, hostId, lunId, networkId } from './ids.ts';
+import { clusterId, hostGroupId, hostId, lunId, networkId, vmId } from './ids.ts';
 import { newName, witnessShare } from './names.ts';
 import { operation } from './operation.ts';
 import { whole, z } from './schema.ts';
@@ -96,6 +97,30 @@ const clusterBody = z.strictObject({
   }),
 });
 
+const guestClusterBody = z.strictObject({
+  name: name('The name under which clients reach the application'),
+  kind: z.enum(GUEST_CLUSTER_KINDS).meta({
+    title: 'Type',
+    description:
+      'With continuous replication, each node has its own copy of the data. The others share a disk',
+    'x-words': Object.fromEntries(GUEST_CLUSTER_KINDS.map((kind) => [kind, GUEST_CLUSTERS[kind].label])),
+  }),
+  members: z.array(vmId).min(GUEST_NODES.least).max(GUEST_NODES.most).meta({
+    title: 'Nodes',
+    description:
+      'Running virtual machines with the same Windows Server, and with this application or none. The first one becomes the active node',
+  }),
+  lun: orNull(
+    lunId,
+    'Shared disk',
+    'An unused LUN, which the guests reach over iSCSI; null: a new LUN, if the type needs one',
+  ),
+  keepApart: z.boolean().default(true).meta({
+    title: 'Keep on different hosts',
+    description: 'Highly available nodes get a common anti-affinity class. No node is moved now',
+  }),
+});
+
 const likeIt = <T extends z.ZodType>(schema: T, title: string, description: string, more?: object) =>
   orNull(schema, title, `${description}; null: like the other host`, more);
 
@@ -160,6 +185,12 @@ export const INFRASTRUCTURE_DETAILS = {
     summary: 'Create cluster: hosts that are in no cluster are validated, then form a new failover cluster',
     body: clusterBody,
   },
+  createGuestCluster: {
+    tag: 'Virtual machines',
+    summary:
+      'Create guest cluster: virtual machines become the nodes of their own failover cluster. Their application is unavailable until it has started on the first node',
+    body: guestClusterBody,
+  },
   addHost: {
     tag: 'Hosts',
     summary:
@@ -189,6 +220,7 @@ export const infrastructureArgs = {
   configureHeartbeat: z.object({ cluster: clusterId, ...heartbeatBody.shape }),
   changeNetworkRole: z.object({ network: networkId, ...roleBody.shape }),
   createCluster: z.object(clusterBody.shape),
+  createGuestCluster: z.object(guestClusterBody.shape),
   addHost: z.object(hostBody.shape),
   removeHost: z.object({ host: hostId }),
   createHostGroup: z.object(groupBody.shape),

@@ -17,18 +17,36 @@ export type GuestClusterProfile = {
   app: AppKey;
   /** True: the data is on shared disks. False: each node has its own copy. */
   sharedStorage: boolean;
+  /** The most nodes that the application supports. */
+  mostNodes: number;
 };
 
 export const GUEST_CLUSTERS: Record<GuestClusterKind, GuestClusterProfile> = {
-  'sql-server-fci': { label: 'SQL Server 2008 failover cluster', app: 'sql-server', sharedStorage: true },
-  'exchange-scc': { label: 'Exchange 2007 single copy cluster', app: 'exchange', sharedStorage: true },
+  'sql-server-fci': {
+    label: 'SQL Server 2008 failover cluster',
+    app: 'sql-server',
+    sharedStorage: true,
+    mostNodes: 16,
+  },
+  'exchange-scc': {
+    label: 'Exchange 2007 single copy cluster',
+    app: 'exchange',
+    sharedStorage: true,
+    mostNodes: 8,
+  },
   'exchange-ccr': {
     label: 'Exchange 2007 cluster continuous replication',
     app: 'exchange',
     sharedStorage: false,
+    mostNodes: 2,
   },
-  'file-server': { label: 'File server cluster', app: 'file-server', sharedStorage: true },
+  'file-server': { label: 'File server cluster', app: 'file-server', sharedStorage: true, mostNodes: 16 },
 };
+
+export const GUEST_CLUSTER_KINDS = Object.keys(GUEST_CLUSTERS) as [GuestClusterKind, ...GuestClusterKind[]];
+
+/** Of any guest cluster; an application may support fewer. */
+export const GUEST_NODES = { least: 2, most: 16 };
 
 /** Quorum models of guest clusters: a witness disk with shared storage, a file share witness without. */
 export type GuestQuorumModel = Exclude<QuorumModel, 'DO' | 'NCM'>;
@@ -88,6 +106,8 @@ export type GuestCluster = {
   pastOutages: Outage[];
   lastFact: FactId;
   timer: Timer;
+  /** When an action created it; left out: it is in the datacenter file. */
+  createdAt?: SimMs;
 };
 
 /** Guests that can be nodes of a failover cluster, and whether Microsoft supports them on Hyper-V. */

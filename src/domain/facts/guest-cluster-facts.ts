@@ -2,6 +2,12 @@
 import type { FactInfo } from '../facts.ts';
 
 export const guestClusterFacts = {
+  guestClusterCreated: {
+    area: 'quorum',
+    level: 'info',
+    text: '{guestCluster} ({type}) was created on {nodes} with {model}',
+    rule: 'R-368',
+  },
   guestNodeRemoved: {
     area: 'guests',
     level: 'critical',

@@ -1,7 +1,8 @@
 /** The actions that set up hosts, host groups and clusters: their rows in the catalogue, and their arguments. */
 import type { ClusterResiliency, Some } from '../clusters/resiliency.ts';
 import type { ClusterOs } from '../cluster-os.ts';
-import type { ClusterId, HostGroupId, HostId, LunId, NetworkId } from '../ids.ts';
+import type { GuestClusterKind } from '../clusters/guest-clusters.ts';
+import type { ClusterId, HostGroupId, HostId, LunId, NetworkId, VmId } from '../ids.ts';
 import type { Edition } from '../limits.ts';
 import type { QuorumModel } from '../records/failover-cluster.ts';
 import type { FabricKey, Install, NetworkRole } from '../records/hardware.ts';
@@ -18,6 +19,15 @@ export const INFRASTRUCTURE_ACTIONS = {
     creates: { name: 'cluster' },
     values: true,
     orNull: ['model', 'lun', 'share'],
+  },
+  createGuestCluster: {
+    on: null,
+    path: 'guest-clusters',
+    job: 'Create guest cluster',
+    names: { members: 'vm', lun: 'lun' },
+    creates: { name: 'guestCluster' },
+    values: true,
+    orNull: ['lun'],
   },
   addHost: {
     on: null,
@@ -77,6 +87,7 @@ export type InfrastructureJob =
   | 'configureHeartbeat'
   | 'changeNetworkRole'
   | 'createCluster'
+  | 'createGuestCluster'
   | 'addHost'
   | 'removeHost'
   | 'createHostGroup'
@@ -133,6 +144,14 @@ export type InfrastructureArgs = {
     share: string | null;
     ignoreFailedTests: boolean;
   };
+  /** Without a LUN, a kind that needs a shared disk gets a new one. */
+  createGuestCluster: {
+    name: string;
+    kind: GuestClusterKind;
+    members: VmId[];
+    lun: LunId | null;
+    keepApart: boolean;
+  };
   /** Without `like`: like the newest host. A host group of null is All Hosts, here and below. */
   addHost: { name: string; like: HostId | null; hostGroup: HostGroupId | null } & HostOptions;
   removeHost: { host: HostId };
@@ -156,6 +175,15 @@ export type InfrastructureOrder =
       lun?: string;
       share?: string;
       ignoreFailedTests: boolean;
+    }
+  | {
+      at: SimMs;
+      do: 'createGuestCluster';
+      name: string;
+      kind: GuestClusterKind;
+      members: string[];
+      lun?: string;
+      keepApart: boolean;
     }
   | {
       at: SimMs;

@@ -47,4 +47,73 @@ export const guestRefusals = {
     reason: 'No other node of {name} is up.',
     next: 'Start or resume another virtual machine that is a node of {name}.',
   },
+  'guest-nodes-miscounted': {
+    title: 'Wrong number of nodes',
+    reason:
+      'This type of guest cluster ({type}) has {count} nodes, and each virtual machine can be chosen only once.',
+    next: 'Choose {count} different virtual machines.',
+  },
+  'already-a-guest-node': {
+    title: 'Already in a guest cluster',
+    reason: '{vm} is already a node of {name}.',
+    next: 'Choose another virtual machine.',
+  },
+  'guest-cannot-cluster': {
+    title: 'The guest cannot be a node',
+    reason: '{vm} cannot be a node: {why}.',
+    next: 'Choose a virtual machine with another operating system.',
+  },
+  'guests-differ': {
+    title: 'Different operating systems',
+    reason: '{vm} runs {guest}, but {other} runs {otherGuest}. All nodes need the same operating system.',
+    next: 'Choose virtual machines with the same operating system, or clone {other}.',
+  },
+  'guest-has-other-task': {
+    title: 'Another application',
+    reason: 'The application of {vm} is "{task}", which does not fit the type "{type}".',
+    next: 'Choose another type, or virtual machines with this application or with none.',
+  },
+  'guest-not-available': {
+    title: 'The virtual machine is not ready',
+    reason: '{vm} is not available, or a job is changing it.',
+    next: 'Start {vm} if necessary, and wait until it is available and its jobs have ended.',
+  },
+  'guest-host-edition': {
+    title: 'The host has the Standard edition',
+    reason:
+      '{host}, the host of {vm}, has the Standard edition. Guest clustering needs hosts with the Enterprise or Datacenter edition.',
+    next: 'Move {vm} to a host with one of these editions.',
+  },
+  'guest-needs-iscsi': {
+    title: 'No iSCSI storage',
+    reason:
+      'In this simulation, as on Hyper-V 2008, guests share a disk only over iSCSI. The storage connection of {host}, the host of {vm}, is {fabric}.',
+    next: 'Choose virtual machines on hosts with iSCSI, or use Exchange with continuous replication, which needs no shared disk.',
+  },
+  'guest-disk-in-use': {
+    title: 'The LUN is in use',
+    reason:
+      '{lun} belongs to {owner}. The shared disk of a guest cluster must be unused and presented to no host.',
+    next: 'Choose another LUN, or let the action create a new one.',
+  },
+  'guest-disk-not-served': {
+    title: 'The LUN is unavailable',
+    reason: 'The guests cannot reach {lun}.',
+    next: 'Restore access to {lun}, or choose another LUN.',
+  },
+  'guest-disk-elsewhere': {
+    title: 'The shared disk is in another site',
+    reason: '{vm} cannot reach {array}, which is in another site.',
+    next: 'Choose virtual machines and a LUN in the same site.',
+  },
+  'guest-disk-not-needed': {
+    title: 'No shared disk is needed',
+    reason: 'In this type of guest cluster ({type}), each node has its own copy of the data.',
+    next: 'Choose no LUN, or another type.',
+  },
+  'guest-cluster-unnamed': {
+    title: 'No domain controller',
+    reason: 'No domain controller responds, so the computer object of {name} cannot be created.',
+    next: 'Restore the directory service, then try again.',
+  },
 } as const satisfies Record<string, RefusalInfo>;

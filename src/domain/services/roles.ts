@@ -18,6 +18,8 @@ export type Candidate = {
   guest?: GuestKey;
   curve?: CurveKey | undefined;
   roles?: readonly ServerRole[] | undefined;
+  /** The nodes of a guest cluster. It provides the services that they provided before it was created. */
+  replaces?: readonly MemberId[];
 };
 
 const need = (service: string, holdsMs = 0, recoversMs = 0): Need => ({ service, holdsMs, recoversMs });
@@ -74,10 +76,15 @@ const BY_APP: Record<AppKey, Name[]> = {
 
 const BY_ROLE: Record<ServerRole, Name> = { directory: 'Directory', dns: 'DNS' };
 
+const replacedBy = ({ replaces }: Candidate, candidates: readonly Candidate[]): Candidate[] =>
+  replaces ? candidates.filter(({ id }) => replaces.includes(id)) : [];
+
 /** Of the database servers that were there at the start: those with the load of a shop, or else every second one. */
 const shopDatabases = (candidates: readonly Candidate[]): Set<Candidate> => {
   if (!candidates.some(({ app }) => app === 'web-aspnet')) return new Set();
-  const databases = candidates.filter(({ app, life }) => app === 'sql-server' && life.from === 0);
+  const databases = candidates.filter(
+    (it) => it.app === 'sql-server' && it.life.from === 0 && replacedBy(it, candidates).length === 0,
+  );
   const marked = databases.filter(({ curve }) => curve === 'shop');
   return new Set(marked.length > 0 ? marked : databases.filter((_, i) => i % 2 === 1));
 };
@@ -85,11 +92,16 @@ const shopDatabases = (candidates: readonly Candidate[]): Set<Candidate> => {
 const membersByService = (candidates: readonly Candidate[]): Map<string, Candidate[]> => {
   const ofShop = shopDatabases(candidates);
   const members = new Map<string, Candidate[]>(ROLE_SERVICES.map((name) => [name, []]));
+  const namesOf = (candidate: Candidate): Name[] => {
+    const { app, guest } = candidate;
+    const inherited = replacedBy(candidate, candidates).flatMap(namesOf);
+    if (inherited.length > 0) return inherited;
+    if (ofShop.has(candidate)) return ['Shop database'];
+    return app === 'line-of-business' && guest === 'windows-2000' ? ['Till import'] : BY_APP[app];
+  };
   for (const candidate of candidates) {
-    const { app, guest, roles = [] } = candidate;
-    const isLegacy = app === 'line-of-business' && guest === 'windows-2000';
-    const names = ofShop.has(candidate) ? ['Shop database'] : isLegacy ? ['Till import'] : BY_APP[app];
-    for (const name of new Set([...names, ...roles.map((role) => BY_ROLE[role])]))
+    const { roles = [] } = candidate;
+    for (const name of new Set([...namesOf(candidate), ...roles.map((role) => BY_ROLE[role])]))
       members.get(name)!.push(candidate);
   }
   return new Map([...members].filter(([, own]) => own.length > 0));

@@ -24,6 +24,7 @@ export const newGuestCluster = (
   pastOutages: given.pastOutages ?? [],
   lastFact: given.lastFact ?? 0,
   timer: given.timer ?? null,
+  ...(typeof given.createdAt === 'number' && { createdAt: given.createdAt }),
 });
 
 export const newGuestMember = (given: Given<GuestMember, 'vm' | 'state'>): GuestMember => ({

@@ -5,7 +5,7 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import { createEngine, type Engine } from '../engine.ts';
 import { diceOf, type Dice } from './dice.ts';
-import { ORDERS } from './random-orders.ts';
+import { ORDER_NAMES, ORDERS } from './random-orders.ts';
 import { randomScenario } from './random-scenario.ts';
 import { likelyAtSites } from './random-sites.ts';
 
@@ -24,7 +24,6 @@ const DISRUPTIVE: readonly CommandName[] = [
   'quickMigrate',
   'moveVm',
 ];
-const ACTIONS = Object.keys(ORDERS) as CommandName[];
 
 const WAITS = [0, 5 * SECOND, 30 * SECOND, 3 * MINUTE, 10 * MINUTE];
 
@@ -34,7 +33,7 @@ const nameOf = (dice: Dice, isFirst: boolean): CommandName => {
   const roll = dice.roll();
   if (roll < 0.6) return 'injectFault';
   if (roll < 0.75) return isFirst ? 'injectFault' : 'healFault';
-  return dice.pick(roll < 0.92 ? DISRUPTIVE : ACTIONS);
+  return dice.pick(roll < 0.92 ? DISRUPTIVE : ORDER_NAMES);
 };
 
 /** Most faults of the catalogue take nothing down alone, so a fault is often followed by one of its kind. */

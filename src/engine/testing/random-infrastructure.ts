@@ -1,5 +1,6 @@
 /** Random actions that set up hosts, host groups and clusters. */
 import { OS_KEYS } from '../../domain/cluster-os.ts';
+import { GUEST_CLUSTER_KINDS, GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import type { HostGroupId, HostId } from '../../domain/ids.ts';
 import type { InfrastructureArgs } from '../../domain/hosts/infrastructure.ts';
 import type { Engine } from '../engine.ts';
@@ -67,6 +68,27 @@ export const INFRASTRUCTURE_ORDERS: Orders = {
         lun: model === 'NDM' && !isEmpty(world.luns) ? sometimes(dice, [anyOf(world.luns, dice)]) : null,
         share: model === 'NFSM' ? 'FS3 Witness' : null,
         ignoreFailedTests: dice.roll() < 0.7,
+      },
+    };
+  },
+  createGuestCluster: ({ world }, dice) => {
+    if (isEmpty(world.vms)) return null;
+    const first = dice.pick(Object.values(world.vms));
+    const others = Object.values(world.vms).filter((vm) => vm !== first);
+    const alike = others.filter(
+      ({ guest, app }) => guest === first.guest && [first.app, 'none'].includes(app),
+    );
+    const kinds = GUEST_CLUSTER_KINDS.filter((kind) => GUEST_CLUSTERS[kind].app === first.app);
+    const partners = (alike.length > 0 ? alike : others).slice(0, dice.pick([1, 1, 2]));
+    if (partners.length === 0) return null;
+    return {
+      name: 'createGuestCluster',
+      args: {
+        name: `GUESTS${dice.below(3)}`,
+        kind: dice.pick(kinds.length > 0 ? kinds : GUEST_CLUSTER_KINDS),
+        members: [first, ...partners].map(({ id }) => id),
+        lun: isEmpty(world.luns) ? null : sometimes(dice, [anyOf(world.luns, dice)]),
+        keepApart: dice.roll() < 0.7,
       },
     };
   },

@@ -377,7 +377,10 @@ export const ORDERS: Record<CommandName, Order> = {
   },
 };
 
-const NAMES = Object.keys(ORDERS) as CommandName[];
+/** They change the design of a datacenter, and are mostly refused among so many faults. They have random runs of their own. */
+export const REDESIGNS: readonly CommandName[] = ['createGuestCluster'];
+
+export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter((name) => !REDESIGNS.includes(name));
 
 /** With these in the mix a cluster is down for much of the run. */
 const SELDOM: ReadonlySet<CommandName> = new Set<CommandName>([
@@ -393,7 +396,7 @@ const SELDOM: ReadonlySet<CommandName> = new Set<CommandName>([
 
 /** Some runs never pause a node, some kill all day: what is in the mix is drawn first. */
 export const mixOf = (dice: Dice): CommandName[] => {
-  const mix = NAMES.filter((name) => dice.roll() < (SELDOM.has(name) ? 0.25 : 0.7));
+  const mix = ORDER_NAMES.filter((name) => dice.roll() < (SELDOM.has(name) ? 0.25 : 0.7));
   return [...mix, 'quickMigrate', 'injectFault', 'healFault', 'healFault'];
 };
 

@@ -23,6 +23,8 @@ export type RunOptions = {
   wires?: Wiring;
   /** Every fault is healed in the end, and what can run must run again. */
   heal?: boolean;
+  /** Actions that are given besides those of the drawn mix; one that is listed twice comes twice as often. */
+  also?: readonly JournalEntry['name'][];
   /** Hears of each order before it is given. */
   hear?: (engine: Engine, entry: JournalEntry) => void;
 };
@@ -44,7 +46,7 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
   const dice = diceOf(`${seed}/orders`);
   const run = watched(randomScenario(seed, options.size), { seed, wires: options.wires });
   const { engine } = run;
-  const mix = mixOf(dice);
+  const mix = [...mixOf(dice), ...(options.also ?? [])];
   const journal: JournalEntry[] = [];
   const until = options.untilMs ?? RUN_MS;
 

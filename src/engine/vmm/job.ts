@@ -88,6 +88,10 @@ const STEPS: Partial<Record<JobKind, readonly { name: string; endedBy: readonly 
   changeQuorum: [{ name: 'Save the new configuration', endedBy: ['quorumChanged'] }],
   bringWitnessOnline: [{ name: 'Bring the witness online', endedBy: ['witnessClaimed', 'witnessReady'] }],
   forceQuorum: [{ name: 'Form the cluster without a majority', endedBy: ['clusterForced'] }],
+  createGuestCluster: [
+    { name: 'Form the cluster inside the guests', endedBy: ['guestClusterCreated'] },
+    { name: 'Start the application on the first node', endedBy: ['applicationOnline'] },
+  ],
   failOverApplication: [
     { name: 'Stop the application on one node, start it on the other', endedBy: ['applicationOnline'] },
   ],

@@ -7,6 +7,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { changeNetworkRole, configureHeartbeat } from '../manage/clusters/cluster-networks.ts';
 import { proposeCluster } from '../manage/clusters/cluster-plan.ts';
 import { createCluster } from '../manage/clusters/create-cluster.ts';
+import { createGuestCluster } from '../manage/clusters/create-guest-cluster.ts';
 import { hostGroupOrders } from '../manage/hosts/host-groups.ts';
 import { addHost } from '../manage/hosts/add-host.ts';
 import { removeHost } from '../manage/hosts/remove-host.ts';
@@ -15,6 +16,7 @@ export const infrastructureOrders = {
   configureHeartbeat,
   changeNetworkRole,
   createCluster,
+  createGuestCluster,
   addHost,
   removeHost,
   ...hostGroupOrders,

@@ -11,6 +11,11 @@ export const INFRASTRUCTURE_WORDS = {
     'Create a cluster[ of {nodes}]',
     'new cluster, form cluster, create cluster wizard',
   ],
+  createGuestCluster: [
+    'cluster',
+    'Create a guest cluster[ of {members}]',
+    'new guest cluster, guest clustering, sql server failover cluster, exchange ccr, single copy cluster',
+  ],
   addHost: ['add', 'Add a host', 'new host, add server, new server, esx'],
   removeHost: ['remove', 'Remove the host {host}', 'delete host, remove server, retire'],
   createHostGroup: ['folder', 'Create a host group[ in {parent}]', 'new host group, new folder'],

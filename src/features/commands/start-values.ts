@@ -41,6 +41,12 @@ const valueIn = ({ shape, nullable, required }: FormField, value: unknown): Form
 export const kindOf = ({ shape, required, when }: FormField): string | null =>
   shape.is === 'id' && required && when === null ? shape.of : null;
 
+/** A list that needs several objects has an entry for each, and begins with the chosen one. */
+const firstEntries = ({ shape }: FormField, chosen: ReadonlyMap<string, string>): string[] | undefined => {
+  if (shape.is !== 'list' || shape.of.is !== 'id' || shape.least < 2) return undefined;
+  return [chosen.get(shape.of.of) ?? '', ...Array.from({ length: shape.least - 1 }, () => '')];
+};
+
 /** `chosen` has the object to select for each kind of object, such as the one that the form was opened on. */
 export const initialValues = (
   { fields }: Pick<OrderForm, 'fields'>,
@@ -52,7 +58,7 @@ export const initialValues = (
       // If the form asks for two nodes, only the first is preselected.
       const isFirst = field === fields.find((other) => of !== null && kindOf(other) === of);
       const id = isFirst ? chosen.get(of ?? '') : undefined;
-      return [keyOf(field), id ?? valueIn(field, field.usual)];
+      return [keyOf(field), id ?? firstEntries(field, chosen) ?? valueIn(field, field.usual)];
     }),
   );
 

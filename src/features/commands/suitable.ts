@@ -1,6 +1,7 @@
 /** The objects that can be selected in a field, given what is selected in others: a virtual machine moves within its cluster. */
 import type { FormField } from '../../client/form-fields.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
+import { CLUSTERED_GUESTS } from '../../domain/clusters/guest-clusters.ts';
 import { diskName, freePlaces } from '../../domain/machines/disk-places.ts';
 import type {
   ClusterId,
@@ -88,6 +89,10 @@ const CONFIGURED: Partial<Record<OrderForm['operation'], (tables: Tables, id: st
   failOverSite: ({ arrays }, id) =>
     [...arrays.values()].some(({ site, replication }) => site === id && replication),
   createCluster: isBare,
+  createGuestCluster: ({ vms }, id) => {
+    const vm = vms.get(id as VmId);
+    return vm?.guestCluster === null && !vm.esx && vm.guest in CLUSTERED_GUESTS;
+  },
   removeHost: isBare,
   moveHost: isBare,
   cancelJob: (tables, id) => tables.jobs.get(id as JobId)?.state === 'running',

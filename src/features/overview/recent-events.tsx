@@ -23,6 +23,7 @@ const WORTH_READING: ReadonlySet<FactName> = new Set([
   'witnessClaimed',
   'clusterFormed',
   'clusterCreated',
+  'guestClusterCreated',
   'hostAdded',
   'hostRemoved',
   'vmStarted',

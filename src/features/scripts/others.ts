@@ -1,8 +1,9 @@
 /** Scripts for volumes and applications in guests, and the actions that have no script. */
 import type { CommandName } from '../../client/order.tsx';
+import { CLUSTERED_GUESTS, GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import { volumePath } from '../../domain/storage/drive-letters.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
-import { nameIn, type Writer } from './script.ts';
+import { nameIn, type Part, type Writer } from './script.ts';
 
 /** Runs on the node that owns the disk. `diskpart` finds a volume by its letter or by the folder where it is mounted. */
 const changeDriveLetter: Writer<'changeDriveLetter'> = ({ tables }, { lun: id, letter }) => {
@@ -43,10 +44,38 @@ const failOverApplication: Writer<'failOverApplication'> = ({ tables }, { guestC
   return [{ shell: 'exchange', on: null, lines: [`Move-ClusteredMailboxServer ${what}`] }];
 };
 
+/** Only the cluster itself has a command: the application is installed by its own setup program. */
+const createGuestCluster: Writer<'createGuestCluster'> = ({ tables }, { name, kind, members }) => {
+  const nodes = members.map((vm) => nameIn(tables.vms, vm));
+  const { sharedStorage, app } = GUEST_CLUSTERS[kind];
+  const setup =
+    app === 'file-server'
+      ? 'add the file server in Failover Cluster Management'
+      : 'run the setup program of the application on each node';
+  const none = `A guest cluster is set up inside its guests, where this console cannot run commands. ${sharedStorage ? 'Connect the shared disk with the iSCSI initiator of each guest, create' : 'Create'} the cluster, then ${setup}.`;
+  const guest = tables.vms.get(members[0])?.guest;
+  if (guest === undefined || CLUSTERED_GUESTS[guest] !== 'supported') return { none };
+  // The application has the name that clients use, so the cluster needs another one.
+  const cluster = `${name}-CL`;
+  const part: Part = ['windows-2008-full', 'windows-2008-core'].includes(guest)
+    ? {
+        shell: 'prompt',
+        on: nodes[0],
+        lines: [`cluster /cluster:${atPrompt(cluster)} /create /nodes:${atPrompt(nodes.join(' '))}`],
+      }
+    : {
+        shell: 'failoverClusters',
+        on: nodes[0],
+        lines: [`New-Cluster -Name ${quoted(cluster)} -Node ${nodes.map(quoted).join(', ')}`],
+      };
+  return { none, byHand: [part] };
+};
+
 const ONLY_HERE = 'These services exist only in Failover Lab.';
 
 export const OTHER_SCRIPTS = {
   changeDriveLetter,
+  createGuestCluster,
   failOverApplication,
 } satisfies { [N in CommandName]?: Writer<N> };
 

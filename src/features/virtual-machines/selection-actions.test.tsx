@@ -86,11 +86,10 @@ describe('the actions of virtual machines', () => {
 
   it('given a node of a guest cluster, then its application can be failed over', () => {
     const { entryOf, tables, door } = opened();
-    expect(entryOf('vm:1', 'Fail over application…')?.disabled).toBe(
-      'VM01 is not a node of a guest cluster.',
-    );
+    expect(entryOf('vm:1', 'Fail over application…')).toBeUndefined();
+    expect(entryOf('vm:1', 'Create guest cluster…')).toMatchObject({ disabled: undefined });
     const vm = { ...tables().vms.get('vm:1' as VmId)!, guestCluster: 'guestCluster:1' as GuestClusterId };
-    runAction(vmForms(vm, tables(), door, undefined).failOver);
+    runAction(vmForms(vm, tables(), door, undefined).guestCluster);
     expect(door).toHaveBeenCalledExactlyOnceWith('failOverApplication', 'vm:1');
   });
 });

@@ -123,7 +123,7 @@ export const selectionActions = (
     return { ...action, disabled: readOnly ?? action.disabled, run: () => carryOut(name, ids, context) };
   };
   const several = ids.size > 1 ? 'Select only one virtual machine.' : undefined;
-  const { checkpoints, memory, cluster, disks, failOver, copies, backup } = vmForms(
+  const { checkpoints, memory, cluster, disks, guestCluster, copies, backup } = vmForms(
     vm,
     tables,
     onCommand,
@@ -180,7 +180,7 @@ export const selectionActions = (
     entry('resetVm'),
     entry('discardSavedState'),
     ...(isOfEsx ? [convert] : [...(isMenu ? [] : [live]), withFiles('lun'), withFiles('host')]),
-    failOver,
+    guestCluster,
     { id: 'backup', label: 'Backup', icon: 'camera', separatorBefore: true, items: backup } satisfies Action,
   ];
   return [

@@ -26,7 +26,6 @@ export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string 
   const noPlug = textOf(plugging(vm, tables));
   const noDisk = textOf(diskObstacle(vm));
   const notStopped = vm.phase.kind === 'off' ? undefined : `Shut down ${vm.name} first.`;
-  const noGuestCluster = vm.guestCluster ? undefined : `${vm.name} is not a node of a guest cluster.`;
   const create = form('createCheckpoint', 'New checkpoint…', 'camera');
   const checkpoints: Action = {
     id: 'checkpoints',
@@ -41,7 +40,9 @@ export const vmForms = (vm: Vm, tables: Tables, open: OpenForm, blocked: string 
   };
   return {
     checkpoints: vm.checkpoints.some(({ deleted }) => !deleted) ? checkpoints : create,
-    failOver: form('failOverApplication', 'Fail over application…', 'cluster', noGuestCluster),
+    guestCluster: vm.guestCluster
+      ? form('failOverApplication', 'Fail over application…', 'cluster')
+      : form('createGuestCluster', 'Create guest cluster…', 'cluster'),
     copies: [
       { ...form('cloneVm', 'Clone…', 'vm'), separatorBefore: true },
       form('createTemplate', 'New template…', 'library', notStopped),

@@ -26,7 +26,7 @@ const compare = (
 /** An object that does not exist meets a condition only if the condition expects that. */
 const ofObject = (
   world: World,
-  [kind, name]: ['vms' | 'hosts' | 'clusters', string],
+  [kind, name]: ['vms' | 'hosts' | 'clusters' | 'guestClusters', string],
   wanted: Partial<Record<string, Value>>,
   readings: () => Record<string, () => Value>,
 ): Finding[] =>
@@ -46,7 +46,10 @@ export const findingsOf = (world: World, tally: Tally, c: Condition): Finding[] 
   if ('host' in c) return ofObject(world, ['hosts', c.host], c, () => ofHost(world, tally, c.host));
   if ('cluster' in c) return ofObject(world, ['clusters', c.cluster], c, () => ofCluster(world, c));
   if ('group' in c) return compare(c.group, c, ofGroup(world, c.group));
-  if ('guestCluster' in c) return compare(c.guestCluster, c, ofGuestCluster(world, tally, c.guestCluster));
+  if ('guestCluster' in c)
+    return ofObject(world, ['guestClusters', c.guestCluster], c, () =>
+      ofGuestCluster(world, tally, c.guestCluster),
+    );
   if ('service' in c) {
     const readings = ofNamedService(world, tally, c.service);
     return compare(

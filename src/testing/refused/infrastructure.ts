@@ -95,6 +95,77 @@ const CLUSTERS: RefusedOrder[] = [
   refused('no path for the file share', create({ model: 'NFSM' }), 'witness-missing share', ADDED),
 ];
 
+const guests = (more: object = {}) => ({
+  do: 'createGuestCluster',
+  name: 'SQL',
+  kind: 'sql-server-fci',
+  members: ['SQL01', 'WEB01'],
+  ...more,
+});
+const changing = (...changes: Change[]) => ({ changes });
+
+const GUEST_CLUSTERS: RefusedOrder[] = [
+  refused('the name of a virtual machine', guests({ name: 'web01' }), 'computer-name-taken name'),
+  refused(
+    'a virtual machine twice',
+    guests({ members: ['SQL01', 'SQL01'] }),
+    'guest-nodes-miscounted members',
+  ),
+  refused(
+    'three nodes for continuous replication',
+    guests({ kind: 'exchange-ccr', members: ['SQL01', 'WEB01', 'DEV01'] }),
+    'guest-nodes-miscounted members',
+  ),
+  refused(
+    'a node of another guest cluster',
+    guests({ members: ['SQL01', 'FS01'] }),
+    'already-a-guest-node members',
+  ),
+  refused(
+    'SQL Server on Server Core',
+    guests(),
+    'guest-cannot-cluster members',
+    changing(['vms[1].guest', 'windows-2008-core']),
+  ),
+  refused(
+    '2003 beside 2008',
+    guests(),
+    'guests-differ members',
+    changing(['vms[1].guest', 'windows-2003-r2']),
+  ),
+  refused(
+    'a web server as a node',
+    guests(),
+    'guest-has-other-task members',
+    changing(['vms[1].app', 'web-aspnet']),
+  ),
+  refused('a node that is off', guests(), 'guest-not-available members', changing(['vms[1].state', 'off'])),
+  refused(
+    'a guest on the Standard edition',
+    guests({ members: ['SQL01', 'DEV01'] }),
+    'guest-host-edition members',
+    changing(['hosts[3].edition', 'Standard']),
+  ),
+  refused(
+    'a guest on Fibre Channel',
+    guests(),
+    'guest-needs-iscsi kind',
+    changing(['hosts[1].fabric', 'fc-4g']),
+  ),
+  refused('the shared disk of another guest cluster', guests({ lun: 'Files' }), 'guest-disk-in-use lun'),
+  refused('a shared disk that is lost', guests({ lun: 'Spare' }), 'guest-disk-not-served lun', {
+    before: [fault('lunLost', { lun: 'Spare' })],
+  }),
+  refused(
+    'a shared disk for continuous replication',
+    guests({ kind: 'exchange-ccr', lun: 'Spare' }),
+    'guest-disk-not-needed lun',
+  ),
+  refused('guests without a domain controller', guests(), 'guest-cluster-unnamed name', {
+    before: [fault('dcDown', { server: 'DC1' })],
+  }),
+];
+
 const groups = (...all: object[]): { changes: Change[] } => ({ changes: [['hostGroups', all]] });
 const BERLIN = groups({ name: 'Berlin', clusters: ['CLUSTER1'] }, { name: 'Paris' });
 
@@ -136,4 +207,10 @@ const HOST_GROUPS: RefusedOrder[] = [
   ),
 ];
 
-export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = [...NETWORKS, ...HOSTS, ...CLUSTERS, ...HOST_GROUPS];
+export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = [
+  ...NETWORKS,
+  ...HOSTS,
+  ...CLUSTERS,
+  ...GUEST_CLUSTERS,
+  ...HOST_GROUPS,
+];

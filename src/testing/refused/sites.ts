@@ -35,6 +35,12 @@ const LOST = fault('siteLoss', { site: 'A' });
 const given = (before: FileOrder[], ...changes: Change[]) => ({ before, changes: [...SITES, ...changes] });
 
 export const REFUSED_SITES: RefusedOrder[] = [
+  refused(
+    'a guest cluster whose shared disk is in the other site',
+    { do: 'createGuestCluster', name: 'SQL', kind: 'file-server', members: ['SQL01', 'WEB01'], lun: 'Far' },
+    'guest-disk-elsewhere members',
+    given([], ['arrays[1]', { ...COPY, luns: [{ name: 'Far', sizeMB: 1_024 }] }]),
+  ),
   refused('an unknown site', failOver({ site: 'C' }), 'unknown-site site', {
     ...given([]),
     pastReader: true,

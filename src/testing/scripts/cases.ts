@@ -6,7 +6,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { ORDERS } from '../../engine/testing/random-orders.ts';
+import { ORDER_NAMES, ORDERS } from '../../engine/testing/random-orders.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
@@ -73,7 +73,6 @@ const AFTER: Partial<Record<CommandName, readonly CommandName[]>> = {
   cancelJob: ['liveMigrate', 'createCheckpoint', 'evacuateNode'],
 };
 
-const NAMES = Object.keys(ORDERS) as CommandName[];
 const DATACENTERS = 8;
 const DRAWS = 4;
 
@@ -81,7 +80,7 @@ const prepared = (scenario: Scenario, name: CommandName, dice: Dice): Engine => 
   const engine = createEngine(scenario);
   engine.runUntil(0);
   const others = Array.from({ length: dice.below(4) }, () =>
-    dice.roll() < 0.25 ? 'injectFault' : dice.pick(NAMES),
+    dice.roll() < 0.25 ? 'injectFault' : dice.pick(ORDER_NAMES),
   );
   for (const before of [...others, ...(AFTER[name] ?? (['turnOffVm'] as const))]) {
     for (let draw = 0; draw < DRAWS; draw += 1) {

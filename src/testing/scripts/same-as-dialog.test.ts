@@ -10,8 +10,14 @@ import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { bothWays } from './both-ways.ts';
 import { fixedCases, randomCases, type Case } from './cases.ts';
 
-/** These begin with a step on the array, which has no command. View Script shows the rest without Run. */
-const BY_HAND: readonly ActionName[] = ['createLun', 'presentLun', 'extendLun', 'deleteLun'];
+/** These begin with a step on the array or inside guests, which has no command. View Script shows the rest without Run. */
+const BY_HAND: readonly ActionName[] = [
+  'createLun',
+  'presentLun',
+  'extendLun',
+  'deleteLun',
+  'createGuestCluster',
+];
 
 const SCRIPTED = ACTION_NAMES.filter((name) => !(name in NO_SCRIPTS) && !BY_HAND.includes(name));
 

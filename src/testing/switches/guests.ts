@@ -3,6 +3,20 @@ import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const GUEST_SWITCHES: readonly SwitchedOff[] = [
   off(
+    'R-367',
+    'any virtual machine can become a node',
+    'a-guest-cluster-is-created',
+    ['manage/clusters/guest-cluster-checks.ts', 'checkGuestCluster'],
+    always(null),
+  ),
+  off(
+    'R-368',
+    'no guest cluster is created',
+    'a-guest-cluster-is-created',
+    ['manage/clusters/create-guest-cluster.ts', 'createGuestCluster'],
+    always({ ok: true, value: { job: 'job:0' } }),
+  ),
+  off(
     'R-521',
     'nobody misses a guest',
     'guest-cluster-host-dies',

@@ -121,6 +121,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   clusterForming: 'shown',
   heartbeatConfigured: 'shown',
   networkRoleChanged: 'shown',
+  guestClusterCreated: 'shown',
   hostAdded: 'shown',
   hostRemoved: 'shown',
   clusterNotCreated: 'shown',

@@ -12,7 +12,7 @@ import type { ServiceQueries } from '../../../protocol/services.ts';
 import type { World } from '../../kernel/world.ts';
 import { moneyIn } from '../money/figures.ts';
 import { lossesIn } from '../money/losses.ts';
-import { isPresent, servicesIn } from './defined.ts';
+import { presentServices, servicesIn } from './defined.ts';
 import { evidenceIn } from './evidence.ts';
 import { lengthOf, outagesThrough, serviceOutages, serviceTroubles, toldOf } from './outages.ts';
 import { expectedStretches } from './states.ts';
@@ -38,7 +38,7 @@ const stateOf = (world: World, service: Service, own: readonly Stretch[]) => {
 function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
   const { now, datacenter } = world;
   const all = servicesIn(world);
-  const services = all.filter(isPresent);
+  const services = presentServices(world, all);
   const { stretches, knownFrom } = yield* expectedStretches(world, 0, now + 1, { services: all });
   const past = stretches.map((it) => ({ ...it, to: Math.min(it.to, now) }));
   const losses = lossesIn(world, { from: 0, to: now }, past, all);

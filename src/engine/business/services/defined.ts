@@ -5,27 +5,38 @@ import { servicesByRole, type Candidate } from '../../../domain/services/roles.t
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import type { Span } from '../../../domain/services/stretches.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 
 const ALWAYS: Span = { from: 0, to: Infinity };
 
+const since = (from: SimMs | undefined): Span => (from === undefined ? ALWAYS : { from, to: Infinity });
+
+/** When a virtual machine handed its services over to a guest cluster that was created with it. */
+export const clusteredAt = (world: ReadWorld, member: MemberId): SimMs | undefined => {
+  const id = Object.hasOwn(world.vms, member) ? world.vms[member].guestCluster : null;
+  return id === null ? undefined : world.guestClusters[id].createdAt;
+};
+
 /** A virtual machine counts from when it is first available, so a spare or a new one degrades nothing. */
 export const lifeIn = (world: ReadWorld, member: MemberId): Span | null => {
-  if (Object.hasOwn(world.guestClusters, member) || Object.hasOwn(world.servers, member)) return ALWAYS;
+  if (Object.hasOwn(world.guestClusters, member)) return since(world.guestClusters[member].createdAt);
+  if (Object.hasOwn(world.servers, member)) return ALWAYS;
   if (!Object.hasOwn(world.vms, member)) return world.removed[member]?.served ?? null;
   const vm = world.vms[member];
-  if (vm.outage === null && !isServing(vm)) return null;
-  const from = world.outages.firstAvailable?.[vm.id];
-  return from === undefined ? ALWAYS : { from, to: Infinity };
+  const life = since(world.outages.firstAvailable?.[vm.id]);
+  const to = clusteredAt(world, member);
+  if (to !== undefined) return { from: life.from, to };
+  return vm.outage === null && !isServing(vm) ? null : life;
 };
 
 const machinesIn = (world: ReadWorld): Candidate[] => {
   const roles = new Map(Object.values(world.servers).map((server) => [server.vm, server.roles]));
   const present: Candidate[] = [];
   for (const { id, app, guest, load, guestCluster } of readAll(world.vms)) {
-    const life = guestCluster === null ? lifeIn(world, id) : null;
+    const life = guestCluster === null || clusteredAt(world, id) !== undefined ? lifeIn(world, id) : null;
     if (life) present.push({ id, life, app, guest, curve: load?.curve, roles: roles.get(id) });
   }
   const deleted = Object.entries(world.removed).flatMap(([id, { served }]) =>
@@ -35,10 +46,11 @@ const machinesIn = (world: ReadWorld): Candidate[] => {
 };
 
 const candidatesIn = (world: ReadWorld): Candidate[] => [
-  ...Object.values(world.guestClusters).map(({ id, kind }) => ({
+  ...Object.values(world.guestClusters).map(({ id, kind, members, createdAt }) => ({
     id,
-    life: ALWAYS,
+    life: since(createdAt),
     app: GUEST_CLUSTERS[kind].app,
+    replaces: members.map(({ vm }) => vm),
   })),
   ...machinesIn(world),
   ...Object.values(world.servers).flatMap(({ id, vm, roles }) =>
@@ -52,4 +64,12 @@ export const servicesIn = (world: ReadWorld): Service[] =>
 
 export const isPresent = ({ until }: Service): boolean => until === undefined;
 
-export const presentServices = (world: ReadWorld): Service[] => servicesIn(world).filter(isPresent);
+/** With all machines whose outages count, as an edit has to keep them. */
+export const editableServices = (world: ReadWorld): Service[] => servicesIn(world).filter(isPresent);
+
+/** Without the virtual machines that a guest cluster has replaced. */
+export const presentServices = (world: ReadWorld, all = servicesIn(world)): Service[] =>
+  all.filter(isPresent).map((it) => ({
+    ...it,
+    machines: it.machines.filter((id) => clusteredAt(world, id) === undefined),
+  }));

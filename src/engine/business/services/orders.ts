@@ -14,7 +14,7 @@ import type { ServiceCommands } from '../../../protocol/services.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { firstOf, inRange, refuse, type Check, type CommandRules } from '../../checks/order.ts';
-import { lifeIn, presentServices, servicesIn } from './defined.ts';
+import { clusteredAt, lifeIn, editableServices, servicesIn } from './defined.ts';
 
 type Change = Omit<ServiceArgs['changeService'], 'service'>;
 
@@ -65,12 +65,14 @@ const checkService = (
   );
 };
 
-/** A machine that was deleted stays, because its outages still count. The service begins no earlier than its first machine. */
+/** A machine that was deleted or clustered stays, because its outages still count. The service begins no earlier than its first machine. */
 const changed = (world: ReadWorld, before: Service, change: Change): Service => {
   const { from: began = 0, ...service } = before;
   const { vms, guestClusters, servers, ...rest } = change;
   const present = listsOf(service.machines);
-  const deleted = present.vms.filter((id) => Object.hasOwn(world.removed, id));
+  const deleted = present.vms.filter(
+    (id) => Object.hasOwn(world.removed, id) || clusteredAt(world, id) !== undefined,
+  );
   const lists = [
     vms ?? present.vms,
     deleted,
@@ -110,7 +112,7 @@ const unknown = (id: string) => refuse('unknown-service', 'service', { id });
 
 export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
   addService: (ctx, change) => {
-    const others = presentServices(ctx.world);
+    const others = editableServices(ctx.world);
     // Incidents that have ended do not gain a service.
     const blank = { name: change.name, machines: [], ...USUAL_SERVICE, from: ctx.world.now };
     const service = changed(ctx.world, blank, change);
@@ -122,7 +124,7 @@ export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
     return keep(ctx, 'Add service', service.name, [...freeing(servicesIn(ctx.world), service.name), service]);
   },
   changeService: (ctx, { service: name, ...change }) => {
-    const present = presentServices(ctx.world);
+    const present = editableServices(ctx.world);
     const before = present.find((it) => it.name === name);
     if (!before) return unknown(name) as Reply<'changeService'>;
     const service = following(changed(ctx.world, before, change), name, change.name ?? name);
@@ -137,7 +139,7 @@ export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
     return keep(ctx, 'Change service', service.name, all);
   },
   removeService: (ctx, { service: name }) => {
-    const present = presentServices(ctx.world);
+    const present = editableServices(ctx.world);
     if (!present.some((it) => it.name === name)) return unknown(name) as Reply<'removeService'>;
     const dependent = present.find((it) => dependenciesOf(it).includes(name));
     if (dependent)

@@ -14,6 +14,7 @@ import type { Sliced } from '../../../domain/slices.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { contentionSince } from '../../load/contention.ts';
 import { loadChanges, loadKnownFrom } from '../../load/past.ts';
+import { clusteredAt } from './defined.ts';
 import { forgottenUntil } from './evidence.ts';
 import { samplesIn, type Sample, type TooSlow } from './samples.ts';
 
@@ -32,14 +33,24 @@ const instantsOf = (changes: readonly SimMs[], start: SimMs, from: SimMs, to: Si
   return all.filter((_, i) => (all[i + 1] ?? Infinity) > from);
 };
 
-const machinesOf = (world: ReadWorld, { machines }: Service): VmId[] =>
-  machines.flatMap((id) =>
-    Object.hasOwn(world.guestClusters, id)
-      ? world.guestClusters[id].lastActive
-      : Object.hasOwn(world.vms, id)
-        ? (id as VmId)
-        : [],
-  );
+const machinesOf = (world: ReadWorld, { machines }: Service): VmId[] => [
+  ...new Set(
+    machines.flatMap((id) =>
+      Object.hasOwn(world.guestClusters, id)
+        ? world.guestClusters[id].lastActive
+        : Object.hasOwn(world.vms, id)
+          ? (id as VmId)
+          : [],
+    ),
+  ),
+];
+
+/** A node of a guest cluster that an action created serves nobody from then on, unless it has the application. */
+const passiveTime = (world: ReadWorld, vm: VmId): Span[] => {
+  const from = clusteredAt(world, vm);
+  if (from === undefined) return [];
+  return world.guestClusters[world.vms[vm].guestCluster!].lastActive === vm ? [] : [{ from, to: Infinity }];
+};
 
 const slowest = <S extends Slowdown>(a: S, b: S): S => (b.factor > a.factor ? b : a);
 
@@ -96,7 +107,7 @@ function* suspectsAmong(
     const memberOf = (vm: VmId): Member => ({
       vm,
       from: lifeOf(vm)?.from ?? Infinity,
-      downs: downsOf(vm, service),
+      downs: [...downsOf(vm, service), ...passiveTime(world, vm)],
     });
     if (mayBeSlow) suspects.push({ service, own: own.map(memberOf), databases: databases.map(memberOf) });
   }

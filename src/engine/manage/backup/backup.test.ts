@@ -11,7 +11,7 @@ import { answer } from '../../answers/queries.ts';
 import { storedForm } from '../../stored/form.ts';
 import { datacenter } from '../../testing/datacenters.ts';
 import { diceOf } from '../../testing/dice.ts';
-import { ORDERS } from '../../testing/random-orders.ts';
+import { ORDER_NAMES, ORDERS } from '../../testing/random-orders.ts';
 import { accepted, factsOf, inject } from '../../testing/run.ts';
 
 const vm = 'vm:1';
@@ -173,7 +173,6 @@ const MIX = [
   'healFault',
   'cancelJob',
 ] as const;
-const ANY = Object.keys(ORDERS) as (keyof typeof ORDERS)[];
 
 it.each(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`))(
   'given backups, restores, other actions and faults at random (%s), then everything holds, and every job ends',
@@ -188,7 +187,7 @@ it.each(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`))(
       } while (engine.world.now < end);
     };
     for (let step = 0; step < 25; step += 1) {
-      const order = ORDERS[dice.pick(dice.roll() < 0.75 ? MIX : ANY)](engine, dice);
+      const order = ORDERS[dice.pick(dice.roll() < 0.75 ? MIX : ORDER_NAMES)](engine, dice);
       const { luns } = dice.pick([...Object.values(engine.world.vms), { luns: [] }]);
       if (dice.roll() < 0.12 && luns.length > 0)
         engine.order('injectFault', { fault: { kind: 'lunLost', lun: luns[0] } });

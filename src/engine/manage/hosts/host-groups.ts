@@ -11,14 +11,14 @@ import { knownCluster } from '../clusters/add-node.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 
 /** The limits of a datacenter file. */
-const MOST = { hosts: 1_000, clusters: 64, hostGroups: 256 };
+const MOST = { hosts: 1_000, clusters: 64, hostGroups: 256, guestClusters: 64 };
 
 export const hasRoomFor = (world: ReadWorld, kind: keyof typeof MOST, count = 1): Check =>
   Object.keys(world[kind]).length + count <= MOST[kind]
     ? null
     : refuse('datacenter-full', 'name', {
         most: MOST[kind],
-        what: kind === 'hostGroups' ? 'host groups' : kind,
+        what: kind.replace(/[A-Z]/, (letter) => ` ${letter.toLowerCase()}`),
       });
 
 /** null is All Hosts. */

@@ -109,9 +109,12 @@ const fillIn = (field: FormField) => {
   const control = screen.queryByLabelText(named(label), { selector: 'select, input, textarea' });
   if (field.ifPresent && screen.queryAllByText(named(label)).length === 0) return;
   if (shape.is === 'list') {
-    fireEvent.click(screen.getByRole('button', { name: `Add to ${label}` }));
-    const entry = labelled(`${label} 1`);
-    fireEvent.change(entry, { target: { value: anything(shape.of, entry) } });
+    for (let number = 1; number <= Math.max(1, shape.least); number += 1) {
+      if (screen.queryByLabelText(`${label} ${number}`) === null)
+        fireEvent.click(screen.getByRole('button', { name: `Add to ${label}` }));
+      const entry = labelled(`${label} ${number}`);
+      fireEvent.change(entry, { target: { value: anything(shape.of, entry) } });
+    }
   } else if (control === null) expect(field.when).not.toBeNull();
   else if (shape.is === 'flag') fireEvent.click(control);
   else if (shape.is === 'parts') {

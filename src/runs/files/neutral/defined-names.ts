@@ -50,7 +50,7 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
     ...scenario.hosts.flatMap(({ esx }) => esx?.cluster ?? []),
   ]);
   names.define('VM', all(scenario.vms, 'vm'));
-  names.define('GUESTCLUSTER', namesOf(scenario.guestClusters));
+  names.define('GUESTCLUSTER', all(scenario.guestClusters, 'guestCluster'));
   names.define('SERVER', namesOf(scenario.servers));
   names.define('ARRAY', namesOf(scenario.arrays));
   names.define('VOLUME', all(luns, 'lun'));

@@ -1,0 +1,151 @@
+/** What has to hold before virtual machines become a guest cluster (R-367). */
+import { cannotCluster, GUEST_CLUSTERS, GUEST_NODES } from '../../../domain/clusters/guest-clusters.ts';
+import type { LunId, VmId } from '../../../domain/ids.ts';
+import { canCluster } from '../../../domain/limits.ts';
+import { appLabel, GUESTS } from '../../../domain/machines/guests.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { FABRIC_NAMES } from '../../../domain/storage/fabric-names.ts';
+import { LUN_SIZES } from '../../../domain/storage/storage-actions.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import { checkNewLun, knownLun, userOfLun } from '../../checks/lun-checks.ts';
+import { firstOf, refuse, type Check } from '../../checks/order.ts';
+import { ownerName, ownerOfLun } from '../../cluster/presentation.ts';
+import { reachesDisk } from '../../guests/member.ts';
+import { answers } from '../../hardware/directory.ts';
+import { arraysByRoom, freeLunName, type NewLun } from '../../hardware/new-lun.ts';
+import { versionOn } from '../../hardware/version.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { isNewComputer } from '../hosts/add-host.ts';
+import { hasRoomFor } from '../hosts/host-groups.ts';
+
+type Plan = Args<'createGuestCluster'>;
+type NodeCheck = (world: ReadWorld, vm: ReadWorld['vms'][string], plan: Plan) => Check;
+
+const hostOf = (world: ReadWorld, vm: VmId) => world.hosts[world.vms[vm].lastHost];
+
+/** Its name is a computer of the domain, like those of its nodes. */
+const isNewName = (world: ReadWorld, name: string): Check => {
+  const hasIt = (other: { name: string }) => nameKey(other.name) === nameKey(name);
+  const vm = Object.values(world.vms).find(hasIt);
+  const other = vm ?? Object.values(world.guestClusters).find(hasIt);
+  return other
+    ? refuse('computer-name-taken', 'name', {
+        what: vm ? 'virtual machine' : 'guest cluster',
+        name: other.name,
+      })
+    : isNewComputer(world, name);
+};
+
+const areCounted = (world: ReadWorld, { kind, members }: Plan): Check => {
+  const id = members.find((vm) => !Object.hasOwn(world.vms, vm));
+  if (id !== undefined) return refuse('unknown-vm', 'members', { id });
+  const { label, mostNodes } = GUEST_CLUSTERS[kind];
+  const { least } = GUEST_NODES;
+  const { size } = new Set(members);
+  const count = mostNodes === least ? `${least}` : `${least} to ${mostNodes}`;
+  return size === members.length && size >= least && size <= mostNodes
+    ? null
+    : refuse('guest-nodes-miscounted', 'members', { type: label, count });
+};
+
+const isFree: NodeCheck = (world, { name: vm, guestCluster }) =>
+  guestCluster &&
+  refuse('already-a-guest-node', 'members', { vm, name: world.guestClusters[guestCluster].name });
+
+const hasClustering: NodeCheck = (_, { name: vm, guest }, { kind }) => {
+  const why = cannotCluster(kind, guest);
+  return why === null ? null : refuse('guest-cannot-cluster', 'members', { vm, why: why.replace(/\.$/, '') });
+};
+
+const isLikeFirst: NodeCheck = (world, { name: vm, guest }, { members }) => {
+  const first = world.vms[members[0]];
+  return guest === first.guest
+    ? null
+    : refuse('guests-differ', 'members', {
+        vm,
+        guest: GUESTS[guest].label,
+        other: first.name,
+        otherGuest: GUESTS[first.guest].label,
+      });
+};
+
+/** A virtual machine that hosts ask as their domain controller or DNS server has that task, whatever its application. */
+const hasNoOtherTask: NodeCheck = (world, vm, { kind }) => {
+  const { app, label: type } = GUEST_CLUSTERS[kind];
+  const isServer = Object.values(world.servers).some((server) => server.vm === vm.id);
+  if (!isServer && (vm.app === app || vm.app === 'none')) return null;
+  const task = appLabel(isServer ? { ...vm, app: 'domain-controller' } : vm);
+  return refuse('guest-has-other-task', 'members', { vm: vm.name, task, type });
+};
+
+const isAvailable: NodeCheck = (_, vm) =>
+  isServing(vm) && vm.job === null ? null : refuse('guest-not-available', 'members', { vm: vm.name });
+
+const hostHasEdition: NodeCheck = (world, { id, name: vm }) => {
+  const host = hostOf(world, id);
+  return canCluster(host.edition, versionOn(world, host.id))
+    ? null
+    : refuse('guest-host-edition', 'members', { vm, host: host.name });
+};
+
+/** Arrays have no protocol of their own here: they speak that of their hosts. */
+const reachesIscsi: NodeCheck = (world, { id, name: vm }, { kind }) => {
+  const { name: host, fabric } = hostOf(world, id);
+  return !GUEST_CLUSTERS[kind].sharedStorage || fabric.startsWith('iscsi')
+    ? null
+    : refuse('guest-needs-iscsi', 'kind', { vm, host, fabric: FABRIC_NAMES[fabric] });
+};
+
+const NODE_CHECKS = [
+  isFree,
+  hasClustering,
+  isLikeFirst,
+  hasNoOtherTask,
+  isAvailable,
+  hostHasEdition,
+  reachesIscsi,
+];
+
+/** The LUN that a guest cluster gets if none is named: on the array with the most room in the site of its first node. */
+export const newSharedDisk = (world: ReadWorld, { name, members }: Plan): NewLun => {
+  const { site } = hostOf(world, members[0]);
+  const array = arraysByRoom(world).find((id) => world.arrays[id].site === site) ?? 'array:0';
+  return { name: freeLunName(world, `${name} Data`), array, sizeMB: LUN_SIZES.usual };
+};
+
+const isUnused = (world: ReadWorld, id: LunId): Check => {
+  const { name: lun } = world.luns[id];
+  const presentedTo = ownerOfLun(world, id);
+  const owner = userOfLun(world, id) ?? (presentedTo && ownerName(world, presentedTo));
+  if (owner !== null) return refuse('guest-disk-in-use', 'lun', { lun, owner });
+  return reachesDisk(world, { lun: id }) ? null : refuse('guest-disk-not-served', 'lun', { lun });
+};
+
+const isNearDisk = (world: ReadWorld, plan: Plan): Check => {
+  const array = world.arrays[plan.lun ? world.luns[plan.lun].array : newSharedDisk(world, plan).array];
+  const far = plan.members.find((vm) => hostOf(world, vm).site !== array.site);
+  return far
+    ? refuse('guest-disk-elsewhere', 'members', { vm: world.vms[far].name, array: array.name })
+    : null;
+};
+
+const hasDisk = (world: ReadWorld, plan: Plan): Check => {
+  const { kind, lun } = plan;
+  const { label: type, sharedStorage } = GUEST_CLUSTERS[kind];
+  if (!sharedStorage) return lun && refuse('guest-disk-not-needed', 'lun', { type });
+  const unusable = lun
+    ? (knownLun(world, lun) ?? isUnused(world, lun))
+    : checkNewLun(world, newSharedDisk(world, plan), null);
+  return unusable ? { ...unusable, field: 'lun' } : isNearDisk(world, plan);
+};
+
+export const checkGuestCluster = (world: ReadWorld, plan: Plan): Check =>
+  firstOf(
+    () => isNewName(world, plan.name),
+    () => hasRoomFor(world, 'guestClusters'),
+    () => areCounted(world, plan),
+    ...NODE_CHECKS.flatMap((check) => plan.members.map((id) => () => check(world, world.vms[id], plan))),
+    () => hasDisk(world, plan),
+    () => (answers(world, 'directory') ? null : refuse('guest-cluster-unnamed', 'name', { name: plan.name })),
+  );

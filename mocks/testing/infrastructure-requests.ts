@@ -21,6 +21,7 @@ export const INFRASTRUCTURE_REQUESTS = {
     before: IN_REFERENCE,
   },
   addHost: { path: '/hosts', body: { name: 'ADDED' } },
+  addHostAdapter: { path: '/hosts/host:1/adapters', body: {}, before: IN_REFERENCE },
   removeHost: { path: '/hosts/host:5/remove', body: {} },
   createHostGroup: { path: '/host-groups', body: { name: 'Rack 1', parent: 'hostGroup:1' } },
   renameHostGroup: { path: '/host-groups/hostGroup:1/rename', body: { name: 'Hamburg' } },

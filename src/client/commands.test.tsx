@@ -150,6 +150,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { name: 'SQL', kind: 'sql-server-fci', members: ['vm:1', 'vm:2'], lun: null, keepApart: true },
     'POST /guest-clusters {"name":"SQL","kind":"sql-server-fci","members":["vm:1","vm:2"],"lun":null,"keepApart":true}',
   ],
+  addHostAdapter: [{ host: 'host:1', network: null }, 'POST /hosts/host:1/adapters {"network":null}'],
   changeNetworkRole: [{ network: 'network:2', role: 1 }, 'POST /networks/network:2/role {"role":1}'],
   configurePlacement: [{ cpuWeight: 9 }, 'POST /placement/settings {"cpuWeight":9}'],
   configureHostReserves: [{ host: 'host:1', memoryMB: 512 }, 'POST /hosts/host:1/reserves {"memoryMB":512}'],

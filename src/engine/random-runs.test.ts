@@ -40,5 +40,5 @@ it('given random runs in which the design is changed often, then no invariant is
   );
   expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
   const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
-  expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated']));
+  expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated', 'adapterAdded']));
 });

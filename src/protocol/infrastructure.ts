@@ -42,6 +42,18 @@ export type InfrastructureCommands = {
       | 'datacenter-full'
       | 'amount-out-of-range';
   };
+  addHostAdapter: {
+    args: InfrastructureArgs['addHostAdapter'];
+    ok: { job: JobId };
+    no:
+      | 'unknown-host'
+      | 'unknown-network'
+      | 'no-network-for-guests'
+      | 'adapters-not-listed'
+      | 'too-many-adapters'
+      | 'adapter-without-iscsi'
+      | 'adapter-without-link';
+  };
   removeHost: {
     args: InfrastructureArgs['removeHost'];
     ok: { job: JobId };

@@ -119,6 +119,12 @@ export const infrastructureOrders = [
     logo: z.boolean().optional(),
     hostGroup: inGroup,
   }),
+  z.strictObject({
+    at,
+    do: z.literal('addHostAdapter'),
+    host: name,
+    network: name.optional().meta({ description: 'Default: the network for virtual machines' }),
+  }),
   z.strictObject({ at, do: z.literal('createHostGroup'), name, parent: inGroup }),
   z.strictObject({ at, do: z.literal('renameHostGroup'), hostGroup: name, name }),
   z.strictObject({ at, do: z.literal('deleteHostGroup'), hostGroup: name }),

@@ -64,6 +64,7 @@ export const MANUAL_PAGES = {
     'Remove library item',
   ],
   'managing/guest-clusters.html': ['Create guest cluster'],
+  'managing/hosts-and-clusters.html#adding-a-network-adapter': ['Add network adapter'],
   'managing/replication-and-backup.html': [
     'Change replication',
     'Resynchronize replication',

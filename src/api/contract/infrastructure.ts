@@ -154,6 +154,14 @@ const hostBody = z.strictObject({
   hostGroup: orNull(hostGroupId, 'Host group', 'Where the tree shows the host; null: All Hosts'),
 });
 
+const adapterBody = z.strictObject({
+  network: orNull(
+    networkId,
+    'Network',
+    'The adapter has the speed and the purpose of its network; null: the network for virtual machines',
+  ),
+});
+
 const groupName = name('A name that no other host group has');
 const groupBody = z.strictObject({
   name: groupName,
@@ -197,6 +205,11 @@ export const INFRASTRUCTURE_DETAILS = {
       'Add host: a new server is on at once, in no cluster, and like another host unless you change it',
     body: hostBody,
   },
+  addHostAdapter: {
+    summary:
+      'Add network adapter: the host gets another port on a network, which shares the load with the ports that it has there. One port for every four virtual machines is recommended',
+    body: adapterBody,
+  },
   removeHost: {
     summary:
       'Remove host: a host without virtual machines that is in no cluster leaves the datacenter for good. Its LUNs stay on their arrays',
@@ -222,6 +235,7 @@ export const infrastructureArgs = {
   createCluster: z.object(clusterBody.shape),
   createGuestCluster: z.object(guestClusterBody.shape),
   addHost: z.object(hostBody.shape),
+  addHostAdapter: z.object({ host: hostId, ...adapterBody.shape }),
   removeHost: z.object({ host: hostId }),
   createHostGroup: z.object(groupBody.shape),
   deleteHostGroup: z.object({ hostGroup: hostGroupId }),

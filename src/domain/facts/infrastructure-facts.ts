@@ -15,6 +15,12 @@ export const infrastructureFacts = {
     rule: 'R-361',
   },
   hostAdded: { area: 'node', level: 'info', text: '{host} was added: {hardware}', rule: 'R-362' },
+  adapterAdded: {
+    area: 'network',
+    level: 'info',
+    text: 'a network adapter was added to {host}, which now has {ports|port|ports} on {network}',
+    rule: 'R-369',
+  },
   hostRemoved: { area: 'node', level: 'info', text: '{host} was removed from the datacenter', rule: 'R-363' },
   clusterCreated: {
     area: 'quorum',

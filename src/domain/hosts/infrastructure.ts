@@ -49,6 +49,13 @@ export const INFRASTRUCTURE_ACTIONS = {
       'hostGroup',
     ],
   },
+  addHostAdapter: {
+    on: 'host',
+    path: 'adapters',
+    job: 'Add network adapter',
+    names: { network: 'network' },
+    orNull: ['network'],
+  },
   removeHost: { on: 'host', path: 'remove', job: 'Remove virtual machine host' },
   createHostGroup: {
     on: null,
@@ -89,6 +96,7 @@ export type InfrastructureJob =
   | 'createCluster'
   | 'createGuestCluster'
   | 'addHost'
+  | 'addHostAdapter'
   | 'removeHost'
   | 'createHostGroup'
   | 'renameHostGroup'
@@ -154,6 +162,8 @@ export type InfrastructureArgs = {
   };
   /** Without `like`: like the newest host. A host group of null is All Hosts, here and below. */
   addHost: { name: string; like: HostId | null; hostGroup: HostGroupId | null } & HostOptions;
+  /** Without a network: the one for virtual machines. */
+  addHostAdapter: { host: HostId; network: NetworkId | null };
   removeHost: { host: HostId };
   createHostGroup: { name: string; parent: HostGroupId | null };
   renameHostGroup: { hostGroup: HostGroupId; name: string };
@@ -201,6 +211,7 @@ export type InfrastructureOrder =
       logo?: boolean;
       hostGroup?: string;
     }
+  | { at: SimMs; do: 'addHostAdapter'; host: string; network?: string }
   | { at: SimMs; do: 'removeHost'; host: string }
   | { at: SimMs; do: 'createHostGroup'; name: string; parent?: string }
   | { at: SimMs; do: 'renameHostGroup'; hostGroup: string; name: string }

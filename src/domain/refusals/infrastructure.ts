@@ -43,6 +43,33 @@ export const infrastructureRefusals = {
     reason: 'A datacenter can have at most {most} {what}.',
     next: 'Use the {what} that the datacenter has.',
   },
+  'no-network-for-guests': {
+    title: 'No network for virtual machines',
+    reason: 'This datacenter has no network that is dedicated to virtual machines.',
+    next: 'Choose one of its other networks.',
+  },
+  'adapters-not-listed': {
+    title: 'The adapters are not simulated',
+    reason:
+      'The datacenter file connects no adapter of {host} to a network, so the host counts as having all that it needs.',
+    next: 'Choose File, Change this datacenter, and list the adapters of {host} under "nics".',
+  },
+  'too-many-adapters': {
+    title: 'No room for another adapter',
+    reason: '{host} already has {most} adapters.',
+    next: 'Move some of its virtual machines to other hosts.',
+  },
+  'adapter-without-iscsi': {
+    title: 'The host has no iSCSI adapters',
+    reason:
+      '{network} is a network for iSCSI storage, but {host} does not reach its storage through iSCSI adapters that are simulated.',
+    next: 'Choose another network.',
+  },
+  'adapter-without-link': {
+    title: 'No link to the network',
+    reason: '{host} has no link to {network} at the moment.',
+    next: 'Restore the switch or the adapter first.',
+  },
   'host-is-node': {
     title: 'The host is a cluster node',
     reason: '{host} is a node of {cluster}.',

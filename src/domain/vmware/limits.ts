@@ -33,7 +33,7 @@ const VERDICTS: Record<'vm' | 'host' | 'lun', Verdicts> = {
     ...all('works', 'configureHostReserves', 'enterCredentials'),
     ...all('credentials', 'createVm', 'cloneVm', 'deployVm'),
     ...all('in-virtual-center', 'startMaintenanceMode', 'stopMaintenanceMode', 'evacuateNode'),
-    ...all('in-virtual-center', 'createLun', 'presentLun', 'createCluster', 'addNode'),
+    ...all('in-virtual-center', 'createLun', 'presentLun', 'createCluster', 'addNode', 'addHostAdapter'),
   },
   lun: {
     ...all('works', 'extendLun', 'createVm', 'cloneVm', 'deployVm'),

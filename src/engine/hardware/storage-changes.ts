@@ -65,8 +65,8 @@ export const arrayChanged = (ctx: Ctx, id: ArrayId, cause: CauseId): void => {
   stallFlows(ctx, cause, (_, lun) => ctx.world.luns[lun].array === id);
 };
 
-/** Paths of a host were lost or came back. */
-const pathsChanged = (ctx: Ctx, id: HostId, cause: CauseId): void => {
+/** Paths of a host were lost, came back or were added. */
+export const pathsChanged = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   rerate(ctx, id);
   for (const lun of ctx.world.hosts[id].mounted) watchAccess(ctx, lun, cause);
   for (const key in ctx.world.luns) {

@@ -110,6 +110,13 @@ export const INFRASTRUCTURE_ORDERS: Orders = {
       hostGroup: anyHostGroup(world, dice),
     },
   }),
+  addHostAdapter: ({ world }, dice) => ({
+    name: 'addHostAdapter',
+    args: {
+      host: anyOf(world.hosts, dice),
+      network: isEmpty(world.networks) || dice.roll() < 0.2 ? null : anyOf(world.networks, dice),
+    },
+  }),
   removeHost: ({ world }, dice) => ({
     name: 'removeHost',
     args: { host: dice.pick(mostlyBare(world, dice)) },

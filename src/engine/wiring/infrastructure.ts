@@ -9,6 +9,7 @@ import { proposeCluster } from '../manage/clusters/cluster-plan.ts';
 import { createCluster } from '../manage/clusters/create-cluster.ts';
 import { createGuestCluster } from '../manage/clusters/create-guest-cluster.ts';
 import { hostGroupOrders } from '../manage/hosts/host-groups.ts';
+import { addHostAdapter } from '../manage/hosts/add-adapter.ts';
 import { addHost } from '../manage/hosts/add-host.ts';
 import { removeHost } from '../manage/hosts/remove-host.ts';
 
@@ -18,6 +19,7 @@ export const infrastructureOrders = {
   createCluster,
   createGuestCluster,
   addHost,
+  addHostAdapter,
   removeHost,
   ...hostGroupOrders,
 };

@@ -124,6 +124,7 @@ export const wiring: Wiring = {
     hostBooted: [starts, own, job, ...esxBoots],
     hostStarted: [starts, own, job, ...esxBoots],
     linkLost: [esxNetwork, copies, live, paths, routes, volumes, address, guestLinks],
+    adapterAdded: [routes, volumes, guestLinks],
     adapterLost: [paths],
     adapterReturned: [paths],
     linkReturned: [esxNetwork, paths, routes, volumes, guestLinks],

@@ -17,6 +17,11 @@ export const INFRASTRUCTURE_WORDS = {
     'new guest cluster, guest clustering, sql server failover cluster, exchange ccr, single copy cluster',
   ],
   addHost: ['add', 'Add a host', 'new host, add server, new server, esx'],
+  addHostAdapter: [
+    'network',
+    'Add a network adapter to {host}',
+    'add nic, add port, new adapter, network card',
+  ],
   removeHost: ['remove', 'Remove the host {host}', 'delete host, remove server, retire'],
   createHostGroup: ['folder', 'Create a host group[ in {parent}]', 'new host group, new folder'],
   renameHostGroup: ['folder', 'Rename the host group {hostGroup}', 'rename folder'],

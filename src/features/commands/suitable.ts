@@ -109,6 +109,7 @@ const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
     return vms.length === 0 && (cluster === null || cluster === beside);
   },
   addHost: () => () => true,
+  addHostAdapter: () => () => true,
   addDisk: besideIts,
   // These lead out of a cluster.
   moveVm: () => () => true,

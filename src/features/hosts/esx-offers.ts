@@ -22,5 +22,6 @@ export const esxOffers = (host: HostRow, readOnly: string | undefined) => {
     plan: of('changePowerPlan'),
     evict: of('evictNode'),
     force: of('forceQuorum'),
+    adapter: of('addHostAdapter'),
   };
 };

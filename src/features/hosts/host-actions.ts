@@ -46,7 +46,8 @@ const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
   plan: { label: 'Change power plan…', icon: 'chart', separatorBefore: true },
   evict: { label: 'Evict node…', icon: 'remove', word: 'evictNode' },
   force: { label: 'Force quorum…', icon: 'cluster', word: 'forceQuorum' },
-  reserves: { label: 'Host reserves…', icon: 'settings', separatorBefore: true },
+  adapter: { label: 'Add network adapter…', icon: 'network', separatorBefore: true },
+  reserves: { label: 'Host reserves…', icon: 'settings' },
   placement: { label: 'Placement settings…', icon: 'settings' },
   regroup: { label: 'Move to host group…', icon: 'folder', separatorBefore: true },
   remove: { label: 'Remove host…', icon: 'remove' },
@@ -119,6 +120,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       items: [
         form('evict', 'evictNode'),
         form('force', 'forceQuorum'),
+        form('adapter', 'addHostAdapter'),
         form('reserves', 'configureHostReserves'),
         form('placement', 'configurePlacement'),
         form('regroup', 'moveHost'),

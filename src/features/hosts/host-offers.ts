@@ -21,6 +21,7 @@ export type HostOffers = Record<
   | 'evict'
   | 'force'
   | 'reserves'
+  | 'adapter'
   | 'placement'
   | 'regroup'
   | 'remove'
@@ -132,6 +133,7 @@ export const hostOffers = (
   evict: readOnly ?? noEvict(host, cluster),
   force: readOnly ?? noForce(host, cluster),
   reserves: readOnly,
+  adapter: readOnly,
   placement: readOnly,
   regroup: readOnly ?? notWhileNode('node-moves-with-cluster', host),
   remove: readOnly ?? notWhileNode('host-is-node', host),

@@ -83,6 +83,8 @@ export const OTHER_SCRIPTS = {
 export const NO_SCRIPTS = {
   startHost:
     'A host that is off cannot run commands. Turn it on with its power button or its remote management card.',
+  addHostAdapter:
+    'No command can do this. Install the adapter, and connect its cable to the switch of the network.',
   addService: ONLY_HERE,
   changeService: ONLY_HERE,
   removeService: ONLY_HERE,

@@ -69,6 +69,31 @@ const HOSTS: RefusedOrder[] = [
   }),
 ];
 
+const adapter = (network?: string, host = 'NODE1') => ({
+  do: 'addHostAdapter',
+  host,
+  ...(network && { network }),
+});
+
+const ADAPTERS: RefusedOrder[] = [
+  refused('no network for virtual machines', adapter(), 'no-network-for-guests network'),
+  refused('a host without listed adapters', adapter('Public', 'ALONE'), 'adapters-not-listed host', {
+    changes: [['hosts[3].nics', []]],
+  }),
+  refused('32 adapters', adapter('Public'), 'too-many-adapters host', {
+    before: Array.from({ length: 30 }, () => adapter('Public')),
+  }),
+  refused('no port for storage', adapter('Unused'), 'adapter-without-iscsi network', {
+    changes: [
+      ['networks[2].purpose', 'storage'],
+      ['networks[2].role', 0],
+    ],
+  }),
+  refused('a dead switch', adapter('Private'), 'adapter-without-link network', {
+    before: [fault('networkDown', { network: 'Private' })],
+  }),
+];
+
 const CLUSTERS: RefusedOrder[] = [
   refused('the name of a cluster', create({ name: 'CLUSTER1' }), 'computer-name-taken name', ADDED),
   refused('a host twice', create({ nodes: ['ALONE', 'ALONE'] }), 'nodes-miscounted nodes'),
@@ -210,6 +235,7 @@ const HOST_GROUPS: RefusedOrder[] = [
 export const REFUSED_OF_INFRASTRUCTURE: RefusedOrder[] = [
   ...NETWORKS,
   ...HOSTS,
+  ...ADAPTERS,
   ...CLUSTERS,
   ...GUEST_CLUSTERS,
   ...HOST_GROUPS,

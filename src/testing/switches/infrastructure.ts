@@ -21,6 +21,13 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
   ),
   off('R-362', 'no host is added', 'a-host-is-added', ['manage/hosts/add-host.ts', 'addHost'], ignored),
   off(
+    'R-369',
+    'no adapter is added',
+    'a-host-gets-another-adapter',
+    ['manage/hosts/add-adapter.ts', 'addHostAdapter'],
+    ignored,
+  ),
+  off(
     'R-363',
     'a removed host stays',
     'a-dead-host-is-replaced',

@@ -122,6 +122,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   heartbeatConfigured: 'shown',
   networkRoleChanged: 'shown',
   guestClusterCreated: 'shown',
+  adapterAdded: 'shown',
   hostAdded: 'shown',
   hostRemoved: 'shown',
   clusterNotCreated: 'shown',

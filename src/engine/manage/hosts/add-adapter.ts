@@ -1,0 +1,86 @@
+/** The action that gives a host another network port. */
+import { HOST_LIMITS, nameAfter } from '../../../domain/hosts/new-host.ts';
+import type { HostId, NetworkId } from '../../../domain/ids.ts';
+import type { Nic } from '../../../domain/records/hardware.ts';
+import { can } from '../../../domain/versions.ts';
+import type { Reply } from '../../../protocol/commands.ts';
+import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { addNetworkLinks } from '../../hardware/links.ts';
+import { hasLink, isPlugged, teamOf } from '../../hardware/network.ts';
+import { pathsChanged } from '../../hardware/storage-changes.ts';
+import { capacityKey, FORGOTTEN, noteCapacity } from '../../kernel/activity-log.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { newNic } from '../../records/hardware.ts';
+import { completeStep } from '../../vmm/job.ts';
+
+const networkForGuests = (world: ReadWorld, host: HostId): NetworkId | undefined => {
+  const all = Object.values(world.networks).filter(({ purpose }) => purpose === 'guest');
+  return (all.find(({ id }) => isPlugged(world, host, id)) ?? all.at(0))?.id;
+};
+
+/** Where a file lists no ports, the host has all that it needs. A first listed port would take those away. */
+const canTake = (world: ReadWorld, id: HostId, to: NetworkId): Check => {
+  if (!Object.hasOwn(world.networks, to)) return refuse('unknown-network', 'network', { id: to });
+  const { name: host, nics, fabric } = world.hosts[id];
+  const { name: network, purpose, down } = world.networks[to];
+  if (nics.every((nic) => nic.network === null)) return refuse('adapters-not-listed', 'host', { host });
+  if (nics.length >= HOST_LIMITS.adapters)
+    return refuse('too-many-adapters', 'host', { host, most: HOST_LIMITS.adapters });
+  if (purpose === 'storage' && !(fabric.startsWith('iscsi') && nics.some((nic) => nic.purpose === purpose)))
+    return refuse('adapter-without-iscsi', 'network', { host, network });
+  return down || (isPlugged(world, id, to) && !hasLink(world, id, to))
+    ? refuse('adapter-without-link', 'network', { host, network })
+    : null;
+};
+
+/** It joins the team of the last port on its network, and has the subnet that the network has in the site of the host. */
+const portOn = (world: ReadWorld, id: HostId, network: NetworkId): Nic => {
+  const { nics, site } = world.hosts[id];
+  const last = teamOf(world, id, network).at(-1);
+  const neighbor = Object.values(world.hosts).find(
+    (it) => it.site === site && isPlugged(world, it.id, network),
+  );
+  const { subnet = null } = last ?? (neighbor && teamOf(world, neighbor.id, network)[0]) ?? {};
+  const { name: usual, purpose } = world.networks[network];
+  const taken = nics.map(({ name }) => name);
+  const name = last || taken.includes(usual) ? nameAfter(last?.name ?? usual, taken) : usual;
+  return newNic({ name, purpose, network, team: last?.team ?? null, subnet, since: world.now });
+};
+
+/** Before its first entry, the log stands for all ports that a host has now. Charts of the past must not get the new one. */
+const noteGuestPort = (ctx: Ctx, id: HostId): void => {
+  const world = ctx.world as World;
+  const ports = world.hosts[id].nics.filter(({ purpose }) => purpose === 'guest');
+  const log = (world.series[capacityKey(id)] ??= []);
+  if (log[0] !== 0 && log[1] !== FORGOTTEN) log.unshift(0, ports.length - 1);
+  noteCapacity(world, id, ports.filter(({ link }) => link === 'up').length);
+  ctx.edit('hosts', id).guestLink = true;
+};
+
+const showToCluster = (ctx: Ctx, host: HostId, network: NetworkId): void => {
+  const { cluster } = ctx.world.hosts[host];
+  if (cluster === null) return;
+  const { networks, os } = ctx.edit('clusters', cluster);
+  if (!networks.includes(network)) networks.push(network);
+  if (can(os, 'liveMigration')) addNetworkLinks(ctx.world as World, host);
+};
+
+export const addHostAdapter: CommandRule<'addHostAdapter'> = (ctx, { host, network: chosen }) => {
+  const { world } = ctx;
+  const unknown = knownHost(world, host, 'host');
+  if (unknown) return unknown as Reply<'addHostAdapter'>;
+  const network = chosen ?? networkForGuests(world, host);
+  const refusal = network ? canTake(world, host, network) : refuse('no-network-for-guests', 'network', {});
+  if (refusal || !network) return refusal as Reply<'addHostAdapter'>;
+  const { cause, job } = accept(ctx, 'addHostAdapter', { host });
+  const port = portOn(world, host, network);
+  ctx.edit('hosts', host).nics.push(port);
+  if (port.purpose === 'guest') noteGuestPort(ctx, host);
+  showToCluster(ctx, host, network);
+  const data = { ports: teamOf(world, host, network).length };
+  const told = ctx.tell('adapterAdded', { host, network }, { data, cause });
+  if (port.purpose === 'storage') pathsChanged(ctx, host, told);
+  completeStep(ctx, job, told);
+  return { ok: true, value: { job } };
+};

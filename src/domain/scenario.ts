@@ -73,6 +73,8 @@ export type ScenarioHost = {
   site?: string;
   model: string;
   install: Install;
+  /** Left out: Server Core keeps as much memory for itself as a full installation. */
+  coreSavesMemory?: boolean | undefined;
   /** Left out: that of its cluster, or else 2008. */
   os?: ClusterOs;
   /** Left out: it runs Hyper-V. */

@@ -1,7 +1,7 @@
 import { GUESTS } from '../domain/machines/guests.ts';
 import { counted, listed } from '../domain/text/listed.ts';
 import { groupLeaders, GROUP_SETTINGS } from '../domain/storage/lun-sharing.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../domain/hosts/memory.ts';
+import { parentMB, vmMemoryMB } from '../domain/hosts/memory.ts';
 import { can } from '../domain/versions.ts';
 import { layDisks } from '../domain/machines/virtual-disks.ts';
 import { checkDisks } from './check-disks.ts';
@@ -203,8 +203,9 @@ const checkHostMemory = (file: DatacenterFile, tell: Tell): void => {
   const running = new Map<string, number>();
   for (const vm of file.vms)
     if (vm.state === 'running') running.set(vm.on, (running.get(vm.on) ?? 0) + vmMemoryMB(vm.ramMB));
-  file.hosts.forEach(({ name, ramMB, esx }, i) => {
-    const needed = HOST_RESERVE_MB + (running.get(name) ?? 0);
+  file.hosts.forEach((host, i) => {
+    const { name, ramMB, esx } = host;
+    const needed = parentMB(host) + (running.get(name) ?? 0);
     if (needed > ramMB)
       tell(
         ['hosts', i, 'ramMB'],

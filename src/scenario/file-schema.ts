@@ -77,6 +77,9 @@ const host = z.strictObject({
   site: inSite,
   model: text(80).default('PowerEdge R900'),
   install: oneOf(['Full', 'Core']).default('Core').meta({ description: 'Full installation or Server Core' }),
+  coreSavesMemory: z.boolean().optional().meta({
+    description: 'With Server Core, the host keeps 1 GB of memory for itself instead of 2 GB; default: false',
+  }),
   os: oneOf(OS_KEYS).optional().meta({
     description:
       'The version of Windows Server; default: that of any cluster that the host joins, otherwise 2008',

@@ -140,6 +140,7 @@ it('given two hosts of 16 GB and Exchange, then the form warns of the host whose
   const values = changed(FIRST_VALUES, {
     hosts: 2,
     memoryGB: 16,
+    install: 'Full',
     machines: { ...FIRST_VALUES.machines, exchange: 1 },
   });
   const read = parseScenario(fileOf(values));

@@ -63,6 +63,7 @@ const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormVa
     processors: among<FormValues['processors']>(processors, host.logicalCpus, usual.processors),
     os,
     install: host.install,
+    coreSavesMemory: host.coreSavesMemory === true,
     storage: storage.find((kind) => STORAGE[kind].fabric === host.fabric) ?? usual.storage,
     volumes: volumesOf(arrays, vms),
     quorum: clusters[0]?.quorumModel ?? FIRST_VALUES.quorum,

@@ -1,7 +1,7 @@
 /** Memory of hosts, and what machines with Dynamic Memory have of it at the instant that is shown. */
 import { balanceMemory, type MemoryState } from '../domain/machines/dynamic-memory.ts';
 import type { VmId } from '../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../domain/hosts/memory.ts';
+import { parentMB, keptMB, vmMemoryMB } from '../domain/hosts/memory.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -15,7 +15,7 @@ const machinesOf = (ids: readonly VmId[], { vms }: Machines): Vm[] => ids.flatMa
 export const keptMemory = (host: Host, tables: Machines): number =>
   machinesOf([...host.vms, ...host.shells], tables).reduce(
     (sum, vm) => sum + vmMemoryMB(keptMB(vm)),
-    HOST_RESERVE_MB,
+    parentMB(host),
   );
 
 /** Free for another machine, with what those that are there would give back. */

@@ -61,6 +61,9 @@ export const hostSchema = shows<Host>()({
   install: z.enum(['Full', 'Core']),
   edition: z.enum(['Standard', 'Enterprise', 'Datacenter']),
   processorUpdate: z.boolean(),
+  coreSavesMemory: z.boolean().optional().meta({
+    description: 'With Server Core, the host keeps 1 GB of memory for itself instead of 2 GB',
+  }),
   logo: z.boolean().meta({ description: 'Whether the server has the “Designed for Windows” logo' }),
   ramMB: z.number().meta({ description: 'Physical memory in MiB' }),
   logicalCpus: z.int(),

@@ -66,7 +66,8 @@ const vmOf = ({ server, guest, vcpus, ramMB, diskMB }: Machine, name: string, on
 });
 
 export const datacenterFileOf = (clusters: readonly Cluster[], choice: HostChoice, name: string) => {
-  const values = { ...FIRST_VALUES, ...choice, hosts: clusters.flat().length };
+  // The hosts were sized with 2 GB for the parent partition, and the console is to show the same figures.
+  const values = { ...FIRST_VALUES, ...choice, coreSavesMemory: false, hosts: clusters.flat().length };
   const hosts = hostsOf(values, clusters.flat(2).length);
   const names = new FreeNames('Server', CORE_GROUP_NAMES, LONGEST_NAME);
   let next = 0;

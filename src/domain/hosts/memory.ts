@@ -1,7 +1,20 @@
 /** Host memory: what a VM takes beyond its assigned RAM, and what the parent partition keeps. MiB throughout. */
 
-/** Kept for the parent partition and the hypervisor. */
+/** Kept for the parent partition and the hypervisor, at most. Sizing counts on this much. */
 export const HOST_RESERVE_MB = 2048;
+
+/** Microsoft recommends 2 GB for a full installation of Windows Server 2008, and 1 GB for Server Core. */
+const CORE_RESERVE_MB = 1024;
+
+type Parent = {
+  readonly install: string;
+  readonly coreSavesMemory?: boolean | undefined;
+  readonly esx?: unknown;
+};
+
+/** What a host keeps for itself. Without the setting, both installations keep the same, as older files expect. */
+export const parentMB = ({ coreSavesMemory, install, esx }: Parent): number =>
+  coreSavesMemory && install === 'Core' && !esx ? CORE_RESERVE_MB : HOST_RESERVE_MB;
 
 /** Assigned memory plus overhead: 32 MB for the first GB and 8 MB for each further one. */
 export const vmMemoryMB = (ramMB: number): number =>

@@ -63,6 +63,7 @@ export const hostsOf = (values: FormValues, machines: number) => {
     name: hostName(place),
     model,
     install: values.install,
+    ...(values.coreSavesMemory && { coreSavesMemory: true }),
     ramMB: values.memoryGB * GB,
     logicalCpus: values.processors,
     cpu: { vendor: 'Intel', family },

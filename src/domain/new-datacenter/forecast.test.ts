@@ -20,7 +20,7 @@ describe('the forecast of a new datacenter', () => {
     ]);
   });
 
-  // 16 GB less 2 GB for the host itself; an Exchange server takes 8 GB and 88 MB.
+  // 16 GB less 1 GB for the host itself; an Exchange server takes 8 GB and 88 MB.
   it('given memory for all machines and not for the loss of a host, then the warning names who is left out', () => {
     const { reserve, warnings } = forecast({ memoryGB: 16, machines: { ...machines, exchange: 3 } });
     expect(reserve.survives).toBe(0);

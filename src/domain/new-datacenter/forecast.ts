@@ -1,7 +1,7 @@
 /** What a datacenter of the form would survive, by the same arithmetic as the console's, and what speaks against it. */
 import type { ClusterOs } from '../cluster-os.ts';
 import { listed } from '../text/listed.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
+import { parentMB, vmMemoryMB } from '../hosts/memory.ts';
 import { countVotes, MODEL_NAMES, survivesMore, type QuorumCount } from '../clusters/quorum.ts';
 import { reserveOf, type ClusterLoad, type LoadVm, type Reserve } from '../clusters/reserve.ts';
 import { can } from '../versions.ts';
@@ -9,7 +9,13 @@ import { hostName } from './file.ts';
 import { machinesOf, type Machine } from './machines.ts';
 import { recommendedQuorum, SAS_HOSTS, STORAGE, type FormValues } from './values.ts';
 
-export type HostForecast = { name: string; totalMB: number; usedMB: number; machines: Machine[] };
+export type HostForecast = {
+  name: string;
+  totalMB: number;
+  parentMB: number;
+  usedMB: number;
+  machines: Machine[];
+};
 
 export type Forecast = {
   hosts: HostForecast[];
@@ -24,8 +30,14 @@ export type Forecast = {
 const hostsOf = (values: FormValues, machines: readonly Machine[]): HostForecast[] =>
   Array.from({ length: values.hosts }, (_, place) => {
     const own = machines.filter(({ on, runs }) => runs && on === place);
-    const usedMB = own.reduce((sum, { ramMB }) => sum + vmMemoryMB(ramMB), HOST_RESERVE_MB);
-    return { name: hostName(place), totalMB: values.memoryGB * 1_024, usedMB, machines: own };
+    const usedMB = own.reduce((sum, { ramMB }) => sum + vmMemoryMB(ramMB), parentMB(values));
+    return {
+      name: hostName(place),
+      totalMB: values.memoryGB * 1_024,
+      parentMB: parentMB(values),
+      usedMB,
+      machines: own,
+    };
   });
 
 const asLoad = ({ name, ramMB }: Machine, n: number): LoadVm => ({

@@ -1,6 +1,6 @@
 /** The virtual machines of a form, each on the host where it starts. */
 import { mostHostVcpus, mostRunning } from '../limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../hosts/memory.ts';
+import { parentMB, vmMemoryMB } from '../hosts/memory.ts';
 import { ROLE_KEYS, roleIn, ROLES, type FormValues, type Role, type RoleKey } from './values.ts';
 
 export type Machine = Role & {
@@ -36,9 +36,9 @@ const take = (host: Host, { app, ramMB, vcpus }: Planned): void => {
   host.roles.set(app, (host.roles.get(app) ?? 0) + 1);
 };
 
-const emptyHosts = ({ hosts, memoryGB, processors, os }: FormValues): Host[] =>
+const emptyHosts = ({ hosts, processors, os, ...values }: FormValues): Host[] =>
   Array.from({ length: hosts }, () => ({
-    freeMB: memoryGB * 1_024 - HOST_RESERVE_MB,
+    freeMB: values.memoryGB * 1_024 - parentMB(values),
     freeVcpus: mostHostVcpus(processors, os),
     freePlaces: mostRunning({ logicalCpus: processors, processorUpdate: false }, os),
     roles: new Map(),

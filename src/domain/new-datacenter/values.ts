@@ -158,6 +158,8 @@ export type FormValues = {
   processors: Processors;
   os: ClusterOs;
   install: Install;
+  /** Not asked: a new datacenter has it, and a file from before this setting keeps its results. */
+  coreSavesMemory: boolean;
   storage: StorageKind;
   volumes: Volumes;
   quorum: QuorumModel;
@@ -180,6 +182,7 @@ export const FIRST_VALUES: FormValues = {
   processors: 16,
   os: '2008',
   install: 'Core',
+  coreSavesMemory: true,
   storage: 'iscsi',
   volumes: 'luns',
   quorum: 'NM',

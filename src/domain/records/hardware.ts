@@ -115,6 +115,8 @@ export type Host = {
   /** null: it runs Hyper-V. An ESX host is never a node, and its version and edition of Windows mean nothing. */
   esx: EsxHost | null;
   install: Install;
+  /** As Server Core, it keeps 1 GB for itself instead of 2 GB. */
+  coreSavesMemory?: boolean | undefined;
   edition: Edition;
   /** For processors of six cores: it raises what the host can hold. */
   processorUpdate: boolean;

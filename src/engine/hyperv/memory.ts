@@ -10,7 +10,7 @@ import {
   type MemorySettings,
 } from '../../domain/machines/memory-settings.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { parentMB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
@@ -30,15 +30,15 @@ export const memoryOf = memoizeById((host: HostId): SeriesKey => `memory|${host}
  * startup RAM is taken from them. What is in use is counted where it changes, not over all VMs of the host whenever one
  * starts.
  */
-export const freeMemoryMB = ({ world }: Pick<Ctx, 'world'>, host: HostId, reserveMB: number): number => {
-  const { ramMB, pressureMB } = world.hosts[host];
-  return ramMB - reserveMB - pressureMB - latest(world as World, memoryOf(host));
+export const freeMemoryMB = ({ world }: Pick<Ctx, 'world'>, host: HostId): number => {
+  const it = world.hosts[host];
+  return it.ramMB - parentMB(it) - it.pressureMB - latest(world as World, memoryOf(host));
 };
 
 /** Of each machine on a host that has Dynamic Memory, at this instant. */
 export const dynamicMemoryOn = (world: ReadWorld, host: HostId): Map<VmId, MemoryState> =>
   balanceMemory(
-    freeMemoryMB({ world }, host, HOST_RESERVE_MB),
+    freeMemoryMB({ world }, host),
     world.hosts[host].vms.map((id) => world.vms[id]),
     world.now,
   );

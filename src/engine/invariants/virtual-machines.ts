@@ -1,6 +1,6 @@
 /** Of virtual machines, and of what is kept about them. */
 import { addressWorks, guestSubnets } from '../../domain/hosts/adapters.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { parentMB, keptMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { placeOf } from '../../domain/machines/disk-places.ts';
 import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { FILE_WORK, isServing, vmHost, waitsForStorage } from '../../domain/machines/vm-status.ts';
@@ -42,7 +42,7 @@ export const vmsAndHosts: Check = (world) => {
     if (new Set(host.vms).size !== host.vms.length) wrong.push(`I-01 ${host.name} counts a VM twice`);
     if (host.node !== null) wrong.push(...elsewhere(world, host));
     // What Dynamic Memory adds is assigned like the rest.
-    if ((used.get(host.id) ?? 0) + balloonedMB(world, host.id) > host.ramMB - HOST_RESERVE_MB)
+    if ((used.get(host.id) ?? 0) + balloonedMB(world, host.id) > host.ramMB - parentMB(host))
       wrong.push(`I-18 ${host.name} holds more memory than it has`);
     if (latest(world, `memory|${host.id}`) !== (used.get(host.id) ?? 0))
       wrong.push(`the memory series of ${host.name} disagrees with its VMs`);

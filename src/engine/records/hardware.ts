@@ -69,6 +69,7 @@ export const newHost = (
   updateLevel: given.updateLevel ?? 0,
   shutdownGraceMs: given.shutdownGraceMs,
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
+  ...(given.coreSavesMemory && { coreSavesMemory: true }),
 });
 
 export const newHostGroup = (given: Given<HostGroup, 'id' | 'name'>): HostGroup => ({

@@ -17,11 +17,12 @@ export type History = {
   past: (vm: string) => ReadonlySet<string>;
 };
 
-/** In an oracle's own words: RAM, 32 MB, and 8 MB for each GB begun after the first; 2 GB are the parent's. */
+/** In an oracle's own words: RAM, 32 MB, and 8 MB for each GB begun after the first; 2 GB are the parent's, or 1 GB with Server Core. */
 const sizeOf = (ramMB: number): number => ramMB + 32 + 8 * Math.max(0, Math.ceil(ramMB / 1_024) - 1);
 /** With Dynamic Memory a saved state needs as much as the machine had, and may have been restored since. */
 const takes = ({ ramMB, dynamicMemory }: Vm): number => sizeOf(dynamicMemory?.maximumMB ?? ramMB);
-const offers = ({ ramMB }: Host): number => ramMB - 2_048;
+const offers = ({ ramMB, install, coreSavesMemory }: Host): number =>
+  ramMB - (coreSavesMemory && install === 'Core' ? 1_024 : 2_048);
 
 const groupOf = (world: World, { group }: Vm) => (group === null ? null : world.groups[group]!);
 

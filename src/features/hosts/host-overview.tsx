@@ -1,6 +1,6 @@
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
 import { editionIn } from '../../domain/limits.ts';
-import { HOST_RESERVE_MB } from '../../domain/hosts/memory.ts';
+import { parentMB } from '../../domain/hosts/memory.ts';
 import type { Host, Nic } from '../../domain/records/hardware.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 
@@ -58,7 +58,7 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
                       <StatusBadge status="error" text="Stopped" />
                     ),
                 },
-                { name: 'Memory', value: <Memory row={row} /> },
+                { name: 'Memory', value: <Memory row={row} host={host} /> },
                 { name: 'Processor', value: processorText(host) },
                 {
                   name: 'Installation',
@@ -117,13 +117,13 @@ const maintenanceText = ({ maintenance }: Host, clock: ClockText): string => {
 const processorText = ({ cpu, logicalCpus }: Host): string =>
   `${cpu.vendor} ${cpu.family}, ${logicalCpus} logical processors`;
 
-function Memory({ row }: { row: MeasuredHost }) {
+function Memory({ row, host }: { row: MeasuredHost; host: Host }) {
   if (row.power !== 'on') return `${formatMB(row.ramMB)}, none in use`;
   return (
     <>
       <LoadBar fraction={row.usedMB / row.ramMB} text={`${formatMB(row.usedMB)} of ${formatMB(row.ramMB)}`} />
       <span className="ui-muted">
-        {formatMB(row.availableMB)} available; {formatMB(HOST_RESERVE_MB)} is reserved for the{' '}
+        {formatMB(row.availableMB)} available; {formatMB(parentMB(host))} is reserved for the{' '}
         {row.esx ? 'service console' : 'parent partition'}
       </span>
     </>

@@ -1,7 +1,7 @@
 /** What the answers make: hosts with their virtual machines, and what the datacenter survives. */
 import { useDeferredValue } from 'react';
 import { listed } from '../../domain/text/listed.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-datacenter/forecast.ts';
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
@@ -71,8 +71,8 @@ function HostLine({ host, named }: { host: HostForecast; named: boolean }) {
 }
 
 /** A piece for the host itself, and one for each virtual machine. */
-function MemoryBar({ host: { totalMB, machines } }: { host: HostForecast }) {
-  const pieces = [HOST_RESERVE_MB, ...machines.map(({ ramMB }) => vmMemoryMB(ramMB))];
+function MemoryBar({ host: { totalMB, parentMB, machines } }: { host: HostForecast }) {
+  const pieces = [parentMB, ...machines.map(({ ramMB }) => vmMemoryMB(ramMB))];
   const starts = pieces.map((_, i) => pieces.slice(0, i).reduce((sum, mb) => sum + mb, 0));
   const percent = (mb: number) => `${(100 * mb) / totalMB}%`;
   return (

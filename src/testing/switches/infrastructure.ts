@@ -28,6 +28,13 @@ export const INFRASTRUCTURE_SWITCHES: readonly SwitchedOff[] = [
     ignored,
   ),
   off(
+    'R-370',
+    'Server Core keeps 2 GB',
+    'server-core-leaves-more-memory',
+    ['../domain/hosts/memory.ts', 'parentMB'],
+    always(2_048),
+  ),
+  off(
     'R-363',
     'a removed host stays',
     'a-dead-host-is-replaced',

@@ -57,6 +57,7 @@ const designOf = (world: ReadWorld, args: Args<'addHost'>, like: Host) => {
     os,
     edition: args.edition ?? like.edition,
     install: args.install ?? like.install,
+    coreSavesMemory: like.coreSavesMemory,
     ramMB: args.ramMB ?? like.ramMB,
     logicalCpus: args.logicalCpus ?? Math.min(like.logicalCpus, mostHostCpus(os)),
     logo: args.logo ?? like.logo,

@@ -2,7 +2,7 @@
 import { hostOs } from '../../../domain/cluster-os.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { fitsVersion } from '../../../domain/limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { can } from '../../../domain/versions.ts';
 import { lacksIso } from '../../../domain/machines/vm-devices.ts';
 import { shownState } from '../../cluster/component.ts';
@@ -75,7 +75,7 @@ const promisedMB = (world: ReadWorld, vm: Machine, to: HostId): number =>
 
 const hasMemory = (world: ReadWorld, vm: Machine, to: HostId): Check => {
   const needMB = vmMemoryMB(assignedMB(world, vm.id));
-  const freeMB = Math.max(0, freeMemoryMB({ world }, to, HOST_RESERVE_MB) - promisedMB(world, vm, to));
+  const freeMB = Math.max(0, freeMemoryMB({ world }, to) - promisedMB(world, vm, to));
   const facts = { vm: vm.name, host: world.hosts[to].name, needMB, freeMB };
   return needMB <= freeMB ? null : refuse('move-lacks-memory', 'to', facts);
 };

@@ -10,7 +10,7 @@ import {
 } from '../../../domain/console-status.ts';
 import type { MemoryState } from '../../../domain/machines/dynamic-memory.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB } from '../../../domain/hosts/memory.ts';
+import { keptMB } from '../../../domain/hosts/memory.ts';
 import { nodeState, type Node } from '../../../domain/records/failover-cluster.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { roleOf } from '../../../domain/roles/settings.ts';
@@ -88,9 +88,7 @@ export const hostStatuses = (read: ReadWorld): PlacementQueries['hostStatuses'][
       node: signs.node,
       cpuPercent: isOn ? Math.round((100 * loadOfHost(world, id, moment).processors) / logicalCpus) : 0,
       // Like the column Available Memory, this leaves out what the parent partition takes beyond its reserve.
-      availableMB: isOn
-        ? freeMemoryMB({ world }, id, HOST_RESERVE_MB) + host.pressureMB - balloonedMB(world, id)
-        : 0,
+      availableMB: isOn ? freeMemoryMB({ world }, id) + host.pressureMB - balloonedMB(world, id) : 0,
       reserves: { ...reservesOf(world, id) },
     };
   });

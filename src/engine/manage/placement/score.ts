@@ -3,7 +3,7 @@
  * virtual machines in the VMM fabric"). How they become stars was never published, and is our own model.
  */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import {
   DEFAULT_PLACEMENT,
   DEFAULT_RESERVES,
@@ -34,7 +34,7 @@ export const carriedBy = (world: ReadWorld, host: HostId, moment: Moment): Load 
   ...loadOfHost(world, host, moment),
   memoryMB:
     world.hosts[host].ramMB -
-    freeMemoryMB({ world }, host, HOST_RESERVE_MB) +
+    freeMemoryMB({ world }, host) +
     balloonedMB(world, host) +
     comingMB(world, host),
 });

@@ -1,6 +1,6 @@
 /** The nodes of a cluster as `domain/clusters/slots.ts` counts them. */
 import type { ClusterId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import {
   ascending,
   countSlots,
@@ -22,7 +22,7 @@ export const slotNodesOf = (world: ReadWorld, id: ClusterId): SlotNode[] => {
     .filter((node) => isActiveNode(world, node))
     .map((node) => {
       const { host, name, paused } = world.nodes[node];
-      const availableMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - reservesOf(world, host).memoryMB;
+      const availableMB = freeMemoryMB({ world }, host) - reservesOf(world, host).memoryMB;
       return { host, name, availableMB: paused ? 0 : availableMB, vmsMB: [] as number[] };
     });
   if (active.length === 0) return [];

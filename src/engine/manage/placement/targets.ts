@@ -1,6 +1,6 @@
 /** Where the manager sends a virtual machine that is to leave its host, as it places one by itself. */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { RefusalCode } from '../../../domain/refusals.ts';
 import { addLoad } from '../../../domain/load/utilisation.ts';
 import { breaksRule } from '../../cluster/affinity.ts';
@@ -105,7 +105,7 @@ const place = (world: ReadWorld, id: VmId, { live, takenMB, rank }: Search): Pla
   for (const host of nodes) {
     if (host === lastHost) continue;
     const refusal = (live ? checkLive : checkQuick)(world, id, host);
-    const leftMB = freeMemoryMB({ world }, host, HOST_RESERVE_MB) - takenMB(host) - needMB;
+    const leftMB = freeMemoryMB({ world }, host) - takenMB(host) - needMB;
     const busy = live && refusal === null && busyWith(world, id, host) !== null;
     // One that died is a member until it is missed; the manager gets no answer from it.
     const silent = refusal === null && !isActiveNode(world, world.hosts[host].node);

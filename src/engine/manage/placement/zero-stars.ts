@@ -1,7 +1,6 @@
 /** Why a host gets zero stars. The conditions are those of VMM; the sentences are our own. */
 import { hostOs } from '../../../domain/cluster-os.ts';
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import type { HostRating, PlannedVm, RatedResource, ZeroStarReason } from '../../../domain/load/placement.ts';
 import { refusalText } from '../../../domain/refusals.ts';
 import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
@@ -38,7 +37,7 @@ const blocks = (kind: Kind, text: string): ZeroStarReason => ({ kind, text, bloc
 const warns = (kind: Kind, text: string): ZeroStarReason => ({ kind, text, blocks: false });
 
 export const availableMB = (world: ReadWorld, host: HostId): number =>
-  Math.max(0, freeMemoryMB({ world }, host, HOST_RESERVE_MB) - reservesOf(world, host).memoryMB);
+  Math.max(0, freeMemoryMB({ world }, host) - reservesOf(world, host).memoryMB);
 
 /** A host that is unavailable needs no further reason. */
 const unavailable = ({ site: { world }, host, machines }: Placement): ZeroStarReason | null => {

@@ -1,7 +1,7 @@
 /** What Implement would do about a condition, or why it can do nothing (R-391). */
 import { GUESTS } from '../../../domain/machines/guests.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { Finding } from '../../../domain/load/pro.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import { formatDuration, formatMB } from '../../../format/format.ts';
@@ -20,7 +20,7 @@ export type Advice = Pick<Finding, 'advice' | 'remedy'>;
 export const HOST_LIMITS = { cpu: 0.75, memory: 0.9 };
 
 export const usedMB = (world: ReadWorld, host: HostId): number =>
-  world.hosts[host].ramMB - freeMemoryMB({ world }, host, HOST_RESERVE_MB);
+  world.hosts[host].ramMB - freeMemoryMB({ world }, host);
 
 export const memoryOf = (world: ReadWorld, vm: VmId): number => vmMemoryMB(assignedMB(world, vm));
 
@@ -107,7 +107,7 @@ export const addMemory = (world: ReadWorld, vm: VmId): Advice => {
   const amount = 2 * Math.ceil((ramMB * MORE_MEMORY) / 2);
   if (amount > VERSIONS[versionOn(world, lastHost)].vmMB) return only(`${name} cannot have more memory.`);
   if (checkpoints.length > 0) return only(`Remove the checkpoints of ${name}, then give it more memory.`);
-  if (vmMemoryMB(amount) - vmMemoryMB(ramMB) > freeMemoryMB({ world }, lastHost, HOST_RESERVE_MB))
+  if (vmMemoryMB(amount) - vmMemoryMB(ramMB) > freeMemoryMB({ world }, lastHost))
     return only(`Move ${name} to a host with more free memory, then give it ${formatMB(amount)}.`);
   return whileOff(world, `${formatMB(amount)} of memory`, { kind: 'memory', vm, amount });
 };

@@ -2,7 +2,7 @@
 import type { PlannedDeployment } from '../../../domain/machines/deployment.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { fitsVersion } from '../../../domain/limits.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { limitedRefusal } from '../../../domain/vmware/limits.ts';
@@ -59,7 +59,7 @@ const checkHost = (world: ReadWorld, arrival: Arrival): Check => {
   if (why !== null) return refuse('host-unfit', 'host', { ...names, why });
   if (world.hosts[host].esx?.credentials === false) return limitedRefusal(names.host, 'host');
   const needMB = vmMemoryMB(wish.hardware.ramMB);
-  const freeMB = Math.max(0, freeMemoryMB({ world }, host, HOST_RESERVE_MB) - comingMB(world, host));
+  const freeMB = Math.max(0, freeMemoryMB({ world }, host) - comingMB(world, host));
   if (needMB > freeMB) return refuse('host-lacks-memory', 'host', { ...names, needMB, freeMB });
   const { from } = wish;
   const obstacle = from && networkObstacle(world, isVm(from) ? keeperOf(world, from) : null, host);

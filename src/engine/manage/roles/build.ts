@@ -1,5 +1,4 @@
 /** A cluster that begins with uneven memory has its first run of load balancing ahead (R-1390). */
-import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions.ts';
@@ -27,7 +26,7 @@ export const awaitBalancing = (world: World): void => {
     const loads = cluster.nodes
       .map((node) => world.hosts[world.nodes[node].host])
       .filter(({ power }) => power.kind === 'on')
-      .map(({ id, ramMB }) => 1 - freeMemoryMB({ world }, id, HOST_RESERVE_MB) / ramMB);
+      .map(({ id, ramMB }) => 1 - freeMemoryMB({ world }, id) / ramMB);
     if (Math.max(...loads) <= loadLimit(cluster, loads)) continue;
     cluster.roleChecks = { balance: BALANCE_EVERY_MS };
     const due = { at: BALANCE_EVERY_MS, class: 8, node: 0, group: 0, cause: 0, owner: null } as const;

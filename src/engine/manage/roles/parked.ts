@@ -1,6 +1,6 @@
 /** Groups that were preempted, or that a hard rule keeps Offline, start as soon as a node can have them (R-1387, R-1391). */
 import type { CauseId, GroupId, NodeId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { Parked } from '../../../domain/roles/records.ts';
 import { priorityOf } from '../../../domain/roles/settings.ts';
 import { SECOND } from '../../../domain/units.ts';
@@ -34,7 +34,7 @@ export const homeAmong = (world: ReadWorld, id: GroupId, nodes: readonly NodeId[
     const { host } = world.nodes[node];
     return (
       isActiveNode(world, node) &&
-      needMB <= freeMemoryMB({ world }, host, HOST_RESERVE_MB) &&
+      needMB <= freeMemoryMB({ world }, host) &&
       vms.every((vm) => obstacleOn(world, vm, host) === null) &&
       hardConflict(world, id, node) === null
     );

@@ -1,7 +1,7 @@
 /** The order in which a site starts what it has taken over, and where. What does not fit stays off (R-1147). */
 import type { AppKey } from '../../../domain/machines/guests.ts';
 import type { CauseId, GroupId, NodeId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { TIERS, type SiteFailover, type Tier } from '../../../domain/sites/failover.ts';
 import { firstFit, isEligible } from '../../cluster/failover-policy.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resource.ts';
@@ -41,8 +41,7 @@ export const startTogether = (
 ): void => {
   const { world } = ctx;
   const promised = new Map<NodeId, number>();
-  const roomOn = (node: NodeId) =>
-    freeMemoryMB(ctx, world.nodes[node].host, HOST_RESERVE_MB) - (promised.get(node) ?? 0);
+  const roomOn = (node: NodeId) => freeMemoryMB(ctx, world.nodes[node].host) - (promised.get(node) ?? 0);
   const toStart = (id: GroupId) =>
     vmsOf(world, id).filter((vm) => failover.held.includes(world.vms[vm].resource!));
   for (const id of groups.toSorted((a, b) => needMB(world, toStart(b)) - needMB(world, toStart(a)))) {

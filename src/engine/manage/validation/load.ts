@@ -1,6 +1,6 @@
 /** Collects the memory of the nodes and virtual machines of a cluster for the estimate in `domain/clusters/reserve.ts`. */
 import type { ClusterId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { ClusterLoad, LoadVm } from '../../../domain/clusters/reserve.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
@@ -24,7 +24,7 @@ export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
       id: node,
       host,
       name,
-      freeMB: freeMemoryMB({ world }, host, HOST_RESERVE_MB),
+      freeMB: freeMemoryMB({ world }, host),
       receives: !paused,
       vms: world.hosts[host].vms.flatMap((vm) => loadOf(world, vm)),
     })),

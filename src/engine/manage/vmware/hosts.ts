@@ -1,6 +1,5 @@
 /** Which ESX hosts belong together, and where a virtual machine of theirs can be started. */
 import type { HostId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB } from '../../../domain/hosts/memory.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { hasHa, inSameEsxCluster } from '../../../domain/vmware/esx.ts';
 import { accessOf, volumeObstacle } from '../../hardware/shared-volume.ts';
@@ -34,7 +33,7 @@ export const homesOf = (world: ReadWorld, vm: Machine): Host[] => {
 
 /** Its own host if that can start it, or else the one with the most free memory; null: none can. */
 export const hostToStart = (world: ReadWorld, vm: Machine): HostId | null => {
-  const freeMB = ({ id }: Host) => freeMemoryMB({ world }, id, HOST_RESERVE_MB);
+  const freeMB = ({ id }: Host) => freeMemoryMB({ world }, id);
   const able = homesOf(world, vm).filter(
     (host) =>
       isUp(host) && volumeObstacle(world, vm, host.id) === null && startFailure(world, vm, host) === null,

@@ -1,6 +1,6 @@
 /** What a VMotion needs at its start, and what breaks it on the way. */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
 import { volumeObstacle } from '../../hardware/shared-volume.ts';
 import { freeMemoryMB } from '../../hyperv/memory.ts';
@@ -47,7 +47,7 @@ export const checkVmotionTarget = (world: ReadWorld, vm: Machine, to: Host): Che
 
 const hasMemory = (world: ReadWorld, vm: Machine, to: Host): Check => {
   const needMB = vmMemoryMB(vm.ramMB);
-  const freeMB = Math.max(0, freeMemoryMB({ world }, to.id, HOST_RESERVE_MB));
+  const freeMB = Math.max(0, freeMemoryMB({ world }, to.id));
   return needMB <= freeMB
     ? null
     : refuse('move-lacks-memory', 'to', { vm: vm.name, host: to.name, needMB, freeMB });

@@ -1,5 +1,5 @@
 /** The machines in the memory of a host. Their places follow from the events, so they are the same in every window. */
-import { HOST_RESERVE_MB, keptMB } from '../../../domain/hosts/memory.ts';
+import { parentMB, keptMB } from '../../../domain/hosts/memory.ts';
 import { memoryOn } from '../../../store/host-memory.ts';
 import { lookUp } from '../../../explain/picture/topology.ts';
 import type { Cell } from './floor-plan.ts';
@@ -61,7 +61,7 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
   const host = lookUp(tables.hosts, id);
   const assigned = host ? memoryOn(host, tables, at) : {};
   const sizeOf = ({ vm }: Machine) => assigned[vm.id]?.assignedMB ?? keptMB(vm);
-  const kept = host ? HOST_RESERVE_MB + host.pressureMB : 0;
+  const kept = host ? parentMB(host) + host.pressureMB : 0;
   const machines = [...panel.machines, ...panel.incoming];
   const all = machines.filter((one) => [homeOf(one), one.transfer?.to, one.vm.move?.to].includes(id));
   // Stopped machines take no memory, so they are drawn only where it is free.

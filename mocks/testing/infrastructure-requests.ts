@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 const scenario: unknown = JSON.parse(
   readFileSync(new URL('../../public/datacenters/reference.json', import.meta.url), 'utf8'),
 );
-const IN_REFERENCE: [request: string, body: object, waitMs: number][] = [
+export const IN_REFERENCE: [request: string, body: object, waitMs: number][] = [
   ['PUT /datacenter', { scenario, seed: 'infrastructure' }, 0],
 ];
 

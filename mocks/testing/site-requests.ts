@@ -1,5 +1,6 @@
 /** A good request for each operation on sites. */
 import { readFileSync } from 'node:fs';
+import { IN_REFERENCE } from './infrastructure-requests.ts';
 
 const file = JSON.parse(
   readFileSync(new URL('../../public/datacenters/two-sites.json', import.meta.url), 'utf8'),
@@ -25,6 +26,7 @@ export const FAILED_OVER: Before = [
 ];
 
 export const SITE_REQUESTS = {
+  addSite: { path: '/clusters/cluster:1/sites', body: {}, before: IN_REFERENCE },
   failOverSite: { path: '/sites/site:1/failover', body: {}, before: OPEN },
   updateSiteAddresses: { path: '/sites/site:2/update-addresses', body: {}, before: FAILED_OVER },
   siteFailoverForecast: { path: '/sites/site:1/failover-forecast', before: OPEN },

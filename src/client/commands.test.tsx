@@ -145,6 +145,18 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { site: 'site:1', to: null, forced: true, updateDns: true },
     'POST /sites/site:1/failover {"to":null,"forced":true,"updateDns":true}',
   ],
+  addSite: [
+    {
+      cluster: 'cluster:1',
+      name: 'B',
+      firstSite: 'A',
+      hosts: 2,
+      replication: 'synchronous',
+      mbits: 100,
+      km: 5,
+    },
+    'POST /clusters/cluster:1/sites {"name":"B","firstSite":"A","hosts":2,"replication":"synchronous","mbits":100,"km":5}',
+  ],
   updateSiteAddresses: [{ site: 'site:2' }, 'POST /sites/site:2/update-addresses {}'],
   createGuestCluster: [
     { name: 'SQL', kind: 'sql-server-fci', members: ['vm:1', 'vm:2'], lun: null, keepApart: true },

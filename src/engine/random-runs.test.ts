@@ -35,10 +35,10 @@ it('given an isolated node with two groups of one anti-affinity class, when it c
 
 it('given random runs in which the design is changed often, then no invariant is broken', () => {
   const also = Array.from({ length: 8 }, () => REDESIGNS).flat();
-  const results = Array.from({ length: sampleSize(10, 300) }, (_, i) =>
+  const results = Array.from({ length: sampleSize(14, 300) }, (_, i) =>
     randomRun(`redesign-${i}`, { heal: true, also }),
   );
   expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
   const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
-  expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated', 'adapterAdded']));
+  expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated', 'adapterAdded', 'siteAdded']));
 });

@@ -1,9 +1,12 @@
 /** The commands on sites, and the query that goes with them. */
 import type { JobId } from '../domain/ids.ts';
+import type { RefusalCode } from '../domain/refusals.ts';
 import type { SiteArgs } from '../domain/sites/actions.ts';
 import type { FailoverForecast } from '../domain/sites/failover.ts';
 
 export type SiteCommands = {
+  /** It can be refused for whatever keeps a node from joining, or the quorum model from changing. */
+  addSite: { args: SiteArgs['addSite']; ok: { job: JobId }; no: RefusalCode };
   failOverSite: {
     args: SiteArgs['failOverSite'];
     ok: { job: JobId };

@@ -1,5 +1,6 @@
 /** Names that a file does not define, but that its actions give to the objects that they create or rename. */
 import { actionOf, type ActionName, type ObjectKind } from '../domain/actions.ts';
+import { namesInSite } from '../domain/sites/new-site.ts';
 import { volumeName } from '../domain/storage/lun-sharing.ts';
 import type { NewVirtualCenter } from '../domain/vmware/actions.ts';
 import { namesInInventory } from '../domain/vmware/inventory.ts';
@@ -42,13 +43,20 @@ const definedIn = (index: Index): Record<string, ReadonlyMap<string, unknown>> =
   guestCluster: index.guestClusters,
 });
 
-const givenBy = (order: Order): [ObjectKind | 'service', string][] =>
+type Given = [ObjectKind | 'service' | 'siteLink', string];
+
+const namedBy = (order: Order): Given[] =>
   order.do === 'addVirtualCenter'
     ? namesInInventory(order as Order & NewVirtualCenter)
     : Object.entries(actionOf(order.do).creates ?? {}).flatMap(([field, kind]) => {
         const name: unknown = Reflect.get(order, field);
         return typeof name === 'string' ? [[kind, name]] : [];
       });
+
+const givenBy = (order: Order, index: Index): Given[] => [
+  ...namedBy(order),
+  ...(order.do === 'addSite' ? namesInSite(String(Reflect.get(order, 'name')), index.arrays.size) : []),
+];
 
 export const namesIn = (index: Index, orders: readonly Order[]): Names => {
   const defined = definedIn(index);
@@ -57,7 +65,7 @@ export const namesIn = (index: Index, orders: readonly Order[]): Names => {
   const of = (kind: string) => all.get(kind) ?? all.set(kind, new Map(defined[kind])).get(kind)!;
   const volumes = new Set(index.volumes);
   for (const [place, order] of [...orders.entries()].toSorted(([, a], [, b]) => a.at - b.at))
-    for (const [kind, name] of givenBy(order)) {
+    for (const [kind, name] of givenBy(order, index)) {
       if (!of(kind).has(name)) of(kind).set(name, new Creation(order.at, place));
       if (kind === 'lun') volumes.add(volumeName(name));
     }

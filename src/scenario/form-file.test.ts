@@ -12,6 +12,7 @@ import {
   LEAST_HOSTS,
   MOST_OF_A_ROLE,
   ROLE_KEYS,
+  SECOND_SITES,
   type FormValues,
 } from '../domain/new-datacenter/values.ts';
 import { modelsOf } from '../domain/clusters/quorum.ts';
@@ -47,6 +48,7 @@ const drawn = (dice: Dice): FormValues => {
       volumes: dice.pick(['luns', 'csv'] as const),
     },
     dice.roll() < 0.5 ? {} : { quorum: dice.pick(MODELS) },
+    { secondSite: dice.pick(['none', ...SECOND_SITES] as const) },
     { machines: Object.fromEntries(machines) as FormValues['machines'] },
   ];
   return changes.reduce(changed, FIRST_VALUES);

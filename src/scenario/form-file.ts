@@ -10,12 +10,14 @@ import {
   FIRST_VALUES,
   LEAST_HOSTS,
   MOST_OF_A_ROLE,
+  mostHosts,
   ROLE_KEYS,
+  SECOND_SITES,
+  siteCount,
   STORAGE,
   type FormValues,
 } from '../domain/new-datacenter/values.ts';
 import type { Scenario } from '../domain/scenario.ts';
-import { VERSIONS } from '../domain/versions.ts';
 import { readJsonText } from './json-file.ts';
 import { linesIn } from './json-lines.ts';
 import { datacenterAsMeant, parseNewScenario, parseScenario } from './parse.ts';
@@ -51,6 +53,8 @@ const volumesOf = (arrays: Scenario['arrays'], vms: Scenario['vms']): FormValues
 const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormValues => {
   const [host] = hosts;
   const os = clusters[0]?.os ?? DEFAULT_OS;
+  const secondSite = among(SECOND_SITES, arrays[0]?.replication?.kind, 'none');
+  const perSite = Math.floor(hosts.length / siteCount({ secondSite }));
   const { memoryGB, processors, storage, usual } = offersFor(os);
   const counted = ROLE_KEYS.map((role) => [role, vms.filter(({ app }) => app === role).length] as const);
   const machines = Object.fromEntries(
@@ -58,7 +62,7 @@ const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormVa
   ) as FormValues['machines'];
   return {
     name,
-    hosts: Math.min(VERSIONS[os].nodes, Math.max(LEAST_HOSTS, hosts.length)),
+    hosts: Math.min(mostHosts({ os, secondSite }), Math.max(LEAST_HOSTS, perSite)),
     memoryGB: among<number>(memoryGB, host.ramMB / 1_024, usual.memoryGB),
     processors: among<FormValues['processors']>(processors, host.logicalCpus, usual.processors),
     os,
@@ -67,6 +71,7 @@ const closestValues = ({ name, hosts, arrays, clusters, vms }: Scenario): FormVa
     storage: storage.find((kind) => STORAGE[kind].fabric === host.fabric) ?? usual.storage,
     volumes: volumesOf(arrays, vms),
     quorum: clusters[0]?.quorumModel ?? FIRST_VALUES.quorum,
+    secondSite,
     machines,
     own: ownValues(vms, { machines, os }),
   };

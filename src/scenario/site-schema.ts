@@ -1,6 +1,10 @@
 /** Schema of sites and their links. */
 import { z } from 'zod';
-import { duration, list, measure, name } from './fields.ts';
+import { LINK_MBITS } from '../domain/replication/actions.ts';
+import { REPLICATION_KINDS } from '../domain/replication/replication.ts';
+import { LINK_KM, USUAL_SITE } from '../domain/sites/new-site.ts';
+import { LARGEST } from '../domain/versions.ts';
+import { duration, list, measure, name, oneOf, whole } from './fields.ts';
 
 const MOST_SITES = 8;
 const MOST_LINKS = (MOST_SITES * (MOST_SITES - 1)) / 2;
@@ -18,7 +22,7 @@ const siteLink = z.strictObject({
   name,
   between: list(name, 2, 2).meta({ description: 'The two sites that it connects' }),
   mbits: measure(1, 100_000, 'Mbit/s').meta({ description: 'Bandwidth, Mbit/s' }),
-  km: measure(0, 20_000, 'km').meta({ description: 'Length of the line, km' }),
+  km: measure(LINK_KM.least, LINK_KM.most, 'km').meta({ description: 'Length of the line, km' }),
 });
 
 export const siteFields = {
@@ -47,4 +51,23 @@ export const siteOrders = [
     }),
   }),
   z.strictObject({ at, do: z.literal('updateSiteAddresses'), site: name }),
+  z.strictObject({
+    at,
+    do: z.literal('addSite'),
+    cluster: name.meta({ description: 'The cluster that gets nodes in the new site' }),
+    name: name.default(USUAL_SITE.name),
+    firstSite: name
+      .default(USUAL_SITE.firstSite)
+      .meta({ description: 'The name for the site of all present hardware' }),
+    hosts: whole(1, LARGEST.nodes)
+      .optional()
+      .meta({ description: 'Default: as many as the cluster has nodes' }),
+    replication: oneOf(REPLICATION_KINDS).default(USUAL_SITE.replication),
+    mbits: whole(LINK_MBITS.least, LINK_MBITS.most, 'Mbit/s')
+      .default(USUAL_SITE.mbits)
+      .meta({ description: 'Bandwidth of the link, Mbit/s' }),
+    km: whole(LINK_KM.least, LINK_KM.most, 'km')
+      .default(USUAL_SITE.km)
+      .meta({ description: 'Length of the link, km' }),
+  }),
 ] as const;

@@ -111,6 +111,7 @@ export const MANUAL_PAGES = {
   'services.html#changing-services': ['Add service', 'Change service', 'Remove service'],
   'tables.html': ['Paste cells'],
   'two-sites.html': ['Sites'],
+  'two-sites.html#building-a-second-site': ['Add site'],
   'two-sites.html#failing-over': ['Fail over site', 'Update addresses and DNS'],
   'vmware.html': ['Add VMware VirtualCenter server', 'Enter credentials', 'Migrate with VMotion'],
   'vmware.html#converting-to-hyper-v': ['Convert to Hyper-V'],

@@ -2,6 +2,12 @@
 import type { FactInfo } from '../facts.ts';
 
 export const siteFacts = {
+  siteAdded: {
+    area: 'node',
+    level: 'info',
+    text: '{site} was added, with a domain controller and a link to {firstSite} of {mbits} Mbit/s over {km} km',
+    rule: 'R-1150',
+  },
   siteLost: { area: 'power', level: 'critical', text: '{site} lost its power and its lines', rule: 'R-1141' },
   siteReturned: { area: 'power', level: 'info', text: '{site} has power and lines again', rule: 'R-1141' },
   siteLinkLost: { area: 'network', level: 'error', text: 'the link {siteLink} was cut', rule: 'R-1142' },

@@ -1,9 +1,11 @@
 /** The datacenter file of a form. What it leaves out is as the format has it. */
 import { witnessKind } from '../clusters/quorum.ts';
+import { THIRD_PLACE_SHARE, USUAL_SITE } from '../sites/new-site.ts';
+import { allocatedMB, usualCapacityMB } from '../storage/array-capacity.ts';
 import { can, VERSIONS } from '../versions.ts';
 import { machinesOf, twoDigits, type Machine } from './machines.ts';
 import { pathsOf } from './mount-points.ts';
-import { SAS_HOSTS, SERVERS, STORAGE, type FormValues } from './values.ts';
+import { SAS_HOSTS, SERVERS, siteCount, STORAGE, type FormValues } from './values.ts';
 
 const CLUSTER = 'HVCLUSTER01';
 const WITNESS = { name: 'Witness', sizeMB: 512, letter: 'W' };
@@ -126,11 +128,11 @@ const clusterOf = ({ os, quorum, hosts }: FormValues) => ({
   os,
   quorumModel: quorum,
   ...(witnessKind(quorum) === 'disk' && { witness: WITNESS.name }),
-  ...(witnessKind(quorum) === 'share' && { share: '\\\\FS1\\Witness' }),
+  ...(witnessKind(quorum) === 'share' && { share: THIRD_PLACE_SHARE }),
   nodes: Array.from({ length: hosts }, (_, place) => hostName(place)),
 });
 
-export const fileOf = (values: FormValues) => {
+const inOneSite = (values: FormValues) => {
   const machines = machinesOf(values);
   const { luns, used } = lunsOf(values, machines);
   const witness = witnessKind(values.quorum) === 'disk' ? [WITNESS] : [];
@@ -140,8 +142,41 @@ export const fileOf = (values: FormValues) => {
     startsAt: VERSIONS[values.os].startsAt,
     networks: networksOf(values),
     hosts: hostsOf(values, machines.length),
-    arrays: [{ ...STORAGE[values.storage].array, raid: 'RAID-10', luns: [...witness, ...luns] }],
+    arrays: [{ ...STORAGE[values.storage].array, raid: 'RAID-10' as const, luns: [...witness, ...luns] }],
     clusters: [clusterOf(values)],
     vms: machines.map((machine, i) => vmOf(machine, used[i])),
   };
 };
+
+/** The second site stands by: it has the same hosts, array and domain controller, and no virtual machines. */
+const withSecondSite = (
+  file: ReturnType<typeof inOneSite>,
+  { hosts: count, secondSite: kind }: FormValues,
+) => {
+  const { firstSite: first, name: second, mbits, km } = USUAL_SITE;
+  const [array] = file.arrays;
+  const copy = `${array.name}-B`;
+  const hosts = [
+    ...file.hosts.map((host) => ({ ...host, site: first })),
+    ...file.hosts.map((host, place) => ({ ...host, name: hostName(count + place), site: second })),
+  ];
+  const capacityMB = usualCapacityMB(array, allocatedMB(array.luns));
+  return {
+    ...file,
+    sites: [{ name: first }, { name: second }],
+    siteLinks: [{ name: 'WAN', between: [first, second], mbits, km }],
+    hosts,
+    arrays: [
+      { ...array, site: first, capacityMB, replication: { to: copy, kind } },
+      { ...array, name: copy, site: second, capacityMB, luns: [] },
+    ],
+    clusters: [{ ...file.clusters[0], nodes: hosts.map(({ name }) => name) }],
+    servers: [
+      { name: 'DC-A', site: first },
+      { name: 'DC-B', site: second },
+    ],
+  };
+};
+
+export const fileOf = (values: FormValues) =>
+  siteCount(values) === 1 ? inOneSite(values) : withSecondSite(inOneSite(values), values);

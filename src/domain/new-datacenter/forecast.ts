@@ -7,7 +7,7 @@ import { reserveOf, type ClusterLoad, type LoadVm, type Reserve } from '../clust
 import { can } from '../versions.ts';
 import { hostName } from './file.ts';
 import { machinesOf, type Machine } from './machines.ts';
-import { recommendedQuorum, SAS_HOSTS, STORAGE, type FormValues } from './values.ts';
+import { recommendedQuorum, SAS_HOSTS, siteCount, STORAGE, type FormValues } from './values.ts';
 
 export type HostForecast = {
   name: string;
@@ -18,6 +18,7 @@ export type HostForecast = {
 };
 
 export type Forecast = {
+  /** Of the first site: only those can take over without a site failover. */
   hosts: HostForecast[];
   machines: number;
   quorum: QuorumCount;
@@ -107,7 +108,7 @@ const votesOf = ({ quorum: model, hosts, os }: FormValues): Pick<Forecast, 'quor
 export const forecastOf = (values: FormValues): Forecast => {
   const machines = machinesOf(values);
   const hosts = hostsOf(values, machines);
-  const { quorum, canLose } = votesOf(values);
+  const { quorum, canLose } = votesOf({ ...values, hosts: values.hosts * siteCount(values) });
   const forecast = {
     hosts,
     machines: machines.length,

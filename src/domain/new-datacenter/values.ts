@@ -151,6 +151,8 @@ export const MOST_OF_A_ROLE = 99;
 /** What the user can change of a single virtual machine. */
 export type OwnValues = Pick<Role, 'ramMB' | 'vcpus' | 'diskMB'> & { name: string };
 
+export const SECOND_SITES = ['none', 'synchronous', 'asynchronous'] as const;
+
 export type FormValues = {
   name: string;
   hosts: number;
@@ -163,6 +165,8 @@ export type FormValues = {
   storage: StorageKind;
   volumes: Volumes;
   quorum: QuorumModel;
+  /** How the array is copied to a second site, which has as many hosts again. */
+  secondSite: (typeof SECOND_SITES)[number];
   /** How many virtual machines of each role. */
   machines: Record<RoleKey, number>;
   /** By the usual name of a virtual machine: where it differs from its role. */
@@ -186,6 +190,7 @@ export const FIRST_VALUES: FormValues = {
   storage: 'iscsi',
   volumes: 'luns',
   quorum: 'NM',
+  secondSite: 'none',
   machines: { ...none, 'domain-controller': 2, 'file-server': 1, 'web-aspnet': 2, 'sql-server': 1 },
   own: {},
 };
@@ -209,11 +214,29 @@ const withVersion = ({ os: before, hosts, own }: FormValues, os: ClusterOs): Par
   };
 };
 
+export const siteCount = ({ secondSite }: Pick<FormValues, 'secondSite'>): number =>
+  secondSite === 'none' ? 1 : 2;
+
+/** In each site. */
+export const mostHosts = (values: Pick<FormValues, 'os' | 'secondSite'>): number =>
+  VERSIONS[values.os].nodes / siteCount(values);
+
+/** A cluster in two sites has no witness disk and no shared volume, and its array must be able to replicate. */
+const forTwoSites = (values: FormValues): FormValues => ({
+  ...values,
+  hosts: Math.min(values.hosts, mostHosts(values)),
+  quorum: 'NFSM',
+  volumes: values.volumes === 'mount-points' ? values.volumes : 'luns',
+  storage: values.storage === 'sas' ? 'iscsi' : values.storage,
+});
+
 /** The values after one of them was changed, with those that depend on it. */
 export const changed = (values: FormValues, change: Partial<FormValues>): FormValues => {
   const next = { ...values, ...withVersion(values, change.os ?? values.os), ...change };
-  const followed =
-    values.quorum === recommendedQuorum(values.hosts, values.os) && change.quorum === undefined;
+  if (siteCount(next) > 1) return forTwoSites(next);
+  const wasRecommended =
+    siteCount(values) > 1 || values.quorum === recommendedQuorum(values.hosts, values.os);
+  const followed = wasRecommended && change.quorum === undefined;
   return {
     ...next,
     quorum: followed ? recommendedQuorum(next.hosts, next.os) : next.quorum,

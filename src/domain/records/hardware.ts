@@ -335,4 +335,6 @@ export type Server = {
   reachableAt: SimMs;
   /** Services on it that have stopped. */
   stopped: ServerRole[];
+  /** When it came with an added site; left out: it is in the datacenter file. */
+  createdAt?: SimMs;
 };

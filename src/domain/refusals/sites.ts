@@ -2,6 +2,42 @@
 import type { RefusalInfo } from './refusal-info.ts';
 
 export const siteRefusals = {
+  'has-sites': {
+    title: 'The datacenter already has sites',
+    reason: 'This action adds a second site to a datacenter that has only one.',
+    next: 'Choose File, Change this datacenter, and list further sites in the file.',
+  },
+  'site-name-taken': {
+    title: 'The name is taken',
+    reason: 'The new site or its hardware would have the name {name}, which is already in use.',
+    next: 'Enter another name for the new site.',
+  },
+  'site-with-shared-volume': {
+    title: 'The cluster has a shared volume',
+    reason:
+      'All nodes of {cluster} use {lun} at the same time. In this simulation, a cluster in two sites cannot have such a volume.',
+    next: 'Choose File, New, and select a second site there. Each virtual machine then gets its own LUN.',
+  },
+  'site-with-sas': {
+    title: 'The array cannot replicate',
+    reason: '{cluster} uses a shared SAS array, which cannot send a copy to another site.',
+    next: 'Choose File, Change this datacenter, and select iSCSI or Fibre Channel.',
+  },
+  'site-without-luns': {
+    title: 'Nothing to replicate',
+    reason: '{cluster} has no LUNs with data that a second site could take over.',
+    next: 'Create a highly available virtual machine first.',
+  },
+  'site-needs-two-nodes': {
+    title: 'Only one node',
+    reason: '{cluster} has only one node, so it would lose quorum while its witness is changed.',
+    next: 'Add a second node to {cluster} first.',
+  },
+  'site-needs-all-nodes': {
+    title: 'A node is down',
+    reason: 'Not all nodes of {cluster} are up, so changing its votes could stop the cluster.',
+    next: 'Start or evict the nodes that are down, then try again.',
+  },
   'unknown-site': {
     title: 'No such site',
     reason: 'There is no site {id} in this datacenter.',

@@ -1,5 +1,5 @@
 /** What an action adds to the services that a datacenter lists itself. Services from roles find it by themselves. */
-import type { GuestClusterId } from '../../domain/ids.ts';
+import type { GuestClusterId, ServerId } from '../../domain/ids.ts';
 import type { MemberId, Service } from '../../domain/services/service.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
@@ -16,3 +16,7 @@ const join = (world: ReadWorld, member: MemberId, isFor: (service: Service) => b
 /** A new guest cluster provides the services of its nodes. They stay listed, because their earlier outages still count. */
 export const takeOverServices = (world: ReadWorld, id: GuestClusterId): void =>
   join(world, id, ({ machines }) => world.guestClusters[id].members.some(({ vm }) => machines.includes(vm)));
+
+/** A new domain controller joins the services of its roles. */
+export const serveRoles = (world: ReadWorld, id: ServerId): void =>
+  join(world, id, ({ role }) => world.servers[id].roles.some((own) => own === role));

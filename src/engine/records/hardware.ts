@@ -15,6 +15,8 @@ import type {
 } from '../../domain/records/hardware.ts';
 import { NONE } from '../kernel/list.ts';
 import type { Given } from '../../domain/records/given.ts';
+import type { Replication } from '../../domain/replication/replication.ts';
+import type { SimMs } from '../../domain/units.ts';
 
 type HostFields = 'id' | 'name' | 'model' | 'install' | 'ramMB' | 'logicalCpus' | 'cpu' | 'fabric';
 
@@ -127,6 +129,22 @@ export const newArray = (given: Given<StorageArray, ArrayFields>): StorageArray 
   capacityMB: given.capacityMB ?? 0,
 });
 
+/** Nothing has been written since `at`. */
+export const newReplication = (
+  given: Given<Replication, 'to' | 'kind' | 'intervalMinutes'>,
+  at: SimMs,
+): Replication => ({
+  to: given.to,
+  kind: given.kind,
+  intervalMinutes: given.intervalMinutes,
+  skipped: given.skipped ?? [],
+  suspended: given.suspended ?? false,
+  interrupted: false,
+  backlog: { at, resyncMB: 0, unsent: [] },
+  resyncLookAt: null,
+  takenOver: null,
+});
+
 export const newLun = (
   given: Given<Lun, 'id' | 'name' | 'array' | 'controller' | 'sizeMB' | 'letter'>,
 ): Lun => ({
@@ -172,4 +190,5 @@ export const newServer = (given: Given<Server, 'id' | 'name' | 'roles'>): Server
   site: given.site ?? null,
   reachableAt: given.reachableAt ?? 0,
   stopped: given.stopped ?? [],
+  ...(typeof given.createdAt === 'number' && { createdAt: given.createdAt }),
 });

@@ -378,7 +378,7 @@ export const ORDERS: Record<CommandName, Order> = {
 };
 
 /** They change the design of a datacenter, and are mostly refused among so many faults. They have random runs of their own. */
-export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHostAdapter'];
+export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHostAdapter', 'addSite'];
 
 export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter((name) => !REDESIGNS.includes(name));
 

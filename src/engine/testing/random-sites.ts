@@ -42,6 +42,22 @@ type Orders = {
 };
 
 export const SITE_ORDERS: Orders = {
+  addSite: ({ world }, dice) => {
+    const clusters = Object.values(world.clusters);
+    if (clusters.length === 0) return null;
+    return {
+      name: 'addSite',
+      args: {
+        cluster: dice.pick(clusters).id,
+        name: 'Far',
+        firstSite: 'Near',
+        hosts: dice.pick([null, 1, 2]),
+        replication: dice.pick(REPLICATION_KINDS),
+        mbits: dice.pick([155, 100_000]),
+        km: 50,
+      },
+    };
+  },
   failOverSite: ({ world }, dice) => {
     const source = Object.values(world.arrays).find(({ replication }) => replication !== null);
     if (source === undefined) return null;

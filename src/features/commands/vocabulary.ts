@@ -115,6 +115,11 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
     'Fail over {site}[ to {to}]',
     'site failover, disaster recovery, site failback, second site',
   ],
+  addSite: [
+    'add',
+    'Add a second site to {cluster}',
+    'new site, stretch cluster, multi-site, disaster recovery site',
+  ],
   updateSiteAddresses: ['network', 'Update addresses and DNS in {site}', 'readdress, dns records, ttl'],
   configureGroup: [
     'settings',

@@ -7,14 +7,16 @@ import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import {
   LEAST_HOSTS,
   MOST_OF_A_ROLE,
+  mostHosts,
   ROLE_KEYS,
   roleIn,
   SAS_HOSTS,
+  siteCount,
   STORAGE,
   type FormValues,
 } from '../../domain/new-datacenter/values.ts';
 import { MODEL_NAMES, modelsOf } from '../../domain/clusters/quorum.ts';
-import { can, VERSIONS, versionWith } from '../../domain/versions.ts';
+import { can, versionWith } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import { Choice, Count, Section } from './fields.tsx';
 
@@ -76,9 +78,9 @@ function Hosts({ values, onChange }: FormProps) {
     <Section title="Hosts">
       <div className="draft-row">
         <Choice
-          label="Number"
+          label={siteCount(values) > 1 ? 'In each site' : 'Number'}
           value={values.hosts}
-          options={countsUpTo(VERSIONS[values.os].nodes)}
+          options={countsUpTo(mostHosts(values))}
           onChange={(hosts) => onChange({ hosts })}
         />
         <Choice
@@ -116,6 +118,7 @@ function Hosts({ values, onChange }: FormProps) {
 function Storage({ values, onChange }: FormProps) {
   const name = useId();
   const hasSharedVolumes = can(values.os, 'sharedVolumes');
+  const hasTwoSites = siteCount(values) > 1;
   return (
     <Section title="Storage">
       <div className="draft-kinds">
@@ -125,7 +128,7 @@ function Storage({ values, onChange }: FormProps) {
               type="radio"
               name={name}
               checked={values.storage === kind}
-              disabled={kind === 'sas' && values.hosts > SAS_HOSTS.most}
+              disabled={kind === 'sas' && (hasTwoSites || values.hosts > SAS_HOSTS.most)}
               onChange={() => onChange({ storage: kind })}
             />
             <strong>{STORAGE[kind].label}</strong>
@@ -140,8 +143,8 @@ function Storage({ values, onChange }: FormProps) {
           options={[
             ['luns', 'One disk (LUN) for each virtual machine'],
             ['mount-points', 'One LUN each, with drive letters and mount points'],
-            ['cluster-file-system', 'Cluster file system of a third party'],
-            ['csv', 'Cluster Shared Volumes', !hasSharedVolumes],
+            ['cluster-file-system', 'Cluster file system of a third party', hasTwoSites],
+            ['csv', 'Cluster Shared Volumes', hasTwoSites || !hasSharedVolumes],
           ]}
           describedBy={`${name}-volumes`}
           onChange={(volumes) => onChange({ volumes })}
@@ -149,9 +152,11 @@ function Storage({ values, onChange }: FormProps) {
         <span id={`${name}-volumes`} className="ui-muted">
           {values.volumes === 'mount-points'
             ? 'Beyond 21 letters, a LUN is mounted on another one, and their virtual machines fail over together.'
-            : hasSharedVolumes || values.volumes !== 'luns'
-              ? 'Each virtual machine can fail over to a different host.'
-              : `Cluster Shared Volumes require ${OS_NAMES[versionWith('sharedVolumes')]} or later.`}
+            : hasTwoSites
+              ? 'With two sites, each virtual machine needs its own LUN here.'
+              : hasSharedVolumes || values.volumes !== 'luns'
+                ? 'Each virtual machine can fail over to a different host.'
+                : `Cluster Shared Volumes require ${OS_NAMES[versionWith('sharedVolumes')]} or later.`}
         </span>
       </div>
     </Section>
@@ -160,20 +165,45 @@ function Storage({ values, onChange }: FormProps) {
 
 const MODELS = modelsOf('2008');
 
+const SITE_HINTS = {
+  none: 'If the site is lost, everything stops.',
+  synchronous: 'A failover loses no work, but each write waits.',
+  asynchronous: 'A failover can lose the last writes.',
+};
+
 function Quorum({ values, onChange }: FormProps) {
+  const hasTwoSites = siteCount(values) > 1;
   const id = useId();
   return (
-    <Section title="Quorum">
+    <Section title="Sites and quorum">
+      <div className="draft-explained">
+        <Choice
+          label="Sites"
+          value={values.secondSite}
+          options={[
+            ['none', 'One site'],
+            ['synchronous', 'Two sites, with a synchronous copy'],
+            ['asynchronous', 'Two sites, with an asynchronous copy'],
+          ]}
+          describedBy={`${id}-sites`}
+          onChange={(secondSite) => onChange({ secondSite })}
+        />
+        <span id={`${id}-sites`} className="ui-muted">
+          {SITE_HINTS[values.secondSite]}
+        </span>
+      </div>
       <div className="draft-explained">
         <Choice
           label="Model"
           value={values.quorum}
-          options={MODELS.map((model) => [model, MODEL_NAMES[model]])}
+          options={MODELS.map((model) => [model, MODEL_NAMES[model], hasTwoSites && model !== 'NFSM'])}
           describedBy={id}
           onChange={(quorum) => onChange({ quorum })}
         />
         <span id={id} className="ui-muted">
-          {quorumAdvice(values.hosts, values.os)}
+          {hasTwoSites
+            ? 'The file share is in a third place, so either site can keep quorum.'
+            : quorumAdvice(values.hosts, values.os)}
         </span>
       </div>
     </Section>

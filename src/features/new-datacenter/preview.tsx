@@ -3,7 +3,7 @@ import { useDeferredValue } from 'react';
 import { listed } from '../../domain/text/listed.ts';
 import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { forecastOf, type Forecast, type HostForecast } from '../../domain/new-datacenter/forecast.ts';
-import type { FormValues } from '../../domain/new-datacenter/values.ts';
+import { siteCount, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 
@@ -47,6 +47,12 @@ export function Preview({ values }: { values: FormValues }) {
           <HostLine key={host.name} host={host} named={hosts.length <= FEW_HOSTS} />
         ))}
       </ul>
+      {siteCount(values) > 1 && (
+        <p>
+          The second site has {hosts.length} more hosts of this size. They run virtual machines only after a
+          site failover.
+        </p>
+      )}
       <p className="ui-muted">
         Each bar shows the memory of a host: first the host itself, then one segment for each virtual machine.
       </p>

@@ -24,6 +24,7 @@ const WORTH_READING: ReadonlySet<FactName> = new Set([
   'clusterFormed',
   'clusterCreated',
   'guestClusterCreated',
+  'siteAdded',
   'hostAdded',
   'hostRemoved',
   'vmStarted',

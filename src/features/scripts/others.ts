@@ -96,6 +96,8 @@ export const NO_SCRIPTS = {
   backUpVm:
     'VMM has no command for this. Use a backup program that calls the Hyper-V VSS writer on the host.',
   restoreVm: 'VMM has no command for this. Use the backup program that made the backup.',
+  addSite:
+    'Windows has no command for this. The hardware is installed by hand, and the software of the array vendor starts the replication; Configure cluster quorum and Add node have scripts of their own.',
   failOverSite:
     'Windows has no command for this. The replication software of the array vendor makes the copies writable; Force quorum and Bring online have scripts of their own.',
   updateSiteAddresses:

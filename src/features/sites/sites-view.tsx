@@ -28,7 +28,8 @@ export function SitesView({ onCommand, replication }: SitesViewProps) {
       <Sites sites={sites} replication={replication} />
     ) : (
       <EmptyState icon="host" title="This datacenter has one site">
-        To rehearse the loss of a site, open the sample Four nodes in two sites under File, Open.
+        To rehearse the loss of a site, choose Add site, or open the sample Four nodes in two sites under
+        File, Open.
       </EmptyState>
     );
   return <ViewLayout title="Sites" main={main} sections={sections} />;

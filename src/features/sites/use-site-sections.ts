@@ -1,4 +1,4 @@
-/** The actions of the Sites view: those on the site that has the writable LUNs, then the faults. */
+/** The actions of the Sites view: those on the site that has the writable LUNs, then the faults; with one site, Add site. */
 import { useOrder, type CommandName } from '../../client/order.tsx';
 import type { Fault } from '../../domain/faults.ts';
 import { sameFault } from '../../domain/faults.ts';
@@ -16,13 +16,16 @@ export const useSiteSections = (
   const disabled = useReadOnly();
   const faults = useAll('faults');
   const links = useAll('siteLinks');
-  const form = (name: CommandName, on: string, label: string, icon: Action['icon']): Action => ({
+  const clusters = useAll('clusters');
+  const form = (name: CommandName, on: string | null, label: string, icon: Action['icon']): Action => ({
     id: `${name}-${on}`,
     label,
     icon,
     disabled,
     run: () => onCommand(name, on),
   });
+  if (sites.length === 0)
+    return [{ title: 'Sites', actions: [form('addSite', clusters.at(0)?.id ?? null, 'Add site…', 'add')] }];
   const toggle = (id: string, fault: Fault, [inject, heal]: [string, string]): Action => {
     const active = faults.find((one) => sameFault(one.fault, fault));
     return active
@@ -55,7 +58,6 @@ export const useSiteSections = (
     ...ofSources,
     {
       title: 'Faults',
-      emptyText: 'This datacenter has no sites.',
       actions: [
         ...sites.map(({ id, name }) =>
           toggle(id, { kind: 'siteLoss', site: id }, [`Take down ${name}`, `Restore ${name}`]),

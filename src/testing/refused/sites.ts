@@ -34,7 +34,31 @@ const LOST = fault('siteLoss', { site: 'A' });
 
 const given = (before: FileOrder[], ...changes: Change[]) => ({ before, changes: [...SITES, ...changes] });
 
+const addSite = (more: object = {}): FileOrder => ({ do: 'addSite', cluster: 'CLUSTER1', ...more });
+
 export const REFUSED_SITES: RefusedOrder[] = [
+  refused('a third site', addSite(), 'has-sites cluster', given([])),
+  refused('one name for both sites', addSite({ name: 'site a' }), 'site-name-taken name'),
+  refused('17 nodes', addSite({ hosts: 14 }), 'amount-out-of-range hosts'),
+  refused('a cluster file system', addSite(), 'site-with-shared-volume cluster', {
+    changes: [
+      ['arrays[0].luns[1].kind', 'cluster-file-system'],
+      ['arrays[0].luns[1].letter', undefined],
+    ],
+  }),
+  refused('a SAS array', addSite(), 'site-with-sas cluster', { changes: [['hosts[0].fabric', 'sas-3g']] }),
+  refused('a cluster without data', addSite(), 'site-without-luns cluster', {
+    changes: [
+      ['vms', []],
+      ['guestClusters', []],
+    ],
+  }),
+  refused('a single node', addSite(), 'site-needs-two-nodes cluster', {
+    changes: [['clusters[0].nodes', ['NODE1']]],
+  }),
+  refused('a node that is down', addSite(), 'site-needs-all-nodes cluster', {
+    before: [fault('nodePowerLoss', { host: 'NODE3' })],
+  }),
   refused(
     'a guest cluster whose shared disk is in the other site',
     { do: 'createGuestCluster', name: 'SQL', kind: 'file-server', members: ['SQL01', 'WEB01'], lun: 'Far' },

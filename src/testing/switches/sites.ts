@@ -3,6 +3,13 @@ import { always, off, type SwitchedOff } from './off.ts';
 
 export const SITE_SWITCHES: readonly SwitchedOff[] = [
   off(
+    'R-1150',
+    'no site is added',
+    'a-second-site-is-added',
+    ['manage/sites/add-site.ts', 'addSite'],
+    always({ ok: true, value: { job: 'job:0' } }),
+  ),
+  off(
     'R-1140',
     'a group fails over to a site without its disks',
     'a-node-fails-in-one-of-two-sites',

@@ -123,6 +123,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   networkRoleChanged: 'shown',
   guestClusterCreated: 'shown',
   adapterAdded: 'shown',
+  siteAdded: 'shown',
   hostAdded: 'shown',
   hostRemoved: 'shown',
   clusterNotCreated: 'shown',

@@ -23,7 +23,7 @@ export const clusteredAt = (world: ReadWorld, member: MemberId): SimMs | undefin
 /** A virtual machine counts from when it is first available, so a spare or a new one degrades nothing. */
 export const lifeIn = (world: ReadWorld, member: MemberId): Span | null => {
   if (Object.hasOwn(world.guestClusters, member)) return since(world.guestClusters[member].createdAt);
-  if (Object.hasOwn(world.servers, member)) return ALWAYS;
+  if (Object.hasOwn(world.servers, member)) return since(world.servers[member].createdAt);
   if (!Object.hasOwn(world.vms, member)) return world.removed[member]?.served ?? null;
   const vm = world.vms[member];
   const life = since(world.outages.firstAvailable?.[vm.id]);
@@ -53,8 +53,8 @@ const candidatesIn = (world: ReadWorld): Candidate[] => [
     replaces: members.map(({ vm }) => vm),
   })),
   ...machinesIn(world),
-  ...Object.values(world.servers).flatMap(({ id, vm, roles }) =>
-    vm === null ? { id, life: ALWAYS, app: 'none' as const, roles } : [],
+  ...Object.values(world.servers).flatMap(({ id, vm, roles, createdAt }) =>
+    vm === null ? { id, life: since(createdAt), app: 'none' as const, roles } : [],
   ),
 ];
 

@@ -1,6 +1,6 @@
 /** The order to add a node to a cluster that runs. */
 import { OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
-import type { ClusterId, HostId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId, JobId } from '../../../domain/ids.ts';
 import { canCluster } from '../../../domain/limits.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { listed } from '../../../domain/text/listed.ts';
@@ -10,7 +10,7 @@ import { deafTo, JOINS_MS } from '../../cluster/add-node.ts';
 import { otherOs } from '../../cluster/start-failure.ts';
 import { lacksDisk, witnessLun } from '../../cluster/witness-reach.ts';
 import { answers } from '../../hardware/directory.ts';
-import type { ReadWorld } from '../../kernel/context.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
 import { noTrunkIsCut } from './evict.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
@@ -90,6 +90,14 @@ export const isAuthenticated = (world: ReadWorld, id: HostId): Check => {
   );
 };
 
+/** Starts the job that makes a host a node. */
+export const beginToAdd = (ctx: Ctx, cluster: ClusterId, host: HostId): JobId => {
+  const subject = `${ctx.world.hosts[host].name} to ${ctx.world.clusters[cluster].name}`;
+  const { cause, job } = accept(ctx, 'addNode', { host }, subject);
+  ctx.after(JOINS_MS, 'cluster.nodeIsAdded', { cluster, host }, { class: 2, cause });
+  return job;
+};
+
 export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
   const { world } = ctx;
   const refusal =
@@ -106,8 +114,5 @@ export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
     isHeard(world, cluster, host) ??
     seesDisk(world, cluster, host);
   if (refusal) return refusal as Reply<'addNode'>;
-  const subject = `${world.hosts[host].name} to ${world.clusters[cluster].name}`;
-  const { cause, job } = accept(ctx, 'addNode', { host }, subject);
-  ctx.after(JOINS_MS, 'cluster.nodeIsAdded', { cluster, host }, { class: 2, cause });
-  return { ok: true, value: { job } };
+  return { ok: true, value: { job: beginToAdd(ctx, cluster, host) } };
 };

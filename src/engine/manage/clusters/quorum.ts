@@ -24,7 +24,7 @@ import { readAll } from '../../kernel/small-tables.ts';
 export const WITNESS_LEAST_MB = 512;
 
 /** Its Cluster Group rests on a node that answers and stays, and no regroup runs. */
-const coreIsFree = (world: ReadWorld, id: ClusterId): Check => {
+export const coreIsFree = (world: ReadWorld, id: ClusterId): Check => {
   if (!Object.hasOwn(world.clusters, id)) return refuse('unknown-cluster', 'cluster', { id });
   const { coreGroup: core, component, name } = world.clusters[id];
   return firstOf(
@@ -45,7 +45,7 @@ const coreIsFree = (world: ReadWorld, id: ClusterId): Check => {
   );
 };
 
-const storageIsFree = (world: ReadWorld, id: ClusterId): Check => {
+export const storageIsFree = (world: ReadWorld, id: ClusterId): Check => {
   const storage = storageGroup(world, id);
   return storage === null ? null : isSettled(world, storage, 'cluster');
 };

@@ -1,7 +1,8 @@
 /** The action that adds a host (R-362). */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
-import type { NetworkId } from '../../../domain/ids.ts';
+import type { HostOptions } from '../../../domain/hosts/infrastructure.ts';
+import type { CauseId, HostGroupId, HostId, NetworkId } from '../../../domain/ids.ts';
 import { editionIn } from '../../../domain/limits.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../../domain/hosts/new-host.ts';
@@ -9,7 +10,8 @@ import { formatMB } from '../../../format/format.ts';
 import type { Args, Reply } from '../../../protocol/commands.ts';
 import { buildHost, type HostDesign } from '../../build/hardware.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
-import type { ReadWorld } from '../../kernel/context.ts';
+import { versionOn } from '../../hardware/version.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { record } from '../../kernel/series.ts';
 import type { World } from '../../kernel/world.ts';
 import { completeStep } from '../../vmm/job.ts';
@@ -47,7 +49,11 @@ const adaptersOn = (world: ReadWorld, networks: readonly NetworkId[], like: Host
   });
 
 /** What was built into the other host, without what has gone wrong with it since. */
-const designOf = (world: ReadWorld, args: Args<'addHost'>, like: Host) => {
+export const designOf = (
+  world: ReadWorld,
+  args: Pick<Args<'addHost'>, 'name'> & Partial<HostOptions>,
+  like: Host,
+) => {
   const likeOs = osLike(like, Object.values(world.clusters));
   const os = args.os ?? likeOs;
   const fabric = args.fabric ?? like.fabric;
@@ -67,16 +73,15 @@ const designOf = (world: ReadWorld, args: Args<'addHost'>, like: Host) => {
     fabric,
     ...(os === likeOs && { powerPlan: like.powerPlan, mpio: fabric === like.fabric ? like.mpio : null }),
     ...(like.shutdownGraceIsSet && { shutdownGraceMs: like.shutdownGraceMs }),
-    nics:
-      args.adapters === null
-        ? like.nics.map(({ name, purpose, network, team, subnet }) => ({
-            name,
-            purpose,
-            network,
-            team,
-            subnet,
-          }))
-        : adaptersOn(world, args.adapters, like),
+    nics: !args.adapters
+      ? like.nics.map(({ name, purpose, network, team, subnet }) => ({
+          name,
+          purpose,
+          network,
+          team,
+          subnet,
+        }))
+      : adaptersOn(world, args.adapters, like),
     power: 'on',
   } satisfies HostDesign;
 };
@@ -95,6 +100,29 @@ const isSupported = ({ ramMB, logicalCpus, nics, os, edition }: ReturnType<typeo
 const knownNetworks = (world: ReadWorld, networks: readonly NetworkId[]): Check => {
   const id = networks.find((network) => !Object.hasOwn(world.networks, network));
   return id === undefined ? null : refuse('unknown-network', 'adapters', { id });
+};
+
+/** The new host has the updates and the reserves of the one that it is like. */
+export const installHost = (
+  ctx: Ctx,
+  design: HostDesign,
+  like: Host,
+  hostGroup: HostGroupId | null,
+): HostId => {
+  const world = ctx.world as World;
+  const host = buildHost(world, design);
+  ctx.add('hosts', world.hosts[host]);
+  const { updateLevel, reserves } = like;
+  Object.assign(ctx.edit('hosts', host), { hostGroup, updateLevel, reserves: reserves && { ...reserves } });
+  record(world, `memory|${host}`, 0);
+  return host;
+};
+
+export const tellAdded = (ctx: Ctx, host: HostId, cause: CauseId): CauseId => {
+  const { model, ramMB, edition, install } = ctx.world.hosts[host];
+  const os = versionOn(ctx.world, host);
+  const hardware = `${model} with ${formatMB(ramMB)} of memory and ${OS_NAMES[os]} ${editionIn(edition, os)} (${install})`;
+  return ctx.tell('hostAdded', { host }, { data: { hardware }, cause });
 };
 
 export const addHost: CommandRule<'addHost'> = (ctx, args) => {
@@ -116,18 +144,8 @@ export const addHost: CommandRule<'addHost'> = (ctx, args) => {
   const design = designOf(world, args, world.hosts[like]);
   const unsupported = isSupported(design);
   if (unsupported) return unsupported as Reply<'addHost'>;
-  const host = buildHost(world as World, design);
-  ctx.add('hosts', (world as World).hosts[host]);
-  const { updateLevel, reserves } = world.hosts[like];
-  Object.assign(ctx.edit('hosts', host), {
-    hostGroup: args.hostGroup,
-    updateLevel,
-    reserves: reserves && { ...reserves },
-  });
-  record(world as World, `memory|${host}`, 0);
+  const host = installHost(ctx, design, world.hosts[like], args.hostGroup);
   const { cause, job } = accept(ctx, 'addHost', { host });
-  const { model, ramMB, os, edition, install } = design;
-  const hardware = `${model} with ${formatMB(ramMB)} of memory and ${OS_NAMES[os]} ${editionIn(edition, os)} (${install})`;
-  completeStep(ctx, job, ctx.tell('hostAdded', { host }, { data: { hardware }, cause }));
+  completeStep(ctx, job, tellAdded(ctx, host, cause));
   return { ok: true, value: { job } };
 };

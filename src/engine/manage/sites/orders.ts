@@ -7,6 +7,7 @@ import { isLeftOff } from './blockers.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { accept, refuse, type CommandRule } from '../../checks/order.ts';
+import { addSite } from './add-site.ts';
 import { CACHED_NAME_MS, misaddressedIn } from './addresses.ts';
 import { checkWay, isAtRest, knownSite } from './checks.ts';
 import { lookAfter } from './failover.ts';
@@ -89,7 +90,7 @@ const updateSiteAddresses: CommandRule<'updateSiteAddresses'> = (ctx, { site }) 
   return { ok: true, value: { job } };
 };
 
-export const siteOrders = { failOverSite, updateSiteAddresses };
+export const siteOrders = { addSite, failOverSite, updateSiteAddresses };
 
 const siteOfJob = (world: ReadWorld, job: JobId) =>
   Object.values(world.sites).find(({ failover }) => failover?.job === job)!;

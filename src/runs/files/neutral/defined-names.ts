@@ -1,6 +1,8 @@
 /** Finds the objects of a datacenter and of its history, so that each neutral name says what kind of object it has. */
 import { ACTION_NAMES, actionOf } from '../../../domain/actions.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
+import type { SiteArgs } from '../../../domain/sites/actions.ts';
+import { namesInSite } from '../../../domain/sites/new-site.ts';
 import type { NewVirtualCenter } from '../../../domain/vmware/actions.ts';
 import { namesInInventory } from '../../../domain/vmware/inventory.ts';
 import type { SavedAction } from '../../../protocol/saved.ts';
@@ -31,6 +33,18 @@ const defineVirtualCenters = (names: NeutralNames, { hosts }: Scenario, actions:
   }
 };
 
+/** So are the hosts, arrays, domain controller and link of an added site. */
+const defineSites = (names: NeutralNames, { sites, arrays }: Scenario, actions: readonly Given[]): void => {
+  const added = actions.flatMap(({ action, fields }) =>
+    action === 'addSite' ? (fields as SiteArgs['addSite']) : [],
+  );
+  names.define('Site', [...namesOf(sites), ...added.flatMap(({ firstSite, name }) => [firstSite, name])]);
+  for (const { name: site } of added) {
+    const neutral = namesInSite(names.of(site, 'Site'), arrays.length);
+    namesInSite(site, arrays.length).forEach(([, name], i) => names.set(name, neutral[i][1]));
+  }
+};
+
 export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]): NeutralNames => {
   const actions = [
     ...journal.map(({ name, args }): Given => ({ action: name, fields: args })),
@@ -56,7 +70,7 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
   names.define('VOLUME', all(luns, 'lun'));
   names.define('Network', namesOf(scenario.networks));
   names.define('Port', namesOf(scenario.hosts.flatMap(({ nics }) => nics)));
-  names.define('Site', namesOf(scenario.sites));
+  defineSites(names, scenario, actions);
   names.define('Link', namesOf(scenario.siteLinks));
   names.define('HostGroup', all(scenario.hostGroups, 'hostGroup'));
   names.define('Service', all(scenario.services, 'service'));

@@ -18,6 +18,7 @@ const WITHOUT_NAMES = new Set(
 
 /** Fields that have a choice or an amount in some objects, and a name in others. */
 const CHOICES: Partial<Record<string, RegExp>> = {
+  replication: /^(synchronous|asynchronous|scheduled)$/,
   model: /^(NM|NDM|NFSM|DO|NCM)$/,
   source: /^(library|host)$/,
   nodes: /^[<>=]/,

@@ -1,0 +1,117 @@
+/** The action that extends a cluster to a second site (R-1150). It adds the hardware; other rules join the nodes and send the copy. */
+import { witnessKind } from '../../../domain/clusters/quorum.ts';
+import type { ArrayId, CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
+import { INTERVAL_MINUTES } from '../../../domain/replication/replication.ts';
+import { namesIn, THIRD_PLACE_SHARE } from '../../../domain/sites/new-site.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import { serveRoles } from '../listed-services.ts';
+import { accept, type CommandRule } from '../../checks/order.ts';
+import { changeQuorum, quorumOf } from '../../cluster/change-quorum.ts';
+import { unpresentLun } from '../../cluster/presentation.ts';
+import { addArrayLinks } from '../../hardware/links.ts';
+import type { Ctx } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { noteWait } from '../../load/mirror-latency.ts';
+import { newArray, newReplication, newServer } from '../../records/hardware.ts';
+import { newSite, newSiteLink } from '../../records/sites.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { beginToAdd } from '../clusters/add-node.ts';
+import { designOf, installHost, tellAdded } from '../hosts/add-host.ts';
+import { reverse } from '../replication/follow.ts';
+import { arraysOf, checkNewSite, hostCount, hostsIn } from './new-site-checks.ts';
+
+type Plan = Args<'addSite'>;
+type Work = Plan & { site: SiteId; cause: CauseId };
+
+const openSite = (ctx: Ctx, name: string): SiteId => {
+  const id: SiteId = `site:${ctx.newNumber('site')}`;
+  ctx.add('sites', newSite({ id, name }));
+  return id;
+};
+
+/** Everything that the datacenter has stands in the first site. Returns the second. */
+const openSites = (ctx: Ctx, { name, firstSite, mbits, km }: Plan): SiteId => {
+  const { hosts, arrays, servers } = ctx.world;
+  const [first, second] = [openSite(ctx, firstSite), openSite(ctx, name)];
+  for (const { id } of Object.values(hosts)) ctx.edit('hosts', id).site = first;
+  for (const { id } of Object.values(arrays)) ctx.edit('arrays', id).site = first;
+  for (const { id, vm } of Object.values(servers)) if (vm === null) ctx.edit('servers', id).site = first;
+  const id = `siteLink:${ctx.newNumber('siteLink')}` as const;
+  ctx.add('siteLinks', newSiteLink({ id, name: namesIn(name).link, between: [first, second], mbits, km }));
+  return second;
+};
+
+/** Without one of its own, the site could not start the cluster when the other is lost (R-1144). */
+const addController = (ctx: Ctx, { name, site }: Work): void => {
+  const id = `server:${ctx.newNumber('server')}` as const;
+  const createdAt = ctx.world.now;
+  ctx.add(
+    'servers',
+    newServer({ id, name: namesIn(name).server, roles: ['directory', 'dns'], site, createdAt }),
+  );
+  serveRoles(ctx.world, id);
+};
+
+/** A disk can be reached from one site only, and without a witness neither half would have a majority. */
+const moveWitness = (ctx: Ctx, cluster: ClusterId, cause: CauseId): void => {
+  const { model, lun } = quorumOf(ctx.world, cluster);
+  if (model === 'NCM' || witnessKind(model) === 'share') return;
+  const choice = { model: 'NFSM', lun: null, share: THIRD_PLACE_SHARE } as const;
+  changeQuorum(ctx, cluster, choice, { settings: {}, what: [] }, cause);
+  if (lun !== null) unpresentLun(ctx, lun, cause);
+};
+
+const copyArray = (
+  ctx: Ctx,
+  source: ArrayId,
+  name: string,
+  { site, replication: kind, cause }: Work,
+): void => {
+  const world = ctx.world as World;
+  const id: ArrayId = `array:${ctx.newNumber('array')}`;
+  const { model, disks, raid, writeMBs, readMBs, iops, capacityMB, controllers } = world.arrays[source];
+  ctx.add(
+    'arrays',
+    newArray({ id, name, site, model, disks, raid, writeMBs, readMBs, iops, capacityMB, controllers }),
+  );
+  addArrayLinks(world, id);
+  const intervalMinutes = INTERVAL_MINUTES.usual;
+  ctx.edit('arrays', source).replication = newReplication(
+    { to: id, kind, intervalMinutes, suspended: true },
+    world.now,
+  );
+  // Until now, no write has waited for the other site.
+  noteWait(world, source);
+  reverse(ctx, source, cause);
+};
+
+const addNodes = (ctx: Ctx, work: Work): void => {
+  const { world } = ctx;
+  const { cluster, site, cause } = work;
+  const present = hostsIn(world, cluster);
+  for (let place = 0; place < hostCount(world, work); place += 1) {
+    const like = present[place % present.length];
+    const design = designOf(world, { name: namesIn(work.name).host(place) }, like);
+    const host = installHost(ctx, { ...design, site }, like, like.hostGroup);
+    tellAdded(ctx, host, cause);
+    beginToAdd(ctx, cluster, host);
+  }
+};
+
+export const addSite: CommandRule<'addSite'> = (ctx, plan) => {
+  const { world } = ctx;
+  const refusal = checkNewSite(world, plan);
+  if (refusal) return refusal;
+  const { cluster, name, firstSite, mbits, km } = plan;
+  const arrays = arraysOf(world, cluster);
+  const { cause: ordered, job } = accept(ctx, 'addSite', { cluster, subject: name });
+  const site = openSites(ctx, plan);
+  const cause = ctx.tell('siteAdded', { site }, { data: { firstSite, mbits, km }, cause: ordered });
+  const work = { ...plan, site, cause };
+  addController(ctx, work);
+  moveWitness(ctx, cluster, cause);
+  arrays.forEach((array, place) => copyArray(ctx, array, namesIn(name).array(place), work));
+  addNodes(ctx, work);
+  completeStep(ctx, job, cause);
+  return { ok: true, value: { job } };
+};

@@ -1,0 +1,97 @@
+/** What has to hold before a cluster is extended to a second site (R-1150). */
+import type { ArrayId, ClusterId } from '../../../domain/ids.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { LINK_MBITS } from '../../../domain/replication/actions.ts';
+import { LINK_KM, namesIn } from '../../../domain/sites/new-site.ts';
+import { VERSIONS } from '../../../domain/versions.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import { arrayResponds } from '../../checks/lun-checks.ts';
+import { firstOf, inRange, refuse, type Check } from '../../checks/order.ts';
+import { lunsOfOwner } from '../../cluster/presentation.ts';
+import { isActiveNode } from '../../cluster/resource.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { isAuthenticated, knownCluster } from '../clusters/add-node.ts';
+import { noTrunkIsCut } from '../clusters/evict.ts';
+import { coreIsFree, storageIsFree } from '../clusters/quorum.ts';
+import { isNewComputer } from '../hosts/add-host.ts';
+import { hasRoomFor } from '../hosts/host-groups.ts';
+
+type Plan = Args<'addSite'>;
+
+export const hostsIn = (world: ReadWorld, cluster: ClusterId) =>
+  world.clusters[cluster].nodes.map((node) => world.hosts[world.nodes[node].host]);
+
+/** The arrays that get a copy: those with a LUN of the cluster other than its witness. */
+export const arraysOf = (world: ReadWorld, cluster: ClusterId): ArrayId[] => [
+  ...new Set(lunsOfOwner(world, { cluster }).flatMap(({ array, witness }) => (witness ? [] : array))),
+];
+
+export const hostCount = (world: ReadWorld, { cluster, hosts }: Plan): number =>
+  hosts ?? world.clusters[cluster].nodes.length;
+
+const hasPlainStorage = (world: ReadWorld, id: ClusterId): Check => {
+  const { name: cluster } = world.clusters[id];
+  const shared = lunsOfOwner(world, { cluster: id }).find(({ kind }) => kind !== 'plain');
+  if (shared) return refuse('site-with-shared-volume', 'cluster', { cluster, lun: shared.name });
+  if (hostsIn(world, id).some(({ fabric }) => fabric === 'sas-3g'))
+    return refuse('site-with-sas', 'cluster', { cluster });
+  const arrays = arraysOf(world, id);
+  if (arrays.length === 0) return refuse('site-without-luns', 'cluster', { cluster });
+  return firstOf(...arrays.map((array) => () => arrayResponds(world, array, 'cluster')));
+};
+
+/** With a single node, or one that is down, the change of the witness could cost the quorum. */
+const isWhole = (world: ReadWorld, id: ClusterId): Check => {
+  const { name: cluster, nodes, component } = world.clusters[id];
+  if (nodes.length < 2) return refuse('site-needs-two-nodes', 'cluster', { cluster });
+  const isHeard = world.components[component!].silences.length === 0;
+  return isHeard && nodes.every((node) => isActiveNode(world, node))
+    ? null
+    : refuse('site-needs-all-nodes', 'cluster', { cluster });
+};
+
+const hasRoom = (world: ReadWorld, plan: Plan): Check => {
+  const { name: cluster, nodes, os } = world.clusters[plan.cluster];
+  const most = VERSIONS[os].nodes;
+  const count = hostCount(world, plan);
+  if (nodes.length >= most) return refuse('cluster-full', 'cluster', { cluster, most });
+  return (
+    inRange('hosts', 'The number of new nodes', count, [1, most - nodes.length]) ??
+    hasRoomFor(world, 'hosts', count)
+  );
+};
+
+const areNewNames = (world: ReadWorld, plan: Plan): Check => {
+  const { host, array, server } = namesIn(plan.name);
+  const others = [...Object.values(world.arrays), ...Object.values(world.servers)].map(({ name }) => name);
+  const own = [server, ...arraysOf(world, plan.cluster).map((_, place) => array(place))].map(nameKey);
+  const name =
+    nameKey(plan.name) === nameKey(plan.firstSite)
+      ? plan.name
+      : others.find((other) => own.includes(nameKey(other)));
+  if (name !== undefined) return refuse('site-name-taken', 'name', { name });
+  return firstOf(
+    ...Array.from({ length: hostCount(world, plan) }, (_, place) => () => isNewComputer(world, host(place))),
+  );
+};
+
+export const checkNewSite = (world: ReadWorld, plan: Plan): Check => {
+  const { cluster, mbits, km } = plan;
+  return firstOf(
+    () => knownCluster(world, cluster),
+    () => (Object.keys(world.sites).length > 0 ? refuse('has-sites', 'cluster', {}) : null),
+    () => hasPlainStorage(world, cluster),
+    () => hasRoom(world, plan),
+    () => areNewNames(world, plan),
+    () => inRange('mbits', 'The speed of the link in Mbit/s', mbits, [LINK_MBITS.least, LINK_MBITS.most]),
+    () => inRange('km', 'The distance in km', km, [LINK_KM.least, LINK_KM.most]),
+    () => coreIsFree(world, cluster),
+    () => storageIsFree(world, cluster),
+    () => isWhole(world, cluster),
+    () => noTrunkIsCut(world, cluster, 'cluster'),
+    () => {
+      const unknown = isAuthenticated(world, hostsIn(world, cluster)[0].id);
+      return unknown && { ...unknown, field: 'cluster' };
+    },
+  );
+};

@@ -5,7 +5,7 @@ import { afterEach, expect, it } from 'vitest';
 import { call, type Transporter } from '../client/call.ts';
 import { ClientProvider, createQueryClient } from '../client/client.tsx';
 import type { VmId } from '../domain/ids.ts';
-import { amountText } from '../domain/money/amount-text.ts';
+import { countedText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { timeText } from '../domain/text/clock-text.ts';
 import { MINUTE } from '../domain/units.ts';
@@ -132,7 +132,8 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   const { headline, figures, line, stage, report } = await drawn(look);
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
   const waited = isOver ? `${machines > 1 ? 'up to ' : ''}${wait}.` : `Users have been waiting ${wait}.`;
-  const amount = amountText(incident.cost.total, incident.cost.currency).replace(/\s/g, ' ');
+  const { total, currency, isComplete } = incident.cost;
+  const amount = countedText(total, currency, isComplete).replace(/\s/g, ' ');
   const began = timeText(file.startsAt, from);
   const [diagnosed] = diagnosisOf(look.world, 'text')[0]
     .text.replace(/[^\S\n]/g, ' ')

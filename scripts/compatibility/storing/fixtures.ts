@@ -92,6 +92,19 @@ const SHIPPED: readonly Fixture[] = [
     until: 3 * MINUTE + 20 * SECOND,
   },
   {
+    name: 'a-guest-cluster-is-created',
+    file: () => fileAt('scenarios/a-guest-cluster-is-created/case.json'),
+    ordersInFile: true,
+    until: 20 * SECOND,
+    reload: true,
+  },
+  {
+    name: 'a-second-site-is-added',
+    file: () => fileAt('scenarios/a-second-site-is-added/case.json'),
+    checkpointAt: 5 * SECOND,
+    until: MINUTE,
+  },
+  {
     name: 'machines-boot-after-a-failover',
     file: shipped('reference', [{ at: '5s', do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }]),
     until: 40 * SECOND,

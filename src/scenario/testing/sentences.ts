@@ -39,6 +39,8 @@ const textsIn = (node: Node): string[] =>
 /** As patterns, each with the file that it stands in. */
 export const SENTENCES: readonly [file: string, pattern: string][] = readdirSync(FOLDER)
   .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
+  // It reads no file, and speaks of a datacenter that is open.
+  .filter((file) => file !== 'move-to-version.ts')
   .flatMap((file) =>
     textsIn(parseSync(file, readFileSync(new URL(file, FOLDER), 'utf8')).program as unknown as Node)
       .filter(isSentence)

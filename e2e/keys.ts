@@ -11,7 +11,8 @@ export const focus = (page: Page): Promise<Focus> =>
     const of = (name: string) => at.getAttribute(name) ?? '';
     return {
       text: at.innerText.trim(),
-      label: of('aria-label'),
+      // An object of the picture is named by its face.
+      label: of('aria-label') || (at.querySelector(':scope > .map-face')?.ariaLabel ?? ''),
       role: of('role') || at.tagName,
       type: of('type'),
     };

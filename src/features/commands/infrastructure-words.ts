@@ -14,7 +14,7 @@ export const INFRASTRUCTURE_WORDS = {
   createGuestCluster: [
     'cluster',
     'Create a guest cluster[ of {members}]',
-    'new guest cluster, guest clustering, sql server failover cluster, exchange ccr, single copy cluster',
+    'new guest cluster, guest clustering, fci, ccr, single copy cluster',
   ],
   addHost: ['add', 'Add a host', 'new host, add server, new server, esx'],
   addHostAdapter: [

@@ -108,11 +108,11 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await confirm(tab, 'Kill HVNODE02');
     await show(tab, 'Overview');
     await advance(tab, 20_000);
-    await tab.expectText(STATUS).toContain('12 of 16 virtual machines available');
+    await tab.expectText('main').toMatch(/Machines available\s*12\s*of\s16/);
     await tab.expectText('main').toContain('VM-SQL01');
     await tab.photograph('map');
     await advance(tab, 300_000);
-    await tab.expectText(STATUS).toContain('16 of 16 virtual machines available');
+    await tab.expectText('main').toMatch(/Machines available\s*16\s*of\s16/);
   });
 
   await test.step('a quick migration arrives', async () => {

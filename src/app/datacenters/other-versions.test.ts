@@ -19,7 +19,7 @@ const begin = async (file?: Blob) => {
 const edited = async (file: string, changes: object) =>
   new Blob([JSON.stringify({ ...(JSON.parse(await sample(file).text()) as object), ...changes })]);
 const go = (tab: Tab, version: VersionRequest['version'], fault?: VersionRequest['fault']) =>
-  tab.files.versions.open({ version, fault }, true);
+  tab.until(tab.files.versions.open({ version, fault }, true));
 const pause = (tab: Tab, vm: `vm:${number}`) => tab.link.send('pauseVm', { vm });
 const opened = async (tab: Tab) => {
   const { scenario, past } = await tab.saved();
@@ -73,8 +73,8 @@ it('given a window in the past, when it opens 2025 and returns, then the later a
   await tab.advance(10_000);
   await pause(tab, 'vm:1');
   await tab.until(tab.link.timeline('look', { asOf: 5_000 }));
-  await tab.until(go(tab, '2025'));
-  await tab.until(go(tab, '2008'));
+  await go(tab, '2025');
+  await go(tab, '2008');
   expect(await opened(tab)).toEqual(['2008', 1]);
 });
 
@@ -95,7 +95,7 @@ it('given a full disk, when 2025 is asked for, then nothing changes until the us
   });
   expect(await go(tab, '2025')).toMatchObject({ ok: false, isNotKept: true });
   expect(await opened(tab)).toEqual(['2008', 1]);
-  await tab.files.versions.open({ version: '2025' }, false);
+  await tab.until(tab.files.versions.open({ version: '2025' }, false));
   expect(await opened(tab)).toEqual(['2025', 0]);
 });
 
@@ -105,7 +105,7 @@ it('given the reference datacenter, when its power loss is repeated on 2025 agai
   await go(tab, '2008');
   await tab.link.send('injectFault', { fault: POWER_LOSS });
   for (let round = 0; round < 2; round += 1) {
-    expect(await tab.until(go(tab, '2025', POWER_LOSS))).toEqual({ ok: true, actionsLeft: 0 });
+    expect(await go(tab, '2025', POWER_LOSS)).toEqual({ ok: true, actionsLeft: 0 });
     await tab.advance(400_000);
     const { wait, isolation } = tab.store.getState().incidents.failure!;
     expect(Math.abs(wait.ms - 352_000)).toBeLessThan(2_000);
@@ -131,6 +131,6 @@ it('given a failure that is repeated on 2025, then the clock hurries until the v
 
 it('given a failure of a host that the design does not have, when it is repeated, then the answer says why it was not', async () => {
   const { tab } = await begin(sample('two-node.json'));
-  const answer = await tab.until(go(tab, '2025', { ...POWER_LOSS, host: 'host:9' }));
+  const answer = await go(tab, '2025', { ...POWER_LOSS, host: 'host:9' });
   expect(answer).toMatchObject({ ok: true, refused: expect.stringMatching(/host/) as string });
 });

@@ -69,6 +69,18 @@ export const createOtherVersions = (
     return { scenario, movesTo, versions, wayTo, actions };
   };
 
+  /** Resolves once the window has left a run. A notice that came sooner would end with the datacenter that was left. */
+  const left = (run: number | undefined) =>
+    new Promise<void>((resolve) => {
+      const check = () => {
+        if (store.getState().datacenter?.run === run) return;
+        stop();
+        resolve();
+      };
+      const stop = store.subscribe(check);
+      check();
+    });
+
   /** Returns the reason if the failure is refused. */
   const play = async (fault: Fault): Promise<string | undefined> => {
     await link.transport({ kind: 'pause' });
@@ -103,12 +115,16 @@ export const createOtherVersions = (
     open: async ({ version, fault }, keep) => {
       const { scenario, movesTo, wayTo, actions } = await survey();
       const { entry, fresh, reason } = wayTo(version);
-      const replace = (next: Parameters<MyDatacenters['openVersion']>[0]) =>
-        mine.openVersion(next, keep && movesTo).catch((error: Error) => {
+      const replace = async (next: Parameters<MyDatacenters['openVersion']>[0]) => {
+        const run = store.getState().datacenter?.run;
+        const opened = await mine.openVersion(next, keep && movesTo).catch((error: Error) => {
           // IndexedDB throws these. Other errors, such as an entry that cannot be read, have their own text.
           if (!(error instanceof DOMException) || !keep) throw error;
           return { ok: false, message: error.message, isNotKept: true } as const;
         });
+        if (opened.ok) await left(run);
+        return opened;
+      };
       if (entry && !fault) {
         const opened = await replace(entry.id);
         return opened.ok ? { ok: true, actionsLeft: 0 } : opened;

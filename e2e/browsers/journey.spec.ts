@@ -102,11 +102,9 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
   });
 
   await test.step('a killed node fails over', async () => {
-    await show(tab, 'Hosts');
-    await tab.click('aside button', 'Kill a node');
-    await tab.expectText(DIALOG).toMatch(/^(?!.*Calculating).*Kill HVNODE02/);
-    await confirm(tab, 'Kill HVNODE02');
-    await show(tab, 'Overview');
+    await tab.click('button.map-node-head', 'HVNODE02');
+    await tab.click('.picture-card button', 'Kill node');
+    await tab.expectText('main').toContain('HVNODE02 lost power');
     await advance(tab, 20_000);
     await tab.expectText('main').toMatch(/Machines available\s*12\s*of\s16/);
     await tab.expectText('main').toContain('VM-SQL01');

@@ -56,6 +56,7 @@ tour('hosts: setting up', async ({ page, lab, look }) => {
     { at: '2s', do: 'injectFault', fault: 'nicFailure', host: 'BRANCH02', network: 'Heartbeat' },
   ];
   await lab.runFile(withOrders(sample('reference'), ...orders), 20_000);
+  await lab.show('Hosts');
   await page.getByRole('treeitem', { name: /^HVCLUSTER01/ }).click();
   await lab.openTab('Services and Applications');
   await look('cluster-services');

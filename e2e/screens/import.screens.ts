@@ -5,8 +5,8 @@ import { PHONE } from './windows.ts';
 
 const walk =
   (prefix: string) =>
-  async ({ page, look }: Tour) => {
-    await page.getByRole('button', { name: 'Import your own cluster' }).click();
+  async ({ page, lab, look }: Tour) => {
+    await lab.find('Import');
     await page.getByText('No export at hand?').waitFor();
     await look(`${prefix}-start`);
     await send(page, 'paste', VINFO);

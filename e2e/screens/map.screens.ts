@@ -144,7 +144,7 @@ tour('map: large datacenters and long names', async (walk) => {
     ['clusters', clusters(2), 46_000],
     ['heat', clusters(6), 46_000],
   ]);
-  await walk.page.getByRole('button', { name: /^SITE1-NODE2/ }).click();
+  await walk.page.getByRole('button', { name: /^SITE1-NODE2,/ }).click();
   await walk.look('map-one-of-many');
   await toggleLayer(walk, 'Disks');
   await toggleLayer(walk, 'Disks');

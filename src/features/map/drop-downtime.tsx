@@ -50,13 +50,18 @@ export function MoveHere({
       type="button"
       className={isBrief ? 'map-move map-move-brief' : 'map-move'}
       data-move={props.to}
-      aria-label={`Move here: ${props.carried.name} to ${host}. ${downtime?.text ?? ''}`}
       title={downtime?.text}
     >
       {room.h >= HEIGHTS.icon && <Icon name="migrate" size={20} />}
-      <b>Move here</b>
-      {!(isBrief && room.w < 130) && <span>{downtime && (length ? cost : 'will fail')}</span>}
-      {room.h >= HEIGHTS.icon && Boolean(downtime?.along) && <span>with {downtime?.along} more</span>}
+      <b role="img" aria-label={`Move here: ${props.carried.name} to ${host}. ${downtime?.text ?? ''}`}>
+        Move here
+      </b>
+      {!(isBrief && room.w < 130) && (
+        <span aria-hidden="true">{downtime && (length ? cost : 'will fail')}</span>
+      )}
+      {room.h >= HEIGHTS.icon && Boolean(downtime?.along) && (
+        <span aria-hidden="true">with {downtime?.along} more</span>
+      )}
     </button>
   );
 }

@@ -162,6 +162,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
       <ActionsSheetContext value={actionsSheet}>
         <div
           className="app-window"
+          data-view={place.view}
           data-paused={isPaused || undefined}
           data-past={isPast || undefined}
           onFocusCapture={markListFocus}

@@ -29,7 +29,11 @@ export function Tile({
   const lines = linesIn(room);
   const hasApp = !layout.small && size.w >= layout.widestName + BESIDE.name + BESIDE.app;
   const width = size.w - (hasApp ? BESIDE.app : 0);
-  const spare = width - BESIDE.name - layout.measure(name, hasApp);
+  // Beside a glyph, the name is one pixel larger than the text that is measured.
+  const nameWidth = hasApp
+    ? (layout.measure(name, true) * (layout.em + 1)) / layout.em
+    : layout.measure(name);
+  const spare = width - BESIDE.name - nameWidth;
   const mark = state === 'halted' ? <StateShape state={state} /> : <Shape tone={tone} />;
   const shape = isPartner ? <Glyph kind="tie" size={12} /> : tone !== 'busy' && mark;
   const hasWord = lines > 1 || (tone !== 'ok' && spare >= layout.measure(word, true) + (shape ? 15 : 0));

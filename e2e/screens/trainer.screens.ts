@@ -17,6 +17,8 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await editorOf(page, 'Solve it').waitFor();
   await healEverything(lab);
   await lab.advance(400_000);
+  await lab.show('Virtual Machines');
+  await lab.act('Expand the Actions pane');
   await lab.quickMigrate('VM-SQL01', 'HVNODE01');
   await editorOf(page, 'Solve it').getByRole('listitem').nth(1).waitFor();
   await look('trainer-solve');

@@ -21,7 +21,7 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   await look('weak-points-remedy');
   await page.keyboard.press('Escape');
   await lab.choose('File', /^Save…/);
-  await dialog.getByText(/^The copy has/).waitFor();
+  await dialog.getByText(/^Neutral names stand for/).waitFor();
   await look('file-save-neutral');
   await page.keyboard.press('Escape');
   await lab.runFile(manyMachines(), 1_000);

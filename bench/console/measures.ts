@@ -1,6 +1,6 @@
 /** What the console costs its main thread, in processor time. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { manyMachines, powerLoss, withOrders } from '../../e2e/datacenters.ts';
+import { powerLoss, sample, withOrders } from '../../e2e/datacenters.ts';
 import { SECOND } from '../../src/domain/units.ts';
 import { withServer } from '../chromium.ts';
 import { firstPictureRows } from '../first-picture.ts';
@@ -31,7 +31,7 @@ const failover: Measure =
   async ({ dist }) =>
   (browser) =>
     inView(browser, dist, '#/map', async (page) => {
-      await put(page, 'datacenter', { scenario: withOrders(manyMachines(), powerLoss('HVNODE05')) });
+      await put(page, 'datacenter', { scenario: withOrders(sample('twelve-nodes'), powerLoss('HVNODE05')) });
       await put(page, 'transport', { kind: 'pause' });
       await put(page, 'transport', { kind: 'speed', speed: 5 });
       await sleep(3 * SECOND);

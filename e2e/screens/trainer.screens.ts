@@ -5,6 +5,14 @@ import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedB
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
+/** The editor folds the Actions pane. */
+const withActions = async (lab: Tour['lab'], act: () => Promise<void>) => {
+  await lab.show('Virtual Machines');
+  await lab.act('Expand the Actions pane');
+  await act();
+  await lab.act('Collapse the Actions pane');
+};
+
 const TITLE = 'A node is silent';
 
 const makeDrill = async ({ page, lab, look }: Tour) => {
@@ -17,9 +25,7 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await editorOf(page, 'Solve it').waitFor();
   await healEverything(lab);
   await lab.advance(400_000);
-  await lab.show('Virtual Machines');
-  await lab.act('Expand the Actions pane');
-  await lab.quickMigrate('VM-SQL01', 'HVNODE01');
+  await withActions(lab, () => lab.quickMigrate('VM-SQL01', 'HVNODE01'));
   await editorOf(page, 'Solve it').getByRole('listitem').nth(1).waitFor();
   await look('trainer-solve');
   await press(page, 'This is the solution');
@@ -46,7 +52,7 @@ const makeDrill = async ({ page, lab, look }: Tour) => {
   await press(page, 'Try out');
   await press(page, 'Play a typical mistake');
   await editorOf(page, 'Play a typical mistake').waitFor();
-  await lab.pauseVm('VM-SQL01');
+  await withActions(lab, () => lab.pauseVm('VM-SQL01'));
   await press(page, 'This is the mistake');
   await page.getByLabel('What went wrong').fill('The node stayed down');
   await page.getByLabel('Feedback').fill('Pausing a virtual machine does not bring a node back.');

@@ -7,6 +7,7 @@ export const sample = (
   name:
     | 'reference'
     | 'two-node'
+    | 'twelve-nodes'
     | 'two-sites'
     | 'software-company'
     | 'r2-shared-volumes'

@@ -194,8 +194,7 @@ describe('a random pool', () => {
       const { engine } = run;
       for (let step = 0; step < 14; step += 1) {
         const order = dice.roll() < 0.5 ? ORDERS[dice.pick(ACTIONS)](engine, dice) : null;
-        // I-11 is checked too early if the witness is lost in the instant of the fault, with or without a pool.
-        if (order && !JSON.stringify(order).includes('cloudKeyChanged')) give(run, order.name, order.args);
+        if (order) give(run, order.name, order.args);
         else breakOrHeal(run, dice);
         run.reach(engine.world.now + dice.pick([0, 10_000, 3 * MINUTE, 20 * MINUTE]));
       }

@@ -2,6 +2,7 @@
 import type { FactName } from '../../domain/facts.ts';
 import { votesNeeded } from '../../domain/clusters/quorum.ts';
 import { countAmong, countingModel, votersOf } from '../../domain/clusters/votes.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../kernel/world.ts';
 import type { Watch, Watches } from './trace-watch.ts';
 import { wrongVotes } from './watch-votes.ts';
@@ -46,6 +47,7 @@ export const watchQuorum = (start: World): Watches => {
   /** Who was started by force has thrown the newer versions of others away. */
   const forced = new Set<string>();
   const configured = new Map(Object.values(start.clusters).map((c) => [c.id, totalOf(c)]));
+  let faultAt: SimMs | null = null;
 
   const votes: Watch = ({ kind, data, ids: { cluster }, id }) => {
     if (kind === 'clusterCreated' || kind === 'votesChanged') configured.set(cluster!, Number(data!.total));
@@ -87,6 +89,7 @@ export const watchQuorum = (start: World): Watches => {
   return {
     fact: (fact, world) => {
       kinds.set(fact.id, fact.kind);
+      if (fact.kind === 'faultInjected') faultAt = fact.at;
       return [...votes(fact, world), ...membership(fact, world)];
     },
     instant: (world) => {
@@ -95,7 +98,7 @@ export const watchQuorum = (start: World): Watches => {
         if (phase.kind === 'stopped' && phase.because !== 0 && !ENDS.has(kinds.get(phase.because)!))
           wrong.push(`I-22 ${name} is Down because of ${kinds.get(phase.because)}`);
       for (const { id, name, dbEpoch } of Object.values(world.clusters)) {
-        wrong.push(...wrongVotes(world, id));
+        wrong.push(...wrongVotes(world, id, faultAt));
         if (totalOf(world.clusters[id]) !== configured.get(id))
           wrong.push(`I-11 the votes of ${name} changed, and nobody changed its configuration`);
         if (dbEpoch < (epochs.get(id) ?? 0) && !forced.has(id))

@@ -1,8 +1,10 @@
 /** I-11 under dynamic quorum, in words of its own: the votes of a cluster at rest are those of its members. */
 import type { ClusterId } from '../../domain/ids.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { World } from '../kernel/world.ts';
 
-export const wrongVotes = (world: World, id: ClusterId): string[] => {
+/** `faultAt`: the instant of the last fault, in which the votes must not change yet (R-1322). */
+export const wrongVotes = (world: World, id: ClusterId, faultAt: SimMs | null): string[] => {
   const { name, votes, component, forced, quorumModel, witnessFailure } = world.clusters[id];
   if (votes === undefined || quorumModel === 'DO') return [];
   const { voters, witnessVotes, nodesWithoutVote, dynamicQuorum, lookAt } = votes;
@@ -10,7 +12,7 @@ export const wrongVotes = (world: World, id: ClusterId): string[] => {
     return [`I-11 a node of ${name} has a current vote without an assigned one`];
   if (!dynamicQuorum || component === null || component === forced || (lookAt ?? 0) > world.now) return [];
   const { members, phase, silences } = world.components[component];
-  if (phase.kind !== 'stable' || silences.length > 0) return [];
+  if (phase.kind !== 'stable' || silences.length > 0 || faultAt === world.now) return [];
   const up = members.filter((node) => !nodesWithoutVote.includes(node)).length;
   const hasWitness = quorumModel !== 'NM' && witnessFailure === null;
   const total = voters.length + Number(witnessVotes);

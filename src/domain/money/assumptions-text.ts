@@ -4,12 +4,10 @@ import { sumOf } from '../../format/numbers.ts';
 import { devicesOf, type Design, type DesignArray } from './designs.ts';
 import type { Money } from './money.ts';
 import type { CostPlan } from './plan.ts';
-
-/** Hard disks by Backblaze's Drive Stats of 2024; flash is our estimate. */
-const DISK_FAILURES = { hard: 0.0157, flash: 0.005 };
+import { RATES } from './rates.ts';
 
 export const diskFailuresPerYear = (arrays: readonly Pick<DesignArray, 'disks' | 'isFlash'>[]): number =>
-  sumOf(arrays, ({ disks, isFlash }) => disks * DISK_FAILURES[isFlash ? 'flash' : 'hard']);
+  sumOf(arrays, ({ disks, isFlash }) => disks * RATES[isFlash ? 'flashFails' : 'hardDiskFails'].perYear);
 
 /** `isLater`: the datacenter runs a version for which the prices of 2025 are meant. `mostHosts`: how many are played. */
 type Circumstances = { open: Design; money: Money; isLater: boolean; mostHosts: number };
@@ -47,7 +45,7 @@ export const assumptionsOf = (plan: CostPlan, circumstances: Circumstances): str
     disks > 0 &&
       `Of the ${formatCount(disks)} disks in arrays, about ${diskFailuresPerYear(devices).toFixed(2)} fail a year. RAID is taken to cover them.`,
     pools.length > 0 &&
-      `Storage Spaces Direct is priced as its drives, at the price of flash, and the Datacenter edition. About ${diskFailuresPerYear(pools).toFixed(2)} drives fail a year, which its copies are taken to cover. The other clusters have an array of the same usable size.`,
+      'Storage Spaces Direct is priced as its drives, at the price of flash, and the Datacenter edition. Its copies cover one failed drive; failures that overlap count only in the simulated years. The other clusters have an array of the same usable size.',
     'Applications, their licenses, and about 3.5 h a year of faults in software and its operation are the same in every design, and are left out.',
   ].filter((text) => text !== false);
 };

@@ -54,6 +54,10 @@ export type Figures = {
   allSitesMinutes: number;
   localDisksPerYear: number;
   localDisksMinutes: number;
+  hardDiskFailsPerYear: number;
+  hardDiskFailsMinutes: number;
+  flashFailsPerYear: number;
+  flashFailsMinutes: number;
   siteDecisionMinutes: number;
   nextDayHours: number;
   updatesPerYear: number;

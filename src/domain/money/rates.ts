@@ -14,8 +14,13 @@ export const RATE_NAMES = [
   'switchFails',
   'allSites',
   'localDisks',
+  'hardDiskFails',
+  'flashFails',
 ] as const;
 export type RateName = (typeof RATE_NAMES)[number];
+
+/** Only Storage Spaces Direct has these failures. */
+export const isOfDrives = (name: string): boolean => name === 'hardDiskFails' || name === 'flashFails';
 
 /** The figures that a user may change. `repairMs` is the mean. */
 export type Rate = { perYear: number; repairMs: number };
@@ -24,7 +29,15 @@ export type Rates = Record<RateName, Rate>;
 type RateInfo = Rate & {
   label: string;
   /** What `perYear` is counted for. */
-  per: 'host' | 'array' | 'site' | 'switch' | 'datacenter' | 'computer with local disks';
+  per:
+    | 'host'
+    | 'array'
+    | 'site'
+    | 'switch'
+    | 'datacenter'
+    | 'computer with local disks'
+    | 'hard disk'
+    | 'flash drive';
   /** Repair times are lognormal, and this is the deviation of their logarithm. */
   spread: number;
   /** Every figure is our own estimate; this says what it rests on. */
@@ -105,6 +118,22 @@ export const RATES: Record<RateName, RateInfo> = {
     repairMs: 960 * MINUTE,
     spread: 0.5,
     basis: 'A mirror or its controller, once in 200 years; new disks, then a restore',
+  },
+  hardDiskFails: {
+    label: 'Hard disk failure in a pool',
+    per: 'hard disk',
+    perYear: 0.0157,
+    repairMs: 36 * HOUR,
+    spread: 0.5,
+    basis: 'The rate at Backblaze in 2024 (Drive Stats); replaced on the next business day',
+  },
+  flashFails: {
+    label: 'Flash drive failure in a pool',
+    per: 'flash drive',
+    perYear: 0.005,
+    repairMs: 36 * HOUR,
+    spread: 0.5,
+    basis: 'A third as often as a hard disk, without a source; replaced on the next business day',
   },
 };
 

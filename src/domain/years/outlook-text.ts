@@ -75,7 +75,7 @@ export const failuresText = ({ causes }: Outlook): string => {
 export const notesOf = ({ leftOut, deadlocks, years }: Outlook): string[] => [
   ...(deadlocks > 0
     ? [
-        `After ${formatQuantity(deadlocks, 'repair')}, virtual machines could not be started, for example without a domain controller outside the cluster. Each time counts as a day of downtime.`,
+        `After ${formatQuantity(deadlocks, 'repair')}, virtual machines could not be started, for example without a domain controller outside the cluster or after a storage pool lost a volume. Each time counts as a day of downtime.`,
       ]
     : []),
   ...(leftOut.length > 0

@@ -5,13 +5,13 @@ import type { Basis, FigureName, Money } from '../../domain/money/money.ts';
 import { originOf } from '../../domain/money/origins.ts';
 import { minutesText, termText, type PlanText } from '../../domain/money/plan-text.ts';
 import type { CostPlan } from '../../domain/money/plan.ts';
-import { RATE_NAMES, RATES } from '../../domain/money/rates.ts';
+import { isOfDrives, RATE_NAMES, RATES } from '../../domain/money/rates.ts';
 import { figureText, typedText } from '../../domain/money/typed-amount.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
 import { DesignChart } from '../../explain/design-chart.tsx';
 import { formatQuantity } from '../../format/format.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { DesignTable, PlatformTable } from './cost-tables.tsx';
 import { ImportedCosts } from './imported-costs.tsx';
 import '../../ui/print.css';
@@ -65,6 +65,7 @@ function UnitPrices({ money, basis }: Priced) {
 
 function FailureRates({ money, basis }: Priced) {
   const rates = ratesOf(money);
+  const hasPool = useAll('arrays').some(({ pool }) => pool);
   const isOwn = (figure: FigureName) => money[figure] !== usualOf(figure, basis);
   return (
     <table className="ui-table">
@@ -77,7 +78,7 @@ function FailureRates({ money, basis }: Priced) {
         </tr>
       </thead>
       <tbody>
-        {RATE_NAMES.map((name) => (
+        {RATE_NAMES.filter((name) => hasPool || !isOfDrives(name)).map((name) => (
           <tr key={name}>
             <th scope="row">{RATES[name].label}</th>
             <td>

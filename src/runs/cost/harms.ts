@@ -5,7 +5,7 @@ import type { Harm } from '../../domain/money/design-downtime.ts';
 import { hasLocalDisks, type Design } from '../../domain/money/designs.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
 import type { Money } from '../../domain/money/money.ts';
-import { RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
+import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
 import { fixedStake } from '../../domain/money/stakes.ts';
 import type { MemberId, Stretch } from '../../domain/services/service.ts';
 import { isUnavailable, stretchesWithout, type Span } from '../../domain/services/stretches.ts';
@@ -20,7 +20,7 @@ import { later } from '../../engine/wiring/later.ts';
 import { wiring } from '../../engine/wiring/wiring.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { outagesIn, troubleIn, type Booking } from '../years/books.ts';
-import { typicalFailures, type Failure, type Things } from '../years/failures.ts';
+import { driveFault, typicalFailures, type Failure, type Things } from '../years/failures.ts';
 import { playPart } from '../years/play-year.ts';
 
 /** Of more hosts than these, some stand for the rest. In a cluster that is built evenly and has room, any node does. */
@@ -77,6 +77,13 @@ const sampleOf = (world: World, hosts: readonly string[], most: number): [string
   });
 };
 
+/** One drive stands for all that are alike. */
+const sampleOfDrives = (drives: readonly string[]): [string, number][] =>
+  [...Map.groupBy(drives, (drive) => Object.values(driveFault(drive)).join()).values()].map((alike) => [
+    alike[0],
+    alike.length,
+  ]);
+
 const harmIn = (base: World, failure: Failure, perYear: number, measure: Measure): Harm => {
   const { name, at, blows } = failure;
   const { until } = blows.at(-1)!;
@@ -109,7 +116,9 @@ export const playsOf = (
     const all = things[RATES[name].per];
     const sample = (ids: readonly string[], most: number) =>
       new Map(all[0] in world.hosts ? sampleOf(world, ids, most) : ids.map((id) => [id, 1]));
-    const targets = sample(all, isEven ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any);
+    const targets = isOfDrives(name)
+      ? new Map(sampleOfDrives(all))
+      : sample(all, isEven ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any);
     const first = sample(stopsAll(name, things, design) ? [] : [...targets.keys()], MOST_HOSTS.atFirst);
     return [...targets].flatMap(([on, weight]) =>
       typicalFailures(world, name, on, { ...rates[name], perYear: weight * rates[name].perYear })

@@ -2,12 +2,15 @@ import { expect, it } from 'vitest';
 import { equipmentText, usualDesigns } from '../../domain/money/designs.ts';
 import { priceOf } from '../../domain/money/design-price.ts';
 import { PRICE_LISTS } from '../../domain/money/price-lists.ts';
-import { figuresIn } from '../../engine/business/money/figures.ts';
+import { isOfDrives } from '../../domain/money/rates.ts';
+import { figuresIn, moneyIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { poolScenario } from '../../testing/pool-files.ts';
+import { availableIn } from '../years/at-rest.ts';
 import { thingsIn } from '../years/failures.ts';
 import { built } from './built.ts';
+import { playsOf } from './harms.ts';
 import { planIn } from './plan.ts';
 
 const worldWith = (drives: number) =>
@@ -42,4 +45,21 @@ it('given a pool, then the other clusters have an array, which can fail', () => 
     true,
     true,
   ]);
+});
+
+it('given hard disks with a cache, then one drive of each kind and server is played for all, and stops nothing', () => {
+  const { world } = createEngine(
+    poolScenario({ servers: 2, pool: { media: 'hardDisks', drives: 6, cacheDrives: 2 } }),
+  );
+  const measure = {
+    money: moneyIn(world),
+    services: new Set<string>(),
+    machines: new Set(availableIn(world)),
+  };
+  const harms = playsOf({ world, things: thingsIn(world), design: openDesign(world) }, measure)
+    .filter(({ name }) => isOfDrives(name))
+    .map(({ play }) => play());
+  expect(harms.map(({ perYear, downtimeMs }) => [perYear, downtimeMs])).toEqual(
+    [6 * 0.0157, 6 * 0.0157, 2 * 0.005, 2 * 0.005].map((perYear) => [perYear, 0]),
+  );
 });

@@ -9,6 +9,7 @@ import {
   type RateName,
   type Rates,
 } from '../../domain/money/rates.ts';
+import type { Media, ReadPool } from '../../domain/pools/pool.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { YEAR_MS } from '../../domain/years/outlook.ts';
 import { figuresIn } from '../../engine/business/money/figures.ts';
@@ -99,6 +100,21 @@ const pathLoss = ({ world, on, at, until, chance }: Drawn): Blow[] => {
   return [{ fault: { kind: 'nicFailure', host, network, adapter }, at, until }];
 };
 
+/** A drive is named by its host, its fault and its number. A cache is flash. */
+const drivesOf = ({ servers, cacheDrives, media }: ReadPool, of: Media): string[] =>
+  servers.flatMap(({ host, drives }) => [
+    ...Array.from({ length: of === media ? drives : 0 }, (_, i) => `${host} driveFailure ${i}`),
+    ...Array.from({ length: of === 'flash' ? cacheDrives : 0 }, (_, i) => `${host} cacheDriveFailure ${i}`),
+  ]);
+
+/** The fault chooses the drive, so all capacity drives of a server are alike, and so are its cache drives. */
+export const driveFault = (drive: string) => {
+  const [host, kind] = drive.split(' ');
+  return { kind: kind as 'driveFailure' | 'cacheDriveFailure', host: host as HostId };
+};
+
+const driveLost = ({ on, at, until }: Drawn): Blow[] => [{ fault: driveFault(on), at, until }];
+
 const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   serverStops: (drawn) => [hostOff(drawn)],
   parentCrash: crash,
@@ -111,6 +127,8 @@ const BLOWS: Record<RateName, (drawn: Drawn) => Blow[]> = {
   ],
   allSites: allPowerLost,
   localDisks: (drawn) => [hostOff(drawn)],
+  hardDiskFails: driveLost,
+  flashFails: driveLost,
 };
 
 /** What can fail in a datacenter. The switches for guests count as a part of each host's network path. */
@@ -118,12 +136,14 @@ export type Things = Record<(typeof RATES)[RateName]['per'], string[]>;
 
 export const thingsIn = ({ hosts, arrays, sites, networks }: World): Things => ({
   host: Object.keys(hosts),
-  // A pool fails only with its servers.
+  // A pool fails only with its servers and drives.
   array: Object.values(arrays).flatMap(({ id, pool }) => (pool ? [] : id)),
   site: Object.keys(sites).length > 1 ? Object.keys(sites) : ['site'],
   switch: Object.values(networks).flatMap(({ id, purpose }) => (purpose === 'guest' ? [] : id)),
   datacenter: ['all'],
   'computer with local disks': [],
+  'hard disk': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'hardDisks') : [])),
+  'flash drive': Object.values(arrays).flatMap(({ pool }) => (pool ? drivesOf(pool, 'flash') : [])),
 });
 
 /** The shares of the ways in which a failure can go, in the order in which `chance` chooses them. */

@@ -1,5 +1,12 @@
 /** Sums over years, which take the same memory however many there are. */
-import { CAUSE_NAMES, type CauseOutlook, type Estimate, type Outlook } from '../../domain/years/outlook.ts';
+import { isOfDrives } from '../../domain/money/rates.ts';
+import {
+  CAUSE_NAMES,
+  type CauseName,
+  type CauseOutlook,
+  type Estimate,
+  type Outlook,
+} from '../../domain/years/outlook.ts';
 import { emptyYear, noneByCause, type ByCause, type Year } from './books.ts';
 
 /** What all years have in common. */
@@ -101,8 +108,9 @@ export class Tally {
   #causes(): CauseOutlook[] {
     const { cost, failures, overlapped } = this.#sums;
     const serviceYears = Math.max(1, this.#services.length) * this.years;
-    // Only the designs that Cost compares have local disks.
-    return CAUSE_NAMES.filter((name) => name !== 'localDisks').map((name) => ({
+    // Only the designs that Cost compares have local disks, and only pools have drives.
+    const isListed = (name: CauseName) => name !== 'localDisks' && (!isOfDrives(name) || failures[name] > 0);
+    return CAUSE_NAMES.filter(isListed).map((name) => ({
       name,
       failures: failures[name],
       overlapped: overlapped[name],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OwnMoney } from '../../domain/money/money.ts';
-import { RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
+import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../domain/money/rates.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR, MINUTE } from '../../domain/units.ts';
 import type { Outlook } from '../../domain/years/outlook.ts';
@@ -8,6 +8,7 @@ import { createEngine, type Engine } from '../../engine/engine.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { accepted, kill, vmNamed } from '../../engine/testing/run.ts';
+import { poolScenario, type PoolShape } from '../../testing/pool-files.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { referenceAt } from '../../testing/reference.ts';
 import { serveYears, type Question } from './serve.ts';
@@ -53,7 +54,9 @@ describe('years ahead', () => {
     const years = 1_000;
     const outlook = await played(oneHost(), years);
     // The host has no storage port, and its disks are on an array.
-    const harmful = RATE_NAMES.filter((name) => name !== 'switchFails' && name !== 'localDisks');
+    const harmful = RATE_NAMES.filter(
+      (name) => name !== 'switchFails' && name !== 'localDisks' && !isOfDrives(name),
+    );
     const formula = harmful.reduce((sum, name) => sum + RATES[name].perYear * RATES[name].repairMs, 0);
     expect(outlook.machineDowntimeMs.low).toBeLessThan(formula);
     expect(outlook.machineDowntimeMs.high).toBeGreaterThan(formula);
@@ -128,5 +131,30 @@ describe('years ahead', () => {
     const job = { state: storedForm(oneHost().world), years: 1_000 };
     const outlook = await playYearsWith(unevenWorkers(), 1)(job, { onProgress, signal: canceling.signal });
     expect(outlook).toEqual(await played(oneHost(), 5));
+  });
+});
+
+describe('the drives of a pool', () => {
+  const withDrives = (shape: PoolShape, perYear: number) =>
+    createEngine({ ...poolScenario(shape), money: only('flashFails', perYear) });
+
+  it('given capacity and cache drives, then each fails at the rate, and a three-way mirror hides it', async () => {
+    const outlook = await played(withDrives({ servers: 4, pool: { cacheDrives: 2 } }, 0.25), 40);
+    const expected = 4 * (4 + 2) * 0.25 * 40;
+    expect(Math.abs(causeIn(outlook, 'flashFails').failures - expected)).toBeLessThan(
+      3 * Math.sqrt(expected),
+    );
+    expect([outlook.machineDowntimeMs.mean, outlook.deadlocks]).toEqual([0, 0]);
+  });
+
+  it('given a two-way mirror without reserve, when both servers lack a drive, then each lost volume counts as a day or more', async () => {
+    const outlook = await played(withDrives({ servers: 2, volumes: [{ gb: 7_900 }] }, 4), 3);
+    expect(outlook.deadlocks).toBeGreaterThan(0);
+    expect(outlook.machineDowntimeMs.mean).toBeGreaterThan(outlook.deadlocks * 8 * HOUR);
+    expect(causeIn(outlook, 'flashFails').failures).toBeGreaterThan(outlook.deadlocks);
+  });
+
+  it('given no pool, then drives are not among the causes', async () => {
+    expect((await played(oneHost(), 1)).causes.map(({ name }) => name).filter(isOfDrives)).toEqual([]);
   });
 });

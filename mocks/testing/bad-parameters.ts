@@ -37,6 +37,11 @@ export const BAD_PARAMETERS: BadRequest[] = [
     says: '404 unknown-group group:',
   },
   {
+    given: 'a forecast for a pool that does not exist',
+    request: 'GET /action-forecast?action=poolFill&array=array:999',
+    says: '404 unknown-array',
+  },
+  {
     given: 'a parameter given twice',
     request: 'GET /hosts?limit=1&limit=2',
     says: '400 invalid-query limit: "limit" appears more than once.',

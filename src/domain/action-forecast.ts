@@ -1,9 +1,10 @@
 /** What an action that takes something down would lead to, as it is predicted before the click. */
 import type { GivenVotes } from './clusters/votes.ts';
 import type { Span } from './forecast.ts';
-import type { ClusterId, GroupId, HostId, LunId, VmId } from './ids.ts';
+import type { ArrayId, ClusterId, GroupId, HostId, LunId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type { Refusal } from './refusals.ts';
+import type { SimMs } from './units.ts';
 
 const ON_HOST = [
   'shutDownHost',
@@ -21,8 +22,13 @@ export const FORECAST_ACTIONS = [
   'startVolumeMaintenance',
 ] as const;
 
+const ON_DRIVES = ['addDrive', 'driveFailure', 'drivePulled', 'cacheDriveFailure'] as const;
+/** Their forecast also says how the storage pool fares. All but the first are faults. */
+export const POOL_FORECASTS = [...ON_DRIVES, 'poolFill'] as const;
+
 export type PlannedAction =
-  | { action: (typeof ON_HOST)[number]; host: HostId }
+  | { action: (typeof ON_HOST | typeof ON_DRIVES)[number]; host: HostId }
+  | { action: 'poolFill'; array: ArrayId }
   | ({
       action: 'changeQuorum';
       cluster: ClusterId;
@@ -89,6 +95,30 @@ export type MachineOutlook = {
   downtime: Span | null;
 };
 
+export const POOL_OUTCOMES = [
+  /** No volume that is left lacks a copy, or comes to lack one. */
+  'healthy',
+  'repaired',
+  /** A repair is suspended. */
+  'needsSpace',
+  /** A repair waits for a server or a drive. */
+  'waits',
+  'unknown',
+] as const;
+
+export type PoolOutlook = {
+  array: ArrayId;
+  outcome: (typeof POOL_OUTCOMES)[number];
+  /** From the action until all volumes are healthy; null unless they are `repaired`. */
+  healthyAfter: SimMs | null;
+  /** How many more servers may fail right after the action. */
+  spare: number;
+  /** The space that no volume takes in the end. */
+  freeMB: number;
+  /** The volumes that lose their data. */
+  lost: LunId[];
+};
+
 export type ActionForecast = {
   /** Why the action would be refused now; then nothing else is predicted. */
   refusal: Refusal | null;
@@ -98,4 +128,6 @@ export type ActionForecast = {
   machines: MachineOutlook[];
   /** The volumes of a pool that go offline, at least for a while; left out if none does. */
   offline?: LunId[] | undefined;
+  /** Only for `POOL_FORECASTS`. */
+  pool?: PoolOutlook | undefined;
 };

@@ -3,11 +3,13 @@ import {
   MACHINE_OUTCOMES,
   type MachineOutcome,
   type MachineOutlook,
+  type PoolOutlook,
   type QuorumOutlook,
 } from '../domain/action-forecast.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import { spanText } from '../domain/forecast.ts';
-import { formatDuration } from '../format/format.ts';
+import { listed } from '../domain/text/listed.ts';
+import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
 import { countText, keepsQuorumText, losesQuorumText, lossText, machinesText } from './forecast-text.ts';
 
 export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: QuorumOutlook, nameOf: NameOf) => {
@@ -36,6 +38,35 @@ export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: Quorum
     case 'unknown':
       return `The effect on the quorum of ${name} cannot be predicted.`;
   }
+};
+
+/** What a change of a pool's drives or space costs its volumes; empty if all stay online. */
+export const poolHarmText = (lost: readonly string[], offline: readonly string[]): string =>
+  [
+    lost.length > 0 &&
+      `${listed(lost)} ${lost.length === 1 ? 'loses its' : 'lose their'} data: too many copies are destroyed.`,
+    offline.length > 0 &&
+      `${listed(offline)} ${offline.length === 1 ? 'goes' : 'go'} offline: too few current copies can be reached.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+/** `isHarmed`: a volume goes offline or is lost, so there is no margin to tell of. */
+export const poolOutlookText = (pool: PoolOutlook, isHarmed: boolean, nameOf: NameOf): string => {
+  const { array, outcome, healthyAfter, spare, freeMB } = pool;
+  const name = nameOf(array);
+  const repair = {
+    healthy: isHarmed ? '' : `${name} has nothing to repair.`,
+    repaired: `${name} finishes its repairs after about ${formatDuration(healthyAfter ?? 0)}.`,
+    needsSpace: `${name} has no space for its repairs, which wait for a new drive or free space.`,
+    waits: `${name} cannot finish its repairs until its missing servers or drives are back.`,
+    unknown: `The repairs of ${name} cannot be predicted.`,
+  }[outcome];
+  const margin = `${outcome === 'healthy' ? 'It' : 'At first, it'} can lose ${spare > 0 ? formatQuantity(spare, 'server') : 'no further server'}.`;
+  const space = freeMB > 0 ? `${formatMB(freeMB)} of the pool will be free.` : 'No space will be free.';
+  return [repair, !isHarmed && outcome !== 'unknown' && margin, outcome !== 'needsSpace' && space]
+    .filter(Boolean)
+    .join(' ');
 };
 
 type Words = { one: string; several: string; short: string };

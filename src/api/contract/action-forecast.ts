@@ -2,6 +2,8 @@
 import {
   FORECAST_ACTIONS,
   MACHINE_OUTCOMES,
+  POOL_FORECASTS,
+  POOL_OUTCOMES,
   QUORUM_OUTCOMES,
   type ActionForecast,
   type PlannedAction,
@@ -10,7 +12,7 @@ import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { spanSchema } from './forecast.ts';
-import { clusterId, groupId, hostId, lunId, vmId } from './ids.ts';
+import { arrayId, clusterId, groupId, hostId, lunId, simMs, vmId } from './ids.ts';
 import { witnessShare } from './names.ts';
 import { z } from './schema.ts';
 
@@ -36,8 +38,11 @@ const votes = {
 };
 
 const parameters = z.strictObject({
-  action: z.enum(FORECAST_ACTIONS).meta({ description: 'The operation that would be called' }),
-  host: hostId.optional().meta({ description: 'Required for actions on a host or its node' }),
+  action: z.enum([...FORECAST_ACTIONS, ...POOL_FORECASTS]).meta({
+    description: 'The operation that would be called, or the fault of a storage pool that would be injected',
+  }),
+  host: hostId.optional().meta({ description: 'Required for actions on a host, its node or its drives' }),
+  array: arrayId.optional().meta({ description: 'Required for poolFill' }),
   group: groupId.optional().meta({ description: 'Required for moveGroup and offlineGroup' }),
   to: hostId.optional().meta({ description: 'Target node of moveGroup. Default: best possible node' }),
   cluster: clusterId.optional().meta({ description: 'Required for changeQuorum' }),
@@ -54,6 +59,7 @@ type Field = Exclude<keyof Parameters, 'action'>;
 const fieldsOf = (action: Parameters['action']): { required: Field[]; optional: Field[] } => {
   if (action === 'changeQuorum') return { required: ['cluster', 'model'], optional: ['lun', 'share'] };
   if (action === 'startVolumeMaintenance') return { required: ['lun'], optional: [] };
+  if (action === 'poolFill') return { required: ['array'], optional: [] };
   if (action === 'moveGroup') return { required: ['group'], optional: ['to'] };
   return { required: [action === 'offlineGroup' ? 'group' : 'host'], optional: [] };
 };
@@ -121,6 +127,20 @@ const machineOutlook = z.object({
     .meta({ description: 'Sum of its outages from now on; null unless it is available in the end' }),
 });
 
+const poolOutlook = z.object({
+  array: arrayId,
+  outcome: z.enum(POOL_OUTCOMES).meta({
+    description:
+      'The volumes that are left stay healthy, or are repaired without help. Otherwise a repair needsSpace, or waits for a server or drive. If unknown, the outcome cannot be predicted',
+  }),
+  healthyAfter: simMs
+    .nullable()
+    .meta({ description: 'Time until all volumes are healthy; null unless repaired' }),
+  spare: z.int().meta({ description: 'Servers that may still fail right after the action' }),
+  freeMB: z.int().meta({ description: 'Unallocated space in the end, in MiB' }),
+  lost: z.array(lunId).meta({ description: 'The volumes that lose their data' }),
+});
+
 export const actionForecastSchema = z
   .object({
     refusal: refusalSchema.nullable().meta({ description: 'Why the action would be refused now' }),
@@ -129,5 +149,6 @@ export const actionForecastSchema = z
       .array(machineOutlook)
       .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),
     offline: z.array(lunId).optional().meta({ description: 'The volumes of a storage pool that go offline' }),
+    pool: poolOutlook.optional().meta({ description: 'Only for addDrive and the faults of a storage pool' }),
   })
   .meta({ id: 'ActionForecast' }) satisfies z.ZodType<ActionForecast>;

@@ -2,7 +2,8 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { orderForms } from '../../client/order-forms.ts';
 import type { ClusterOs } from '../../domain/cluster-os.ts';
-import { kill } from '../../engine/testing/run.ts';
+import { inject, kill } from '../../engine/testing/run.ts';
+import { poolScenario } from '../../testing/pool-files.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { OrderFormPart } from './order-form.tsx';
 
@@ -76,4 +77,34 @@ it('given a later cluster with a node down, when dynamic quorum is turned off, t
 it('given an action that would be refused, then the forecast gives the reason instead', async () => {
   const { forecast } = opened('forceQuorum', { host: 'host:1' });
   expect((await forecast.findByText(/^This is not possible now\./)).textContent).toContain('NODE1');
+});
+
+/** The form of a fault or an action for NODE2 of a pool with two servers. */
+const openedOnPool = (name: string) => {
+  const console = openConsole(poolScenario({ servers: 2 }));
+  const form = orderForms().find(({ fault, operation }) => (fault ?? operation) === name)!;
+  const chosen = new Map(Object.entries({ host: 'host:2', array: 'array:1' }));
+  console.render(<OrderFormPart id="it" form={form} chosen={chosen} onDone={() => {}} />);
+  return { ...console, forecast: within(screen.getByRole('region', { name: 'Forecast' })) };
+};
+
+it('given the form to fail a drive, when the other server loses one meanwhile, then the forecast tells of lost data', async () => {
+  const { forecast, engine, runUntil } = openedOnPool('driveFailure');
+  await forecast.findByText(
+    /^Pool1 finishes its repairs after about 8 min 20 s\. At first, it can lose no further server\./,
+  );
+  expect(forecast.getByText('No virtual machine is affected.')).toBeTruthy();
+  inject(engine, { kind: 'driveFailure', host: 'host:1' });
+  runUntil(1_000);
+  await forecast.findByText('Volume1 loses its data: too many copies are destroyed.');
+});
+
+it.each([
+  ['poolFill', 'Pool1 has nothing to repair. It can lose 1 server. No space will be free.'],
+  [
+    'addDrive',
+    /^Pool1 has nothing to repair\. It can lose 1 server\. 12\.7\d* TB of the pool will be free\.$/,
+  ],
+])('given the form of %s, then the forecast tells the space that is left', async (name, text) => {
+  expect(await openedOnPool(name).forecast.findByText(text)).toBeTruthy();
 });

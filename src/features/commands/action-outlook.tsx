@@ -1,11 +1,18 @@
 /** What the action of a form would take down, shown before the click. */
-import type { ActionForecast, MachineOutlook, QuorumOutlook } from '../../domain/action-forecast.ts';
+import type {
+  ActionForecast,
+  MachineOutlook,
+  PoolOutlook,
+  QuorumOutlook,
+} from '../../domain/action-forecast.ts';
 import { spanText } from '../../domain/forecast.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import {
   machineOutlookText,
   machineSentences,
+  poolHarmText,
+  poolOutlookText,
   quorumOutlookText,
 } from '../../explain/action-forecast-text.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -42,12 +49,19 @@ function Loaded({ query }: { query: ForecastQuery }) {
   return <Consequences {...forecast} isOnGroup={'group' in query} />;
 }
 
-function Consequences({ quorum, machines, offline, isOnGroup }: ActionForecast & { isOnGroup: boolean }) {
+function Consequences({
+  quorum,
+  machines,
+  offline,
+  pool,
+  isOnGroup,
+}: ActionForecast & { isOnGroup: boolean }) {
   const nameOf = useNameOf();
   return (
     <>
-      {quorum && !(isOnGroup && quorum.outcome === 'kept') && <Quorum quorum={quorum} />}
-      {offline && quorum?.outcome !== 'lost' && (
+      {quorum && !((isOnGroup || pool) && quorum.outcome === 'kept') && <Quorum quorum={quorum} />}
+      {pool && <Pool pool={pool} offline={offline} />}
+      {offline && !pool && quorum?.outcome !== 'lost' && (
         <p className="orders-problem">
           <StatusShape status="error" title="Volumes go offline" />
           <strong>{offlineText(offline.map(nameOf))}</strong>
@@ -82,6 +96,26 @@ function Quorum({ quorum }: { quorum: QuorumOutlook }) {
       {!isSafe && <StatusShape status="warning" title="Warning" />}
       {text}
     </p>
+  );
+}
+
+function Pool({ pool, offline = [] }: { pool: PoolOutlook } & Pick<ActionForecast, 'offline'>) {
+  const nameOf = useNameOf();
+  const harm = poolHarmText(pool.lost.map(nameOf), offline.map(nameOf));
+  const isSafe = pool.spare > 0 && pool.freeMB > 0 && ['healthy', 'repaired'].includes(pool.outcome);
+  return (
+    <>
+      {harm !== '' && (
+        <p className="orders-problem">
+          <StatusShape status="error" title="Volumes go offline" />
+          <strong>{harm}</strong>
+        </p>
+      )}
+      <p>
+        {harm === '' && !isSafe && <StatusShape status="warning" title="Warning" />}
+        {poolOutlookText(pool, harm !== '', nameOf)}
+      </p>
+    </>
   );
 }
 

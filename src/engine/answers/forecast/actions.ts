@@ -1,16 +1,26 @@
 /** What an action does to the quorum of its cluster and to the virtual machines, read from plays of the action itself. */
-import type { ActionForecast, PlannedAction, VoteCount } from '../../../domain/action-forecast.ts';
+import {
+  POOL_FORECASTS,
+  type ActionForecast,
+  type PlannedAction,
+  type VoteCount,
+} from '../../../domain/action-forecast.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
 import type { ClusterId, LunId } from '../../../domain/ids.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { HOUR } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
+import { poolOfHost, poolsIn, type PoolArray } from '../../hardware/pools.ts';
 import { firstAt } from '../../kernel/queue.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
+import type { Engine } from '../../wiring/core.ts';
 import { machineOutlooks } from './machine-outlooks.ts';
 import { MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
+import { poolOutlook } from './pool-outlook.ts';
 import { countOf, quorumOutlook } from './quorum-outlook.ts';
 
 /** Long enough for a host to shut down, boot and rejoin. What the cluster retries an hour after a failure is left out. */
@@ -19,7 +29,19 @@ export const HORIZON_MS = HOUR - 1;
 /** A cluster that stops takes all its machines along, which is more work than a migration. */
 const LIMITS = { ms: HORIZON_MS, work: 4 * MOST_WORK };
 
+const poolOf = (world: World, planned: PlannedAction): PoolArray | undefined => {
+  if ('array' in planned) return poolsIn(world).find(({ id }) => id === planned.array);
+  const isOnDrives = 'host' in planned && POOL_FORECASTS.some((action) => action === planned.action);
+  return isOnDrives ? poolOfHost(world, planned.host) : undefined;
+};
+
+const give = (engine: Engine, { action, ...args }: PlannedAction) =>
+  action in FAULT_CATALOGUE
+    ? engine.order('injectFault', { fault: { kind: action, ...args } as Fault })
+    : engine.order(action as Extract<typeof action, CommandName>, args as never);
+
 const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
+  if ('array' in planned) return null;
   if ('host' in planned) return (world.hosts[planned.host] as Host | undefined)?.cluster ?? null;
   if ('group' in planned) return (world.groups[planned.group] as Group | undefined)?.cluster ?? null;
   if (!('cluster' in planned))
@@ -38,16 +60,18 @@ const detachedIn = ({ facts }: Ending): LunId[] => [
 ];
 
 export function* forecastAction(world: World, planned: PlannedAction): Sliced<ActionForecast> {
-  const { action, ...args } = planned;
-  const cluster = clusterOf(world, planned);
+  const found = poolOf(world, planned);
+  const cluster = found?.pool.cluster ?? clusterOf(world, planned);
   const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
   let refusal: Refusal | null = null;
-  const withAction: Action<{ whileAway: VoteCount | null }> = {
+  const withAction: Action<{ whileAway: VoteCount | null; spare: number }> = {
     ...course,
     start: (engine) => {
-      const reply = engine.order(action, args);
+      const reply = give(engine, planned);
       if (!reply.ok) refusal = reply;
-      return reply.ok ? { whileAway: null } : null;
+      return reply.ok
+        ? { whileAway: null, spare: found ? engine.world.arrays[found.id].pool!.spare : 0 }
+        : null;
     },
     // After a restart all votes are back, which says nothing about its risk.
     watch: (copy, seen) => {
@@ -70,5 +94,6 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
     quorum: cluster && quorumOutlook(world, cluster, endings),
     machines: machineOutlooks(world, endings, without),
     ...(offline.length > 0 && { offline }),
+    ...(found && { pool: poolOutlook(world, found.id, endings[0], endings[0].spare) }),
   };
 }

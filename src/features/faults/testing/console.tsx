@@ -6,6 +6,7 @@ import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
 import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
 import { OrderProvider } from '../../../client/order.tsx';
 import type { ApiProblem } from '../../../client/problem.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
 import { incidentsIn } from '../../../engine/business/incidents.ts';
 import { diagnose, forFrames } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything } from '../../../engine/engine.ts';
@@ -24,8 +25,8 @@ const BASE = new URL('http://lab.test/');
 const TRANSPORT: Transport = { mode: 'playing', speed: 1, reached: 1 };
 const unused = () => Promise.reject(new Error('not part of these tests'));
 
-export const openConsole = (shape: Shape) => {
-  const engine = createEngine(datacenter(shape));
+export const openConsole = (given: Shape | Scenario) => {
+  const engine = createEngine('hosts' in given ? given : datacenter(given));
   const store = createDatacenterStore();
   let seq = 0;
   const frame = (more: Partial<Frame>): Frame => {

@@ -1,0 +1,38 @@
+/** How a storage pool fares after an action. Repairs that outlast the play are calculated by the pool itself. */
+import type { PoolOutlook } from '../../../domain/action-forecast.ts';
+import type { ArrayId, LunId } from '../../../domain/ids.ts';
+import { freeMB } from '../../../domain/pools/layouts.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { volumesIn } from '../../hardware/pools.ts';
+import type { World } from '../../kernel/world.ts';
+import type { Ending } from './play.ts';
+
+/** When all volumes that are left are healthy; null if they stay so, or do not become so without help. */
+const healthyAt = (array: ArrayId, { after, facts }: Ending): SimMs | null => {
+  const pool = after.arrays[array].pool!;
+  if (pool.gaps.length > 0) return pool.healthyAt;
+  return facts.findLast(({ kind, ids }) => kind === 'poolVolumeHealthy' && ids.array === array)?.at ?? null;
+};
+
+const outcomeOf = (array: ArrayId, ending: Ending): PoolOutlook['outcome'] => {
+  const { gaps } = ending.after.arrays[array].pool!;
+  if (!ending.isComplete) return 'unknown';
+  if (healthyAt(array, ending) !== null) return 'repaired';
+  if (gaps.length === 0) return 'healthy';
+  return gaps.some(({ state }) => state === 'suspended') ? 'needsSpace' : 'waits';
+};
+
+/** `spare` is that of the pool in the instant of the action. */
+export const poolOutlook = (world: World, array: ArrayId, ending: Ending, spare: number): PoolOutlook => {
+  const { after } = ending;
+  const outcome = outcomeOf(array, ending);
+  const isLost = ({ luns }: World, lun: LunId) => luns[lun].inPool!.state === 'lost';
+  return {
+    array,
+    outcome,
+    healthyAfter: outcome === 'repaired' ? healthyAt(array, ending)! - world.now : null,
+    spare,
+    freeMB: Math.max(0, Math.floor(freeMB(after.arrays[array].pool!, volumesIn(after, array)))),
+    lost: world.arrays[array].luns.filter((lun) => isLost(after, lun) && !isLost(world, lun)),
+  };
+};

@@ -91,10 +91,6 @@ export const NO_SCRIPTS = {
   changeCustomers: 'The number of customers exists only in Failover Lab.',
   configureMoney: 'These figures exist only in Failover Lab.',
   addDrive: 'No command is needed. Storage Spaces Direct adds a new drive to its pool automatically.',
-  startStorageMaintenance:
-    'No script is written for this. At the prompt, see Get-Help Enable-StorageMaintenanceMode.',
-  stopStorageMaintenance:
-    'No script is written for this. At the prompt, see Get-Help Disable-StorageMaintenanceMode.',
   rebalanceLuns: 'Windows has no command for this. Use the management software of the array vendor.',
   configureReplication: 'Windows has no command for this. Use the management software of the array vendor.',
   resyncReplication: 'Windows has no command for this. Use the management software of the array vendor.',

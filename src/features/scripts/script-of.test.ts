@@ -12,6 +12,7 @@ import { ORDERS } from '../../engine/testing/random-orders.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { HOLES } from './testing/holes.ts';
 import { tablesOf } from './testing/tables-of.ts';
+import { poolScenario } from '../../testing/pool-files.ts';
 import { NO_SCRIPTS } from './others.ts';
 import { partsOf, type Destination } from './script.ts';
 import { scriptOf, SCRIPTS } from './script-of.ts';
@@ -306,8 +307,10 @@ describe('every order', () => {
   it('given orders on anything in random datacenters, then lines are told with names, or a reason is', () => {
     const texts: [name: string, text: string][] = [];
     const reasons: [name: string, why: string][] = [];
-    for (let seed = 0; seed < 60; seed += 1) {
-      const engine = createEngine(randomScenario(`script ${seed}`));
+    for (let seed = 0; seed <= 60; seed += 1) {
+      const engine = createEngine(
+        seed < 60 ? randomScenario(`script ${seed}`) : poolScenario({ servers: 2 }),
+      );
       // So that there is a job.
       engine.order('stopClusterService', { host: 'host:1' });
       const tables = tablesOf(engine.world);

@@ -129,6 +129,23 @@ const onVolume =
 const afterArray = (step: string, script: readonly Part[] | NoScript) =>
   'none' in script ? script : besideArray(step, script);
 
+/** The module Storage reaches a cluster through a CIM session. */
+const storageMaintenance =
+  (verb: 'Enable' | 'Disable'): Writer<'startStorageMaintenance' | 'stopStorageMaintenance'> =>
+  ({ tables }, { host }) => {
+    const name = nameIn(tables.hosts, host);
+    const pool = [...tables.arrays.values()].find((it) =>
+      it.pool?.servers.some((one) => one.host === host),
+    )?.pool;
+    if (!pool) return { none: `${name} has no drives in a storage pool.` };
+    const session = `-CimSession ${quoted(nameIn(tables.clusters, pool.cluster))}`;
+    const lines = [
+      `$Server = Get-StorageFaultDomain -Type StorageScaleUnit ${session} | Where-Object FriendlyName -eq ${quoted(name)}`,
+      `$Server | ${verb}-StorageMaintenanceMode ${session}`,
+    ];
+    return [{ shell: 'powerShell', on: null, lines }];
+  };
+
 export const STORAGE_SCRIPTS = {
   createLun: (around, args) => afterArray('create', present(around, args.name ?? 'New LUN', args)),
   presentLun: (around, args) =>
@@ -137,4 +154,6 @@ export const STORAGE_SCRIPTS = {
   deleteLun,
   startVolumeMaintenance: onVolume('Suspend'),
   stopVolumeMaintenance: onVolume('Resume'),
+  startStorageMaintenance: storageMaintenance('Enable'),
+  stopStorageMaintenance: storageMaintenance('Disable'),
 } satisfies { [N in CommandName]?: Writer<N> };

@@ -403,3 +403,24 @@ describe('the cost of a pool', () => {
     expect(lab.world.nextSeq).toBe(nextSeq);
   });
 });
+
+describe('the threshold of 70 % (R-1514)', () => {
+  const warnings = ({ engine }: Lab) => factsOf(engine, 'poolOverThreshold').length;
+  const extend = ({ engine }: Lab, gb: number) =>
+    accepted(engine, 'extendLun', { lun: 'lun:1', sizeMB: Math.floor(mibOf(gb)) });
+
+  // Of 32,000 GB, 70 % hold three copies of 7,467 GB.
+  it('given a volume that grows, then the pool warns once for each crossing', () => {
+    const lab = open({ servers: 4, volumes: [{ gb: 7_000 }] });
+    const after = [7_460, 7_470, 7_480].map((gb) => (extend(lab, gb), warnings(lab)));
+    accepted(lab.engine, 'addDrive', { host: host(1) });
+    extend(lab, 8_000);
+    expect([...after, warnings(lab)]).toEqual([0, 1, 1, 2]);
+  });
+
+  it('given a pool that begins over it, then nothing is logged', () => {
+    const lab = open({ servers: 4, volumes: [{ gb: 8_000 }] });
+    extend(lab, 8_100);
+    expect(warnings(lab)).toBe(0);
+  });
+});

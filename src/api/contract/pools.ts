@@ -57,6 +57,7 @@ export const poolSchema = z
       .nullable()
       .meta({ description: 'When the running repairs will have made all volumes healthy' }),
     fillMB: z.number().meta({ description: 'Space that a fault has taken, in MiB' }),
+    isOverThreshold: z.boolean().optional().meta({ description: 'More than 70 % of the pool is allocated' }),
     at: simMs,
     nextAt: simMs.nullable(),
   })

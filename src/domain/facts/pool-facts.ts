@@ -54,6 +54,13 @@ export const poolFacts = {
     text: '{host} added {drives|drive|drives} to {array}',
     rule: 'R-1513',
   },
+  poolOverThreshold: {
+    area: 'disk',
+    level: 'warning',
+    text: 'more than {percent} % of {array} is allocated',
+    event: { id: 103, log: 'StorageSpaces-Driver/Operational' },
+    rule: 'R-1514',
+  },
   poolFull: {
     area: 'disk',
     level: 'error',
@@ -116,6 +123,7 @@ export const poolFacts = {
     area: 'disk',
     level: 'warning',
     text: '{lun} is being repaired from stale copies: recent writes may be lost',
+    event: { id: 311, log: 'StorageSpaces-Driver/Operational' },
     rule: 'R-1503',
   },
   storageMaintenanceStarted: {

@@ -1,10 +1,12 @@
 /** What each Windows event ID of the simulation means, and where to look next. */
 export const EVENT_MEANINGS: Readonly<Partial<Record<string, string>>> = {
+  103: 'More than 70 % of a storage pool is allocated. Check that the reserve for repairs is still free, or add drives.',
   203: 'A drive of a storage pool failed. The pool retires the drive and rebuilds its data if there is space.',
   205: 'A storage pool lost communication with a drive. This is normal while its server restarts.',
   304: 'A volume of a storage pool is online, but some copies are missing or stale. Do not restart another server.',
   305: 'A volume of a storage pool is healthy again, so the next server may be restarted.',
   310: 'A storage pool has no unallocated space. Add drives, or delete a volume.',
+  311: 'The copies of a volume of a storage pool are out of sync, and recent writes may be lost. Check the data in its virtual machines.',
   312: 'A volume of a storage pool is offline because too few current copies can be reached. Bring back the missing servers.',
   1001: 'The host restarted after a stop error and saved a memory dump. Its virtual machines lost what was in memory.',
   1006: 'A node could reach only some of the other nodes and was excluded from the cluster. Check its networks.',

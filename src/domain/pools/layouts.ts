@@ -108,6 +108,17 @@ export const freeMB = (pool: ReadPool, volumes: readonly Sized[]): number => {
   return spaceMB(pool, width) - sumOf(volumes, footprintMB) - pool.fillMB;
 };
 
+/** The size of a pool and what is taken of it, as Windows reports them. */
+export const poolMB = (pool: ReadPool): number => sumOf(pool.servers, drivesInUse) * driveMB(pool);
+export const allocatedMB = (pool: ReadPool, volumes: readonly Sized[]): number =>
+  sumOf(volumes, footprintMB) + pool.fillMB;
+
+/** R-1514: the default of ThinProvisioningAlertThresholds, which counts fixed volumes as well. */
+export const ALERT_PERCENT = 70;
+
+export const isOverThreshold = (pool: ReadPool, volumes: readonly Sized[]): boolean =>
+  allocatedMB(pool, volumes) * 100 > poolMB(pool) * ALERT_PERCENT;
+
 /** The largest volume that fits beside the others. */
 export const roomForMB = (pool: ReadPool, volumes: readonly Sized[], layout?: VolumeLayout): number => {
   const { length } = pool.servers;

@@ -84,6 +84,8 @@ export type Pool = PoolHardware & {
   healthyAt: SimMs | null;
   /** Space that a fault has taken, MiB. */
   fillMB: number;
+  /** So much is allocated that Windows warns. Left out: that has never been so. */
+  isOverThreshold?: boolean | undefined;
   /** When the gaps were last calculated, and when an entry is pending for their next change. */
   at: SimMs;
   nextAt: SimMs | null;

@@ -1,5 +1,7 @@
 /** Pools begin healthy, with all of their volumes shared, whether a virtual machine uses them or not. */
+import { isOverThreshold } from '../../domain/pools/layouts.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { volumesIn } from '../hardware/pools.ts';
 import type { World } from '../kernel/world.ts';
 import { newPool, newPoolServer } from '../records/hardware.ts';
 import { found, type Names } from './names.ts';
@@ -14,6 +16,7 @@ export const addPools = (world: World, { arrays }: Scenario, names: Names): void
       newPoolServer(world.nodes[it].host, pool.drives),
     );
     array.pool = newPool({ ...pool, cluster, servers });
+    if (isOverThreshold(array.pool, volumesIn(world, array.id))) array.pool.isOverThreshold = true;
     for (const lun of array.luns) {
       world.luns[lun].cluster = cluster;
       share(world, lun);

@@ -5,6 +5,7 @@ import { freeMB } from '../../domain/pools/layouts.ts';
 import type { DriveOut, ReadPool } from '../../domain/pools/pool.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { followSpace } from '../hardware/pool-space.ts';
 import { poolOfHost, poolsIn, serverIn, volumesIn } from '../hardware/pools.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { FaultRule } from './fault-rule.ts';
@@ -72,6 +73,7 @@ export const poolFill: FaultRule<'poolFill'> = {
   inject: (ctx, { array }, cause) => {
     const pool = ctx.edit('arrays', array).pool!;
     pool.fillMB = freeMB(pool, volumesIn(ctx.world, array));
+    followSpace(ctx, array, cause);
     ctx.tell('poolFull', { array }, { cause });
   },
   heal: (ctx, { array }) => {

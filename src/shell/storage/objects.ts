@@ -1,9 +1,8 @@
 /** The objects of the module Storage. Like the CIM instances of Windows, each keeps the state in which it was read. */
 import type { HostId } from '../../domain/ids.ts';
-import { driveMB, drivesInUse, footprintMB, LAYOUTS } from '../../domain/pools/layouts.ts';
+import { allocatedMB, driveMB, footprintMB, LAYOUTS, poolMB } from '../../domain/pools/layouts.ts';
 import type { DriveOut, Pool, PoolServer, PoolVolume } from '../../domain/pools/pool.ts';
 import { volumeHealth, type JobRow } from '../../domain/pools/states.ts';
-import { sumOf } from '../../format/numbers.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import { TimeSpan, type Value } from '../language/values.ts';
@@ -27,8 +26,8 @@ const sizeColumn = <T>(label: string, mb: (data: T) => number) =>
 
 const oneOrList = (words: string[]): Value => (words.length === 1 ? words[0] : words);
 
-const poolMB = ({ pool }: PoolItem): number => sumOf(pool.servers, drivesInUse) * driveMB(pool);
-const allocatedMB = ({ pool, volumes }: PoolItem): number => sumOf(volumes, footprintMB) + pool.fillMB;
+const sizeOf = ({ pool }: PoolItem): number => poolMB(pool);
+const allocatedOf = ({ pool, volumes }: PoolItem): number => allocatedMB(pool, volumes);
 
 const poolStatus = ({ pool }: PoolItem) => {
   if (!pool.hasQuorum) return ['Read-only', 'Unknown'];
@@ -46,13 +45,13 @@ export const POOL = objectType<PoolItem>({
     HealthStatus: (it) => poolStatus(it)[1],
     IsPrimordial: () => false,
     IsReadOnly: ({ pool }) => !pool.hasQuorum,
-    Size: (it) => bytes(poolMB(it)),
-    AllocatedSize: (it) => bytes(allocatedMB(it)),
+    Size: (it) => bytes(sizeOf(it)),
+    AllocatedSize: (it) => bytes(allocatedOf(it)),
   },
   table: [
     ...'FriendlyName OperationalStatus HealthStatus IsPrimordial IsReadOnly'.split(' '),
-    sizeColumn('Size', poolMB),
-    sizeColumn('AllocatedSize', allocatedMB),
+    sizeColumn('Size', sizeOf),
+    sizeColumn('AllocatedSize', allocatedOf),
   ],
 });
 

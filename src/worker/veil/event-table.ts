@@ -338,7 +338,6 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   poolVolumeLost: 'shown',
   poolRepairStarted: 'shown',
   poolRepairSuspended: 'shown',
-  poolRepairsFromStale: 'shown',
   storageMaintenanceStarted: 'shown',
   storageMaintenanceStopped: 'shown',
 };

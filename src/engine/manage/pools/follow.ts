@@ -5,6 +5,7 @@
 import type { ArrayId } from '../../../domain/ids.ts';
 import { drivesInUse, roomForMB } from '../../../domain/pools/layouts.ts';
 import { sumOf } from '../../../format/numbers.ts';
+import { followSpace } from '../../hardware/pool-space.ts';
 import { poolsIn, volumesIn } from '../../hardware/pools.ts';
 import type { Ctx, Rule } from '../../kernel/context.ts';
 import type { Following } from './following.ts';
@@ -30,6 +31,7 @@ const follow = (ctx: Ctx, array: ArrayId): void => {
   settleGaps(it);
   followServers(it);
   followGaps(it);
+  followSpace(ctx, array, it.cause);
   followVolumes(it);
   followRepairs(it);
   awaitChange(it);

@@ -424,3 +424,12 @@ describe('the threshold of 70 % (R-1514)', () => {
     expect(warnings(lab)).toBe(0);
   });
 });
+
+it('given a degraded volume, when it is deleted, then the pool has nothing left to repair for it', () => {
+  const lab = open({ servers: 3, volumes: [{ gb: 100 }, { gb: 100 }], vmsPerServer: 0 });
+  lab.failDrive(1);
+  accepted(lab.engine, 'deleteLun', { lun: 'lun:1' });
+  expect(lab.pool().gaps.map(({ lun }) => lun)).toEqual(['lun:2']);
+  lab.wait(HOUR);
+  expect(lab.pool().gaps).toEqual([]);
+});

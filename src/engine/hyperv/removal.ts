@@ -59,6 +59,8 @@ export const removeLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   const array = ctx.edit('arrays', ctx.world.luns[id].array);
   array.luns = array.luns.filter((other) => other !== id);
   erase(ctx, 'luns', id, { cause: ctx.tell('vmLunDeleted', { lun: id, array: array.id }, { cause }) });
+  // What was pending for the volume is gone with it, including the look of its pool.
+  if (array.pool) ctx.after(0, 'pools.follow', { array: array.id }, { class: 3, cause });
 };
 
 export const deleteFiles = (ctx: Ctx, id: VmId, cause: CauseId): void => {

@@ -1,6 +1,7 @@
 /**
  * Random datacenters under random orders and faults, every settled instant checked. Prints the seeds first, so that
- * any run can be had again: `npm run swarm -- --runs 1 --seed <seed>`. What breaks a rule is shrunk to a short case for
+ * any run can be had again: `npm run swarm -- --runs 1 --seed <seed>`, or with `--runs 0 --pools 1`.
+ * What breaks a rule is shrunk to a short case for
  * `npm run lab`. With enough runs everything that can be reached must have been reached.
  */
 import { parseArgs } from 'node:util';
@@ -23,6 +24,8 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '1000' },
     /** Runs of datacenters as large as a cluster can be. */
     full: { type: 'string', default: '0' },
+    /** Runs of datacenters with Storage Spaces Direct. Default: one for every ten other runs. */
+    pools: { type: 'string' },
     /** One run repeats exactly this seed; several number it. */
     seed: { type: 'string', default: String(Date.now()) },
     minutes: { type: 'string', default: '30' },
@@ -31,7 +34,7 @@ const { values } = parseArgs({
   },
 });
 
-const wholeNumber = (name: 'runs' | 'full' | 'minutes' | 'workers', least: number): number => {
+const wholeNumber = (name: 'runs' | 'full' | 'pools' | 'minutes' | 'workers', least: number): number => {
   const n = Number(values[name]);
   if (Number.isInteger(n) && n >= least) return n;
   console.error(`--${name} is ${values[name]}: enter a whole number from ${least}`);
@@ -40,18 +43,19 @@ const wholeNumber = (name: 'runs' | 'full' | 'minutes' | 'workers', least: numbe
 
 const runs = wholeNumber('runs', 0);
 const full = wholeNumber('full', 0);
+const pools = values.pools === undefined ? Math.floor(runs / 10) : wholeNumber('pools', 0);
 const untilMs = wholeNumber('minutes', 1) * 60_000;
 const heal = !values['no-heal'];
 
 /** From so many on it is a failure when something that can happen has not. */
 const ENOUGH = 10_000;
 /** Small enough that the workers end together. */
-const SEEDS_A_SHARE = { small: 100, full: 4 };
+const SEEDS_A_SHARE = { small: 100, full: 4, pool: 100 };
 
 const seedsOf = (count: number, size: Size): string[] =>
-  count === 1 && runs + full === 1
+  count === 1 && runs + full + pools === 1
     ? [values.seed]
-    : Array.from({ length: count }, (_, i) => `${values.seed}-${size === 'full' ? 'full-' : ''}${i}`);
+    : Array.from({ length: count }, (_, i) => `${values.seed}-${size === 'small' ? '' : `${size}-`}${i}`);
 
 const shares = (count: number, size: Size): Share[] => {
   const seeds = seedsOf(count, size);
@@ -99,10 +103,11 @@ const tell = ({ seed, wrong, orders, shrunk }: Failure) => {
   console.error(JSON.stringify(shrunk.file));
 };
 
-const all = [...shares(full, 'full'), ...shares(runs, 'small')];
-const first = all.at(-1)?.size === 'small' ? seedsOf(runs, 'small') : seedsOf(full, 'full');
+const all = [...shares(full, 'full'), ...shares(pools, 'pool'), ...shares(runs, 'small')];
+const first = all.flatMap(({ size, seeds }) => (size === all.at(-1)!.size ? seeds : []));
 console.log(first.length === 1 ? `seed ${first[0]}` : `seeds ${first[0]} to ${first.at(-1)}`);
-if (full > 0 && runs > 0) console.log(`and ${full} full-size runs, from seed ${values.seed}-full-0`);
+if (pools > 0 && runs > 0) console.log(`and ${pools} runs with a pool, from seed ${values.seed}-pool-0`);
+if (full > 0 && runs + pools > 0) console.log(`and ${full} full-size runs, from seed ${values.seed}-full-0`);
 
 const began = performance.now();
 const total = await runAll(all, wholeNumber('workers', 1));

@@ -42,3 +42,18 @@ it('given random runs in which the design is changed often, then no invariant is
   const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
   expect(facts).toEqual(expect.arrayContaining(['guestClusterCreated', 'adapterAdded', 'siteAdded']));
 });
+
+it('given random runs on Storage Spaces Direct, then no invariant is broken', () => {
+  const results = Array.from({ length: sampleSize(10, 500) }, (_, i) =>
+    randomRun(`pool-${i}`, { size: 'pool', heal: true }),
+  );
+  expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
+  const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
+  expect(facts).toEqual(expect.arrayContaining(['poolDriveFailed', 'poolGrew', 'poolVolumeDetached']));
+});
+
+it('given half of the servers, when a failed drive destroys the last volumes, then the pool counts its quorum without their gaps', () => {
+  const { wrong, tally } = randomRun('ci-pool-101', { size: 'pool', heal: true });
+  expect(wrong).toEqual([]);
+  expect(sorted(tally.facts).map(([kind]) => kind)).toContain('poolVolumeLost');
+});

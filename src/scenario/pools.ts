@@ -16,11 +16,16 @@ const OF_DRIVE: Record<Media, { writeMBs: number; readMBs: number; iops: number 
   hardDisks: { writeMBs: 50, readMBs: 120, iops: 2_000 },
 };
 
-const nodesOf = ({ clusters }: Pick<WrittenFile, 'clusters'>, { cluster }: WrittenPool): readonly string[] =>
+type Around = {
+  clusters: readonly { name: string; nodes: readonly string[] }[];
+  hosts: readonly { name: string; site?: string | undefined }[];
+};
+
+const nodesOf = ({ clusters }: Around, { cluster }: WrittenPool): readonly string[] =>
   clusters.find(({ name }) => name === cluster)?.nodes ?? [];
 
 /** RAID level and controllers mean nothing for a pool; every array has them. */
-const asArray = (file: WrittenFile, written: WrittenPool): DatacenterFile['arrays'][number] => {
+export const asArray = (file: Around, written: WrittenPool): DatacenterFile['arrays'][number] => {
   const { name, volumes, repairMBs = REPAIR_MBS[written.media], ...pool } = written;
   const nodes = nodesOf(file, written);
   const site = file.hosts.find((host) => host.name === nodes[0])?.site;
@@ -88,7 +93,7 @@ const asWritten = ({ name, pool, luns }: ScenarioArray) => {
   };
 };
 
-export const storageIn = ({ arrays }: Scenario) => {
+export const storageIn = ({ arrays }: Pick<Scenario, 'arrays'>) => {
   const pools = arrays.filter(({ pool }) => pool).map(asWritten);
   return { arrays: arrays.filter(({ pool }) => !pool), ...(pools.length > 0 && { pools }) };
 };

@@ -1,12 +1,13 @@
 /** A scenario and the orders of a run as a datacenter file: what the headless runner takes. */
 import { faultValues, type Fault } from '../domain/faults.ts';
 import type { AnyId } from '../domain/ids.ts';
-import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
+import type { Scenario, ScenarioHost, ScenarioOrder } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import { formatDuration } from '../scenario/duration.ts';
 import { parseScenario } from '../scenario/parse.ts';
+import { storageIn } from '../scenario/pools.ts';
 import { nameIn } from '../engine/checks/names.ts';
 import { numberOf } from '../engine/kernel/world.ts';
 
@@ -35,9 +36,15 @@ const writtenOrder = ({ at, ...order }: ScenarioOrder) => ({
   ...(/^configure|Service$/.test(order.do) ? (written(order) as object) : order),
 });
 
+/** The reader gives the servers of a pool their fabric. */
+const writtenHost = (host: ScenarioHost) => (host.fabric === 'pool' ? { ...host, fabric: undefined } : host);
+
 export const fileOf = ({ orders, ...scenario }: Scenario): CaseFile => ({
   format: 'failover-lab/1',
-  ...(written({ ...scenario }) as Record<string, unknown>),
+  ...(written({ ...scenario, hosts: scenario.hosts.map(writtenHost), ...storageIn(scenario) }) as Record<
+    string,
+    unknown
+  >),
   orders: orders.map(writtenOrder),
 });
 

@@ -3,6 +3,7 @@
  * for everything that is down, so that little is left that may be.
  */
 import type { FaultId } from '../../domain/ids.ts';
+import { poolsIn } from '../hardware/pools.ts';
 import type { World } from '../kernel/world.ts';
 import { DAY, MINUTE } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
@@ -35,7 +36,13 @@ const endMaintenance = ({ engine: { world } }: Watched, give: Give): boolean =>
   Object.values(world.luns).every(
     ({ id, maintenance }) =>
       maintenance !== 'on' || give({ name: 'stopVolumeMaintenance', args: { lun: id } }),
-  );
+  ) &&
+  poolsIn(world)
+    .flatMap(({ pool }) => pool.servers)
+    .every(
+      ({ host, maintenance }) =>
+        maintenance !== 'administrator' || give({ name: 'stopStorageMaintenance', args: { host } }),
+    );
 
 /** Hosts that are off, services that do not start by themselves. */
 const startAll = ({ engine: { world } }: Watched, give: Give): boolean =>

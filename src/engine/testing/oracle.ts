@@ -142,6 +142,24 @@ const EXCEPTIONS: readonly Exception[] = [
       ),
   },
   {
+    because: 'the pool has lost the volume that it lies on',
+    holds: ({ luns }, world) => luns.some((lun) => world.luns[lun]!.inPool?.state === 'lost'),
+  },
+  {
+    because: 'its volume is detached, and a server of the pool is evicted, or drained and still Paused',
+    holds: ({ luns }, world) =>
+      luns.some((lun) => {
+        const { inPool, array } = world.luns[lun]!;
+        return (
+          inPool?.state === 'detached' &&
+          world.arrays[array]!.pool!.servers.some(({ host, maintenance }) => {
+            const { node } = world.hosts[host]!;
+            return node === null || (maintenance === 'drain' && world.nodes[node]!.paused);
+          })
+        );
+      }),
+  },
+  {
     because: 'a site failover found no node for it: somebody has to start it',
     holds: (vm, _, { past }) => past(vm.id).has('vmLeftOff'),
   },

@@ -17,6 +17,7 @@ import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import { PROVISIONING_ORDERS } from './random-provisioning.ts';
 import type { Dice } from './dice.ts';
+import { poolFault } from './random-pools.ts';
 import { onTip } from './random-tips.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
 import { CUSTOMER_ORDERS } from './random-customers.ts';
@@ -65,6 +66,7 @@ const anyFault = ({ world }: Engine, dice: Dice): Fault => {
   const kind =
     siteFault(world, dice) ??
     cloudFault(world, dice) ??
+    poolFault(world, dice) ??
     (dice.roll() < 0.15 ? 'nodePowerLoss' : dice.pick(ANYWHERE));
   const fields = faultFields(kind).map(([name, field]) => [
     name,
@@ -388,7 +390,7 @@ export const ORDERS: Record<CommandName, Order> = {
 /** They change the design of a datacenter, and are mostly refused among so many faults. They have random runs of their own. */
 export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHostAdapter', 'addSite'];
 
-/** So have pools, without which their actions are refused. */
+/** The actions of pools join the mix only where there is one. */
 export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
   (name) => !REDESIGNS.includes(name) && !(name in POOL_ACTIONS),
 );

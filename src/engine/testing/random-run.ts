@@ -10,6 +10,7 @@ import type { Wiring } from '../kernel/kernel.ts';
 import { afterHealing } from './after-healing.ts';
 import { diceOf } from './dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from './random-orders.ts';
+import { poolActions } from './random-pools.ts';
 import { randomScenario, type Size } from './random-scenario.ts';
 import { likelyAtSites } from './random-sites.ts';
 import { goesOneWay } from './same-way.ts';
@@ -46,7 +47,7 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
   const dice = diceOf(`${seed}/orders`);
   const run = watched(randomScenario(seed, options.size), { seed, wires: options.wires });
   const { engine } = run;
-  const mix = [...mixOf(dice), ...(options.also ?? [])];
+  const mix = [...mixOf(dice), ...poolActions(engine.world), ...(options.also ?? [])];
   const journal: JournalEntry[] = [];
   const until = options.untilMs ?? RUN_MS;
 

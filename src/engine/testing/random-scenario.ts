@@ -4,6 +4,7 @@ import { OS_KEYS } from '../../domain/cluster-os.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { MPIO_POLICIES } from '../../domain/storage/mpio.ts';
 import { datacenter, nodeName } from './datacenters.ts';
+import { moveToPool } from './random-pools.ts';
 import { addRoles } from './random-roles.ts';
 import { diceOf, type Dice } from './dice.ts';
 import { addServers, keepLocal } from './random-servers.ts';
@@ -15,11 +16,11 @@ import { addLaterMachines } from './random-later.ts';
 
 const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sles-10'] as const;
 
-/** A few nodes with a few machines each; or as many nodes as a cluster can have, and well over a hundred machines. */
-export type Size = 'small' | 'full';
+/** A few nodes with a few machines each; or as many nodes as a cluster can have, and well over a hundred machines. A `pool` is small, on Storage Spaces Direct. */
+export type Size = 'small' | 'full' | 'pool';
 const SIZES = { small: { nodes: 2, perNode: 1 }, full: { nodes: 13, perNode: 8 } } as const;
 
-const cluster = (seed: string, dice: Dice, size: Size): Scenario => {
+const cluster = (seed: string, dice: Dice, size: keyof typeof SIZES): Scenario => {
   const least = SIZES[size];
   const nodes = least.nodes + dice.below(4);
   const tight = dice.roll() < 0.3;
@@ -265,8 +266,35 @@ const renewProcessors = ({ hosts }: Scenario, dice: Dice): void => {
   if (host.cpu.vendor === 'Intel') host.cpu = { vendor: 'Intel', family: 'Xeon 5500' };
 };
 
+/** A file that leaves these out gets the defaults of its version, which the reader puts in. */
+const keepLaterDefaults = ({ clusters, vms }: Scenario): void => {
+  clusters[0]!.crossSubnet ??= { delayMs: 1_000, threshold: 20 };
+  for (const vm of vms) vm.checkHeartbeat ??= false;
+};
+
+/** With all that needs no LUN of its own, no second site and no host outside the cluster. */
+const onPool = (seed: string, dice: Dice): Scenario => {
+  const scenario = cluster(seed, dice, 'small');
+  moveToPool(scenario, dice);
+  for (const add of [
+    addFailback,
+    addPolicies,
+    growDisks,
+    addDisks,
+    addServers,
+    addGuestNetwork,
+    renewProcessors,
+  ])
+    if (dice.roll() < 0.3) add(scenario, dice);
+  if (dice.roll() < 0.4) for (const vm of scenario.vms) vm.backupAgeHours = 10;
+  keepLaterDefaults(scenario);
+  for (const add of [addResiliency, addVoteSettings, addRoles, addLaterMachines]) add(scenario, dice);
+  return scenario;
+};
+
 export const randomScenario = (seed: string, size: Size = 'small'): Scenario => {
   const dice = diceOf(`${seed}/world`);
+  if (size === 'pool') return onPool(seed, dice);
   const scenario = cluster(seed, dice, size);
   const { hosts, clusters, vms } = scenario;
   if (hosts.length > 2 && dice.roll() < 0.2) takeOut(scenario);
@@ -315,9 +343,7 @@ export const randomScenario = (seed: string, size: Size = 'small'): Scenario => 
   const version = diceOf(`${seed}/version`);
   if (version.roll() < (clusters[0]!.os === '2008R2' ? 0.5 : 0.25)) {
     clusters[0]!.os = version.pick(OS_KEYS.slice(2));
-    // A file that leaves these out gets the defaults of its version, which the reader puts in.
-    clusters[0]!.crossSubnet ??= { delayMs: 1_000, threshold: 20 };
-    for (const vm of scenario.vms) vm.checkHeartbeat ??= false;
+    keepLaterDefaults(scenario);
   }
   addResiliency(scenario, version);
   addVoteSettings(scenario, diceOf(`${seed}/votes`));

@@ -57,3 +57,9 @@ it('given half of the servers, when a failed drive destroys the last volumes, th
   expect(wrong).toEqual([]);
   expect(sorted(tally.facts).map(([kind]) => kind)).toContain('poolVolumeLost');
 });
+
+it('given groups that belong together and move in opposite directions, then they come to rest (R-1392)', () => {
+  const { wrong, tally } = randomRun('pool-499', { size: 'pool', heal: true });
+  expect(wrong).toEqual([]);
+  expect(tally.facts.get('vmFollowsPartner')).toBeLessThan(30);
+});

@@ -29,7 +29,15 @@ const partnersFollow: Rule = (ctx, ids) => {
   const host = ids.host!;
   const group = world.groups[world.vms[ids.vm!].group!];
   const rule = group.role!.affinityRule!;
-  for (const partner of keepsTogether(rule) ? partnersOf(world, group) : []) {
+  const partners = keepsTogether(rule) ? partnersOf(world, group) : [];
+  const isLeaving = (partner: (typeof partners)[number]): boolean => {
+    const to = world.vms[vmsOf(world, partner.id)[0]].queued?.to;
+    const target = (to && world.hosts[to]?.node) ?? headedFor(partner);
+    return target !== null && target !== partner.owner && !satisfies(world, rule, target, group.owner!);
+  };
+  // The last to arrive leads; two that pull in opposite directions would never come to rest.
+  if (partners.some(isLeaving)) return;
+  for (const partner of partners) {
     const [vm] = vmsOf(world, partner.id);
     if (world.vms[vm].queued || !isFreeToMove(world, vm)) continue;
     if (satisfies(world, rule, headedFor(partner) ?? group.owner!, group.owner!)) continue;

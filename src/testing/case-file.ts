@@ -31,7 +31,7 @@ const written = (value: unknown): unknown => {
 };
 
 /** Amounts of a fault are plain numbers, also in a file. */
-const writtenOrder = ({ at, ...order }: ScenarioOrder) => ({
+export const writtenOrder = ({ at, ...order }: ScenarioOrder) => ({
   at: formatDuration(at),
   ...(/^configure|Service$/.test(order.do) ? (written(order) as object) : order),
 });

@@ -4,6 +4,7 @@ import type { DatacenterCommand } from './connection/definitions.ts';
 import { GENERAL_COMMANDS } from './general/general.ts';
 import { HELP_COMMANDS } from './help/help-commands.ts';
 import { HYPER_V_COMMANDS } from './hyper-v/hyper-v.ts';
+import { LAB_COMMANDS } from './lab-faults.ts';
 import { PROGRAMS } from './programs/commands.ts';
 import { STORAGE_COMMANDS } from './storage/commands.ts';
 import { VMM_COMMANDS } from './vmm/vmm.ts';
@@ -16,4 +17,5 @@ export const COMMANDS: readonly DatacenterCommand[] = [
   ...VMM_COMMANDS,
   ...HYPER_V_COMMANDS,
   ...PROGRAMS,
+  ...LAB_COMMANDS,
 ];

@@ -6,6 +6,7 @@ import type { Spot } from '../../domain/learn/lesson.ts';
 import { isValidationTab } from '../../domain/validation/tab.ts';
 import { LessonPanel } from '../../features/learn/lesson/lesson-panel.tsx';
 import { LearnPanel } from '../../features/learn/panel.tsx';
+import { drawer } from '../../store/drawer.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { readPlace } from '../routing.ts';
 import { createGuide } from './guide.ts';
@@ -35,6 +36,7 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
     const named = [...vms.values(), ...hosts.values(), ...clusters.values()].find(
       ({ name }) => name === object,
     );
+    if (view === 'prompt') return drawer.setState({ isOpen: true });
     if (view === 'validation') return go(readPlace('/validation'));
     go({ view, selected: named?.id ?? null, tab: tab ?? null, query: '', within: null });
   };

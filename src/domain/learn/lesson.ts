@@ -18,18 +18,34 @@ export const RIGHT_ANSWER = 0;
 type WithoutTime<Order> = Order extends unknown ? Omit<Order, 'at'> : never;
 export type LessonOrder = WithoutTime<ScenarioOrder>;
 
-/** A place in the console. `object` is the name of what is selected there. */
+/** A place in the console. `object` is the name of what is selected there. `prompt` opens PowerShell below any view. */
 export type Spot = {
-  view: 'overview' | 'hosts' | 'virtual-machines' | 'validation';
+  view:
+    | 'overview'
+    | 'hosts'
+    | 'virtual-machines'
+    | 'storage'
+    | 'jobs'
+    | 'events'
+    | 'outages'
+    | 'validation'
+    | 'prompt';
   object?: string;
   tab?: string;
+  /** The text in the filter of the view. */
+  query?: string;
 };
 
 export type LessonStep = {
   task: string;
   /** Where the task is done. */
   startsAt: Spot;
-  /** What Do it for me does. A step without actions ends when the learner opens `seenAt`. */
+  /** The same at the prompt, without variables of earlier steps. Faults are `Start-LabFault` and `Stop-LabFault`. */
+  command: string;
+  /**
+   * What Do it for me does. A step without actions ends when the learner opens `seenAt` with its object, tab and filter, or runs
+   * the command. If `seenAt` is the prompt, only the command ends it.
+   */
   solution: LessonOrder[];
   /** The result is there once these conditions hold and the events have occurred. They make `result` true. */
   until: Condition[];
@@ -37,16 +53,22 @@ export type LessonStep = {
   seenAt: Spot;
   /** Where to look until the result is there. */
   watch: string;
-  /** With figures of the run in braces: those of stories, and `{host of NAME}` and `{job of NAME}`. */
+  /** With figures of the run in braces: those of stories, `{host of NAME}`, `{job of NAME}`, and `{took}` since the last action. */
   result: string;
   /** The virtual machines whose last outage is drawn below the result. */
   outages?: string[];
 };
 
+/** Whether an input of the prompt does what a step without actions asks for: it has the first cmdlet of each line. */
+export const usesCommand = (input: string, command: string): boolean =>
+  command.split('\n').every((line) => input.toLowerCase().includes(/\w+-\w+|$/.exec(line)![0].toLowerCase()));
+
 /** One side of a picture that is made of two runs. */
 export type Half = { label: string; orders: ScenarioOrder[] };
 
 export type Lesson = {
+  /** The time at which the learner arrives, if the timed actions of the datacenter come first. */
+  opensAt?: SimMs;
   /** `right` is the position of the answer. `shownIn`: the number of the step that shows it, if not the last. */
   think: { question: string; answers: string[]; right: number; shownIn?: number };
   steps: LessonStep[];

@@ -31,6 +31,14 @@ describe.each(COURSE)('$title', ({ id }) => {
     },
   );
 
+  it('when the command of each step is typed at the prompt, then the step is done', async () => {
+    const learner = new Learner(id);
+    for (const { command } of lesson.steps) {
+      await learner.wait(SECOND).type(command);
+      expect(learner.next().text).not.toMatch(/[{}<>]/);
+    }
+  });
+
   it('when a step is started again, then it can be completed', () => {
     const start = datacenterOf(id);
     for (const [count, step] of lesson.steps.entries()) {

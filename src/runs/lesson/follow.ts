@@ -21,7 +21,7 @@ import { isReached, resultOf } from './result.ts';
 import { runOf, type History, type LessonRun } from './run.ts';
 
 /** No result of a lesson takes longer. */
-const HORIZON_MS = 30 * MINUTE;
+const HORIZON_MS = 50 * MINUTE;
 
 const timed = ({ solution }: LessonStep, at: SimMs) =>
   solution.map((order) => ({ ...order, at }) as ScenarioOrder);
@@ -63,14 +63,14 @@ export const solutionOf = (step: LessonStep, history: History): JournalEntry[] =
 };
 
 /** The datacenter with the first steps as its timed actions, and the time at which their results are there. */
-export const afterSteps = ({ steps }: Lesson, start: Scenario, count: number) =>
+export const afterSteps = ({ steps, opensAt = 0 }: Lesson, start: Scenario, count: number) =>
   steps.slice(0, count).reduce(
     ({ scenario, at }, step) => {
       const next = { ...scenario, orders: [...scenario.orders, ...timed(step, at + SECOND)] };
       const result = resultIn(runOf({ scenario: next, actions: [] }), step, at, at + HORIZON_MS);
       return { scenario: next, at: result!.at };
     },
-    { scenario: start, at: 0 },
+    { scenario: start, at: opensAt },
   );
 
 /** Returns the virtual machines that are available in the end. */

@@ -7,7 +7,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { named, nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import { unmet } from '../conditions/unmet.ts';
-import { filled } from '../story/figures.ts';
+import { filled, time } from '../story/figures.ts';
 import type { LessonRun } from './run.ts';
 
 type Named = { name: string };
@@ -53,7 +53,12 @@ const textOf = (text: string, run: LessonRun): string => {
   const own = text.replaceAll(/\{(host|job) of ([^}]+)\}/g, (_, figure: keyof typeof FIGURES, name: string) =>
     FIGURES[figure](run.engine.world, names[name] ?? name),
   );
-  return filled(own, run).replaceAll(/<new \w+>/g, (placeholder) => names[placeholder] ?? placeholder);
+  const { now } = run.engine.world;
+  const took = time(now - Math.max(0, ...run.times.filter((at) => at <= now))).value;
+  return filled(own.replaceAll('{took}', took), run).replaceAll(
+    /<new \w+>/g,
+    (placeholder) => names[placeholder] ?? placeholder,
+  );
 };
 
 /** Call it at the instant at which the step is reached. */

@@ -11,9 +11,10 @@ import { newTake, type Take } from '../story/take.ts';
 /** `actions` are those of the learner. The timed actions of the datacenter are in `scenario`. */
 export type History = { scenario: Scenario; actions: readonly JournalEntry[]; now: SimMs };
 
-export type LessonRun = Take & { facts: Fact[]; player: Player };
+/** `times`: when each action is taken. */
+export type LessonRun = Take & { facts: Fact[]; player: Player; times: SimMs[] };
 
-const ofOrder = (order: ScenarioOrder): Step => ({
+export const ofOrder = (order: ScenarioOrder): Step => ({
   at: order.at,
   take: (engine) => void giveOrder(engine, order),
 });
@@ -33,5 +34,5 @@ export const runOf = ({ scenario, actions }: Omit<History, 'now'>, more: Scenari
     steps.toSorted((a, b) => a.at - b.at),
     { afterInstant: () => facts.push(...takeIn(take.tally, take.engine)) },
   );
-  return { ...take, facts, player };
+  return { ...take, facts, player, times: steps.map(({ at }) => at) };
 };

@@ -19,6 +19,8 @@ export const maintenanceAndPatching: Lesson = {
 - Right-click *HVNODE03* in the list of hosts, and choose *Evacuate node*.
 - Read how long each machine will be unavailable, and confirm.`,
       startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
+      command:
+        'Suspend-ClusterNode HVNODE03\nGet-ClusterNode HVNODE03 | Get-ClusterGroup | Move-ClusterGroup',
       solution: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [
         { host: 'HVNODE03', node: 'Paused', machines: 0 },
@@ -72,6 +74,8 @@ export const aNewVirtualMachine: Lesson = {
 - On the page *Host*, choose the host with the most stars.
 - On the last page, create the machine.`,
       startsAt: { view: 'hosts' },
+      command:
+        "New-VM -Name VM-WEB02 -Template (Get-Template 'Windows Server 2008') -VMHost HVNODE03 -HighlyAvailable $true -StartVM",
       solution: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
       until: [
         { vm: NEW_VM, available: true, on: 'HVNODE03' },
@@ -128,6 +132,7 @@ export const buildingACluster: Lesson = {
 - Read the validation: one host fails it. Clear the check box of that host.
 - Keep the witness that is proposed, and create the cluster.`,
       startsAt: { view: 'hosts' },
+      command: 'New-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',
       solution: [
         {
           do: 'createCluster',
@@ -150,6 +155,7 @@ export const buildingACluster: Lesson = {
 
 ${howToKill('HVNODE01')}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault NodePowerLoss HVNODE01',
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],
       events: [['hostPowerLost', 'HVNODE01']],

@@ -6,6 +6,7 @@ const CLUSTER = 'HVCLUSTER01';
 /** `losses` counts this one, too. `votes` are those that the cluster has afterward. */
 const lose = (host: string, losses: number, votes: number): Omit<LessonStep, 'task' | 'result'> => ({
   startsAt: { view: 'overview', object: host },
+  command: `Start-LabFault NodePowerLoss ${host}`,
   solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host }],
   until: [
     { host, power: 'off' },

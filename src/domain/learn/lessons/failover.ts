@@ -20,6 +20,7 @@ export const whatAFailoverCosts: Lesson = {
 
 ${howToKill('HVNODE02')}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault NodePowerLoss HVNODE02',
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
       events: [['hostPowerLost', 'HVNODE02']],
@@ -72,6 +73,7 @@ export const quickAndLiveMigration: Lesson = {
 - Right-click *08-SQL*, and choose *Migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
       startsAt: { view: 'virtual-machines', object: '08-SQL' },
+      command: 'Move-ClusterVirtualMachineRole 08-SQL -Node HV2008-3 -MigrationType Quick',
       solution: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
       until: [{ vm: '08-SQL', available: true, coldBoot: false, outage: '>=10s' }],
       events: [['migrationCompleted', '08-SQL']],
@@ -88,6 +90,7 @@ export const quickAndLiveMigration: Lesson = {
 - Right-click *R2-SQL*, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm.`,
       startsAt: { view: 'virtual-machines', object: 'R2-SQL' },
+      command: 'Move-ClusterVirtualMachineRole R2-SQL -Node HVR2-3',
       solution: [{ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-3' }],
       until: [
         { vm: 'R2-SQL', available: true, coldBoot: false, outage: '>=1ms <=3s' },
@@ -143,6 +146,7 @@ export const guestClusters: Lesson = {
 
 ${howToKill('HVNODE01')}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault NodePowerLoss HVNODE01',
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
       until: [
         { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02', outage: '>=1s <=40s' },

@@ -22,6 +22,7 @@ export const oneDiskOneOwner: Lesson = {
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'overview', object: 'VM-SQL01' },
+      command: 'Start-LabFault VmWorkerCrash VM-SQL01',
       solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', on: 'HVNODE02' }],
       events: [['vmWorkerCrashed', 'VM-SQL01']],
@@ -36,6 +37,7 @@ export const oneDiskOneOwner: Lesson = {
 - Right-click *VM-SQL01*, and choose *Inject a fault*.
 - Choose *Crash the worker process*, and confirm.`,
       startsAt: { view: 'overview', object: 'VM-SQL01' },
+      command: 'Start-LabFault VmWorkerCrash VM-SQL01',
       solution: [CRASH],
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=2' }],
       events: [['groupFailingOver', 'VM-SQL01']],
@@ -83,6 +85,7 @@ export const twoOfEverything: Lesson = {
 - Choose *Search*, type *network down*, and choose *Take network down*.
 - Choose the network *Heartbeat*, and confirm.`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault NetworkDown Heartbeat',
       solution: [{ do: 'injectFault', fault: 'networkDown', network: 'Heartbeat' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true, votes: 3 },
@@ -100,6 +103,7 @@ export const twoOfEverything: Lesson = {
 - Choose *Search*, type *storage path*, and choose *Cut one storage path*.
 - Choose *HVNODE02* and the *active* path, and confirm.`,
       startsAt: { view: 'overview', object: 'HVNODE02' },
+      command: 'Start-LabFault StoragePathLoss HVNODE02',
       solution: [{ do: 'injectFault', fault: 'storagePathLoss', host: 'HVNODE02', path: 'active' }],
       until: [{ all: true, unavailable: 0, lostMemory: 0 }],
       events: [['storagePathSwitched', 'HVNODE02']],
@@ -141,6 +145,7 @@ export const howManyNodesMayFail: Lesson = {
     {
       task: 'Nothing has failed yet. Let the cluster be tested: choose *Hosts*, and then *Validate This Cluster* under *Actions*.',
       startsAt: { view: 'overview' },
+      command: 'Test-Cluster',
       solution: [],
       until: [
         { cluster: 'HVCLUSTER01', result: 'Warning', test: 'Room for the loss of a node' },
@@ -156,6 +161,7 @@ export const howManyNodesMayFail: Lesson = {
 
 ${howToKill('HVNODE03')}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault NodePowerLoss HVNODE03',
       solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
       until: [
         { cluster: 'HVCLUSTER01', up: true },

@@ -32,6 +32,7 @@ export const whyQuorum: Lesson = {
 
 ${HOW_TO_SPLIT}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault Split HVNODE03, HVNODE04',
       solution: [SPLIT],
       until: [
         { fact: 'quorumLost', count: 2 },
@@ -93,6 +94,7 @@ export const theWitness: Lesson = {
 - Open the search (Ctrl+K), type *configure quorum HVCLUSTER01*, and press Enter.
 - Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
       startsAt: { view: 'overview' },
+      command: "Get-ClusterAvailableDisk | Add-ClusterDisk\nSet-ClusterQuorum -DiskWitness 'Disk Spare'",
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 5 }],
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
@@ -105,6 +107,7 @@ export const theWitness: Lesson = {
 
 ${HOW_TO_SPLIT}`,
       startsAt: { view: 'overview' },
+      command: 'Start-LabFault Split HVNODE03, HVNODE04',
       solution: [SPLIT],
       until: [
         { fact: 'quorumLost' },
@@ -159,6 +162,7 @@ export const domainControllers: Lesson = {
 - Right-click *HVNODE01*, and choose *Restore power*.
 - Do the same for *HVNODE02*.`,
       startsAt: { view: 'hosts', object: 'HVNODE01' },
+      command: 'Stop-LabFault NodePowerLoss HVNODE01\nStop-LabFault NodePowerLoss HVNODE02',
       solution: [
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' },
         { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' },

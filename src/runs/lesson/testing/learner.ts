@@ -1,28 +1,28 @@
 /** A learner in the datacenter of a lesson, who waits, acts and asks for the state of the current step. */
-import { readFileSync } from 'node:fs';
 import type { LessonId } from '../../../domain/learn/course.ts';
 import type { LessonOrder, StepResult } from '../../../domain/learn/lesson.ts';
 import { LESSONS } from '../../../domain/learn/lessons/all.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import type { SimMs } from '../../../domain/units.ts';
-import { parseScenarioText } from '../../../scenario/parse.ts';
+import type { Condition } from '../../../domain/runs/condition.ts';
+import { DAY, type SimMs } from '../../../domain/units.ts';
+import { engineLine } from '../../../lab/engine-line.ts';
+import type { JournalEntry } from '../../../protocol/commands.ts';
+import { shellOver } from '../../../shell/testing/shell-lab.ts';
+import { unmet } from '../../conditions/unmet.ts';
 import { solutionOf, stateOf } from '../follow.ts';
-import { runOf, type History } from '../run.ts';
+import { ofOrder, runOf, type History } from '../run.ts';
+import { datacenterOf } from './datacenters.ts';
 
-export const datacenterOf = (id: LessonId): Scenario => {
-  const read = parseScenarioText(readFileSync(`public/lessons/${id}.json`, 'utf8'));
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.scenario;
-};
+export { datacenterOf };
 
 export class Learner {
   history: History;
   #steps;
-  #since: SimMs = 0;
+  #since: SimMs;
 
   constructor(id: LessonId, scenario = datacenterOf(id)) {
     this.#steps = [...LESSONS[id].steps];
-    this.history = { scenario, actions: [], now: 0 };
+    this.#since = LESSONS[id].opensAt ?? 0;
+    this.history = { scenario, actions: [], now: this.#since };
   }
 
   get state() {
@@ -46,6 +46,36 @@ export class Learner {
     const before = this.history.actions.length;
     this.#take(solution);
     if (this.history.actions.length !== before + solution.length) throw new Error('An action was refused.');
+    return this;
+  }
+
+  /** Runs an input at a new prompt, which is where it is in the drawer. Returns what it printed, and throws if it failed. */
+  async type(input: string): Promise<string> {
+    const { engine } = this.run;
+    const { scenario, now } = this.history;
+    const actions = [...this.history.actions];
+    const order: typeof engine.order = (name, args) => {
+      const reply = engine.order(name, args);
+      if (reply.ok) actions.push({ at: engine.world.now, name, args } as JournalEntry);
+      return reply;
+    };
+    const steps = scenario.orders
+      .filter(({ at }) => at > now)
+      .map(ofOrder)
+      .map(({ at, take }) => ({ at, take: () => take(engine) }));
+    const limit = { at: now + DAY, message: 'The command waited for a day.' };
+    const shell = shellOver(engineLine({ ...engine, order }, { steps, limit }), 'firstNode');
+    const { outcome, text } = await shell.result(input);
+    if (outcome !== 'succeeded') throw new Error(`${input}\n${text}`);
+    this.history = { scenario, actions, now: engine.world.now };
+    return text;
+  }
+
+  /** Throws unless these conditions hold now. */
+  sees(...conditions: Condition[]): this {
+    const { engine, tally } = this.run;
+    const untrue = conditions.flatMap((one) => unmet(engine.world, tally, one));
+    if (untrue.length > 0) throw new Error(JSON.stringify(untrue));
     return this;
   }
 

@@ -3,10 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readPlace } from '../../src/app/routing.ts';
+import { EARLIER_DRILLS } from '../../src/domain/learn/earlier-drills.ts';
 import { readProgress } from '../../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
 import { parseScenarioText } from '../../src/scenario/parse.ts';
 import { readDrill } from '../../src/runs/drill/read.ts';
+import { drillJson } from '../../src/runs/drill/testing/drills.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
 import { readResult } from '../../src/runs/trainer/result-file.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
@@ -94,9 +96,12 @@ describe.each(releasesWith('drills'))('given drills written for %s', (release) =
   });
 
   it.each(Object.entries(readCopy(release, 'drills')))(
-    'when %s is opened, then it is accepted',
-    (_, text) => {
-      expect(drillIn(text)).toMatchObject({ ok: true });
+    'when %s is opened, then it is accepted, and the app still has the edition that checks its results',
+    (name, text) => {
+      const current = readDrill(drillJson(name.replace('.json', '')));
+      const kept = [...EARLIER_DRILLS, ...(current.ok ? [current.drill] : [])];
+      const read = drillIn(text);
+      expect(kept.map(({ identity }) => identity)).toContain(read.ok && read.drill.identity);
     },
   );
 });

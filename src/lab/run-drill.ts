@@ -1,4 +1,4 @@
-/** The command `drill`: plays the solution of a drill and doing nothing, and prints both scores. */
+/** The command `drill`: plays what must pass and what must fail in a drill, and prints the scores. */
 import type { Verdict } from '../domain/learn/attempt.ts';
 import type { Drill } from '../domain/learn/drill.ts';
 import { counted } from '../domain/text/listed.ts';
@@ -18,10 +18,12 @@ const scoreLine = (label: string, verdict: Verdict): string =>
 
 const textLines = ({ title, variants }: Drill, { trials, examples }: Proof): string[] => [
   title,
-  ...trials.flatMap(({ variant, solution, idle }) => [
+  ...trials.flatMap(({ variant, solution, idle, alternatives, careless }) => [
     ...(variants.length > 1 ? [`Variant ${variant + 1}: ${solution.cause}`] : []),
     scoreLine('Solution', solution),
+    ...alternatives.map((verdict, place) => scoreLine(`Alternative ${place + 1}`, verdict)),
     scoreLine('Doing nothing', idle),
+    ...careless.map(({ way, verdict }) => scoreLine(way, verdict)),
   ]),
   ...(examples.length > 0 ? ['Mistakes'] : []),
   ...examples.map((example) => scoreLine(example.title, example.verdict)),
@@ -29,9 +31,11 @@ const textLines = ({ title, variants }: Drill, { trials, examples }: Proof): str
 
 const jsonLines = ({ trials, examples }: Proof): string[] =>
   [
-    ...trials.flatMap(({ variant, solution, idle }) => [
+    ...trials.flatMap(({ variant, solution, idle, alternatives, careless }) => [
       { played: 'solution', variant, ...solution },
       { played: 'nothing', variant, ...idle },
+      ...alternatives.map((verdict) => ({ played: 'alternative', variant, ...verdict })),
+      ...careless.map(({ way, verdict }) => ({ played: 'careless', variant, way, ...verdict })),
     ]),
     ...examples.map(({ title, verdict }) => ({ played: 'mistake', title, ...verdict })),
   ].map((line) => JSON.stringify(line));

@@ -52,12 +52,19 @@ const verdict = z.object({
   rows: z.array(
     z.object({
       ...check,
-      kind: z.enum(['goal', 'limit', 'question', 'hints']),
+      kind: z.enum(['goal', 'limit', 'question', 'hints', 'repairs', 'danger']),
       of: z.number(),
       reason: z.string(),
     }),
   ),
-  mistakes: z.array(z.object({ title: z.string(), feedback: z.string() })),
+  mistakes: z.array(
+    z.object({
+      title: z.string(),
+      feedback: z.string(),
+      dangerous: z.literal(true).optional().meta({ description: 'It fails the drill, whatever the points' }),
+    }),
+  ),
+  remaining: z.array(z.string()).optional().meta({ description: 'Hidden faults still in effect at the end' }),
   costliest: z
     .object({
       at: time('When it happened'),
@@ -76,6 +83,7 @@ const verdict = z.object({
   parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
   repairs: z.array(z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late']) })),
   solution: z.array(z.string()),
+  alternatives: z.array(z.array(z.string())).optional().meta({ description: 'Other sound solutions' }),
 });
 
 const attempt = z.object({

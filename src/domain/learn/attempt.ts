@@ -40,9 +40,9 @@ export type LiveCheck = Pick<Check, 'kind' | 'points' | 'text'> & {
 export type LiveScore = { score: number; checks: LiveCheck[] };
 
 export type VerdictRow = {
-  kind: Check['kind'] | 'question' | 'hints';
+  kind: Check['kind'] | 'question' | 'hints' | 'repairs' | 'danger';
   text: string;
-  /** Whole numbers that add up to the score, unless that would be below 0. Negative for hints. */
+  /** Whole numbers that add up to the score, unless that would be below 0. Negative for what is deducted. */
   points: number;
   of: number;
   reason: string;
@@ -65,8 +65,10 @@ export type Verdict = {
   /** The name of the variant; empty if the drill has only one. */
   cause: string;
   rows: VerdictRow[];
-  /** Two at most, with their figures filled in. */
-  mistakes: { title: string; feedback: string }[];
+  /** With their figures filled in: all dangerous answers and mistakes, then others up to two in all. */
+  mistakes: { title: string; feedback: string; dangerous?: true }[];
+  /** The hidden faults that are still in effect at the end, as sentences, if any. */
+  remaining?: string[];
   costliest: CostliestMoment | null;
   /** Of all virtual machines together since the takeover, and the same for the solution. */
   downtimeMs: SimMs;
@@ -78,4 +80,6 @@ export type Verdict = {
   repairs: { text: string; outcome: 'helped' | 'useless' | 'late' }[];
   /** The solution in words. */
   solution: string[];
+  /** The other sound solutions in words, if any. */
+  alternatives?: string[][];
 };

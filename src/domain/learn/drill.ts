@@ -6,7 +6,9 @@ import type { Condition } from '../runs/condition.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/1';
+export const DRILL_FORMAT = 'failover-lab-drill/2';
+/** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
+export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
 
 /** The title of a night on call, before its number. */
 export const NIGHT_TITLE = 'On call, night';
@@ -14,6 +16,9 @@ export const NIGHT_TITLE = 'On call, night';
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;
+export const USELESS_REPAIR_PRICE = 15;
+/** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
+export const DANGEROUS_SCORE = 40;
 
 /** Conditions that must all hold: at the end, at every or at some instant since the takeover, or at a time. */
 export type Criterion = { when: 'end' | 'always' | 'once' | SimMs; conditions: Condition[] };
@@ -27,7 +32,10 @@ export type Check = Criterion & {
   quiet: boolean;
 };
 
-export type Question = { text: string; points: number; answers: { text: string; feedback: string }[] };
+/** `dangerousIn` has the variants in which the answer fails the drill. */
+export type Answer = { text: string; feedback: string; dangerousIn?: number[] };
+
+export type Question = { text: string; points: number; answers: Answer[] };
 
 export type HealOrder = Extract<ScenarioOrder, { fault: unknown }>;
 
@@ -48,6 +56,8 @@ export type Variant = {
   steps: string[];
   /** What the texts claim about the solution. It is checked like the expectations of a datacenter file. */
   expect: ScenarioExpectation[];
+  /** Other sound solutions and workarounds. They pass, but need not score 100. */
+  alternatives?: { solution: Move[]; steps: string[] }[];
 };
 
 /** A way to make a mistake, which proves its feedback. Without answers, all are right. */
@@ -59,6 +69,8 @@ export type Mistake = Criterion & {
   /** The variants in which the feedback is true; null: all. */
   variants: number[] | null;
   example: Example | null;
+  /** It fails the drill, whatever the points. */
+  dangerous?: true;
 };
 
 export type DrillCard = {
@@ -71,6 +83,8 @@ export type DrillCard = {
 export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
+  /** Missing in a drill of the first format. */
+  format?: 2;
   story: string;
   task: string;
   debrief: string;

@@ -18,6 +18,7 @@ import {
   type Mistake,
   type Variant,
 } from './check-parts.ts';
+import { checkSecondFormat } from './check-format.ts';
 import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts';
 import type { ReadFile } from './schema.ts';
 import { withPoolsAsArrays } from '../../scenario/pools.ts';
@@ -57,7 +58,8 @@ const checkFrame = ({ file: { datacenter, takeover, checks, questions }, tell }:
     tell(['checks'], 'The drill has nothing to reach.', 'Add a goal or a question.');
 };
 
-const checkVariant = ({ hidden, answers, solution, expect }: Variant, path: Path, context: Context): void => {
+const checkVariant = (variant: Variant, path: Path, context: Context): void => {
+  const { hidden, answers, solution, expect, alternatives = [] } = variant;
   const { file, names, tell } = context;
   hidden.forEach((order, i) => {
     inTime(order.at, file.datacenter.until, [...path, 'hidden', i], tell);
@@ -66,6 +68,9 @@ const checkVariant = ({ hidden, answers, solution, expect }: Variant, path: Path
   checkAnswers(answers, [...path, 'answers'], context);
   checkMoves(solution, [...path, 'solution'], context);
   checkClaims(expect, path, context);
+  alternatives.forEach((one, i) =>
+    checkMoves(one.solution, [...path, 'alternatives', i, 'solution'], context),
+  );
 };
 
 const checkFigures = (feedback: string, path: Path, { names, tell }: Context): void => {
@@ -123,6 +128,7 @@ export const checkDrill = (file: ReadFile): ScenarioProblem[] => {
   const orders = [
     ...file.datacenter.orders,
     ...file.variants.flatMap(({ hidden, solution }) => [...hidden, ...solution]),
+    ...file.variants.flatMap(({ alternatives = [] }) => alternatives.flatMap(({ solution }) => solution)),
     ...file.mistakes.flatMap(({ example }) => example?.moves ?? []),
   ].filter((move) => 'do' in move);
   const context = { file, names: namesIn(indexOf(withPoolsAsArrays(file.datacenter)), orders), tell };
@@ -130,6 +136,7 @@ export const checkDrill = (file: ReadFile): ScenarioProblem[] => {
   // Without time to act, every move would be reported, too.
   if (file.takeover >= file.datacenter.until) return problems;
   checkRepairs(context);
+  checkSecondFormat(context);
   file.checks.forEach((check, i) => checkCriterion(check, ['checks', i], context));
   file.variants.forEach((variant, i) => checkVariant(variant, ['variants', i], context));
   file.mistakes.forEach((mistake, i) => checkMistake(mistake, ['mistakes', i], context));

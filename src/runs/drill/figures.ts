@@ -1,5 +1,5 @@
 /** The figures that feedback takes from a run, such as `{longest}` or `{downtime of SQL01}`. */
-import { isActive, vmHost } from '../../domain/machines/vm-status.ts';
+import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -34,12 +34,21 @@ const longestText = (run: Run): string => {
   return lengthText(longest, isOpen);
 };
 
+const namesOf = (vms: readonly { name: string }[]): string =>
+  listed(
+    vms.map(({ name }) => name),
+    MOST_NAMED,
+  ) || 'no virtual machine';
+
 const MEASURES: Record<Figure, (run: Run, solution: Run) => string> = {
   longest: longestText,
   'longest of': (run) => machineWith(run, totalOf(run, 'longest')) ?? 'a virtual machine',
   best: (_, solution) => longestText(solution),
   downtime: (run) => lengthText(totalOf(run, 'downtime'), stillDownIn(run) > 0),
   lost: (run) => String(totalOf(run, 'lostMemory')),
+  'lost by': ({ world, tally }) =>
+    namesOf(Object.values(world.vms).filter((vm) => sumsOf(world, tally, [vm]).lostMemory > 0)),
+  unavailable: ({ world }) => namesOf(Object.values(world.vms).filter((vm) => !isServing(vm))),
 };
 
 const downtimeOf = ({ world, tally }: Run, name: string): string => {
@@ -49,13 +58,7 @@ const downtimeOf = ({ world, tally }: Run, name: string): string => {
 
 const machinesOn = ({ world }: Run, name: string): string => {
   const host = named(world, 'hosts', name)?.id;
-  const vms = Object.values(world.vms).filter(({ phase }) => isActive(phase) && vmHost(phase) === host);
-  return (
-    listed(
-      vms.map((vm) => vm.name),
-      MOST_NAMED,
-    ) || 'no virtual machine'
-  );
+  return namesOf(Object.values(world.vms).filter(({ phase }) => isActive(phase) && vmHost(phase) === host));
 };
 
 export const filled = (text: string, run: Run, solution: Run): string =>

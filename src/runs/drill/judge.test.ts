@@ -5,10 +5,10 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
 import { attemptOf, createJudge, judge, solutionOf } from './judge.ts';
-import { bundledDrill, drillFrom, drillJson } from './testing/drills.ts';
+import { firstEdition, drillFrom, firstEditionJson } from './testing/drills.ts';
 
-const emptyAHost = bundledDrill('empty-a-host');
-const unreachable = bundledDrill('sql-is-unreachable');
+const emptyAHost = firstEdition('empty-a-host');
+const unreachable = firstEdition('sql-is-unreachable');
 const SERVICE_STOPPED = 1;
 
 const verdictOn = (drill: Drill, moves: Move[], variant = 0) =>
@@ -167,7 +167,7 @@ describe('given an attempt with actions and repairs', () => {
 
 describe('given a check on the values of an action', () => {
   const conditions = [{ used: 'quickMigrate', with: { vm: 'VM-SQL01', to: 'HVNODE03' } }];
-  const drill = drillFrom(changed(drillJson('empty-a-host'), ['checks[0].conditions', conditions]));
+  const drill = drillFrom(changed(firstEditionJson('empty-a-host'), ['checks[0].conditions', conditions]));
   const { vms, hosts } = createEngine(drill.scenario).world;
   const idOf = (table: typeof vms | typeof hosts, name: string) =>
     Object.values(table).find((it) => it.name === name).id;
@@ -183,7 +183,7 @@ describe('given a check on the values of an action', () => {
 });
 
 it('given memory that was lost before the takeover, when nothing more is lost, then the limit is kept', () => {
-  const drill = bundledDrill('sql-does-not-start');
+  const drill = firstEdition('sql-does-not-start');
   expect(createJudge(drill).live(newAttempt(0), 5 * MINUTE).checks[4].state).toBe('met');
 });
 
@@ -200,7 +200,7 @@ it('given an outage from before the takeover, when the solution comes late or ne
 
 it('given drills whose feedback was reworded, then results that were saved for them still name them', () => {
   const ids = ['empty-a-host', 'four-minutes-of-battery', 'two-interruptions'];
-  expect(ids.map((id) => bundledDrill(id).identity)).toEqual([
+  expect(ids.map((id) => firstEdition(id).identity)).toEqual([
     '85871a0476685164',
     'b1afed7551c19699',
     'acd1c22b68f1a4a6',

@@ -7,7 +7,7 @@ import { progressOf } from './progress.ts';
 import type { Deeds, Run } from './run.ts';
 import { rowsOf, scoreOf, type Part } from './score.ts';
 import type { Standing } from './standing.ts';
-import { verdictOf } from './verdict.ts';
+import { chargedIn, verdictOf } from './verdict.ts';
 
 /** After the learner has finished, the rest of the time passes, with its hidden faults and repairs. */
 export const judge = (drill: Drill, attempt: Attempt): Verdict => {
@@ -41,7 +41,7 @@ const liveScoreOf = (drill: Drill, run: Run, hints: number): LiveScore => {
     })),
   ].map((part) => ({ ...part, text: '', reason: '' }));
   return {
-    score: scoreOf(rowsOf(parts, hints)),
+    score: scoreOf(rowsOf(parts, chargedIn(drill, run, hints))),
     checks: standings.map(({ check, standing }) => ({
       kind: check.kind,
       points: check.points,

@@ -44,17 +44,52 @@ const untrueClaims = (
   }));
 };
 
-const untrueOfVariant = (drill: Drill, { variant, solution, idle }: Trial): ScenarioProblem[] => {
+const firstLoss = ({ rows, mistakes }: Verdict): string => {
+  const danger = mistakes.find(({ dangerous }) => dangerous);
+  const { text, reason } = rows.find(({ points, of }) => points < of)!;
+  return danger ? `It counts as the dangerous mistake "${danger.title}".` : `"${text}": ${reason}`;
+};
+
+const failingAlternatives = ({ variant, alternatives }: Trial): ScenarioProblem[] =>
+  alternatives.flatMap((verdict, place) =>
+    verdict.passed
+      ? []
+      : {
+          field: `variants[${variant}].alternatives[${place}]`,
+          reason: `The alternative scores ${verdict.score}. ${firstLoss(verdict)}`,
+          next: 'Change the alternative or the checks.',
+        },
+  );
+
+const passingCareless = ({ variant, careless }: Trial): ScenarioProblem[] =>
+  careless
+    .filter(({ verdict }) => verdict.passed)
+    .map(({ way, verdict }) => ({
+      field: `variants[${variant}]`,
+      reason: `${way} scores ${verdict.score}, and ${PASSING_SCORE} points pass.`,
+      next: 'Offer more useless repairs or wrong answers, or give more points to what needs understanding.',
+    }));
+
+const unprovenDangers = ({ mistakes }: Drill): ScenarioProblem[] =>
+  mistakes.flatMap(({ dangerous, example }, place) =>
+    dangerous && !example
+      ? {
+          field: `mistakes[${place}]`,
+          reason: 'The dangerous mistake has no example.',
+          next: 'Add an "example" that makes it.',
+        }
+      : [],
+  );
+
+const untrueOfVariant = (drill: Drill, trial: Trial): ScenarioProblem[] => {
+  const { variant, solution, idle } = trial;
   const field = `variants[${variant}]`;
   const { solution: moves, expect } = drill.variants[variant];
-  const lost = solution.rows
-    .filter(({ points, of }) => points < of)
-    .map(({ text, reason }) => `"${text}": ${reason}`);
   const untrue = untrueClaims(drill, { variant, moves, expect }, field);
   if (solution.score < FULL_SCORE)
     untrue.push({
       field: `${field}.solution`,
-      reason: `The solution scores ${solution.score}. ${lost[0]}`,
+      reason: `The solution scores ${solution.score}. ${firstLoss(solution)}`,
       next: 'Change the solution or the checks.',
     });
   if (idle.passed)
@@ -63,12 +98,12 @@ const untrueOfVariant = (drill: Drill, { variant, solution, idle }: Trial): Scen
       reason: `Doing nothing scores ${idle.score}, and ${PASSING_SCORE} points pass.`,
       next: 'Give more points to goals that need an action.',
     });
-  return untrue;
+  return [...untrue, ...failingAlternatives(trial), ...passingCareless(trial)];
 };
 
 export const prove = (drill: Drill): Proof => {
   const trials = tryOut(drill);
-  const untrue = trials.flatMap((trial) => untrueOfVariant(drill, trial));
+  const untrue = [...trials.flatMap((trial) => untrueOfVariant(drill, trial)), ...unprovenDangers(drill)];
   const examples = drill.mistakes.flatMap(({ title, example }, place) => {
     if (example === null) return [];
     const { variant, moves, answers } = example;

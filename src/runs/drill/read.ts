@@ -1,6 +1,12 @@
 /** Reads a drill file, and returns the drill or the problems of the file. */
 import type { z } from 'zod';
-import { DRILL_FORMAT, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
+import {
+  DRILL_FORMAT,
+  type Criterion,
+  type Drill,
+  type Move,
+  type Question,
+} from '../../domain/learn/drill.ts';
 import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { asMeant } from '../../scenario/as-meant.ts';
 import { kindProblem } from '../../scenario/file-kind.ts';
@@ -65,12 +71,21 @@ const toCriterion = ({
 const toMove = (move: ReadFile['variants'][number]['solution'][number]): Move =>
   'do' in move ? toOrder(move) : move;
 
+const toQuestions = ({ questions, variants }: ReadFile): Question[] =>
+  questions.map((question) => ({
+    ...question,
+    answers: question.answers.map(({ dangerous, ...answer }) =>
+      dangerous ? { ...answer, dangerousIn: dangerous === true ? [...variants.keys()] : dangerous } : answer,
+    ),
+  }));
+
 const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' | 'identity'>): Drill => {
-  const { title, level, takes, story, task, debrief, takeover, questions, repairs, hints } = file;
+  const { title, level, takes, story, task, debrief, takeover, repairs, hints } = file;
   const toClaims = (claims: ReadFile['variants'][number]['expect']) =>
     claims.map((claim) => ({ ...toCondition(claim), at: claim.at ?? scenario.untilMs }));
   return {
     identity,
+    ...(file.format === DRILL_FORMAT && { format: 2 }),
     title,
     level,
     takes,
@@ -79,14 +94,15 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     debrief,
     scenario,
     takeoverMs: takeover,
-    questions,
+    questions: toQuestions(file),
     checks: file.checks.map((check) => ({ ...check, ...toCriterion(check) })),
     repairs: repairs as Drill['repairs'],
     hints,
-    mistakes: file.mistakes.map(({ variants = null, example, ...mistake }) => ({
+    mistakes: file.mistakes.map(({ variants = null, example, dangerous, ...mistake }) => ({
       ...mistake,
       ...toCriterion(mistake),
       variants,
+      ...(dangerous && { dangerous }),
       example: example
         ? {
             variant: example.variant,
@@ -96,11 +112,14 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
           }
         : null,
     })),
-    variants: file.variants.map(({ hidden, solution, expect, ...variant }) => ({
+    variants: file.variants.map(({ hidden, solution, expect, alternatives, ...variant }) => ({
       ...variant,
       hidden: hidden.map(toOrder),
       solution: solution.map(toMove),
       expect: toClaims(expect),
+      ...(alternatives && {
+        alternatives: alternatives.map((one) => ({ ...one, solution: one.solution.map(toMove) })),
+      }),
     })),
   };
 };

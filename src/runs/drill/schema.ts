@@ -1,6 +1,6 @@
 /** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, FIRST_DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
 import { slidingAmount, slidingTime } from '../../scenario/comparison.ts';
 import { condition, expectation } from '../../scenario/condition-schema.ts';
 import { duration, list, oneOf, text, whole } from '../../scenario/fields.ts';
@@ -10,6 +10,7 @@ import { order, randomFault } from '../../scenario/order-schema.ts';
 const MOST_ANSWERS = 12;
 const MOST_VARIANTS = 12;
 const MOST_QUESTIONS = 10;
+const MOST_ALTERNATIVES = 10;
 const MOST_MOVES = 2_000;
 
 const oneLine = (most: number, description: string) =>
@@ -63,9 +64,19 @@ const check = z.strictObject({
   ...criterion.shape,
 });
 
+const variantPlace = whole(0, MOST_VARIANTS - 1).meta({
+  description: 'Position of a variant, counted from 0',
+});
+
 const answer = z.strictObject({
   text: oneLine(300, 'The answer'),
   feedback: text(1_000).default('').meta({ description: 'Shown in the debrief' }),
+  dangerous: z
+    .union([z.boolean(), list(variantPlace, MOST_VARIANTS, 1)], {
+      error: 'true, or a list of variants such as [1], is needed',
+    })
+    .optional()
+    .meta({ description: 'Format 2: the answer fails the drill, in all variants or in these' }),
 });
 
 const question = z.strictObject({
@@ -97,27 +108,32 @@ const claims = list(expectation, 100)
   .default([])
   .meta({ description: 'What the texts claim, as in a datacenter file; the command "drill" checks it' });
 
-const variantPlace = whole(0, MOST_VARIANTS - 1).meta({
-  description: 'Position of a variant, counted from 0',
-});
+const steps = list(prose(500, 'A step of the solution in words'), MOST_MOVES).default([]);
 
 const variant = z.strictObject({
   name: text(500).default('').meta({ description: 'The cause, shown in the debrief' }),
   hidden: list(order, 1_000).default([]).meta({ description: 'Besides the "orders" of the datacenter' }),
   answers: answers.default([]),
   solution: moves,
-  steps: list(prose(500, 'A step of the solution in words'), MOST_MOVES).default([]),
+  steps,
   expect: claims,
+  alternatives: list(z.strictObject({ solution: moves, steps }), MOST_ALTERNATIVES)
+    .optional()
+    .meta({ description: 'Format 2: other sound solutions and workarounds, which must pass' }),
 });
 
 const mistake = z.strictObject({
   title: oneLine(200, 'What went wrong'),
   feedback: prose(
     2_000,
-    'With the figures {longest}, {longest of}, {best}, {downtime}, {downtime of NAME}, {machines on HOST} and {lost}',
+    'With the figures {longest}, {longest of}, {best}, {downtime}, {downtime of NAME}, {machines on HOST}, {unavailable}, {lost} and {lost by}',
   ),
   ...criterion.shape,
   variants: list(variantPlace, MOST_VARIANTS, 1).optional().meta({ description: 'Default: all' }),
+  dangerous: z
+    .boolean()
+    .optional()
+    .meta({ description: 'Format 2: the mistake fails the drill. It needs an example' }),
   example: z
     .strictObject({ variant: variantPlace.default(0), moves, answers: answers.optional(), expect: claims })
     .optional()
@@ -126,7 +142,9 @@ const mistake = z.strictObject({
 
 export const drillFile = z.strictObject({
   $schema: text(500).optional(),
-  format: z.literal(DRILL_FORMAT, { error: `it must be "${DRILL_FORMAT}"` }),
+  format: z.literal([FIRST_DRILL_FORMAT, DRILL_FORMAT], {
+    error: `it must be "${DRILL_FORMAT}" or "${FIRST_DRILL_FORMAT}"`,
+  }),
   title: oneLine(100, 'The name of the drill'),
   level: z.literal([1, 2, 3], { error: '1, 2 or 3 is needed' }).default(1),
   takes: oneLine(80, 'How long it takes in real time').default('5 minutes'),

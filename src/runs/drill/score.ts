@@ -1,14 +1,31 @@
 /** The points of a drill. */
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import { HINT_PRICE } from '../../domain/learn/drill.ts';
+import { DANGEROUS_SCORE, HINT_PRICE, USELESS_REPAIR_PRICE } from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 
 /** A check or a question, and how much of it is met. */
 export type Part = Omit<VerdictRow, 'points'> & { share: number };
 
+/** How often a learner did what has a price. */
+export type Charged = { hints: number; repairs: number };
+
+const PRICES = [
+  { kind: 'hints', name: 'hint', price: HINT_PRICE },
+  { kind: 'repairs', name: 'useless repair', price: USELESS_REPAIR_PRICE },
+] as const;
+
+const deductionsOf = (charged: Charged): VerdictRow[] =>
+  PRICES.filter(({ kind }) => charged[kind] > 0).map(({ kind, name, price }) => ({
+    kind,
+    text: formatQuantity(charged[kind], name),
+    points: -charged[kind] * price,
+    of: 0,
+    reason: `Each ${name} costs ${price} points.`,
+  }));
+
 /** Doing nothing breaks no limit, so limits count only as far as the goals and questions are met. */
-export const rowsOf = (parts: readonly Part[], hints: number): VerdictRow[] => {
+export const rowsOf = (parts: readonly Part[], charged: Charged): VerdictRow[] => {
   const goals = parts.filter(({ kind }) => kind !== 'limit');
   const reached = sum(goals.map(({ of, share }) => of * share)) / sum(goals.map(({ of }) => of));
   const scaled = `A limit counts only as far as you reached the goals: ${formatPercent(reached)}.`;
@@ -24,10 +41,17 @@ export const rowsOf = (parts: readonly Part[], hints: number): VerdictRow[] => {
       reason: isScaled ? `${row.reason} ${scaled}` : row.reason,
     };
   });
-  const text = formatQuantity(hints, 'hint');
-  const reason = `Each hint costs ${HINT_PRICE} points.`;
-  return hints === 0 ? rows : [...rows, { kind: 'hints', text, points: -hints * HINT_PRICE, of: 0, reason }];
+  return [...rows, ...deductionsOf(charged)];
 };
 
 export const scoreOf = (rows: readonly VerdictRow[]): number =>
   Math.max(0, sum(rows.map(({ points }) => points)));
+
+/** Adds the row that takes away what a dangerous answer or mistake does not leave. */
+export const capped = (rows: VerdictRow[]): VerdictRow[] => {
+  const points = DANGEROUS_SCORE - scoreOf(rows);
+  const reason = `It leaves ${DANGEROUS_SCORE} points at most.`;
+  return points < 0
+    ? [...rows, { kind: 'danger', text: 'A dangerous answer or action', points, of: 0, reason }]
+    : rows;
+};

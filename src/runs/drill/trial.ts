@@ -1,14 +1,54 @@
-/** Tries a drill out, as its author should: the solution and doing nothing, in each variant. */
+/** Tries a drill out, as its author should: in each variant, the ways that must pass and those that must fail. */
+import { answersInOrder } from '../../domain/learn/answer-order.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
+import type { Drill, Move } from '../../domain/learn/drill.ts';
 import { playMoves, playSolution } from './play.ts';
 import { verdictOf } from './verdict.ts';
 
-export type Trial = { variant: number; solution: Verdict; idle: Verdict };
+export type Trial = {
+  variant: number;
+  solution: Verdict;
+  idle: Verdict;
+  alternatives: Verdict[];
+  /** `way` is what the learner does, as the subject of a sentence. */
+  careless: { way: string; verdict: Verdict }[];
+};
+
+/** From the top of the list, each when the one before has ended. */
+const repairsInTurn = ({ repairs, takeoverMs, scenario }: Drill): Move[] => {
+  let free = takeoverMs;
+  return repairs
+    .map(({ id, takes }) => ({ at: (free += takes) - takes, repair: id }))
+    .filter(({ at }) => at < scenario.untilMs);
+};
+
+const carelessWays = (drill: Drill): { way: string; moves: Move[] }[] => {
+  const { questions, repairs, takeoverMs } = drill;
+  const atOnce = repairs.map(({ id }) => ({ at: takeoverMs, repair: id }));
+  return [
+    ...(questions.length > 0 ? [{ way: 'Choosing each first answer', moves: [] }] : []),
+    ...(repairs.length > 0 ? [{ way: 'Requesting each repair in turn', moves: repairsInTurn(drill) }] : []),
+    ...(repairs.length > 1 ? [{ way: 'Requesting all repairs at once', moves: atOnce }] : []),
+  ];
+};
+
+/** A careless learner takes the answers that stand first in the first attempt that has this variant. */
+const carelessIn = (drill: Drill, variant: number): Trial['careless'] => {
+  const answers = drill.questions.map((question) => answersInOrder(question, variant)[0].answer);
+  return carelessWays(drill).map(({ way, moves }) => ({
+    way,
+    verdict: verdictOf(drill, playMoves(drill, variant, moves, answers)),
+  }));
+};
 
 export const tryOut = (drill: Drill): Trial[] =>
-  drill.variants.map((_, variant) => ({
+  drill.variants.map(({ alternatives = [], answers }, variant) => ({
     variant,
     solution: verdictOf(drill, playSolution(drill, variant)),
     idle: verdictOf(drill, playMoves(drill, variant, [], [])),
+    alternatives: alternatives.map(({ solution }) =>
+      verdictOf(drill, playMoves(drill, variant, solution, answers)),
+    ),
+    // The first format makes no promise about them.
+    careless: drill.format ? carelessIn(drill, variant) : [],
   }));

@@ -1,12 +1,17 @@
 /** What an attempt that was played to its end is worth, and why. */
-import type { Verdict } from '../../domain/learn/attempt.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { faultSubject } from '../../domain/outages/fact-text.ts';
+import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
 import { PASSING_SCORE, type Check, type Drill, type Question } from '../../domain/learn/drill.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { factOf } from '../../engine/kernel/history.ts';
 import { costliestOf } from './costliest.ts';
 import { filled, stillDownIn, totalOf } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
 import type { Run } from './run.ts';
-import { rowsOf, scoreOf, type Part } from './score.ts';
+import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
 
 const MOST_MISTAKES = 2;
 
@@ -48,10 +53,46 @@ const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =
   });
 
 /** The mistakes that a run shows, the most important one first. */
-const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
+export const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
   mistakes.filter(
     (one) => (one.variants?.includes(attempt.variant) ?? true) && run.standing(one).share === 1,
   );
+
+export const chargedIn = ({ format }: Drill, { repaired }: Run, hints: number): Charged => ({
+  hints,
+  repairs: format ? [...repaired.values()].filter((helped) => !helped).length : 0,
+});
+
+const dangerousAnswers = ({ questions }: Drill, { answers, variant }: Attempt): Verdict['mistakes'] =>
+  questions.flatMap((question, i) => {
+    const chosen = question.answers.find((_, place) => place === answers[i]);
+    if (!chosen?.dangerousIn?.includes(variant)) return [];
+    return { title: `You answered: ${chosen.text}`, feedback: chosen.feedback, dangerous: true };
+  });
+
+/** A danger counts even if it did no harm. Otherwise, an unusual way that meets every check is no mistake. */
+const feedbackOf = (drill: Drill, played: Played, meetsAll: boolean): Verdict['mistakes'] => {
+  const solution = playSolution(drill, played.attempt.variant).run;
+  const made = mistakesIn(drill, played).map(({ title, feedback, dangerous }) => ({
+    title,
+    feedback: filled(feedback, played.run, solution),
+    ...(dangerous && { dangerous }),
+  }));
+  const dangers = [...made.filter(({ dangerous }) => dangerous), ...dangerousAnswers(drill, played.attempt)];
+  const others = meetsAll ? [] : made.filter(({ dangerous }) => !dangerous);
+  return [...dangers, ...others].slice(0, Math.max(MOST_MISTAKES, dangers.length));
+};
+
+/** A learner cannot inject faults, so all that are in effect were hidden. */
+const remainingIn = ({ world }: Run): string[] =>
+  Object.values(world.faults).map(({ fault, because }) => {
+    const nameOf = nameIn(world);
+    const began = factOf(world.history, because);
+    // The log forgets old events.
+    return began?.kind === 'faultInjected'
+      ? `${causeOf([began], nameOf)!.sentence}.`
+      : `${FAULT_CATALOGUE[fault.kind].label}: ${faultSubject(fault, nameOf)}.`;
+  });
 
 export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const { attempt, run } = played;
@@ -61,19 +102,23 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const questions = drill.questions.map((one, i) =>
     questionPart(one, attempt.answers[i] ?? null, variant.answers[i]),
   );
-  const rows = rowsOf([...questions, ...checks], Math.max(0, attempt.hints));
+  const mistakes = feedbackOf(
+    drill,
+    played,
+    checks.every(({ share }) => share === 1),
+  );
+  const earned = rowsOf([...questions, ...checks], chargedIn(drill, run, Math.max(0, attempt.hints)));
+  const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
   const score = scoreOf(rows);
-  // An unusual way that meets every check is no mistake.
-  const mistakes = checks.every(({ share }) => share === 1) ? [] : mistakesIn(drill, played);
+  const remaining = remainingIn(run);
   const [stillDown, parStillDown] = [stillDownIn(run), stillDownIn(solution)];
   return {
     score,
     passed: score >= PASSING_SCORE,
     cause: variant.name,
     rows,
-    mistakes: mistakes
-      .slice(0, MOST_MISTAKES)
-      .map(({ title, feedback }) => ({ title, feedback: filled(feedback, run, solution) })),
+    mistakes,
+    ...(remaining.length > 0 && { remaining }),
     costliest: costliestOf(run, solution),
     downtimeMs: totalOf(run, 'downtime'),
     parMs: totalOf(solution, 'downtime'),
@@ -81,5 +126,6 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     ...(parStillDown > 0 && { parStillDown }),
     repairs: repairsOf(drill, played),
     solution: variant.steps,
+    ...(variant.alternatives && { alternatives: variant.alternatives.map(({ steps }) => steps) }),
   };
 };

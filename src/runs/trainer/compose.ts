@@ -4,7 +4,7 @@ import { checkText } from '../../domain/learn/draft.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { orderIn, toFile } from '../../scenario/to-file.ts';
@@ -29,7 +29,7 @@ export const composeDrill = (draft: RecordedDraft): object => {
       .moves.filter(({ at }) => at <= untilMs)
       .map((move) => ('do' in move ? orderIn(move) : { ...move, at: formatDuration(move.at) }));
   return {
-    format: DRILL_FORMAT,
+    format: FIRST_DRILL_FORMAT,
     title,
     story: story.trim(),
     task: task.trim(),

@@ -1,6 +1,6 @@
 /** A drill, and the result of an attempt at it, with neutral names. */
 import type { Criterion, Drill, Move } from '../../domain/learn/drill.ts';
-import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import type { Result } from '../../domain/learn/result.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../format/renamer.ts';
@@ -49,7 +49,11 @@ const rewritten = (drill: Drill, design: Design): object => {
   const { replaced } = design;
   // Actions give names of their own, such as that of a checkpoint, and the texts may mention them.
   const moves = [
-    ...drill.variants.flatMap((it) => [...it.hidden, ...it.solution]),
+    ...drill.variants.flatMap((it) => [
+      ...it.hidden,
+      ...it.solution,
+      ...(it.alternatives ?? []).flatMap((one) => one.solution),
+    ]),
     ...drill.mistakes.flatMap((it) => it.example?.moves ?? []),
   ];
   replaced(moves.filter((move) => 'do' in move));
@@ -62,7 +66,7 @@ const rewritten = (drill: Drill, design: Design): object => {
   });
   const title = prose(drill.title);
   return {
-    format: DRILL_FORMAT,
+    format: drill.format ? DRILL_FORMAT : FIRST_DRILL_FORMAT,
     title,
     level: drill.level,
     takes: prose(drill.takes),
@@ -72,7 +76,11 @@ const rewritten = (drill: Drill, design: Design): object => {
     questions: drill.questions.map(({ text, points, answers }) => ({
       text: prose(text),
       points,
-      answers: answers.map((answer) => ({ text: prose(answer.text), feedback: prose(answer.feedback) })),
+      answers: answers.map((answer) => ({
+        text: prose(answer.text),
+        feedback: prose(answer.feedback),
+        ...(answer.dangerousIn && { dangerous: answer.dangerousIn }),
+      })),
     })),
     checks: drill.checks.map(({ kind, points, text, quiet, ...criterion }) => ({
       kind,
@@ -93,6 +101,7 @@ const rewritten = (drill: Drill, design: Design): object => {
       feedback: prose(mistake.feedback),
       ...criterionIn(mistake),
       ...(variants && { variants }),
+      ...(mistake.dangerous && { dangerous: true }),
       ...(example && {
         example: {
           variant: example.variant,
@@ -109,6 +118,12 @@ const rewritten = (drill: Drill, design: Design): object => {
       solution: variant.solution.map(moveIn),
       steps: variant.steps.map(prose),
       expect: replaced(variant.expect).map(expectationIn),
+      ...(variant.alternatives && {
+        alternatives: variant.alternatives.map(({ solution, steps }) => ({
+          solution: solution.map(moveIn),
+          steps: steps.map(prose),
+        })),
+      }),
     })),
     debrief: prose(drill.debrief),
     datacenter: toFile({ ...design.scenario, name: title }),

@@ -1,27 +1,20 @@
 /** What the learner may know of a drill. */
+import { answersInOrder } from '../../domain/learn/answer-order.ts';
 import type { Attempt, LiveScore } from '../../domain/learn/attempt.ts';
 import type { Debrief, ShownDrill, ShownRepair, Sitting } from '../../domain/learn/exercise.ts';
-import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { judge } from '../../runs/drill/judge.ts';
 import type { StoredEntry } from '../../runs/timeline/timeline.ts';
 import { phaseOf } from './rules.ts';
 import { playedIn, repairKey } from './steps.ts';
 
-/** Mixed by their texts, and moved on by one place with each attempt. */
 const questionsOf = ({ drill, turn, attempt }: Sitting): ShownDrill['questions'] =>
-  drill.questions.map(({ text, points, answers }, question) => {
-    const rank = (one: { text: string }) => mix(fold(text + one.text, FNV_START));
-    const mixed = answers
-      .map((one, answer) => ({ answer, text: one.text }))
-      .toSorted((a, b) => rank(a) - rank(b));
-    return {
-      text,
-      points,
-      answers: mixed.map((_, i) => mixed[(i + turn) % mixed.length]),
-      chosen: attempt.answers[question] ?? null,
-    };
-  });
+  drill.questions.map((question, place) => ({
+    text: question.text,
+    points: question.points,
+    answers: answersInOrder(question, turn),
+    chosen: attempt.answers[place] ?? null,
+  }));
 
 export const repairsOf = (sitting: Sitting, now: SimMs, entries: readonly StoredEntry[]): ShownRepair[] => {
   const requests = playedIn(sitting).repairs;

@@ -7,14 +7,14 @@ import { scenarioOf } from '../../../domain/learn/drill.ts';
 import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
 import { solutionOf } from '../../../runs/drill/judge.ts';
 import { nightFile } from '../../../runs/drill/on-call/night.ts';
-import { bundledDrill, drillFrom, drillJson } from '../../../runs/drill/testing/drills.ts';
+import { firstEdition, drillFrom, firstEditionJson } from '../../../runs/drill/testing/drills.ts';
 import { writeResult } from '../../../runs/trainer/result-file.ts';
 import { tableOf } from '../../../ui/grid/grid-table.ts';
 import { createProfile } from '../../datacenters/testing/browser.ts';
 import { resultsDesk } from './results-desk.ts';
 
 const ID = 'sql-is-unreachable';
-const DRILL = bundledDrill(ID);
+const DRILL = firstEdition(ID);
 /** In this variant, the solution is one request for a repair. */
 const SOLVED = solutionOf(DRILL, 1);
 
@@ -114,7 +114,7 @@ it.each([
 ])(
   'given a result of %s, when the file of that drill follows, then the result is verified',
   async (_, changes, outcome) => {
-    const file = { ...drillJson(ID), ...changes };
+    const file = { ...firstEditionJson(ID), ...changes };
     expect(await checkOf({ drill: drillFrom(file) })).toMatchObject({
       outcome,
       reason: expect.stringContaining('file'),
@@ -154,7 +154,7 @@ it('given a browser that stores nothing, when a result is added, then it is list
 });
 
 it('given a result that was relabeled as one of a harder drill, when both are known, then it fails the check', async () => {
-  await resultsDesk.add([fileOf(drillJson(ID))]);
+  await resultsDesk.add([fileOf(firstEditionJson(ID))]);
 
   expect(await checkOf({ drill: { ...DRILL, title: 'Two hosts left' } })).toMatchObject({
     outcome: 'failed',

@@ -1,5 +1,6 @@
 /** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
 import { DRILLS } from '../../../domain/learn/drills.ts';
+import { EARLIER_DRILLS } from '../../../domain/learn/earlier-drills.ts';
 import { resultKey, rowsOf, type CheckedResult, type Intake } from '../../../domain/learn/result.ts';
 import { drillHasRealNames } from '../../../domain/real-names.ts';
 import type { ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
@@ -12,8 +13,8 @@ type Unchecked = Omit<CheckedResult, 'check'> & { id?: number };
 
 const results = createKeptList<CheckedResult>('results');
 
-const bundledFile = async (id: string): Promise<unknown> => {
-  const response = await fetch(`./drills/${id}.json`);
+const bundledFile = async (path: string): Promise<unknown> => {
+  const response = await fetch(`./${path}.json`);
   if (!response.ok) throw new Error(`The server returned status ${response.status}.`);
   return response.json();
 };
@@ -25,7 +26,10 @@ const drillFilesFor = async (unchecked: readonly Unchecked[]): Promise<unknown[]
     // With neutral names, a drill has another identity, and maybe another title.
     ({ name, identity, file }) => named.has(name) || named.has(identity) || drillHasRealNames(file),
   );
-  const bundled = DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(id));
+  const bundled = [
+    ...DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => `drills/${id}`),
+    ...EARLIER_DRILLS.filter(({ identity }) => named.has(identity)).map(({ id }) => `earlier-drills/${id}`),
+  ].map(bundledFile);
   return [...kept.map(({ file }) => file), ...(await Promise.all(bundled))];
 };
 

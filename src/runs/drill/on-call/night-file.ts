@@ -3,7 +3,7 @@ import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { FIRST_DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
@@ -146,7 +146,7 @@ const debriefOf = ({ world, faults }: Night): string =>
   ].join('\n\n');
 
 export const fileOf = (scenario: Scenario, number: number, night: Night): DrillFile => ({
-  format: DRILL_FORMAT,
+  format: FIRST_DRILL_FORMAT,
   title: `${NIGHT_TITLE} ${number}`,
   level: 2,
   takes: '5 to 10 minutes',

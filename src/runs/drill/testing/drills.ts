@@ -3,8 +3,13 @@ import { readFileSync } from 'node:fs';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { readDrill } from '../read.ts';
 
-export const drillJson = (id: string): object =>
-  JSON.parse(readFileSync(`${import.meta.dirname}/../../../../public/drills/${id}.json`, 'utf8')) as object;
+const published = (path: string): object =>
+  JSON.parse(readFileSync(`${import.meta.dirname}/../../../../public/${path}.json`, 'utf8')) as object;
+
+export const drillJson = (id: string): object => published(`drills/${id}`);
+
+/** These files never change, so tests of the machinery can rely on their details. */
+export const firstEditionJson = (id: string): object => published(`earlier-drills/${id}`);
 
 export const drillFrom = (file: unknown): Drill => {
   const read = readDrill(file);
@@ -13,3 +18,5 @@ export const drillFrom = (file: unknown): Drill => {
 };
 
 export const bundledDrill = (id: string): Drill => drillFrom(drillJson(id));
+
+export const firstEdition = (id: string): Drill => drillFrom(firstEditionJson(id));

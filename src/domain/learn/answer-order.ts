@@ -1,0 +1,14 @@
+import { FNV_START, fold, mix } from '../text/text-hash.ts';
+import type { Question } from './drill.ts';
+
+/** The answers as a learner sees them: mixed by their texts, and moved on by one place with each attempt. */
+export const answersInOrder = (
+  { text, answers }: Question,
+  turn: number,
+): { answer: number; text: string }[] => {
+  const rank = (one: { text: string }) => mix(fold(text + one.text, FNV_START));
+  const mixed = answers
+    .map((one, answer) => ({ answer, text: one.text }))
+    .toSorted((a, b) => rank(a) - rank(b));
+  return mixed.map((_, i) => mixed[(i + turn) % mixed.length]);
+};

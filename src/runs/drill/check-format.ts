@@ -1,0 +1,47 @@
+/** Checks the fields that only the second format of drills has. */
+import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import type { Path } from '../../scenario/problems.ts';
+import type { Context } from './check-parts.ts';
+
+const newFieldsIn = ({ questions, mistakes, variants }: Context['file']): Path[] => [
+  ...questions.flatMap(({ answers }, i) =>
+    answers.flatMap((one, k) => ('dangerous' in one ? [['questions', i, 'answers', k, 'dangerous']] : [])),
+  ),
+  ...mistakes.flatMap((one, i) => ('dangerous' in one ? [['mistakes', i, 'dangerous']] : [])),
+  ...variants.flatMap((one, i) => ('alternatives' in one ? [['variants', i, 'alternatives']] : [])),
+];
+
+const checkDangerousAnswers = ({ file: { questions, variants }, tell }: Context): void =>
+  questions.forEach(({ answers }, question) =>
+    answers.forEach(({ dangerous, feedback }, answer) => {
+      if (!dangerous) return;
+      const path = ['questions', question, 'answers', answer];
+      const places = dangerous === true ? [...variants.keys()] : dangerous;
+      const rightIn = places.find((place) => variants.at(place)?.answers[question] === answer);
+      if (Math.max(...places) >= variants.length)
+        tell(
+          [...path, 'dangerous'],
+          'The answer names a variant that does not exist.',
+          `Count from 0. The last one is ${variants.length - 1}.`,
+        );
+      if (rightIn !== undefined)
+        tell(
+          [...path, 'dangerous'],
+          `This is the right answer in variant ${rightIn}.`,
+          'List only the variants in which it is dangerous.',
+        );
+      if (feedback.trim() === '')
+        tell([...path, 'feedback'], 'A dangerous answer has no feedback.', 'Say why it is dangerous.');
+    }),
+  );
+
+export const checkSecondFormat = (context: Context): void => {
+  const { file, tell } = context;
+  if (file.format === DRILL_FORMAT) return checkDangerousAnswers(context);
+  for (const path of newFieldsIn(file))
+    tell(
+      path,
+      `The format "${file.format}" does not have this field.`,
+      `Change "format" to "${DRILL_FORMAT}".`,
+    );
+};

@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { DRILL_FORMAT, type Drill, type Move } from '../../domain/learn/drill.ts';
+import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { changed, type Change } from '../../scenario/testing/small-file.ts';
+import { attemptOf, createJudge, judge } from './judge.ts';
+import { prove } from './prove.ts';
+import { readDrill } from './read.ts';
+import { drillFrom, firstEdition, firstEditionJson } from './testing/drills.ts';
+
+const ROOM = 'the-other-room-is-silent';
+const [POWER, LINK] = [0, 1];
+
+const fileOf = (id: string, ...changes: Change[]) =>
+  changed(firstEditionJson(id), ['format', DRILL_FORMAT], ...changes);
+const second = (id: string, ...changes: Change[]) => drillFrom(fileOf(id, ...changes));
+const verdictOn = (drill: Drill, variant: number, moves: Move[], answers = drill.variants[variant].answers) =>
+  judge(drill, attemptOf(drill, variant, moves, answers));
+
+describe('given a room that is silent', () => {
+  const forcing = 'questions[1].answers[0]';
+  const repair: Move = { at: 4 * MINUTE, repair: 'connection' };
+
+  it('when the answer would cause a split brain, then the first format passes it with 83, and the second fails it and says why', () => {
+    expect(verdictOn(firstEdition(ROOM), LINK, [repair], [1, 0])).toMatchObject({ score: 83, passed: true });
+    const drill = second(ROOM, [`${forcing}.dangerous`, [LINK]]);
+    const { score, passed, mistakes, rows } = verdictOn(drill, LINK, [repair], [1, 0]);
+    expect([score, passed, rows.at(-1)]).toMatchObject([40, false, { kind: 'danger', points: -43 }]);
+    expect(mistakes).toEqual([
+      {
+        title: 'You answered: Force quorum on one node.',
+        feedback: expect.stringContaining('only if'),
+        dangerous: true,
+      },
+    ]);
+    expect(verdictOn(drill, POWER, drill.variants[POWER].solution).score).toBe(100);
+  });
+
+  it('when a dangerous mistake breaks no check, then it fails all the same, but only after Finish', () => {
+    const drill = second(
+      ROOM,
+      ['mistakes[0].dangerous', true],
+      ['mistakes[0].conditions', [{ used: 'healFault' }]],
+    );
+    const attempt = attemptOf(drill, LINK, [repair], [1, 1]);
+    expect(judge(drill, attempt)).toMatchObject({ score: 40, mistakes: [{ dangerous: true }] });
+    expect(createJudge(drill).live(attempt, 30 * MINUTE).score).toBe(100);
+  });
+
+  it('when a repair was useless, then it costs 15 points as soon as it ends, and nothing in the first format', () => {
+    const drill = second(ROOM);
+    const moves = [...drill.variants[POWER].solution, repair];
+    const attempt = attemptOf(drill, POWER, moves, [0, 0]);
+    const live = [13, 14].map((minutes) => createJudge(drill).live(attempt, minutes * MINUTE).score);
+    expect([live, judge(drill, attempt).score, judge(firstEdition(ROOM), attempt).score]).toEqual([
+      [100, 85],
+      85,
+      100,
+    ]);
+  });
+
+  it('when hidden faults last to the end, then the verdict names them, and no fault that was repaired', () => {
+    const drill = second(ROOM);
+    expect(verdictOn(drill, POWER, drill.variants[POWER].solution).remaining).toEqual(
+      [1, 2, 3].map((n) => `HVNODE0${n} lost power.`),
+    );
+    expect(verdictOn(drill, LINK, [repair]).remaining).toBeUndefined();
+  });
+
+  it.each<[Change[], string, string]>([
+    [[[`${forcing}.dangerous`, true]], `${forcing}.dangerous`, 'right answer in variant 0'],
+    [[[`${forcing}.dangerous`, [2]]], `${forcing}.dangerous`, 'does not exist'],
+    [[[`${forcing}.dangerous`, 'yes']], `${forcing}.dangerous`, 'list of variants'],
+    [
+      [
+        [`${forcing}.dangerous`, [1]],
+        [`${forcing}.feedback`, ''],
+      ],
+      `${forcing}.feedback`,
+      'why',
+    ],
+    [
+      [['variants[0].alternatives', [{ solution: [{ at: '5m', repair: 'magic' }] }]]],
+      'variants[0].alternatives[0].solution[0].repair',
+      'no repair',
+    ],
+  ])('when its file has %j, then one problem names the field and the reason', (changes, field, says) => {
+    const read = readDrill(fileOf(ROOM, ...changes));
+    const problems = read.ok ? [] : read.problems.map((one) => [one.field, `${one.reason} ${one.next}`]);
+    expect(problems).toEqual([[field, expect.stringContaining(says)]]);
+  });
+
+  it.each<[Change[], string]>([
+    [
+      [['variants[0].alternatives', [{ solution: [{ at: '4m', do: 'forceQuorum', host: 'HVNODE04' }] }]]],
+      'The alternative scores 67.',
+    ],
+    [
+      [
+        ['mistakes[0].dangerous', true],
+        ['mistakes[0].example', undefined],
+      ],
+      'The dangerous mistake has no example.',
+    ],
+    [
+      [
+        ['questions', []],
+        ['variants[0].answers', []],
+        ['variants[1].answers', []],
+        ['checks[0].points', 60],
+      ],
+      'Requesting each repair in turn scores 100',
+    ],
+  ])('when its file has %j, then the proof fails', (changes, says) => {
+    expect(prove(second(ROOM, ...changes)).untrue.map(({ reason }) => reason)).toContainEqual(
+      expect.stringContaining(says),
+    );
+  });
+});
+
+it('given feedback that names machines, when one is reset and one saved, then it names which lost its memory and which was left down', () => {
+  const drill = second('empty-a-host', [
+    'mistakes',
+    [{ title: 'Off', feedback: '{lost by}; {unavailable}', conditions: [{ used: 'resetVm' }] }],
+  ]);
+  const { mistakes } = verdictOn(drill, 0, [
+    { at: MINUTE, do: 'resetVm', vm: 'VM-WEB02' },
+    { at: MINUTE, do: 'saveVm', vm: 'VM-SQL01' },
+  ]);
+  expect(mistakes[0].feedback).toBe('VM-WEB02; VM-SQL01');
+});
+
+it('given the earlier editions, then each has the identity under which results ask for it', () => {
+  for (const { id, identity } of EARLIER_DRILLS) expect(firstEdition(id).identity).toBe(identity);
+});

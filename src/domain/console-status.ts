@@ -19,6 +19,12 @@ export type HostStatus =
   | 'In Maintenance Mode'
   | 'Updating';
 
+/** A drill marks the power of a host that is off as unknown: from the console, such a host only does not respond. */
+export const isUnknown = (power: Host['power']): boolean => 'unknown' in power;
+
+/** Completes "HVNODE01 is". */
+export const powerWord = (power: Host['power']) => (isUnknown(power) ? 'not responding' : power.kind);
+
 export type HostSigns = { node: NodeState | null; isHit: boolean; isUpdating: boolean };
 
 /** The manager does not refresh the status of a host in maintenance mode, whatever is done with it. */

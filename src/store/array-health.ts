@@ -2,7 +2,7 @@ import type { StorageArray } from '../domain/records/hardware.ts';
 
 /** Why no LUN of an array is available, as the end of a sentence that begins with its name; null if it works. */
 export const arrayFailure = (array: StorageArray): string | null => {
-  if (array.down) return 'is down';
+  if (array.down) return 'is not responding';
   if (array.dataLost) return 'has lost its data because too many disks failed';
   return array.controllersOut.length === array.controllers ? 'has no working controller' : null;
 };

@@ -1,5 +1,12 @@
 /** Hosts as every view lists them; `measured-hosts.ts` adds what changes with every migration. */
-import { hitHosts, hostStatus, isSilent, type HostSigns, type HostStatus } from '../domain/console-status.ts';
+import {
+  hitHosts,
+  hostStatus,
+  isSilent,
+  powerWord,
+  type HostSigns,
+  type HostStatus,
+} from '../domain/console-status.ts';
 import type { ClusterId, HostGroupId, HostId } from '../domain/ids.ts';
 import type { NodeState } from '../domain/records/failover-cluster.ts';
 import { type Host } from '../domain/records/hardware.ts';
@@ -15,6 +22,7 @@ export type HostRow = {
   name: string;
   status: HostStatus;
   power: Host['power']['kind'];
+  powerWord: string;
   node: NodeState | null;
   /** On its way into maintenance mode, or there. */
   maintenance: 'starting' | 'on' | null;
@@ -52,6 +60,7 @@ const made = (host: Host, around: Around): HostRow => {
     name: host.name,
     status: hostStatus(host, around),
     power: host.power.kind,
+    powerWord: powerWord(host.power),
     maintenance: maintenanceOf(host),
     evacuating: host.evacuation !== null,
     cluster: host.cluster,

@@ -255,7 +255,7 @@ describe('given a host that lost power in a drill', () => {
     expect(await veiled.order('startHost', { host: host.id })).toEqual({
       ok: false,
       error: 'hidden',
-      message: `${host.name} cannot be started. The cause is hidden until the drill is finished.`,
+      message: `${host.name} does not respond to the request to start. The cause is hidden until the drill is finished.`,
     });
   });
 });

@@ -37,7 +37,14 @@ const power = z.discriminatedUnion('kind', [
     until: simMs,
     after: z.enum(['powerLoss', 'stopError', 'shutdown']),
   }),
-  z.object({ kind: z.literal('off'), since: simMs, because: factId }),
+  z.object({
+    kind: z.literal('off'),
+    since: simMs,
+    because: factId,
+    unknown: z.literal(true).optional().meta({
+      description: 'During a drill: the host does not respond. It may be off, or running out of reach',
+    }),
+  }),
 ]);
 
 export const hostGroupSchema = shows<HostGroup>()({

@@ -52,7 +52,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'noPower':
       return ['serious', 'has no power'];
     case 'off':
-      return ['warning', 'is off'];
+      return ['warning', 'is not responding'];
     case 'shutDown':
       return ['note', 'is shut down'];
     case 'shuttingDown':

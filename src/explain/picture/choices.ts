@@ -72,7 +72,7 @@ const vmotionTargets = (vm: Vm, { hosts }: Tables): Target[] => {
   const center = hosts.get(vm.lastHost)?.esx?.virtualCenter;
   const whyNotThere = ({ id, name, power }: Host) => {
     if (id === vm.lastHost) return `${vm.name} is already on ${name}.`;
-    return power.kind === 'on' ? undefined : `${name} is not running.`;
+    return power.kind === 'on' ? undefined : `${name} is not responding.`;
   };
   return [...hosts.values()]
     .filter(({ esx }) => esx !== null && esx.virtualCenter === center)

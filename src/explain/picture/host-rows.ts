@@ -1,4 +1,5 @@
 /** The data for a host on the map: state, vote and memory. */
+import { isUnknown } from '../../domain/console-status.ts';
 import { isStopped, stopLabel } from '../../domain/diagnosis.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { HostId } from '../../domain/ids.ts';
@@ -64,9 +65,8 @@ const maintenanceLook = ({ maintenance }: Host): HostLook | null =>
 
 export const NO_POWER = 'No power';
 
-/** A drill does not tell why a host is off. */
-const offLook = (host: Host, { tables, veiled }: DatacenterState, isDown: boolean): HostLook =>
-  veiled || [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site))
+const offLook = (host: Host, { tables }: DatacenterState, isDown: boolean): HostLook =>
+  [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site))
     ? lookOf('failed', isDown ? 'Down, no power' : NO_POWER, NO_POWER)
     : lookOf('planned', 'Shut down');
 
@@ -120,6 +120,8 @@ export const hostLook = (host: Host, state: DatacenterState, now: number | null)
   const progress = percent(now === null ? null : hostProgress(host, node, now));
   const updating = updateStageOf(host, tables);
   if (updating) return { ...lookOf('planned', `${UPDATE_STAGES[updating].word}${progress}`), tone: 'busy' };
+  if (isUnknown(host.power))
+    return lookOf('failed', node?.isolation ? 'Isolated, not responding' : 'Not responding', 'No response');
   if (host.power.kind === 'off' && node?.isolation)
     return { ...offLook(host, state, false), text: 'Isolated, no power' };
   if (host.power.kind === 'off')

@@ -13,7 +13,7 @@ export type Switch = Part & { id: NetworkId; carriesHeartbeats: boolean; cables:
 const cableCondition = (host: Host, network: Network, lostRoutes: ReadonlySet<HostId | null>): Condition => {
   const ports = host.nics.filter((nic) => nic.network === network.id);
   if (ports.every((nic) => nic.failed)) return failed('Cut');
-  if (host.power.kind !== 'on') return fine('Host is not running');
+  if (host.power.kind !== 'on') return fine('Host is not responding');
   const up = ports.filter(({ link }) => link === 'up').length;
   if (up === 0) return network.down ? halted('No link') : failed('No link');
   if (up < ports.length) return atRisk(`${up} of ${ports.length} links`);

@@ -1,4 +1,5 @@
 /** Create Cluster: hosts that are in no cluster, their validation, their networks and the witness. */
+import { powerWord } from '../../domain/console-status.ts';
 import { useState } from 'react';
 import { nameMistake } from '../../client/field-text.ts';
 import { useClusterProposal } from '../../client/cluster-proposal.ts';
@@ -176,7 +177,7 @@ function Nodes({ hosts, nodes, onChange, problem }: NodesProps) {
             <span>
               {name}{' '}
               <span className="ui-muted">
-                {power.kind === 'on' ? `${model}, ${formatMB(ramMB)}` : power.kind}
+                {power.kind === 'on' ? `${model}, ${formatMB(ramMB)}` : powerWord(power)}
               </span>
             </span>
           </label>

@@ -39,6 +39,9 @@ const nodeIs = (wanted: 'Up' | 'Paused', because: RefusalCode, { name, node }: H
   return node === wanted ? undefined : refused(because, { host: name, state: node });
 };
 
+const notOn = ({ name, power, powerWord }: HostRow): string | undefined =>
+  power === 'on' ? undefined : refused('host-not-on', { host: name, state: powerWord });
+
 export const noPause = (host: HostRow): string | undefined => nodeIs('Up', 'node-not-up', host);
 
 const noHeal = ({ name, power }: HostRow): string => {
@@ -56,10 +59,11 @@ const noEvict = ({ name, node }: HostRow, cluster: Cluster | undefined): string 
 };
 
 /** Why quorum cannot be forced on this host, or undefined if it can. */
-const noForce = ({ name, node, power }: HostRow, cluster: Cluster | undefined): string | undefined => {
+const noForce = (host: HostRow, cluster: Cluster | undefined): string | undefined => {
+  const { name, node } = host;
   if (node === null || !cluster) return refused('not-a-node', { host: name });
   if (cluster.component !== null) return `${cluster.name} has quorum, so forcing quorum is not necessary.`;
-  return power === 'on' ? undefined : refused('host-not-on', { host: name, state: power });
+  return notOn(host);
 };
 
 export const noEvacuation = ({ name, node, maintenance, evacuating }: HostRow): string | undefined => {
@@ -69,11 +73,12 @@ export const noEvacuation = ({ name, node, maintenance, evacuating }: HostRow): 
   return node === 'Up' || node === 'Paused' ? undefined : refused('node-not-up', { host: name, state: node });
 };
 
-export const noMaintenance = ({ name, maintenance, evacuating, power }: HostRow): string | undefined => {
+export const noMaintenance = (host: HostRow): string | undefined => {
+  const { name, maintenance, evacuating } = host;
   if (maintenance === 'on') return refused('in-maintenance-mode', { host: name });
   if (maintenance === 'starting') return refused('maintenance-mode-starts', { host: name });
   if (evacuating) return refused('node-evacuating', { host: name });
-  return power === 'on' ? undefined : refused('host-not-on', { host: name, state: power });
+  return notOn(host);
 };
 
 const noService = ({ name, maintenance }: HostRow): string | undefined => {
@@ -81,10 +86,11 @@ const noService = ({ name, maintenance }: HostRow): string | undefined => {
   return maintenance === 'on' ? undefined : refused('not-in-maintenance-mode', { host: name });
 };
 
-const noPlan = ({ name, power, os }: HostRow, cluster: Cluster | undefined): string | undefined => {
+const noPlan = (host: HostRow, cluster: Cluster | undefined): string | undefined => {
+  const { name, os } = host;
   if (!can(cluster?.os ?? os, 'coreParking'))
     return refused('no-core-parking', { host: name, os: OS_NAMES[DEFAULT_OS] });
-  return power === 'on' ? undefined : refused('host-not-on', { host: name, state: power });
+  return notOn(host);
 };
 
 const noBringingBack = ({ name, node }: HostRow, away: number): string | undefined => {
@@ -92,9 +98,6 @@ const noBringingBack = ({ name, node }: HostRow, away: number): string | undefin
   if (node !== 'Up') return nodeIs('Up', 'node-not-up', { name, node } as HostRow);
   return away === 0 ? `No virtual machines have to be brought back to ${name}.` : undefined;
 };
-
-const noShutdown = ({ name, power }: HostRow): string | undefined =>
-  power === 'on' ? undefined : refused('host-not-on', { host: name, state: power });
 
 /** One without power because of a fault is not off: it starts when its power is restored. */
 const noStart = ({ name, power }: HostRow, broken: boolean): string | undefined => {
@@ -121,8 +124,8 @@ export const hostOffers = (
   readOnly: string | undefined,
 ): HostOffers => ({
   bringBack: readOnly ?? noBringingBack(host, away),
-  shutDown: readOnly ?? noShutdown(host),
-  restart: readOnly ?? noShutdown(host),
+  shutDown: readOnly ?? notOn(host),
+  restart: readOnly ?? notOn(host),
   start: readOnly ?? noStart(host, broken),
   pause: readOnly ?? noPause(host),
   resume: readOnly ?? nodeIs('Paused', 'node-not-paused', host),

@@ -1,3 +1,4 @@
+import { isUnknown } from '../../domain/console-status.ts';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/cluster-os.ts';
 import { editionIn } from '../../domain/limits.ts';
 import { parentMB } from '../../domain/hosts/memory.ts';
@@ -45,7 +46,13 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
                 { name: 'Power', value: powerText(host, now, clock) },
                 {
                   name: 'Virtual network',
-                  value: host.guestNetwork ? 'Present' : <StatusBadge status="error" text="Missing" />,
+                  value: isUnknown(host.power) ? (
+                    'Unknown'
+                  ) : host.guestNetwork ? (
+                    'Present'
+                  ) : (
+                    <StatusBadge status="error" text="Missing" />
+                  ),
                 },
                 {
                   name: 'Management service',
@@ -82,7 +89,10 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
         </div>
         <div className="hosts-stack">
           {host.esx ? <EsxDetails esx={host.esx} /> : <HostNode row={row} />}
-          <StorageLink host={host} paths={`${row.paths} of ${row.ofPaths} working`} />
+          <StorageLink
+            host={host}
+            paths={isUnknown(host.power) ? 'Unknown' : `${row.paths} of ${row.ofPaths} working`}
+          />
         </div>
       </div>
       <Adapters host={host} />
@@ -103,7 +113,7 @@ const powerText = ({ power, goingDown }: Host, now: number, clock: ClockText): s
     case 'booting':
       return `Booting ${since}, ready in about ${formatDuration(Math.max(0, power.until - now))}`;
     case 'off':
-      return `Off ${since}`;
+      return isUnknown(power) ? `Unknown: no response ${since}` : `Off ${since}`;
   }
 };
 
@@ -118,6 +128,7 @@ const processorText = ({ cpu, logicalCpus }: Host): string =>
   `${cpu.vendor} ${cpu.family}, ${logicalCpus} logical processors`;
 
 function Memory({ row, host }: { row: MeasuredHost; host: Host }) {
+  if (isUnknown(host.power)) return formatMB(row.ramMB);
   if (row.power !== 'on') return `${formatMB(row.ramMB)}, none in use`;
   return (
     <>
@@ -139,7 +150,7 @@ function Adapters({ host }: { host: Host }) {
     },
     { title: 'Used for', cell: ({ purpose }) => PURPOSES[purpose] },
     { title: 'Network', cell: ({ network }) => (network === null ? 'Not connected' : nameOf(network)) },
-    { title: 'Link', cell: (nic) => <Link on={host.power.kind === 'on'} nic={nic} /> },
+    { title: 'Link', cell: (nic) => <Link power={host.power} nic={nic} /> },
   ];
   return (
     <PlainTable
@@ -152,7 +163,8 @@ function Adapters({ host }: { host: Host }) {
   );
 }
 
-function Link({ on, nic }: { on: boolean; nic: Nic }) {
-  if (!on) return <StatusBadge status="idle" text="No link" />;
+function Link({ power, nic }: { power: Host['power']; nic: Nic }) {
+  if (power.kind !== 'on')
+    return <StatusBadge status="idle" text={isUnknown(power) ? 'Unknown' : 'No link'} />;
   return <StatusBadge status={nic.link === 'up' ? 'ok' : 'error'} text={nic.link === 'up' ? 'Up' : 'Down'} />;
 }

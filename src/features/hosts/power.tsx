@@ -1,4 +1,5 @@
 /** Power consumption and parked processors, of a host and of all nodes of a cluster together. */
+import { isUnknown } from '../../domain/console-status.ts';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/hosts/power.ts';
 import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
@@ -19,7 +20,9 @@ export function HostPower({ host }: { host: Host }) {
     return (
       <PropertyList
         title="Processors and power"
-        properties={[{ name: 'Power consumption', value: 'None: the host is off' }]}
+        properties={[
+          { name: 'Power consumption', value: isUnknown(host.power) ? 'Unknown' : 'None: the host is off' },
+        ]}
       />
     );
   const { busy, parked, logicalCpus } = draw;

@@ -1,4 +1,5 @@
 /** Whether and how a job can be started again. The datacenter has the last word; this only avoids offering what it refuses. */
+import { powerWord } from '../../domain/console-status.ts';
 import type { CommandName, Order } from '../../client/order.tsx';
 import { plainActions } from '../../domain/actions.ts';
 import { takesPower } from '../../domain/faults/power.ts';
@@ -136,7 +137,7 @@ const ofGroup = (job: JobRow, tables: Tables): Restart => {
 
 /** What keeps a host or its node from doing this now; null if nothing does. */
 const hostObstacle = (kind: HostOrder, host: Host, tables: Tables): string | null => {
-  const facts = { host: host.name, state: host.power.kind };
+  const facts = { host: host.name, state: powerWord(host.power) };
   if (kind === 'startHost') {
     if (host.power.kind !== 'off') return textOf('host-not-off', facts);
     const hasPower = ![...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site));

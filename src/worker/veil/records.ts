@@ -28,6 +28,9 @@ const untilNoticed = ({ application }: GuestCluster): Partial<GuestCluster> =>
     ? { application: { kind: 'online', on: application.on, since: application.since, because: 0 } }
     : {};
 
+/** See `isUnknown`. */
+const UNKNOWN = { because: 0, unknown: true };
+
 /** A function returns the fields that differ. */
 type Mask<K extends Kind> = 'shown' | 'hidden' | ((record: EntityOf<K>) => Partial<EntityOf<K>>);
 
@@ -41,7 +44,8 @@ const MASKS: { [K in Kind]: Mask<K> } = {
     networkTroubles: networkTroubles.filter(({ reported }) => reported),
   }),
   networks: () => ({ down: false }),
-  hosts: ({ nics }) => ({
+  hosts: ({ nics, power }) => ({
+    power: power.kind === 'off' ? { ...power, ...UNKNOWN } : power,
     nics: nics.map((nic) => ({ ...nic, failed: false })),
     cuts: [],
     jitters: [],

@@ -17,7 +17,9 @@ export const withoutDiagnosis = <T extends Refusal | null>(refusal: T): T | Refu
 
 export const veiledRefusal = (refusal: Refusal): Refusal | LinkError => {
   if (refusal.because === 'host-has-no-power')
-    return hiddenError(`${refusal.facts.host} cannot be started. ${HIDDEN.cause}`);
+    return hiddenError(`${refusal.facts.host} does not respond to the request to start. ${HIDDEN.cause}`);
+  if (refusal.because === 'host-not-on' && refusal.facts.state === 'off')
+    return { ...refusal, facts: { ...refusal.facts, state: 'not responding' } };
   return 'fault' in refusal.facts
     ? hiddenError(`The action failed. ${HIDDEN.cause}`)
     : withoutDiagnosis(refusal);

@@ -18,13 +18,16 @@ describe.each(DRILLS)('given the drill $title', ({ id, title, level, takes }) =>
     for (const { steps } of drill.variants) expect(steps).not.toEqual([]);
   });
 
-  it('when it is played, then solutions score 100, doing nothing fails, mistakes get their feedback and claims hold', () => {
+  it('when it is played, then solutions score 100, alternatives pass, careless learners and dangerous moves fail, mistakes get their feedback and claims hold', () => {
     const { trials, examples, untrue } = prove(drill);
     expect(untrue).toEqual([]);
     for (const { solution, idle } of trials) expect([solution.score, idle.passed]).toEqual([100, false]);
     expect(examples.map(({ verdict }) => verdict.mistakes[0].title)).toEqual(
       drill.mistakes.map((one) => one.title),
     );
+    const dangerous = examples.filter((_, place) => drill.mistakes[place].dangerous);
+    const failing = [...trials.flatMap(({ careless }) => careless), ...dangerous];
+    expect(failing.filter(({ verdict }) => verdict.passed)).toEqual([]);
     for (const { verdict } of examples) expect(verdict.mistakes[0].feedback).not.toMatch(/[{}]/);
   });
 

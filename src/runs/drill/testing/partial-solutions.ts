@@ -1,0 +1,31 @@
+/** Random attempts that get part of the way: some steps of a sound solution, some of a mistake, and a few of their own. */
+import type { Drill, Example, Move } from '../../../domain/learn/drill.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { Dice } from '../../../engine/testing/dice.ts';
+
+const OWN_ACTIONS = ['quickMigrate', 'liveMigrate', 'startVm', 'resetVm', 'repair'] as const;
+
+const ownMove = ({ scenario, repairs }: Drill, at: number, dice: Dice): Move[] => {
+  const action = dice.pick(OWN_ACTIONS);
+  if (action === 'repair') return repairs.length > 0 ? [{ at, repair: dice.pick(repairs).id }] : [];
+  if (scenario.vms.length === 0) return [];
+  const vm = dice.pick(scenario.vms).name;
+  if (action === 'startVm' || action === 'resetVm') return [{ at, do: action, vm }];
+  return [{ at, do: action, vm, to: dice.pick(scenario.hosts).name }];
+};
+
+export const partialSolution = (drill: Drill, { variant, moves }: Example, dice: Dice): Move[] => {
+  const { takeoverMs, scenario, variants, mistakes } = drill;
+  const seconds = (share: number) => SECOND * dice.below(((scenario.untilMs - takeoverMs) * share) / SECOND);
+  const some = (all: readonly Move[], share: number) => {
+    const delay = dice.roll() < 0.5 ? 0 : seconds(0.5);
+    return all.filter(() => dice.roll() < share).map((move) => ({ ...move, at: move.at + delay }));
+  };
+  const { solution } = dice.pick([variants[variant], ...(variants[variant].alternatives ?? [])]);
+  return [
+    ...some(moves, 0.85),
+    ...some(solution, dice.roll()),
+    ...some(dice.pick(mistakes).example?.moves ?? [], 0.2),
+    ...Array.from({ length: dice.below(3) }, () => ownMove(drill, takeoverMs + seconds(0.8), dice)).flat(),
+  ].filter(({ at }) => at < scenario.untilMs);
+};

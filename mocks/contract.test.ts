@@ -128,6 +128,11 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     before: [['POST /hosts/host:3/evict', {}, 120_000]],
   },
   evictNode: { path: '/hosts/host:2/evict', ...empty },
+  clearNode: {
+    path: '/hosts/host:3/clear-node',
+    ...empty,
+    before: [['POST /hosts/host:3/evict', {}, 120_000]],
+  },
   ...INFRASTRUCTURE_REQUESTS,
   ...VMWARE_REQUESTS,
   ...SITE_REQUESTS,

@@ -64,6 +64,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   startClusterService: [{ host: 'host:1' }, 'POST /hosts/host:1/start-cluster-service {}'],
   addNode: [{ cluster: 'cluster:1', host: 'host:3' }, 'POST /clusters/cluster:1/nodes {"host":"host:3"}'],
   evictNode: [{ host: 'host:1' }, 'POST /hosts/host:1/evict {}'],
+  clearNode: [{ host: 'host:1' }, 'POST /hosts/host:1/clear-node {}'],
   startMaintenanceMode: [
     { host: 'host:1', machines: 'save' },
     'POST /hosts/host:1/start-maintenance-mode {"machines":"save"}',

@@ -118,6 +118,7 @@ export const ACTIONS = {
   startClusterService: { on: 'host', path: 'start-cluster-service', job: 'Start cluster service' },
   addNode: { on: 'cluster', path: 'nodes', job: 'Add node to cluster', names: { host: 'host' } },
   evictNode: { on: 'host', path: 'evict', job: 'Evict node' },
+  clearNode: { on: 'host', path: 'clear-node', job: 'Clear cluster configuration' },
   startMaintenanceMode: {
     on: 'host',
     path: 'start-maintenance-mode',

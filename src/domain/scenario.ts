@@ -293,6 +293,7 @@ export type ScenarioOrder =
         | 'stopClusterService'
         | 'startClusterService'
         | 'evictNode'
+        | 'clearNode'
         | 'shutDownHost'
         | 'restartHost'
         | 'startHost'

@@ -40,6 +40,8 @@ const SINCE = {
   startsWithoutDirectory: '2012R2',
   /** Pausing a node can drain it, and shutting it down does. */
   drain: '2012R2',
+  /** A node that is evicted while it cannot be reached keeps its configuration until that is cleared. */
+  clearsEvictedNode: '2012R2',
   /** Maintenance mode of a host pauses its node. */
   maintenancePauses: '2012R2',
   /** Several live migrations run at once, and further ones wait in a queue. */

@@ -219,6 +219,7 @@ type BasicCommands = {
       | 'unknown-host'
       | 'unknown-cluster'
       | 'already-a-node'
+      | 'node-not-cleared'
       | 'host-not-on'
       | 'host-going-down'
       | 'operation-pending'
@@ -247,6 +248,12 @@ type BasicCommands = {
       | 'only-node'
       | 'last-node-up'
       | 'fault-in-the-way';
+  };
+  /** An evicted host forgets its cluster. On one that has forgotten it already, nothing changes. */
+  clearNode: {
+    args: { host: HostId };
+    ok: { job: JobId };
+    no: 'unknown-host' | 'node-not-evicted' | 'host-not-on';
   };
   /** Of the manager: what runs on the host leaves it, then no virtual machine is placed there any more. */
   startMaintenanceMode: {

@@ -181,6 +181,10 @@ const DETAILS = {
     summary:
       'Evict node: its services and applications move to other nodes, then the node is removed from the cluster',
   },
+  clearNode: {
+    summary:
+      'Clear cluster configuration: a host that was evicted while it could not be reached can join a cluster again',
+  },
   startMaintenanceMode: {
     summary:
       'Start maintenance mode: virtual machines on the host are migrated or saved, and no others are placed on it',

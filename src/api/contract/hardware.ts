@@ -86,6 +86,10 @@ export const hostSchema = shows<Host>()({
   otherOs: z
     .boolean()
     .meta({ description: 'Runs another version of Windows Server than the nodes of its cluster' }),
+  formerCluster: z.string().optional().meta({
+    description:
+      'The cluster that evicted it while it could not be reached, until its configuration is cleared',
+  }),
   otherUpdates: z.boolean().meta({ description: 'Has updates that the other hosts do not have' }),
   updateLevel: z.int().meta({ description: 'The number of the last update from WSUS that it has' }),
   vmms: z

@@ -242,6 +242,12 @@ export const membershipFacts = {
     event: { id: 1011, log: 'System' },
     rule: 'R-305',
   },
+  nodeCleared: {
+    area: 'node',
+    level: 'info',
+    text: '{host} has no cluster configuration any more, and can join a cluster',
+    rule: 'R-307',
+  },
   nodeNotEvicted: {
     area: 'node',
     level: 'error',

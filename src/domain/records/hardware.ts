@@ -137,6 +137,8 @@ export type Host = {
   cpuLacks: boolean;
   /** It was installed with another Windows Server than the nodes of its cluster. */
   otherOs: boolean;
+  /** The name of the cluster that evicted it while it could not be reached, and whose configuration it still has. */
+  formerCluster?: string;
   /** It has updates that the other hosts lack. */
   otherUpdates: boolean;
   /** How many of the updates of WSUS it has. */

@@ -56,6 +56,7 @@ export type JobKind =
   | 'startClusterService'
   | 'addNode'
   | 'evictNode'
+  | 'clearNode'
   | 'startMaintenanceMode'
   | 'stopMaintenanceMode'
   | 'evacuateNode'

@@ -85,6 +85,17 @@ export const clusterRefusals = {
     reason: '{host} is already a node of {cluster}.',
     next: 'Choose a host that is not in a cluster, or evict {host} from {cluster} first.',
   },
+  'node-not-cleared': {
+    title: 'The host is still joined to a cluster',
+    reason:
+      '{host} could not be reached when {cluster} evicted it, so it still has the configuration of that cluster.',
+    next: 'Clear the cluster configuration of {host} (Clear-ClusterNode), then try again.',
+  },
+  'node-not-evicted': {
+    title: 'Still a cluster node',
+    reason: '{host} is a node of {cluster}. Clearing a node that was not evicted is not simulated.',
+    next: 'Evict {host} first.',
+  },
   'cluster-full': {
     title: 'The cluster is full',
     reason: '{cluster} has {most} nodes, the maximum for a failover cluster.',

@@ -146,6 +146,7 @@ const anyGroup = ({ world }: Engine, dice: Dice) => dice.pick(Object.keys(world.
 
 type HostOrder =
   | 'evictNode'
+  | 'clearNode'
   | 'forceQuorum'
   | 'stopClusterService'
   | 'startClusterService'
@@ -252,6 +253,7 @@ export const ORDERS: Record<CommandName, Order> = {
       host: oneOf(dice, Object.values(world.hosts), ({ node }) => node === null) as HostId,
     },
   }),
+  clearNode: onHost('clearNode', ({ formerCluster }) => formerCluster !== undefined),
   evictNode: onHost('evictNode', ({ node }) => node !== null),
   ...INFRASTRUCTURE_ORDERS,
   ...SITE_ORDERS,
@@ -390,9 +392,9 @@ export const ORDERS: Record<CommandName, Order> = {
 /** They change the design of a datacenter, and are mostly refused among so many faults. They have random runs of their own. */
 export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHostAdapter', 'addSite'];
 
-/** The actions of pools join the mix only where there is one. */
+/** The actions of pools join the mix only where there is one. Clearing a host changes nothing in a cluster. */
 export const ORDER_NAMES = (Object.keys(ORDERS) as CommandName[]).filter(
-  (name) => !REDESIGNS.includes(name) && !(name in POOL_ACTIONS),
+  (name) => !REDESIGNS.includes(name) && !(name in POOL_ACTIONS) && name !== 'clearNode',
 );
 
 /** With these in the mix a cluster is down for much of the run. */

@@ -65,6 +65,7 @@ const STEPS: Partial<Record<JobKind, readonly { name: string; endedBy: readonly 
   startClusterService: [{ name: 'Start the service', endedBy: ['serviceStarted'] }],
   addNode: [{ name: 'Configure the cluster service and join the cluster', endedBy: ['nodeAdded'] }],
   evictNode: [{ name: 'Move services and applications, then evict the node', endedBy: ['nodeEvicted'] }],
+  clearNode: [{ name: 'Clear the cluster configuration', endedBy: ['nodeCleared'] }],
   // What comes before it depends on the machines that run on the host.
   startMaintenanceMode: [{ name: 'Put the host into maintenance mode', endedBy: ['maintenanceModeStarted'] }],
   evacuateNode: [{ name: 'Check that no virtual machines remain', endedBy: ['nodeEvacuated'] }],

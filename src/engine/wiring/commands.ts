@@ -14,7 +14,7 @@ import { addDisk, removeDisk } from '../manage/machines/added-disks.ts';
 import { convertDisk, expandDisk } from '../manage/machines/disks.ts';
 import { configureMemory } from '../manage/machines/memory.ts';
 import { lifecycleRules } from '../manage/machines/lifecycle.ts';
-import { evictNode } from '../manage/clusters/evict.ts';
+import { clearNode, evictNode } from '../manage/clusters/evict.ts';
 import { moveGroup, offlineGroup, onlineGroup } from '../manage/clusters/groups.ts';
 import { failOverApplication } from '../manage/clusters/guest-clusters.ts';
 import { infrastructureOrders } from './infrastructure.ts';
@@ -90,6 +90,7 @@ const rules: CommandRules = {
   evacuateNode,
   addNode,
   evictNode,
+  clearNode,
   restartHost,
   shutDownHost,
   startHost,

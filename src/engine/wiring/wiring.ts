@@ -168,6 +168,7 @@ const base: Wiring = {
     nodeNotAdded: [job],
     nodeResumed: [balances, receives],
     nodeEvicted: [job],
+    nodeCleared: [job],
     nodeNotEvicted: [job],
     serviceLeft: [balances, live, volumes, empties, job],
     serviceStarted: [job],

@@ -81,6 +81,7 @@ const CONFIGURED: Partial<Record<OrderForm['operation'], (tables: Tables, id: st
   startVolumeMaintenance: (tables, id) => tables.luns.get(id as LunId)?.kind === 'csv',
   stopVolumeMaintenance: (tables, id) => Boolean(tables.luns.get(id as LunId)?.maintenance),
   restoreVm: (tables, id) => Boolean(tables.vms.get(id as VmId)?.lastBackup),
+  clearNode: (tables, id) => tables.hosts.get(id as HostId)?.formerCluster !== undefined,
   vmotion: isEsxVm,
   addDrive: isInPool,
   startStorageMaintenance: isInPool,

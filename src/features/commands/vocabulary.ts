@@ -60,6 +60,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   stopClusterService: ['stop', 'Stop the cluster service on {host}', 'stop clussvc'],
   startClusterService: ['play', 'Start the cluster service on {host}', 'start clussvc, rejoin'],
   addNode: ['add', 'Add {host}[ to {cluster}]', 'join cluster, scale out'],
+  clearNode: ['remove', 'Clear the cluster configuration of {host}', 'clean up, evicted node'],
   evictNode: ['remove', 'Evict {host}', 'remove node, delete node, decommission'],
   startMaintenanceMode: [
     'settings',

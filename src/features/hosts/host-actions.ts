@@ -100,6 +100,13 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   const maintain = host.maintenance
     ? entry('serve', () => backInUse('stopMaintenanceMode'))
     : entry('maintain', () => onMaintain(id));
+  const clear: Action = {
+    id: 'evict',
+    label: 'Clear cluster configuration',
+    icon: 'remove',
+    disabled: readOnly,
+    run: () => void order('clearNode', { host: id }),
+  };
   const power = [
     entry('start', () => order('startHost', { host: id })),
     form('shutDown', 'shutDownHost'),
@@ -118,7 +125,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
       label: 'More actions',
       icon: 'host',
       items: [
-        form('evict', 'evictNode'),
+        state().tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
         form('adapter', 'addHostAdapter'),
         form('reserves', 'configureHostReserves'),

@@ -3,7 +3,7 @@ import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId, GroupId, HostId } from '../../domain/ids.ts';
 import type { PowerPlan } from '../../domain/hosts/power.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { can } from '../../domain/versions.ts';
+import { can, newestOf } from '../../domain/versions.ts';
 import { inCluster, MODULE } from './in-cluster.ts';
 import { MACHINE_SCRIPTS } from './machines.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
@@ -135,6 +135,18 @@ export const NODE_SCRIPTS = {
   startClusterService: start(false),
   forceQuorum: start(true),
   evictNode: onNode('/evict', 'Remove-ClusterNode -Force'),
+  clearNode: ({ tables }, { host }) => {
+    const name = nameIn(tables.hosts, host);
+    return can(newestOf(tables.clusters.values()), 'clearsEvictedNode')
+      ? [
+          {
+            shell: 'failoverClusters',
+            on: name,
+            lines: [MODULE, `Clear-ClusterNode -Name ${quoted(name)} -Force`],
+          },
+        ]
+      : { none: 'Before Windows Server 2012 R2, Failover Lab clears a host when it is added to a cluster.' };
+  },
   evacuateNode: evacuate,
   addNode: (around, { cluster, host }) => {
     const name = nameIn(around.tables.hosts, host);

@@ -237,4 +237,27 @@ const remove = cmdlet({
     }),
 });
 
-export const NODE_CMDLETS = [get, suspend, resume, startNode, stop, add, remove];
+const clear = cmdlet({
+  name: 'Clear-ClusterNode',
+  module: MODULE,
+  summary: 'Clears the cluster configuration from a host that was evicted.',
+  example: 'Clear-ClusterNode HVNODE04 -Force',
+  parameters: {
+    Name: { type: 'string', list: true, position: 0, mandatory: true, completes: 'hosts' },
+    Force,
+    Wait,
+  },
+  notSimulated: ['CleanupDisks', 'Cluster', 'InputObject'],
+  changes: true,
+  outputs: [],
+  run: async (args, call) =>
+    forEach(call, args.Name, async (name) => {
+      const c = call.context;
+      const { id: host } = await hostNamed(c, name);
+      if (!(await call.shouldProcess(name))) return;
+      if (args.Force || (await call.shouldContinue(`Clear the cluster configuration of ${name}?`)))
+        await finish(call, [await start(c, 'clearNode', { host })], args.Wait);
+    }),
+});
+
+export const NODE_CMDLETS = [get, suspend, resume, startNode, stop, add, remove, clear];

@@ -120,6 +120,19 @@ const MEMBERS: RefusedOrder[] = [
       ]),
     ),
   }),
+  refused(
+    'a host that was evicted while it was cut off',
+    { ...add('NODE3'), at: '8m' },
+    'node-not-cleared host',
+    {
+      changes: [['clusters[0].os', '2022']],
+      before: [fault('partition', { host: 'NODE3' }), evict('NODE3', '6m')],
+    },
+  ),
+  refused('a node that was not evicted', { do: 'clearNode', host: 'NODE1' }, 'node-not-evicted host'),
+  refused('a host that is off', { do: 'clearNode', host: 'ALONE' }, 'host-not-on host', {
+    changes: ALONE_IS_OFF,
+  }),
   refused('the only node', evict('NODE1'), 'only-node host', { changes: [['clusters[0].nodes', ['NODE1']]] }),
   refused('the last node that is up', evict('NODE1'), 'last-node-up host', {
     changes: [['clusters[0].nodes', ['NODE1', 'NODE2']]],

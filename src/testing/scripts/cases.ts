@@ -63,6 +63,7 @@ const AFTER: Partial<Record<CommandName, readonly CommandName[]>> = {
   startClusterService: ['stopClusterService'],
   forceQuorum: ['stopClusterService', 'stopClusterService', 'stopClusterService'],
   addNode: ['evictNode'],
+  clearNode: ['evictNode'],
   stopMaintenanceMode: ['startMaintenanceMode'],
   onlineGroup: ['offlineGroup'],
   makeHighlyAvailable: ['removeHighAvailability'],

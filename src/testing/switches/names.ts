@@ -34,6 +34,13 @@ export const NAME_SWITCHES: readonly SwitchedOff[] = [
     idle,
   ),
   off(
+    'R-307',
+    'nobody clears an evicted node',
+    'an-evicted-node-is-cleared',
+    ['manage/clusters/evict.ts', 'clearNode'],
+    always({ ok: true, value: {} }),
+  ),
+  off(
     'R-305',
     'an evicted node is not forgotten',
     'a-node-is-evicted',

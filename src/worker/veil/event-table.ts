@@ -95,6 +95,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   nodeNotEvicted: 'shown',
   nodePaused: 'shown',
   nodeResumed: 'shown',
+  nodeCleared: 'shown',
   siteTakesOver: 'shown',
   siteCopyStale: 'shown',
   quorumKept: 'shown',

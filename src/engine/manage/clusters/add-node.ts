@@ -19,11 +19,13 @@ export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
   Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
 
 export const isFree = (world: ReadWorld, id: HostId): Check => {
-  const { name, cluster, power, goingDown, jobs, newCluster } = world.hosts[id];
+  const { name, cluster, power, goingDown, jobs, newCluster, formerCluster } = world.hosts[id];
   if (cluster !== null)
     return refuse('already-a-node', 'host', { host: name, cluster: world.clusters[cluster].name });
   if (goingDown !== null) return refuse('host-going-down', 'host', { host: name });
   if (power.kind !== 'on') return refuse('host-not-on', 'host', { host: name, state: power.kind });
+  if (formerCluster !== undefined)
+    return refuse('node-not-cleared', 'host', { host: name, cluster: formerCluster });
   return newCluster !== null || jobs.some((job) => world.jobs[job].kind === 'addNode')
     ? refuse('operation-pending', 'host', { group: name, state: 'being added to a cluster' })
     : null;

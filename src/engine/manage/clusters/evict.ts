@@ -1,10 +1,11 @@
-/** The order to evict a node. */
+/** The orders to evict a node, and to clear what it has left behind. */
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import { can } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
 import { livingMembers } from '../../cluster/component.ts';
-import { isTrunkCut } from '../../cluster/add-node.ts';
+import { deafTo, isTrunkCut } from '../../cluster/add-node.ts';
 import { beginLeave } from '../../cluster/leave.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
@@ -37,6 +38,13 @@ export const noTrunkIsCut = (world: ReadWorld, id: ClusterId, field: string): Ch
       })
     : null;
 
+/** Such a node is evicted at once, and nobody can tell it. */
+const isOutOfReach = (world: ReadWorld, cluster: ClusterId, id: HostId): boolean => {
+  const { power, node } = world.hosts[id];
+  if (livingMembers(world, world.clusters[cluster].component!).includes(node!)) return false;
+  return power.kind !== 'on' || deafTo(world, cluster, id) !== undefined;
+};
+
 export const evictNode: CommandRule<'evictNode'> = (ctx, { host }) => {
   const { world } = ctx;
   const refusal = firstOf(
@@ -50,6 +58,27 @@ export const evictNode: CommandRule<'evictNode'> = (ctx, { host }) => {
   );
   if (refusal) return refusal as Reply<'evictNode'>;
   const { cause, job } = accept(ctx, 'evictNode', { host });
-  beginLeave(ctx, world.hosts[host].node!, cause, true);
+  const { node, cluster } = placeOf(world, host);
+  if (can(cluster.os, 'clearsEvictedNode') && isOutOfReach(world, cluster.id, host))
+    ctx.edit('hosts', host).formerCluster = cluster.name;
+  beginLeave(ctx, node.id, cause, true);
+  return { ok: true, value: { job } };
+};
+
+export const clearNode: CommandRule<'clearNode'> = (ctx, { host }) => {
+  const { world } = ctx;
+  const refusal = firstOf(
+    () => knownHost(world, host, 'host'),
+    () => {
+      const { name, cluster, power } = world.hosts[host];
+      if (cluster !== null)
+        return refuse('node-not-evicted', 'host', { host: name, cluster: world.clusters[cluster].name });
+      return power.kind === 'on' ? null : refuse('host-not-on', 'host', { host: name, state: power.kind });
+    },
+  );
+  if (refusal) return refusal as Reply<'clearNode'>;
+  const { cause, job } = accept(ctx, 'clearNode', { host });
+  delete ctx.edit('hosts', host).formerCluster;
+  ctx.tell('nodeCleared', { host }, { cause });
   return { ok: true, value: { job } };
 };

@@ -45,7 +45,9 @@ const datacenterOf = ({ kind, id }: Item) => {
 };
 
 it('given the file of an item, then the item names the versions that its clusters run', () => {
-  const items = ITEMS.filter(({ kind, id }) => kind !== 'night' && id !== DOES_IT_PAY.id);
+  const items = ITEMS.filter(
+    ({ kind, id }) => kind !== 'night' && kind !== 'practice' && id !== DOES_IT_PAY.id,
+  );
   const versionsOf = (item: Item) => {
     const { clusters, hosts } = scenarioIn(datacenterOf(item));
     const all = (clusters.length > 0 ? clusters : hosts).map(({ os }) => os ?? DEFAULT_OS);

@@ -3,6 +3,7 @@ import { DEFAULT_OS, OS_NAMES, type ClusterOs } from '../../domain/cluster-os.ts
 import { COURSE } from '../../domain/learn/course.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { keyOf, type Item } from '../../domain/learn/item.ts';
+import { PRACTICE_ID, PRACTICE_TITLE } from '../../domain/learn/practice.ts';
 import { TOPICS, type ItemKind } from '../../domain/learn/topics.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { playingMs } from '../../features/questions/pace.ts';
@@ -51,10 +52,14 @@ const CARDS: Record<ItemKind, readonly Card[]> = {
   })),
   drill: DRILLS.map(({ id, title, level, takes }) => ({ id, title, level, length: lengthOf(takes) })),
   night: [{ id: 'on-call', title: 'On call', length: 'Hidden faults in a datacenter of your choice' }],
+  practice: [
+    { id: PRACTICE_ID, title: PRACTICE_TITLE, length: 'Cases without end, each naming its version' },
+  ],
 };
 
 const versionOf = (kind: ItemKind, id: string): string | false =>
   kind !== 'night' &&
+  kind !== 'practice' &&
   id !== DOES_IT_PAY.id &&
   `Server ${(VERSIONS[keyOf({ kind, id })] ?? [DEFAULT_OS])
     .map((os) => OS_NAMES[os].replace('Windows Server ', ''))

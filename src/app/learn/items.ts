@@ -72,6 +72,10 @@ const openerOf = async (
     const { scenarioOf } = await import('../datacenters/bundled.ts');
     return (keep) => files.playLegs(scenarioOf(question), legsOf(question), keep);
   }
+  if (kind === 'practice') {
+    const { caseToBegin } = await import('./practice-case.ts');
+    return (keep) => files.exercises.begin(caseToBegin({ level: 1, number: nextTurn(id) }, null), keep);
+  }
   const next = await (kind === 'lesson' ? lessonNamed(id as LessonId) : drillNamed(id));
   return (keep) => files.exercises.begin(next, keep);
 };

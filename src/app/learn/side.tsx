@@ -1,6 +1,7 @@
 /** The panel beside the console, while a lesson, a drill or the editor of a drill is open. */
 import { useEffect, useRef } from 'react';
 import { useReplacement } from '../../client/commands.ts';
+import { caseKeyIn } from '../../domain/learn/practice.ts';
 import { useDraft } from '../../features/learn/trainer/draft-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { later } from '../../ui/later.tsx';
@@ -11,6 +12,7 @@ import type { Place } from '../routing.ts';
 
 const EditorSide = later(async () => (await import('./trainer/editor.tsx')).EditorSide);
 const LessonSide = later(async () => (await import('./lesson.tsx')).LessonSide);
+const PracticeSide = later(async () => (await import('./practice.tsx')).PracticeSide);
 const DrillSide = later(async () => (await import('./drill.tsx')).DrillSide);
 
 export type SideProps = {
@@ -33,6 +35,7 @@ const useFocusReturned = (isShown: boolean) => {
 
 export function Side(props: SideProps) {
   const kind = useDatacenter(({ exercise }) => exercise?.kind);
+  const lesson = useDatacenter(({ exercise }) => (exercise?.kind === 'lesson' ? exercise.id : ''));
   const isEditing = useDraft().isOpen;
   useFocusReturned(kind !== undefined || isEditing);
   const notify = useNotify();
@@ -45,6 +48,8 @@ export function Side(props: SideProps) {
   };
   const onLeave = () => void leave();
   if (kind === 'drill') return <DrillSide {...props} onLeave={onLeave} />;
+  const practice = caseKeyIn(lesson);
+  if (practice) return <PracticeSide {...props} {...practice} onLeave={onLeave} />;
   if (kind === 'lesson') return <LessonSide {...props} onLeave={onLeave} />;
   return isEditing && <EditorSide files={props.files} />;
 }

@@ -19,6 +19,7 @@ export const KIND_NAMES: Record<ItemKind, string> = {
   sample: 'Sample',
   drill: 'Drill',
   night: 'Drill',
+  practice: 'Practice',
 };
 
 /**

@@ -1,7 +1,7 @@
 /** The topics of Learn in their order. Every story, question, lesson, sample and drill belongs to exactly one. */
 import type { LessonId } from './course.ts';
 
-export type ItemKind = 'story' | 'question' | 'lesson' | 'sample' | 'drill' | 'night';
+export type ItemKind = 'story' | 'question' | 'lesson' | 'sample' | 'drill' | 'night' | 'practice';
 
 type Row = { id: string; title: string; lesson?: readonly LessonId[] } & {
   [Kind in ItemKind]?: readonly string[];
@@ -51,6 +51,7 @@ const GROUPS = {
       lesson: ['why-quorum', 'the-witness', 'votes-that-adapt'],
       sample: ['cloud-witness', 'three-nodes'],
       drill: ['the-electrician', 'the-wrong-node-first'],
+      practice: ['quorum-practice'],
     },
     {
       id: 'reserve',

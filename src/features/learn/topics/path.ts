@@ -14,6 +14,7 @@ const PARTS: Record<ItemKind, Part> = {
   sample: 'Try',
   drill: 'Test yourself',
   night: 'Test yourself',
+  practice: 'Test yourself',
 };
 
 /** A beginner meets no medium drill in this many topics. */
@@ -21,7 +22,7 @@ const GENTLE_TOPICS = 3;
 
 export const partsOf = (items: readonly Item[]) => [...Map.groupBy(items, ({ kind }) => PARTS[kind])];
 
-/** A sample and a night on call have no end, so they are never done. */
+/** A sample, a night on call and the practice have no end, so they are never done. */
 export const isDone = (progress: Progress, item: Item): boolean => {
   if (item.kind === 'lesson') return progress.lessons.includes(item.id);
   if (item.kind === 'drill') return (bestScore(progress, item.id) ?? 0) >= PASSING_SCORE;

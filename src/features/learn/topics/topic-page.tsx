@@ -20,6 +20,7 @@ const VERBS: Record<ItemKind, string> = {
   sample: 'Open the sample',
   drill: 'Start the drill',
   night: 'Choose a night',
+  practice: 'Start the practice',
 };
 
 const LINKS_IN_SIGHT = 2;

@@ -1,0 +1,20 @@
+/** A case of the quorum practice as the open datacenter. Its steps happen only once the learner has predicted the end. */
+import { idOfCase, type CaseKey } from '../../domain/learn/practice.ts';
+import { scenarioOfCase } from '../../runs/practice/case-file.ts';
+import { drawCase, type DrawnCase } from '../../runs/practice/draw-case.ts';
+import type { ToBegin } from './exercises.ts';
+
+export const caseToBegin = (
+  key: CaseKey,
+  guess: number | null,
+  drawn: DrawnCase = drawCase(key),
+): ToBegin => {
+  const scenario = scenarioOfCase(
+    drawn,
+    drawn.shown.steps.map(({ hosts }) => hosts),
+  );
+  return {
+    scenario: guess === null ? { ...scenario, orders: [] } : scenario,
+    exercise: { kind: 'lesson', id: idOfCase(key), place: { step: 0, since: 0, guess, answers: [] } },
+  };
+};

@@ -1,0 +1,75 @@
+/** The open case of the quorum practice, with the means to play it and to begin the next. */
+import { useQuery } from '@tanstack/react-query';
+import { use, useEffect, useEffectEvent, useMemo } from 'react';
+import { levelAfter, PRACTICE_ID, type CaseKey } from '../../domain/learn/practice.ts';
+import type { Leg } from '../../domain/runs/leg.ts';
+import { SECOND } from '../../domain/units.ts';
+import { PracticePanel } from '../../features/learn/practice/practice-panel.tsx';
+import { timeOfStep } from '../../runs/practice/case-file.ts';
+import { drawCase, type DrawnCase } from '../../runs/practice/draw-case.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useNotify } from '../../ui/notices.tsx';
+import { valueOf } from '../datacenters/my-datacenters.ts';
+import { nextTurn } from './items.ts';
+import { caseToBegin } from './practice-case.ts';
+import type { SideProps } from './side.tsx';
+
+/** By then the cluster has missed its heartbeats and counted. The rest of a step is a wait. */
+const DECIDING_MS = 30 * SECOND;
+
+const legsOf = ({ steps }: DrawnCase): Leg[] =>
+  steps.flatMap((_, step): Leg[] => [
+    { to: timeOfStep(step) + DECIDING_MS, speed: 5, leastMs: 0 },
+    { to: timeOfStep(step + 1) - 1, speed: 100, leastMs: 0 },
+  ]);
+
+export function PracticeSide(props: SideProps & CaseKey & { onLeave: () => void }) {
+  const { level, number, go, files, onLeave } = props;
+  const { link, begin } = use(files()).exercises;
+  const [store, notify] = [useStore(), useNotify()];
+  const drawn = useMemo(() => drawCase({ level, number }), [level, number]);
+  const end = timeOfStep(drawn.steps.length) - 1;
+  const guess = useDatacenter(({ exercise }) => (exercise?.kind === 'lesson' ? exercise.place.guess : null));
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const until = useDatacenter(({ at }) => (at >= end ? Infinity : at - (at % SECOND)));
+  const { data: hasActed = false } = useQuery({
+    queryKey: [PRACTICE_ID, run, until === Infinity],
+    queryFn: async () =>
+      valueOf(await link.ask('saved', { withState: false })).past.actions.some(
+        ({ order }) => order === undefined,
+      ),
+  });
+  const showPicture = useEffectEvent(() =>
+    go({ view: 'overview', selected: null, tab: null, query: '', within: null }),
+  );
+  useEffect(() => showPicture(), [run]);
+
+  const attempt = (work: () => Promise<unknown>) =>
+    void work().catch(({ message }: Error) =>
+      notify({ kind: 'error', title: 'The practice cannot continue', text: message }),
+    );
+  const open = async (...args: Parameters<typeof caseToBegin>) => {
+    const begun = await begin(caseToBegin(...args), false);
+    if (!begun.ok) throw new Error(begun.message);
+  };
+  const play = async (given: number) => {
+    await open({ level, number }, given, drawn);
+    valueOf(await link.transport({ kind: 'play', legs: legsOf(drawn) }));
+  };
+  const skip = async () => {
+    if (store.getState().past) await link.timeline('look', { asOf: 'live' });
+    valueOf(await link.transport({ kind: 'pause' }));
+    const { at } = valueOf(await link.ask('saved', { withState: false })).past;
+    if (at < end) valueOf(await link.transport({ kind: 'advance', ms: end - at }));
+  };
+  return (
+    <PracticePanel
+      {...{ level, drawn, guess, until, hasActed, onLeave }}
+      onGuess={(given) => attempt(() => play(given))}
+      onSkip={() => attempt(skip)}
+      onNext={(wasRight) =>
+        attempt(() => open({ level: levelAfter(level, wasRight), number: nextTurn(PRACTICE_ID) }, null))
+      }
+    />
+  );
+}

@@ -1,0 +1,39 @@
+/** Quorum practice: generated cases whose outcome the learner predicts. An open case is a lesson with its own kind of id. */
+import type { ClusterOs } from '../cluster-os.ts';
+import type { SimMs } from '../units.ts';
+
+export const PRACTICE_ID = 'quorum-practice';
+export const PRACTICE_TITLE = 'Quorum practice';
+export const HIGHEST_LEVEL = 5;
+
+/** The same two numbers always give the same case. */
+export type CaseKey = { level: number; number: number };
+
+export type Witness = 'none' | 'disk' | 'share' | 'cloud';
+
+/** `count` nodes are hit at once. A split is always the last step. */
+export type CaseStep = { kind: 'powerLoss' | 'shutDown' | 'witness' | 'split'; count: number };
+
+export type Case = { os: ClusterOs; nodes: number; witness: Witness; steps: CaseStep[] };
+
+/** In the order in which they are offered; a guess is stored as its position. */
+export const OUTCOMES = ['runs', 'stops', 'depends'] as const;
+export type Outcome = (typeof OUTCOMES)[number];
+
+/** One way in which a case went, with what the cluster logged about its votes after each step. */
+export type PlayedCase = {
+  start: { total: number; need: number };
+  steps: { at: SimMs; hosts: string[]; events: { at: SimMs; text: string }[]; runs: boolean }[];
+};
+
+export const idOfCase = ({ level, number }: CaseKey): string => `${PRACTICE_ID}-${level}-${number}`;
+
+/** Returns null for the id of any other lesson. */
+export const caseKeyIn = (id: string): CaseKey | null => {
+  const [, level, number] = /^quorum-practice-([1-5])-(\d{1,15})$/.exec(id) ?? [];
+  return level ? { level: Number(level), number: Number(number) } : null;
+};
+
+/** A right answer leads one level up, and a wrong one leads one down. */
+export const levelAfter = (level: number, wasRight: boolean): number =>
+  Math.min(HIGHEST_LEVEL, Math.max(1, level + (wasRight ? 1 : -1)));

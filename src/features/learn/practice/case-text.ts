@@ -1,0 +1,41 @@
+/** A case of the quorum practice in words. */
+import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import type { Case, CaseStep, Outcome, Witness } from '../../../domain/learn/practice.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { can } from '../../../domain/versions.ts';
+
+const WITNESSES: Record<Witness, string> = {
+  none: 'no witness',
+  disk: 'a witness disk',
+  share: 'a file share witness',
+  cloud: 'a cloud witness',
+};
+
+export const answerText = ({ steps }: Case, outcome: Outcome): string => {
+  const isSplit = steps.at(-1)!.kind === 'split';
+  return {
+    runs: isSplit ? 'One side keeps quorum.' : 'It keeps quorum.',
+    stops: isSplit ? 'Both sides lose quorum.' : 'It loses quorum.',
+    depends: 'That depends on which nodes are hit.',
+  }[outcome];
+};
+
+export const clusterText = ({ os, nodes, witness }: Case): string =>
+  `A cluster with ${OS_NAMES[os]} has ${nodes} nodes and ${WITNESSES[witness]}.`;
+
+/** Without `hosts`, it does not say which nodes are hit. */
+export const stepText = ({ kind, count }: CaseStep, hosts?: readonly string[]): string => {
+  const isOne = count === 1;
+  const who = hosts ? listed(hosts, Infinity) : isOne ? 'One node' : `${count} nodes`;
+  return {
+    witness: 'The witness fails.',
+    shutDown: `${who} is shut down cleanly.`,
+    powerLoss: isOne ? `${who} loses power.` : `${who} lose power at the same moment.`,
+    split: `The network splits: ${hosts ? who : who.toLowerCase()} ${isOne ? 'is' : 'are'} on one side, and the others on the other.`,
+  }[kind];
+};
+
+export const ruleText = ({ os }: Case): string =>
+  can(os, 'dynamicQuorum')
+    ? 'More than half of the votes must be left. After each loss that it survives, the cluster counts again and keeps the total odd: with an even number of nodes the witness votes, or else one node does not. A node that shuts down hands its vote over first.'
+    : `More than half of the votes must be left. In ${OS_NAMES[os]} the total never changes: it includes the witness, and nodes that are off.`;

@@ -1,0 +1,134 @@
+/** A case of the quorum practice beside the console: the prediction, then what the simulation made of it. */
+import {
+  HIGHEST_LEVEL,
+  OUTCOMES,
+  PRACTICE_TITLE,
+  type Case,
+  type PlayedCase,
+} from '../../../domain/learn/practice.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import type { DrawnCase } from '../../../runs/practice/draw-case.ts';
+import { Button } from '../../../ui/button.tsx';
+import { StatusBadge } from '../../../ui/status-badge.tsx';
+import { revealed, Stage } from '../lesson/stage.tsx';
+import { LearnPanel } from '../panel.tsx';
+import { answerText, clusterText, ruleText, stepText } from './case-text.ts';
+import '../lesson/lesson.css';
+import './practice.css';
+
+export type PracticePanelProps = {
+  level: number;
+  drawn: DrawnCase;
+  /** The position of the predicted outcome. */
+  guess: number | null;
+  /** How far the console has played the case; Infinity at its end. */
+  until: SimMs;
+  /** Whether the learner has done something in the console while the case was played. */
+  hasActed: boolean;
+  onGuess: (guess: number) => void;
+  onSkip: () => void;
+  onNext: (wasRight: boolean) => void;
+  onLeave: () => void;
+};
+
+function Prediction({ drawn, onGuess }: Pick<PracticePanelProps, 'drawn' | 'onGuess'>) {
+  const { steps, witness } = drawn;
+  const reachesWitness = steps.at(-1)!.kind === 'split' && witness !== 'none';
+  return (
+    <Stage title="Predict">
+      <p>
+        {clusterText(drawn)} {steps.length > 1 && 'Several minutes pass between these events:'}
+      </p>
+      <ol className="practice-steps">
+        {steps.map((step, place) => (
+          <li key={place}>{stepText(step)}</li>
+        ))}
+      </ol>
+      <p>
+        {reachesWitness && 'The split cuts nobody off from the witness. '}What happens to the cluster
+        {steps.length > 1 && ' in the end'}?
+      </p>
+      <ul className="lesson-answers">
+        {OUTCOMES.map((outcome, guess) => (
+          <li key={outcome}>
+            <button type="button" onClick={() => onGuess(guess)}>
+              {answerText(drawn, outcome)}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </Stage>
+  );
+}
+
+type CourseProps = { one: Case; played: PlayedCase; until: SimMs };
+
+function Course({ one, played, until }: CourseProps) {
+  return (
+    <ol className="practice-steps">
+      {played.steps.map(
+        ({ at, hosts, events }, place) =>
+          at <= until && (
+            <li key={at}>
+              {stepText(one.steps[place], hosts)}
+              {events.map(
+                (event) =>
+                  event.at <= until && (
+                    <p key={event.text} className="ui-muted">
+                      {event.text}.
+                    </p>
+                  ),
+              )}
+            </li>
+          ),
+      )}
+    </ol>
+  );
+}
+
+export function PracticePanel(props: PracticePanelProps) {
+  const { level, drawn, guess, until, hasActed, onSkip, onNext, onLeave } = props;
+  const isOver = until === Infinity;
+  const isRight = guess !== null && OUTCOMES[guess] === drawn.outcome;
+  const { total, need } = drawn.shown.start;
+  return (
+    <LearnPanel
+      kicker={`Level ${level} of ${HIGHEST_LEVEL}`}
+      title={PRACTICE_TITLE}
+      leaveLabel="Leave the practice"
+      onLeave={onLeave}
+      footer={
+        guess !== null && (
+          <Button look={isOver ? 'primary' : 'plain'} onClick={isOver ? () => onNext(isRight) : onSkip}>
+            {isOver ? 'Next case' : 'Skip to the result'}
+          </Button>
+        )
+      }
+    >
+      {guess === null ? (
+        <Prediction drawn={drawn} onGuess={props.onGuess} />
+      ) : (
+        <Stage title="What happens">
+          <p>
+            {clusterText(drawn)} It begins with {total} {total === 1 ? 'vote' : 'votes'}, and needs {need}.
+          </p>
+          <Course one={drawn} played={drawn.shown} until={until} />
+          {isOver && drawn.otherwise && (
+            <>
+              <p>With other nodes, it ends differently:</p>
+              <Course one={drawn} played={drawn.otherwise} until={until} />
+            </>
+          )}
+          {isOver && (
+            <div className="lesson-note" ref={revealed}>
+              <StatusBadge status={isRight ? 'good' : 'error'} text={isRight ? 'Right.' : 'Not right.'} />{' '}
+              {answerText(drawn, drawn.outcome)} {ruleText(drawn)}
+              {hasActed &&
+                ' This is the case without your own actions, so the console may show something else.'}
+            </div>
+          )}
+        </Stage>
+      )}
+    </LearnPanel>
+  );
+}

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { HIGHEST_LEVEL, OUTCOMES, type Case, type Outcome } from '../../domain/learn/practice.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { drawCase } from './draw-case.ts';
+
+/** The answer by pencil, from Microsoft's rules and without the engine. */
+const byPencil = ({ os, nodes, witness, steps }: Case): Outcome => {
+  const isDynamic = os !== '2008R2';
+  let [left, hasWitness, outcome] = [nodes, witness !== 'none', 'runs' as Outcome];
+  for (const { kind, count } of steps) {
+    const isEven = left % 2 === 0;
+    const withoutVote = isDynamic && isEven && !hasWitness ? 1 : 0;
+    const witnessVotes = hasWitness && (!isDynamic || isEven) ? 1 : 0;
+    const total = isDynamic ? left - withoutVote + witnessVotes : nodes + (witness === 'none' ? 0 : 1);
+    const survivors = kind === 'split' ? Math.max(count, left - count) : left - count;
+    const best = survivors + (kind === 'witness' ? 0 : witnessVotes);
+    const keeps = (votes: number) => votes * 2 > total;
+    if (isDynamic && kind !== 'powerLoss') outcome = 'runs';
+    else if (keeps(best - withoutVote)) outcome = 'runs';
+    else outcome = keeps(best) ? 'depends' : 'stops';
+    left -= count;
+    hasWitness &&= kind !== 'witness';
+  }
+  return outcome;
+};
+
+const levels = Array.from({ length: HIGHEST_LEVEL }, (_, place) => place + 1);
+const casesOf = (level: number, count: number) =>
+  Array.from({ length: count }, (_, number) => drawCase({ level, number }));
+
+it.each(levels)(
+  'given cases of level %i, then the simulation and a count by pencil agree, and the votes are told',
+  (level) => {
+    for (const { os, nodes, witness, steps, outcome, shown, otherwise } of casesOf(
+      level,
+      sampleSize(3, 80),
+    )) {
+      const one = { os, nodes, witness, steps };
+      expect({ ...one, outcome }).toEqual({ ...one, outcome: byPencil(one) });
+      expect(otherwise !== null).toBe(outcome === 'depends');
+      const last = shown.steps.at(-1)!;
+      expect(last.events.map(({ text }) => text).join()).toMatch(last.runs ? /^/ : /quorum was lost/);
+    }
+  },
+  600_000,
+);
+
+it('given many cases, then no answer is right in most of them', () => {
+  const outcomes = casesOf(2, sampleSize(12, 100)).map(({ outcome }) => outcome);
+  const counts = OUTCOMES.map((outcome) => outcomes.filter((one) => one === outcome).length);
+  expect(Math.max(...counts) / outcomes.length).toBeLessThan(0.6);
+}, 600_000);
+
+it('given the same level and number, then the case is the same', () => {
+  expect(drawCase({ level: 1, number: 7 })).toEqual(drawCase({ level: 1, number: 7 }));
+});

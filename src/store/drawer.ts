@@ -1,7 +1,17 @@
-/** Whether the PowerShell drawer is open, and a script that it has not taken yet. The window and View Script both set it. */
+/** What the PowerShell drawer shares with the window, with View Script and with lessons. */
 import { createStore, useStore } from 'zustand';
 
-export const drawer = createStore<{ isOpen: boolean; script: string | null }>(() => ({
+type Drawer = {
+  isOpen: boolean;
+  /** From View Script, until the drawer has taken it. */
+  script: string | null;
+  /** From a lesson, until the drawer has taken it. Without `runs`, it is only put into the field. */
+  offered?: { text: string; runs: boolean } | null;
+  /** The last input that succeeded. */
+  ran?: { text: string };
+};
+
+export const drawer = createStore<Drawer>(() => ({
   isOpen: false,
   script: null,
 }));

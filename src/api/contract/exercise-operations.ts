@@ -16,6 +16,7 @@ const place = z.strictObject({
   since: time('When the step began'),
   guess: whole('Position of the answer that was chosen first').nullable(),
   answers: z.array(whole('Position of an answer')).max(MOST_ANSWERS),
+  helped: z.array(whole('Position of a step that Do it for me has done')).max(MOST_ANSWERS).optional(),
 });
 
 const order = z

@@ -2,11 +2,13 @@
 import { newKey } from '../../client/commands.ts';
 import type { LessonId } from '../../domain/learn/course.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Guide } from '../../features/learn/lesson/guide.ts';
 import { keyInGesture } from '../../protocol/gesture.ts';
-import { afterSteps, playHalf, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
+import { afterSteps, playHalf, playOn2008, solutionOf, stateOf } from '../../runs/lesson/follow.ts';
 import type { History } from '../../runs/lesson/run.ts';
+import { fileOn, type LessonFile } from '../../runs/lesson/versions.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { fastForward } from '../datacenters/fast-forward.ts';
 import { valueOf } from '../datacenters/my-datacenters.ts';
@@ -15,6 +17,9 @@ import { lessonDatacenter } from './items.ts';
 
 /** A longer wait is played at 100×, so that none takes more than half a minute. */
 const LONG_WAIT_MS = 3 * MINUTE;
+
+const outline = ({ startsAt, hosts, vms }: Scenario) =>
+  [startsAt, ...[...hosts, ...vms].map(({ name }) => name)].join();
 
 export const createGuide = (id: LessonId, { link, begin }: Exercises, store: DatacenterStore): Guide => {
   const history = async (): Promise<History> => {
@@ -56,7 +61,11 @@ export const createGuide = (id: LessonId, { link, begin }: Exercises, store: Dat
     },
     skipTo,
     startAgain: async (place) => {
-      const { scenario, at } = afterSteps(LESSONS[id], await lessonDatacenter(id), place.step - 1);
+      const { scenario, at } = afterSteps(
+        LESSONS[id],
+        await lessonDatacenter(id),
+        Math.max(0, place.step - 1),
+      );
       const begun = await begin({
         scenario,
         exercise: { kind: 'lesson', id, place: { ...place, since: at } },
@@ -68,5 +77,11 @@ export const createGuide = (id: LessonId, { link, begin }: Exercises, store: Dat
       const { scenario } = await history();
       return halves.map((half) => playHalf(scenario, half));
     },
+    playOn2008: async () =>
+      playOn2008(
+        await lessonDatacenter(id, (file) => fileOn(file as LessonFile, '2008')),
+        LESSONS[id].on2008!,
+      ),
+    isOutdated: async () => outline((await history()).scenario) !== outline(await lessonDatacenter(id)),
   };
 };

@@ -21,12 +21,12 @@ const fetched = async (path: string): Promise<unknown> => {
 
 const damaged = ([{ field, reason }]: readonly ScenarioProblem[]) => new Error(`${field}: ${reason}`);
 
-export const lessonDatacenter = async (id: LessonId): Promise<Scenario> => {
+export const lessonDatacenter = async (id: LessonId, change = (file: unknown) => file): Promise<Scenario> => {
   const [file, { parseScenario }] = await Promise.all([
     fetched(`./lessons/${id}.json`),
     import('../../scenario/parse.ts'),
   ]);
-  const read = parseScenario(file);
+  const read = parseScenario(change(file));
   if (!read.ok) throw damaged(read.problems);
   return read.scenario;
 };

@@ -31,21 +31,29 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
   const { exercises } = use(files());
   const store = useStore();
   const guide = useMemo(() => createGuide(id, exercises, store), [id, exercises, store]);
-  const show = ({ view, object, tab }: Spot) => {
-    const { vms, hosts, clusters } = store.getState().tables;
-    const named = [...vms.values(), ...hosts.values(), ...clusters.values()].find(
-      ({ name }) => name === object,
-    );
+  const idOf = (object?: string) => {
+    const { vms, hosts, clusters, luns } = store.getState().tables;
+    const all = [...vms.values(), ...hosts.values(), ...clusters.values(), ...luns.values()];
+    return all.find(({ name }) => name === object)?.id ?? null;
+  };
+  const show = ({ view, object, tab, query }: Spot) => {
     if (view === 'prompt') return drawer.setState({ isOpen: true });
     if (view === 'validation') return go(readPlace('/validation'));
-    go({ view, selected: named?.id ?? null, tab: tab ?? null, query: '', within: null });
+    go({ view, selected: idOf(object), tab: tab ?? null, query: query ?? '', within: null });
   };
+  const view = place.view === 'hosts' && isValidationTab(place.tab) ? 'validation' : place.view;
+  const shows = (spot: Spot) =>
+    spot.view === view &&
+    (!spot.object || idOf(spot.object) === place.selected) &&
+    (!spot.tab || spot.tab === place.tab) &&
+    place.query.toLowerCase().includes(spot.query?.toLowerCase() ?? '');
   return (
     <LessonPanel
       id={id}
       place={at}
       guide={guide}
-      view={place.view === 'hosts' && isValidationTab(place.tab) ? 'validation' : place.view}
+      view={view}
+      shows={shows}
       onShow={show}
       onLearn={(asked) => onOpen({ kind: 'learn', asked })}
       onLeave={onLeave}

@@ -3,7 +3,14 @@ import type { SimMs } from '../units.ts';
 import type { Attempt, LiveScore, Verdict } from './attempt.ts';
 import type { Drill, DrillCard } from './drill.ts';
 
-export type LessonPlace = { step: number; since: SimMs; guess: number | null; answers: number[] };
+/** `helped`: the steps that Do it for me has done. */
+export type LessonPlace = {
+  step: number;
+  since: SimMs;
+  guess: number | null;
+  answers: number[];
+  helped?: number[] | undefined;
+};
 export type OpenLesson = { kind: 'lesson'; id: string; place: LessonPlace };
 
 /** One attempt at a drill. The datacenter at any time follows from this alone. */

@@ -59,9 +59,12 @@ export type LessonStep = {
   outages?: string[];
 };
 
-/** Whether an input of the prompt does what a step without actions asks for: it has the first cmdlet of each line. */
+/** Whether inputs of the prompt do what a step without actions asks for: they have the first cmdlet of each line. */
 export const usesCommand = (input: string, command: string): boolean =>
   command.split('\n').every((line) => input.toLowerCase().includes(/\w+-\w+|$/.exec(line)![0].toLowerCase()));
+
+/** The part of a step that says what is shown, and when. */
+export type Outcome = Pick<LessonStep, 'until' | 'events' | 'result' | 'outages'>;
 
 /** One side of a picture that is made of two runs. */
 export type Half = { label: string; orders: ScenarioOrder[] };
@@ -74,6 +77,8 @@ export type Lesson = {
   steps: LessonStep[];
   /** What would have happened otherwise. It can be asked after the last step. */
   whatIf?: { question: string; halves: Half[]; text: string };
+  /** Where Windows Server 2008 differs: what these actions lead to there. It can be asked after the last step. */
+  on2008?: Outcome & { orders: ScenarioOrder[] };
   why: string;
   /** The first answer is the right one. The learner sees them in another order each time. */
   check: { question: string; answers: { text: string; feedback: string }[] };
@@ -84,8 +89,8 @@ export type StepResult = { at: SimMs; text: string; outages: { name: string; pha
 
 export type StepState =
   | { kind: 'done'; result: StepResult }
-  /** `hasTried`: the learner has done something else since the step began. */
-  | { kind: 'to-do'; hasTried: boolean }
+  /** `tried`: what else the learner has done since the step began, and what follows from it. */
+  | { kind: 'to-do'; tried: string | null }
   /** Not even Do it for me would lead to the result any more. `text`: what the learner did, and what follows from it. */
   | { kind: 'astray'; text: string };
 

@@ -5,11 +5,11 @@ export const PROGRESS_FORMAT = 'failover-lab-progress/1';
 
 /** Ids that this version does not know are kept, because a newer one may have written them. */
 export type Progress = {
-  /** The ids of the completed lessons. */
+  /** The ids of the lessons whose steps the learner did. */
   lessons: readonly string[];
   /** The best score, by the id of the drill. */
   drills: Readonly<Record<string, number>>;
-  /** The keys of the stories and questions that were watched. Files may lack this field. */
+  /** The keys of the stories, questions and lessons that were watched. Files may lack this field. */
   watched: readonly string[];
 };
 

@@ -6,7 +6,7 @@ import { useMedia } from '../../ui/use-media.ts';
 import './panel.css';
 
 type LearnPanelProps = {
-  /** Above the title, such as "Lesson, page 2 of 4". */
+  /** Above the title, such as "Page 2 of 4". */
   kicker: string;
   title: string;
   /** Names the button in the corner, such as "Leave the lesson". The button shows the first word. */

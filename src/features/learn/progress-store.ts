@@ -50,7 +50,9 @@ export const setProgress = (progress: Progress): void => {
   for (const listener of listeners) listener();
 };
 
-export const recordLesson = (id: string): void => setProgress(withLesson(current().progress, id));
+/** A lesson in which Do it for me did a step counts as watched, not as done. */
+export const recordLesson = (id: string, isWatched = false): void =>
+  setProgress((isWatched ? withWatched : withLesson)(current().progress, id));
 
 /** Watching happens outside Learn, which is the place to report damaged progress, so it does not overwrite that. */
 export const recordWatched = (kind: 'story' | 'question', id: string): void => {

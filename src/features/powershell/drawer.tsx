@@ -23,7 +23,7 @@ const hasSelection = (field: HTMLTextAreaElement | null): boolean =>
 
 export function Drawer() {
   const prompt = usePrompt();
-  const { script } = useDrawer();
+  const { script, offered } = useDrawer();
   const canStop = useStore(prompt.state, ({ isRunning, begun }) => isRunning || begun !== null);
   const spoken = useStore(prompt.state, (state) => state.question ?? state.spoken);
   const computer = useStore(prompt.state, (state) => state.computer);
@@ -62,6 +62,15 @@ export function Drawer() {
     prompt.runScript(taken, { isForServer: true });
     takeFocus();
   }, [prompt, script]);
+
+  useEffect(() => {
+    const taken = drawer.getState().offered;
+    if (!taken) return;
+    drawer.setState({ offered: null });
+    if (taken.runs) return prompt.runScript(taken.text);
+    line.setState({ ...typedLine(taken.text), caret: taken.text.length });
+    takeFocus();
+  }, [prompt, offered]);
 
   const stop = () => {
     prompt.cancel(line.getState().text);

@@ -2,6 +2,7 @@
 import { createStore } from 'zustand';
 import { NO_COMPLETION, type Completion } from '../../shell/help/completed.ts';
 import type { File, FromShell, ToShell } from '../../shell/worker/messages.ts';
+import { drawer } from '../../store/drawer.ts';
 import { remember } from '../../ui/input-history.ts';
 import type { Forward } from './forward.ts';
 import type { BeginGesture, Gesture } from './gesture.ts';
@@ -247,6 +248,7 @@ export class Prompt {
       case 'replaced':
         return void (this.#queue = []);
       case 'done':
+        if (message.hasSucceeded) drawer.setState({ ran: { text: this.#running.text } });
         return this.#done(message.isIncomplete);
     }
   }

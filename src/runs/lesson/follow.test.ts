@@ -72,7 +72,10 @@ describe('another way to the same result', () => {
       .wait(SECOND)
       .act({ do: 'pauseNode', host: 'HVNODE03' });
     for (const vm of ['VM-SQL02', 'VM-STATIC01', 'VM-FS01', 'VM-APP01']) {
-      expect(learner.wait(2 * MINUTE).state).toEqual({ kind: 'to-do', hasTried: true });
+      expect(learner.wait(2 * MINUTE).state).toEqual({
+        kind: 'to-do',
+        tried: expect.stringContaining('You chose'),
+      });
       learner.act({ do: 'quickMigrate', vm, to: 'HVNODE02' });
     }
     expect(learner.state.kind).toBe('done');
@@ -100,7 +103,10 @@ describe('another way to the same result', () => {
 describe('a learner who does something else', () => {
   it('given the wrong node was killed, then the step stays open, and Do it for me still completes it', () => {
     const learner = new Learner('what-a-failover-costs').wait(SECOND).act(kill('HVNODE04'));
-    expect(learner.wait(3 * MINUTE).state).toEqual({ kind: 'to-do', hasTried: true });
+    expect(learner.wait(3 * MINUTE).state).toEqual({
+      kind: 'to-do',
+      tried: expect.stringContaining('You chose'),
+    });
     expect(learner.solve().state.kind).toBe('done');
   });
 

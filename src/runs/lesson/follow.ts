@@ -6,6 +6,7 @@ import type {
   Half,
   Lesson,
   LessonStep,
+  Outcome,
   PlayedHalf,
   StepResult,
   StepState,
@@ -27,7 +28,7 @@ const timed = ({ solution }: LessonStep, at: SimMs) =>
   solution.map((order) => ({ ...order, at }) as ScenarioOrder);
 
 /** Returns the first result between two times. */
-const resultIn = (run: LessonRun, step: LessonStep, from: SimMs, to: SimMs): StepResult | null => {
+const resultIn = (run: LessonRun, step: Outcome, from: SimMs, to: SimMs): StepResult | null => {
   for (let at: SimMs | null = from; at !== null && at <= to; at = run.player.nextAt()) {
     run.player.runUntil(at);
     if (isReached(step, run)) return resultOf(step, run);
@@ -44,7 +45,10 @@ export const stateOf = (step: LessonStep, history: History, since: SimMs): StepS
   if (result) return { kind: 'done', result };
   if (!resultIn(runOf(history, timed(step, Math.max(now, from))), step, from, to))
     return { kind: 'astray', text: astrayText(history, since, to) };
-  return { kind: 'to-do', hasTried: actions.some(({ at }) => at > since) };
+  return {
+    kind: 'to-do',
+    tried: actions.some(({ at }) => at > since) ? astrayText(history, since + 1, to) : null,
+  };
 };
 
 /** The actions of Do it for me with the ids that they have now, without those that would be refused. */
@@ -81,4 +85,15 @@ export const playHalf = (scenario: Scenario, { label, orders }: Half): PlayedHal
   const running = scenario.vms.filter(({ name }) => isServing(named(world, 'vms', name)!));
   const isOff = (host: string) => named(world, 'hosts', host)!.power.kind === 'off';
   return { label, running: running.map(({ name, on }) => ({ vm: name, isCopy: isOff(on) })) };
+};
+
+/** `scenario` is the datacenter of the lesson on 2008. The actions follow its own. */
+export const playOn2008 = (
+  scenario: Scenario,
+  { orders, ...outcome }: NonNullable<Lesson['on2008']>,
+): StepResult => {
+  const from = Math.max(...orders.map(({ at }) => at));
+  const result = resultIn(runOf({ scenario, actions: [] }, orders), outcome, from, from + HORIZON_MS);
+  if (!result) throw new Error('The run on Windows Server 2008 did not lead to its result.');
+  return result;
 };

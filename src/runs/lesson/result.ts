@@ -1,6 +1,6 @@
 /** Whether the result of a step is there, and its text with the figures of the run. */
 import type { Condition } from '../../domain/runs/condition.ts';
-import { NEW_CLUSTER, NEW_VM, type LessonStep, type StepResult } from '../../domain/learn/lesson.ts';
+import { NEW_CLUSTER, NEW_VM, type Outcome, type StepResult } from '../../domain/learn/lesson.ts';
 import { phasesOf, stepsOf } from '../../domain/outages/outage-steps.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -27,7 +27,7 @@ const withNames = (condition: Condition, run: LessonRun): Condition => {
   return Object.fromEntries(fields) as Condition;
 };
 
-export const isReached = ({ until, events = [] }: LessonStep, run: LessonRun): boolean => {
+export const isReached = ({ until, events = [] }: Outcome, run: LessonRun): boolean => {
   const { engine, tally, facts } = run;
   const nameOf = nameIn(engine.world);
   const hasOccurred = ([kind, about]: (typeof events)[number]) =>
@@ -62,7 +62,7 @@ const textOf = (text: string, run: LessonRun): string => {
 };
 
 /** Call it at the instant at which the step is reached. */
-export const resultOf = ({ result, outages = [] }: LessonStep, run: LessonRun): StepResult => {
+export const resultOf = ({ result, outages = [] }: Outcome, run: LessonRun): StepResult => {
   const { world } = run.engine;
   const drawn = outages.map((name) => {
     const vm = named(world, 'vms', name)!;

@@ -40,7 +40,7 @@ export type FromShell =
   | { type: 'completed'; id: number; completion: Completion }
   /** Another datacenter was opened during the input, so those that wait behind it must not run. */
   | { type: 'replaced' }
-  | { type: 'done'; isIncomplete: boolean };
+  | { type: 'done'; isIncomplete: boolean; hasSucceeded?: boolean };
 
 /** The scrollback. The worker sends no more at once than the page keeps. */
 export const KEPT = { lines: 10_000, characters: 2_000_000 };

@@ -53,10 +53,12 @@ export const serveShell = (send: (message: FromShell) => void) => {
   const locate = () => session.locate().then(tell, () => {});
 
   const run = async ({ text, mayContinue, isForServer }: Extract<ToShell, { type: 'run' }>) => {
+    let hasSucceeded = false;
     try {
       if (mayContinue && isIncomplete(text, COMMANDS)) return post({ type: 'done', isIncomplete: true });
       post({ type: 'started' });
       const { outcome } = await session.run(text, input.canceling.signal, { isForServer });
+      hasSucceeded = outcome === 'succeeded';
       // Each datacenter has its own files.
       const { files } = session;
       if (outcome !== 'succeeded' && !input.canceling.signal.aborted) await locate();
@@ -65,7 +67,7 @@ export const serveShell = (send: (message: FromShell) => void) => {
       print('error', `The command stopped because of an internal error of Failover Lab: ${String(error)}\n`);
     }
     tell();
-    post({ type: 'done', isIncomplete: false });
+    post({ type: 'done', isIncomplete: false, hasSucceeded });
   };
 
   const complete = async ({ id, text, offset }: Extract<ToShell, { type: 'complete' }>) =>

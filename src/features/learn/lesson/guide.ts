@@ -1,5 +1,5 @@
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
-import type { Half, LessonStep, PlayedHalf, StepState } from '../../../domain/learn/lesson.ts';
+import type { Half, LessonStep, PlayedHalf, StepResult, StepState } from '../../../domain/learn/lesson.ts';
 import type { SimMs } from '../../../domain/units.ts';
 
 /** What the panel of a lesson asks about the open datacenter, and does in it. Errors have a message for the learner. */
@@ -14,4 +14,7 @@ export type Guide = {
   /** Opens the datacenter of the lesson again, as it is when the step of this place begins. */
   startAgain: (place: LessonPlace) => Promise<void>;
   playHalves: (halves: readonly Half[]) => Promise<PlayedHalf[]>;
+  playOn2008: () => Promise<StepResult>;
+  /** Whether an earlier release began the lesson, with a datacenter that the texts no longer describe. */
+  isOutdated: () => Promise<boolean>;
 };

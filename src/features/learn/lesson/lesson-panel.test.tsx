@@ -1,52 +1,100 @@
-import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { LessonId } from '../../../domain/learn/course.ts';
+import type { LessonPlace } from '../../../domain/learn/exercise.ts';
+import { LESSONS } from '../../../domain/learn/lessons/all.ts';
+import { NO_PROGRESS } from '../../../domain/learn/progress.ts';
 import { stateOf } from '../../../runs/lesson/follow.ts';
 import { Learner } from '../../../runs/lesson/testing/learner.ts';
+import { drawer } from '../../../store/drawer.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
+import { setProgress, useProgress } from '../progress-store.ts';
 import type { Guide } from './guide.ts';
 import { LessonPanel } from './lesson-panel.tsx';
 
 afterEach(cleanup);
 
-/** The panel of a lesson in whose datacenter nothing was done. */
-const show = (id: LessonId, step: number) => {
+const RESERVE = 'how-many-nodes-may-fail';
+
+/** The panel of a lesson in whose datacenter nothing was done. Returns the places to which it moves. */
+const show = async (id: LessonId, start: Partial<LessonPlace>, isOutdated = false) => {
   const { history } = new Learner(id);
-  const guide = { stateOf: async (one, since) => stateOf(one, history, since) } as Guide;
+  const places: LessonPlace[] = [];
+  const guide = {
+    stateOf: async (one, since) => stateOf(one, history, since),
+    moveTo: async (place) => void places.push(place),
+    isOutdated: async () => isOutdated,
+  } as Guide;
   function Window() {
     'use no memo';
     const [view, setView] = useState('overview');
-    const place = { step, since: 0, guess: 0, answers: [] };
+    const place = { step: 1, since: 0, guess: 0, answers: [], ...start };
     const props = { id, place, guide, view, onLearn: () => {}, onLeave: () => {} };
     return (
       <>
         <button type="button" onClick={() => setView('validation')}>
           Validation
         </button>
-        <LessonPanel {...props} onShow={(spot) => setView(spot.view)} />
+        <LessonPanel {...props} shows={(spot) => spot.view === view} onShow={(spot) => setView(spot.view)} />
       </>
     );
   }
   openConsole({ nodes: 2, vmsPerNode: 1 }).render(<Window />);
+  await act(async () => {});
+  return places;
 };
 
-it.each(['Validation', 'Do it for me'])(
-  'given lesson 10, then its first step ends only when %s opens the report',
-  async (name) => {
-    show('how-many-nodes-may-fail', 1);
-    await act(async () => {});
-    screen.getByRole('heading', { name: 'Do' });
-    fireEvent.click(screen.getByRole('button', { name }));
-    await screen.findByText('Room for the loss of a node');
-    expect(screen.queryByRole('heading', { name: 'Do' })).toBeNull();
+const click = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const run = (text: string) => act(() => drawer.setState({ ran: { text } }));
+
+it.each([
+  ['Validation', []],
+  ['Do it for me', [[1]]],
+])('given a step that only looks, then it ends when %s opens the report', async (name, helped) => {
+  const places = await show(RESERVE, {});
+  screen.getByRole('heading', { name: 'Do' });
+  click(name);
+  await screen.findByText('Room for the loss of a node');
+  expect(screen.queryByRole('heading', { name: 'Do' })).toBeNull();
+  expect(places.map((place) => place.helped)).toEqual(helped);
+});
+
+it('given a step that only looks, then its command ends it, and neither an earlier input nor another one does', async () => {
+  run('Test-Cluster');
+  const places = await show(RESERVE, {});
+  click('Put into the prompt');
+  expect(drawer.getState()).toMatchObject({ isOpen: true, offered: { text: 'Test-Cluster', runs: false } });
+  run('Get-ClusterNode');
+  screen.getByRole('heading', { name: 'Do' });
+  run('test-cluster | Format-List');
+  await screen.findByText('Room for the loss of a node');
+  expect(places).toEqual([]);
+});
+
+it.each([
+  [[], { lessons: [RESERVE], watched: [] }],
+  [[2], { lessons: [], watched: [RESERVE] }],
+])(
+  'given Do it for me did the steps %j, when the check is answered, then the progress is %j',
+  async (helped, progress) => {
+    setProgress(NO_PROGRESS);
+    await show(RESERVE, { step: 4, helped });
+    click(LESSONS[RESERVE].check.answers[0].text);
+    expect(renderHook(useProgress).result.current.progress).toMatchObject(progress);
   },
 );
 
-it('given the check of a lesson, when it is shown again, then its answers can be in another order', () => {
-  const orderWith = (...ranks: number[]) => {
+it('given a lesson that an earlier release began with another datacenter, then it offers only to start again', async () => {
+  await show(RESERVE, {}, true);
+  screen.getByRole('button', { name: 'Start the lesson again' });
+  expect(screen.queryByRole('heading', { name: 'Do' })).toBeNull();
+});
+
+it('given the check of a lesson, when it is shown again, then its answers can be in another order', async () => {
+  const orderWith = async (...ranks: number[]) => {
     vi.spyOn(Math, 'random').mockImplementation(() => ranks.pop() ?? 0.5);
-    show('the-witness', 4);
+    await show(RESERVE, { step: 4 });
     const order = within(screen.getByRole('list'))
       .getAllByRole('button')
       .map(({ textContent }) => textContent);
@@ -54,6 +102,6 @@ it('given the check of a lesson, when it is shown again, then its answers can be
     return order;
   };
   const rising = Array.from({ length: 100 }, (_, n) => n / 100);
-  expect(orderWith(...rising)).toEqual(['None', 'Two', 'One, as before']);
-  expect(orderWith(...rising.toReversed())).toEqual(['One, as before', 'Two', 'None']);
+  expect(await orderWith(...rising)).toEqual(['Two', 'None', 'One']);
+  expect(await orderWith(...rising.toReversed())).toEqual(['One', 'None', 'Two']);
 });

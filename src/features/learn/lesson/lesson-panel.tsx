@@ -1,11 +1,14 @@
 /** A lesson beside the console. Its pages are Think first, the steps, Why and Check; `place.step` counts them from 0. */
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
 import { COURSE, type LessonId } from '../../../domain/learn/course.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import type { LessonPlace } from '../../../domain/learn/exercise.ts';
 import { RIGHT_ANSWER, type Spot } from '../../../domain/learn/lesson.ts';
 import { LESSONS } from '../../../domain/learn/lessons/all.ts';
 import { TOPICS } from '../../../domain/learn/topics.ts';
+import type { DatacenterState } from '../../../store/datacenter-store.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
@@ -15,7 +18,7 @@ import { Prose } from '../prose.tsx';
 import type { Guide } from './guide.ts';
 import { Check, Think } from './questions.tsx';
 import { Stage } from './stage.tsx';
-import { CANNOT_CONTINUE, Step, type Frame } from './step.tsx';
+import { CANNOT_CONTINUE, Step, useAttempt, type Frame } from './step.tsx';
 import './lesson.css';
 
 type LessonPanelProps = {
@@ -24,18 +27,47 @@ type LessonPanelProps = {
   guide: Guide;
   /** The view that the console shows. */
   view: string;
+  shows: (spot: Spot) => boolean;
   onShow: (spot: Spot) => void;
   /** Opens Learn, or begins a drill. */
   onLearn: (id?: string) => void;
   onLeave: () => void;
 };
 
-function Completed({ lesson, onLearn }: { lesson: LessonId; onLearn: (id: string) => void }) {
+const versionsIn = ({ tables: { clusters, hosts } }: DatacenterState): string => {
+  const all =
+    clusters.size > 0
+      ? [...clusters.values()].map(({ os }) => os)
+      : [...hosts.values()].map((host) => hostOs(host, null));
+  return [...new Set(all)].map((os) => OS_NAMES[os]).join(' and ');
+};
+
+const useIsOutdated = (guide: Guide): boolean => {
+  const [isOutdated, setOutdated] = useState(false);
+  // Without the server, the lesson goes on as it is.
+  useEffect(() => void guide.isOutdated().then(setOutdated, () => {}), [guide]);
+  return isOutdated;
+};
+
+type CompletedProps = {
+  lesson: LessonId;
+  helped: readonly number[];
+  onLearn: (id: string) => void;
+  onAgain: () => void;
+};
+
+function Completed({ lesson, helped, onLearn, onAgain }: CompletedProps) {
   const topic = TOPICS.find((one) => one.lesson?.includes(lesson));
   const drills = DRILLS.filter(({ id }) => topic?.drill?.includes(id));
   return (
     <section className="lesson-stage">
-      <h3>Lesson completed</h3>
+      <h3>{helped.length > 0 ? 'Lesson watched' : 'Lesson completed'}</h3>
+      {helped.length > 0 && (
+        <p>
+          <em>Do it for me</em> did {helped.length > 1 ? `${helped.length} steps` : 'a step'}. To complete the
+          lesson, <LinkButton onClick={onAgain}>do it yourself</LinkButton>.
+        </p>
+      )}
       {drills.map(({ id, title }) => (
         <p key={id}>
           Practice it in a drill: <LinkButton onClick={() => onLearn(id)}>{title}</LinkButton>
@@ -45,7 +77,7 @@ function Completed({ lesson, onLearn }: { lesson: LessonId; onLearn: (id: string
   );
 }
 
-export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }: LessonPanelProps) {
+export function LessonPanel({ id, place, guide, view, shows, onShow, onLearn, onLeave }: LessonPanelProps) {
   const lesson = LESSONS[id];
   const notify = useNotify();
   const move = (change: Partial<LessonPlace>) =>
@@ -53,12 +85,22 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
       .moveTo({ ...place, ...change })
       .catch(({ message }: Error) => notify({ kind: 'error', title: CANNOT_CONTINUE, text: message }));
   const why = lesson.steps.length + 1;
-  const showStart = useEffectEvent(() => place.step === 0 && onShow(lesson.steps[0].startsAt));
-  useEffect(() => void showStart(), []);
+  const { helped = [] } = place;
+  const versions = useDatacenter(versionsIn);
+  const isOutdated = useIsOutdated(guide);
+  const attempt = useAttempt();
+  const beginAgain = () =>
+    void attempt(() => guide.startAgain({ step: 0, since: 0, guess: null, answers: [] }));
+  const showStart = useEffectEvent(() => {
+    if (place.step > 0) return;
+    onShow(lesson.steps[0].startsAt);
+    if (lesson.opensAt) void guide.skipTo(lesson.opensAt).catch(() => {});
+  });
+  useEffect(() => showStart(), []);
 
   const frame: Frame = (content, footer) => (
     <LearnPanel
-      kicker={`Lesson, page ${Math.min(place.step, why + 1) + 1} of ${why + 2}`}
+      kicker={`Page ${Math.min(place.step, why + 1) + 1} of ${why + 2} · ${versions}`}
       title={COURSE.find((one) => one.id === id)!.title}
       leaveLabel="Leave the lesson"
       onLeave={onLeave}
@@ -74,13 +116,30 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
     </p>
   );
 
+  if (isOutdated)
+    return frame(
+      <Stage title="This lesson has changed">
+        <p>An earlier release of Failover Lab began it, with another datacenter.</p>
+      </Stage>,
+      <Button look="primary" onClick={beginAgain}>
+        Start the lesson again
+      </Button>,
+    );
   if (place.step === 0)
-    return frame(<Think think={lesson.think} onGuess={(guess) => move({ step: 1, guess })} />);
+    return frame(
+      <Think
+        think={lesson.think}
+        onGuess={(guess) => move({ step: 1, guess, since: lesson.opensAt ?? 0 })}
+      />,
+    );
   if (place.step < why)
     return (
       <Step
         key={place.step}
-        {...{ lesson, place, guide, view, frame, onShow }}
+        {...{ lesson, place, guide, view, shows, frame, onShow }}
+        onHelped={(isHelped) =>
+          move({ helped: [...helped.filter((one) => one !== place.step), ...(isHelped ? [place.step] : [])] })
+        }
         onNext={({ at }) => move({ step: place.step + 1, since: place.step + 1 < why ? at : place.since })}
       />
     );
@@ -96,14 +155,14 @@ export function LessonPanel({ id, place, guide, view, onShow, onLearn, onLeave }
     );
 
   const answer = (given: number) => {
-    if (given === RIGHT_ANSWER) recordLesson(id);
+    if (given === RIGHT_ANSWER) recordLesson(id, helped.length > 0);
     move({ answers: [...place.answers, given] });
   };
   const isCompleted = place.answers.includes(RIGHT_ANSWER);
   return frame(
     <>
       <Check check={lesson.check} given={place.answers} onAnswer={answer} />
-      {isCompleted && <Completed lesson={id} onLearn={onLearn} />}
+      {isCompleted && <Completed lesson={id} helped={helped} onLearn={onLearn} onAgain={beginAgain} />}
       {back('Back to the explanation', why)}
     </>,
     isCompleted && (

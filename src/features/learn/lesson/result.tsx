@@ -1,5 +1,5 @@
 /** What a step has led to, and what would have happened otherwise. */
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Lesson, PlayedHalf, StepResult } from '../../../domain/learn/lesson.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -9,6 +9,8 @@ import { revealed } from './stage.tsx';
 /** The words of the console's bars, with what they mean. */
 const MEANINGS: Partial<Record<string, string>> = {
   Detection: 'The other nodes notice the loss',
+  Unmonitored: 'The cluster waits for the node',
+  Owner: 'Another node takes over the machine',
   Disk: 'Another node takes over the disk',
   Boot: 'Windows boots',
   App: 'The application starts',
@@ -42,24 +44,46 @@ export function Result({ result: { text, outages } }: { result: StepResult }) {
   );
 }
 
-type WhatIfProps = {
-  whatIf: NonNullable<Lesson['whatIf']>;
-  /** Resolves to null if the halves could not be played. */
-  play: () => Promise<PlayedHalf[] | null>;
-};
+/** Resolves to null if the run could not be played. */
+type Play<T> = () => Promise<T | null>;
 
-export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
-  const [halves, setHalves] = useState<PlayedHalf[] | null>(null);
+type AskedProps<T> = { question: string; play: Play<T>; children: (played: T) => ReactNode };
+
+/** A question whose answer is played when it is asked. */
+function Asked<T>({ question, play, children }: AskedProps<T>) {
+  const [played, setPlayed] = useState<T | null>(null);
   return (
     <>
       <Button
         icon="why"
-        aria-expanded={halves !== null}
-        onClick={() => (halves ? setHalves(null) : void play().then(setHalves))}
+        aria-expanded={played !== null}
+        onClick={() => (played ? setPlayed(null) : void play().then(setPlayed))}
       >
         {question}
       </Button>
-      {halves && (
+      {played && children(played)}
+    </>
+  );
+}
+
+export function On2008({ play }: { play: Play<StepResult> }) {
+  return (
+    <Asked question="And on Windows Server 2008?" play={play}>
+      {(result) => (
+        <div className="lesson-note lesson-stage" ref={revealed}>
+          <Result result={result} />
+        </div>
+      )}
+    </Asked>
+  );
+}
+
+type WhatIfProps = { whatIf: NonNullable<Lesson['whatIf']>; play: Play<PlayedHalf[]> };
+
+export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
+  return (
+    <Asked question={question} play={play}>
+      {(halves) => (
         <figure className="lesson-halves" ref={revealed}>
           {halves.map(({ label, running }) => (
             <div key={label}>
@@ -76,6 +100,6 @@ export function WhatIf({ whatIf: { question, text }, play }: WhatIfProps) {
           <figcaption>{text}</figcaption>
         </figure>
       )}
-    </>
+    </Asked>
   );
 }

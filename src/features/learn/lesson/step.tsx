@@ -10,10 +10,11 @@ import { LinkButton } from '../../../ui/link-button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { Prose } from '../prose.tsx';
+import { Command, offer, useHasTyped } from './command.tsx';
 import type { Guide } from './guide.ts';
 import { Guess } from './questions.tsx';
-import { Result, WhatIf } from './result.tsx';
-import { Stage } from './stage.tsx';
+import { On2008, Result, WhatIf } from './result.tsx';
+import { revealed, Stage } from './stage.tsx';
 import { Task } from './task.tsx';
 import { useStepState } from './use-step-state.ts';
 
@@ -25,9 +26,13 @@ type StepProps = {
   guide: Guide;
   /** The view that the console shows. */
   view: string;
+  /** Whether the console shows this place, with its object, tab and filter. */
+  shows: (spot: Spot) => boolean;
   frame: Frame;
   onShow: (spot: Spot) => void;
   onNext: (result: StepResult) => void;
+  /** Notes whether the result of this step is the work of Do it for me. */
+  onHelped: (isHelped: boolean) => void;
 };
 
 export const CANNOT_CONTINUE = 'The lesson could not continue';
@@ -35,7 +40,7 @@ export const CANNOT_CONTINUE = 'The lesson could not continue';
 const presentOf = ({ past, at }: DatacenterState) => past?.now ?? at;
 
 /** Returns a function that does one thing at a time, and tells the learner if it fails. */
-const useAttempt = () => {
+export const useAttempt = () => {
   const notify = useNotify();
   const { mutateAsync, isPending } = useReplacement((act: () => Promise<unknown>) => act());
   return async <T,>(act: () => Promise<T>): Promise<T | null> => {
@@ -57,23 +62,33 @@ const useStageChange = <T,>(stage: T | null, onChange: (stage: T, before: T | nu
   }, [stage]);
 };
 
-export function Step({ lesson, place, guide, view, frame, onShow, onNext }: StepProps) {
+export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext, onHelped }: StepProps) {
   const step = lesson.steps[place.step - 1];
   const state = useStepState(guide, step, place.since);
   const attempt = useAttempt();
   const isLook = step.solution.length === 0;
   const [hasLooked, setLooked] = useState(false);
-  if (isLook && !hasLooked && view === step.seenAt.view) setLooked(true);
+  const hasTyped = useHasTyped(step.command);
+  if (isLook && !hasLooked && (hasTyped || shows(step.seenAt))) setLooked(true);
   const result = state?.kind === 'done' && (!isLook || hasLooked) ? state.result : null;
   const isThere = useDatacenter((now) => result !== null && (isLook || presentOf(now) >= result.at));
 
   useStageChange(state && (result ? 'see' : 'do'), (stage, before) => {
     if (stage === 'do' && before === null) onShow(step.startsAt);
+    // Undo has taken the help back.
+    if (stage === 'do' && before === 'see') onHelped(false);
     if (stage === 'see' && before === 'do') onShow(step.seenAt);
     if (result && before === 'do' && !isThere) void guide.playTo(result.at);
   });
 
-  const startAgain = () => void attempt(() => guide.startAgain(place));
+  const helped = place.helped?.filter((one) => one !== place.step);
+  const startAgain = () => void attempt(() => guide.startAgain({ ...place, helped }));
+  const help = () => {
+    onHelped(true);
+    if (!isLook) return void attempt(() => guide.solve(step));
+    if (step.seenAt.view === 'prompt') return offer(step.command, { runs: true });
+    onShow(step.seenAt);
+  };
   if (state?.kind === 'astray')
     return frame(
       <Stage title="Something else happened">
@@ -92,19 +107,18 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
     return frame(
       <Stage title="Do">
         <Task text={step.task} />
-        {state?.kind === 'to-do' && state.hasTried && (
-          <p className="lesson-note">
-            This step is not complete yet. You can continue from here, or{' '}
+        <Command text={step.command} />
+        {state?.kind === 'to-do' && state.tried && (
+          <p className="lesson-note" ref={revealed}>
+            {state.tried} This step is not complete yet. You can continue from here, or{' '}
             <LinkButton onClick={startAgain}>start this step again</LinkButton>.
           </p>
         )}
       </Stage>,
-      <Button onClick={() => (isLook ? onShow(step.seenAt) : void attempt(() => guide.solve(step)))}>
-        Do it for me
-      </Button>,
+      <Button onClick={help}>Do it for me</Button>,
     );
 
-  const where = view !== step.seenAt.view && (
+  const where = ![view, 'prompt'].includes(step.seenAt.view) && (
     <p>
       <LinkButton onClick={() => onShow(step.seenAt)}>Show it in the console</LinkButton>
     </p>
@@ -122,7 +136,7 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
       </Stage>,
     );
 
-  const { think, whatIf, steps } = lesson;
+  const { think, whatIf, on2008, steps } = lesson;
   const isLast = place.step === steps.length;
   return frame(
     <Stage title="See">
@@ -134,6 +148,7 @@ export function Step({ lesson, place, guide, view, frame, onShow, onNext }: Step
       {isLast && whatIf && (
         <WhatIf whatIf={whatIf} play={() => attempt(() => guide.playHalves(whatIf.halves))} />
       )}
+      {isLast && on2008 && <On2008 play={() => attempt(guide.playOn2008)} />}
     </Stage>,
     <Button look="primary" onClick={() => onNext(result)}>
       {isLast ? 'Next: why?' : 'Next step'}

@@ -51,11 +51,16 @@ function Lengths({ caption, tone, format, bars }: Picture) {
 function Facts({ item, progress }: { item: Item; progress: Progress }) {
   const best = item.kind === 'drill' ? bestScore(progress, item.id) : null;
   const score = best !== null && `Best: ${best} of ${FULL_SCORE}`;
+  const isOnlyWatched = item.kind === 'lesson' && progress.watched.includes(item.id);
   const done = item.kind === 'lesson' ? 'Completed' : 'Watched';
   return (
     <small>
       <span>{item.facts}</span>{' '}
-      {isDone(progress, item) ? <StatusBadge status="good" text={score || done} /> : <span>{score}</span>}
+      {isDone(progress, item) ? (
+        <StatusBadge status="good" text={score || done} />
+      ) : (
+        <span>{isOnlyWatched ? 'Watched, not yet done' : score}</span>
+      )}
     </small>
   );
 }

@@ -63,11 +63,14 @@ export const told = (_as: 'definition' | 'pointer' | 'advice' | 'reason', ...quo
 const VERSION = new RegExp(`\\b(${[...Object.keys(OS_NAMES), '2012'].join('|')})\\b`);
 
 const textsOf = (id: LessonId) => {
-  const { think, steps, whatIf, why, check } = LESSONS[id];
+  const { think, steps, whatIf, on2008, why, check } = LESSONS[id];
   const taught = [...why.split(/\n\n+/), ...(whatIf ? [whatIf.text] : [])];
   return {
     guess: think.answers[think.right],
-    seen: [think.question, ...steps.flatMap(({ result }) => result.split(/\n\n+/))],
+    seen: [
+      think.question,
+      ...[...steps, ...(on2008 ? [on2008] : [])].flatMap(({ result }) => result.split(/\n\n+/)),
+    ],
     taught: [...taught, ...check.answers.map(({ feedback }) => feedback)],
     asides: [check.question, ...steps.flatMap(({ task, watch }) => [task, watch])],
   };

@@ -3,52 +3,16 @@ import { readFileSync } from 'node:fs';
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { LessonId } from '../../../domain/learn/course.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import { can, VERSIONS } from '../../../domain/versions.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
+import { fileOn, type LessonFile } from '../versions.ts';
 
-type Entry = { name: string; [field: string]: unknown };
-
-/** The file as it is written, so a setting that is left out gets the default of the version. */
-export type LessonFile = {
-  hosts: (Entry & { logicalCpus?: number })[];
-  arrays?: (Entry & { luns: Entry[] })[];
-  clusters?: (Entry & { nodes: string[] })[];
-  vms?: (Entry & { guest: string; vcpus: number; ramMB: number; diskMB: number; luns: string[] })[];
-  [field: string]: unknown;
-};
-
+export type { LessonFile };
 export type Change = (file: LessonFile) => unknown;
 
-/** Gives each virtual machine on a shared volume a LUN of its own. */
-const withoutSharedVolumes = ({ arrays = [], vms = [] }: LessonFile) => {
-  for (const array of arrays) {
-    const shared = array.luns.filter(({ kind }) => kind === 'csv');
-    array.luns = array.luns.filter((lun) => !shared.includes(lun));
-    for (const vm of vms.filter(({ luns }) => shared.some(({ name }) => name === luns[0]))) {
-      vm.luns = [`LUN-${vm.name.replace('VM-', '')}`];
-      array.luns.push({ name: vm.luns[0], sizeMB: vm.diskMB + 2 * vm.ramMB + 10_240 });
-    }
-  }
-};
-
-const moveTo = (file: LessonFile, os: ClusterOs) => {
-  const { hosts, clusters = [], vms = [] } = file;
-  const { hostCpus, vmCpus } = VERSIONS[os];
-  for (const cluster of clusters) cluster.os = os;
-  for (const host of hosts) {
-    if (host.os || !clusters.some(({ nodes }) => nodes.includes(host.name))) host.os = os;
-    if (host.logicalCpus) host.logicalCpus = Math.min(host.logicalCpus, hostCpus);
-  }
-  for (const vm of vms) vm.vcpus = Math.min(vm.vcpus, vmCpus);
-  if (!can(os, 'affinityRules'))
-    for (const vm of vms) vm.guest = vm.guest.endsWith('-core') ? 'windows-2008-core' : 'windows-2008-full';
-  if (!can(os, 'sharedVolumes')) withoutSharedVolumes(file);
-};
-
-/** On another version, guests, processors and volumes become what that version can run. `change` comes after that. */
+/** `change` edits the file after it was moved to the version `os`. */
 export const datacenterOf = (id: LessonId, os?: ClusterOs, change?: Change): Scenario => {
-  const file = JSON.parse(readFileSync(`public/lessons/${id}.json`, 'utf8')) as LessonFile;
-  if (os) moveTo(file, os);
+  const written = JSON.parse(readFileSync(`public/lessons/${id}.json`, 'utf8')) as LessonFile;
+  const file = os ? fileOn(written, os) : written;
   change?.(file);
   const read = parseScenario(file);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));

@@ -1,0 +1,38 @@
+/** The PowerShell command of a step, and the way between the lesson and the prompt. */
+import { useEffect, useRef, useState } from 'react';
+import { usesCommand } from '../../../domain/learn/lesson.ts';
+import { drawer } from '../../../store/drawer.ts';
+import { Button } from '../../../ui/button.tsx';
+import { CopyOut } from '../../../ui/door/copy-out.tsx';
+
+export const offer = (text: string, { runs }: { runs: boolean }): void =>
+  drawer.setState({ isOpen: true, offered: { text, runs } });
+
+/** Whether the command has been run since the step was shown. */
+export const useHasTyped = (command: string): boolean => {
+  const [inputs, setInputs] = useState('');
+  useEffect(
+    () =>
+      drawer.subscribe(({ ran }, before) => {
+        if (ran && ran !== before.ran) setInputs((earlier) => `${earlier}\n${ran.text}`);
+      }),
+    [],
+  );
+  return usesCommand(inputs, command);
+};
+
+export function Command({ text }: { text: string }) {
+  const pre = useRef<HTMLPreElement>(null);
+  const own = /\w+-Lab\w+/.exec(text)?.[0];
+  return (
+    <section className="lesson-command" aria-label="In PowerShell">
+      <strong>In PowerShell</strong>
+      <pre ref={pre}>{text}</pre>
+      {own && <small className="ui-muted">{own} exists only in this lab. Windows has no such command.</small>}
+      <div>
+        <Button onClick={() => offer(text, { runs: false })}>Put into the prompt</Button>
+        <CopyOut kind="script" text={text} shownIn={pre} />
+      </div>
+    </section>
+  );
+}

@@ -9,9 +9,9 @@ import { clusterIn } from './scope.ts';
 
 const PLUG_IN = 'Microsoft.WindowsUpdatePlugin';
 
-const NO_RETRIES = {
+const FIXED_LIMIT = {
   type: 'integer',
-  help: 'Has no effect: the run ends at the first node that fails.',
+  help: 'Has no effect: a node is retried 3 times, and up to a third of the nodes may fail.',
 } as const;
 
 function checkPlugIns({ CauPluginName = [] }: { CauPluginName?: readonly string[] | undefined }): void {
@@ -28,8 +28,8 @@ export const invokeCauRun = cmdlet({
   parameters: {
     ClusterName: { ...Cluster, position: 0 },
     CauPluginName: { type: 'string', list: true, help: `Only ${PLUG_IN} is simulated.` },
-    MaxFailedNodes: NO_RETRIES,
-    MaxRetriesPerNode: NO_RETRIES,
+    MaxFailedNodes: FIXED_LIMIT,
+    MaxRetriesPerNode: FIXED_LIMIT,
     EnableFirewallRules: { type: 'switch', help: 'Always applies.' },
     Credential: { type: 'any', help: 'Not checked.' },
     CauPluginArguments: {

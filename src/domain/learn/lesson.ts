@@ -40,8 +40,11 @@ export type LessonStep = {
   task: string;
   /** Where the task is done. */
   startsAt: Spot;
-  /** The same at the prompt, without variables of earlier steps. Faults are `Start-LabFault` and `Stop-LabFault`. */
-  command: string;
+  /**
+   * The same at the prompt, without variables of earlier steps. Faults are `Start-LabFault` and `Stop-LabFault`. If there
+   * is no command, the task says why.
+   */
+  command: string | null;
   /**
    * What Do it for me does. A step without actions ends when the learner opens `seenAt` with its object, tab and filter, or runs
    * the command. If `seenAt` is the prompt, only the command ends it.

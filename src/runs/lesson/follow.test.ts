@@ -34,7 +34,8 @@ describe.each(COURSE)('$title', ({ id }) => {
   it('when the command of each step is typed at the prompt, then the step is done', async () => {
     const learner = new Learner(id);
     for (const { command } of lesson.steps) {
-      await learner.wait(SECOND).type(command);
+      learner.wait(SECOND);
+      await (command ? learner.type(command) : learner.solve());
       expect(learner.next().text).not.toMatch(/[{}<>]/);
     }
   });

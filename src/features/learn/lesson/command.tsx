@@ -9,7 +9,7 @@ export const offer = (text: string, { runs }: { runs: boolean }): void =>
   drawer.setState({ isOpen: true, offered: { text, runs } });
 
 /** Whether the command has been run since the step was shown. */
-export const useHasTyped = (command: string): boolean => {
+export const useHasTyped = (command: string | null): boolean => {
   const [inputs, setInputs] = useState('');
   useEffect(
     () =>
@@ -18,7 +18,7 @@ export const useHasTyped = (command: string): boolean => {
       }),
     [],
   );
-  return usesCommand(inputs, command);
+  return command !== null && usesCommand(inputs, command);
 };
 
 export function Command({ text }: { text: string }) {

@@ -86,7 +86,7 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
   const help = () => {
     onHelped(true);
     if (!isLook) return void attempt(() => guide.solve(step));
-    if (step.seenAt.view === 'prompt') return offer(step.command, { runs: true });
+    if (step.seenAt.view === 'prompt' && step.command) return offer(step.command, { runs: true });
     onShow(step.seenAt);
   };
   if (state?.kind === 'astray')
@@ -107,7 +107,7 @@ export function Step({ lesson, place, guide, view, shows, frame, onShow, onNext,
     return frame(
       <Stage title="Do">
         <Task text={step.task} />
-        <Command text={step.command} />
+        {step.command && <Command text={step.command} />}
         {state?.kind === 'to-do' && state.tried && (
           <p className="lesson-note" ref={revealed}>
             {state.tried} This step is not complete yet. You can continue from here, or{' '}

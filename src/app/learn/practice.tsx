@@ -39,10 +39,11 @@ export function PracticeSide(props: SideProps & CaseKey & { onLeave: () => void 
         ({ order }) => order === undefined,
       ),
   });
-  const showPicture = useEffectEvent(() =>
-    go({ view: 'overview', selected: null, tab: null, query: '', within: null }),
+  // The Overview says how many nodes the cluster can lose, which is the question.
+  const show = useEffectEvent(() =>
+    go({ view: guess === null ? 'hosts' : 'overview', selected: null, tab: null, query: '', within: null }),
   );
-  useEffect(() => showPicture(), [run]);
+  useEffect(() => show(), [run]);
 
   const attempt = (work: () => Promise<unknown>) =>
     void work().catch(({ message }: Error) =>

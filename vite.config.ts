@@ -96,6 +96,7 @@ export default defineConfig({
     still([firstDatacenter()]),
     workerBuild({
       shared: 'src/engine',
+      standIns: ['src/import/inventory/answer.ts', 'src/runs/trainer/answer.ts'],
       chunks: { simulation: 'src/worker/simulation.worker.ts', desk: 'src/engine/desk.ts' },
       plugins: [fetchAgainAfterFailure()],
     }),

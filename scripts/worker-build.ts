@@ -13,6 +13,8 @@ import { chunkGroups } from './chunk-groups.ts';
 type Options = {
   /** The folder whose modules the page imports from the workers' build. */
   shared: string;
+  /** Modules that the page runs only in place of a worker, and so imports from there, too. */
+  standIns?: string[];
   /** By name, chunks that hold a module with all that it imports, unless an earlier one has it. They save requests. */
   chunks: Record<string, string>;
   plugins: Plugin[];
@@ -77,6 +79,7 @@ function checkNoWorkerIsImported(chunks: Rolldown.OutputChunk[]): void {
 }
 
 export function workerBuild(options: Options): Plugin {
+  const { standIns = [] } = options;
   let page: ResolvedConfig;
   let chunks: Rolldown.OutputChunk[] = [];
   let licenses = '';
@@ -100,10 +103,15 @@ export function workerBuild(options: Options): Plugin {
     enforce: 'pre',
     configResolved: (config) => void (page = config),
     resolveId: {
-      filter: { id: new RegExp(`^\\..*/${basename(options.shared)}/.*\\.ts$`) },
+      filter: {
+        id: [
+          new RegExp(`^\\..*/${basename(options.shared)}/.*\\.ts$`),
+          ...standIns.map((file) => new RegExp(`^\\..*/${basename(file)}$`)),
+        ],
+      },
       handler(path, importer) {
         const entry = fromRoot(path, importer!);
-        if (!entry.startsWith(`${options.shared}/`)) return undefined;
+        if (!entry.startsWith(`${options.shared}/`) && !standIns.includes(entry)) return undefined;
         return { id: placeholderOf(entry), external: true, moduleSideEffects: false };
       },
     },

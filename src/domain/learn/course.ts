@@ -13,6 +13,13 @@ export const COURSE = [
   { id: 'a-new-virtual-machine', title: 'A new virtual machine, and where to put it', minutes: 4 },
   { id: 'building-a-cluster', title: 'Validating and building a cluster', minutes: 5 },
   { id: 'votes-that-adapt', title: 'Votes that adapt', minutes: 6 },
+  { id: 'what-a-cluster-is', title: 'What a cluster is', minutes: 3 },
+  { id: 'drain-and-update', title: 'Drain and Cluster-Aware Updating', minutes: 5 },
+  { id: 'reading-events', title: 'Reading events', minutes: 5 },
+  { id: 'the-same-in-powershell', title: 'The same in PowerShell', minutes: 4 },
+  { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 6 },
+  { id: 'checkpoints', title: 'Checkpoints', minutes: 4 },
+  { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 5 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

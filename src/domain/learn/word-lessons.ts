@@ -32,6 +32,13 @@ export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
   'a-new-virtual-machine': [],
   'building-a-cluster': ['validation'],
   'votes-that-adapt': ['dynamicQuorum'],
+  'what-a-cluster-is': [],
+  'drain-and-update': [],
+  'reading-events': [],
+  'the-same-in-powershell': [],
+  'forcing-quorum': [],
+  checkpoints: ['checkpoint', 'merge', 'pausedCritical'],
+  'storage-spaces-direct': [],
 };
 
 export const lessonOf = (word: Word) => COURSE.find(({ id }) => LESSON_WORDS[id].includes(word));

@@ -1,10 +1,15 @@
 import type { LessonId } from '../course.ts';
 import type { Lesson } from '../lesson.ts';
+import { checkpoints } from './checkpoints.ts';
 import { aNewVirtualMachine, buildingACluster, maintenanceAndPatching } from './daily-work.ts';
 import { votesThatAdapt } from './dynamic-quorum.ts';
+import { readingEvents, theSameInPowerShell } from './events.ts';
 import { guestClusters, quickAndLiveMigration, whatAFailoverCosts } from './failover.ts';
+import { whatAClusterIs } from './first-steps.ts';
+import { forcingQuorum } from './forcing-quorum.ts';
 import { howManyNodesMayFail, oneDiskOneOwner, twoOfEverything } from './hardware.ts';
 import { domainControllers, theWitness, whyQuorum } from './quorum.ts';
+import { drainAndUpdate, storageSpacesDirect } from './updating.ts';
 
 export const LESSONS: Record<LessonId, Lesson> = {
   'what-a-failover-costs': whatAFailoverCosts,
@@ -20,4 +25,11 @@ export const LESSONS: Record<LessonId, Lesson> = {
   'a-new-virtual-machine': aNewVirtualMachine,
   'building-a-cluster': buildingACluster,
   'votes-that-adapt': votesThatAdapt,
+  'what-a-cluster-is': whatAClusterIs,
+  'drain-and-update': drainAndUpdate,
+  'reading-events': readingEvents,
+  'the-same-in-powershell': theSameInPowerShell,
+  'forcing-quorum': forcingQuorum,
+  checkpoints: checkpoints,
+  'storage-spaces-direct': storageSpacesDirect,
 };

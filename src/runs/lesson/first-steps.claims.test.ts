@@ -1,0 +1,48 @@
+import { MINUTE } from '../../domain/units.ts';
+import { always, checkClaims, here, shown, told } from './testing/claims.ts';
+import type { Learner } from './testing/learner.ts';
+
+const without = (host: string, learner: Learner) =>
+  learner.act({ do: 'shutDownHost', host }).wait(20 * MINUTE);
+
+checkClaims('what-a-cluster-is', [
+  shown('They move to HVNODE01, and keep running.', 'It runs no machines yet.'),
+  told(
+    'definition',
+    'A host is a server that runs virtual machines. A host that belongs to a cluster is a node.',
+    'A failover cluster is a group of hosts that stand in for each other.',
+    'The storage holds only their disks. Processors and memory are in the hosts.',
+  ),
+  always(
+    'Each virtual machine runs on one node at a time. Its disks are on storage that all nodes can reach, so another node can run it, too.',
+    (begin) =>
+      without(
+        'HVNODE02',
+        begin().sees({ host: 'HVNODE01', machines: 2 }, { host: 'HVNODE02', machines: 2 }),
+      ).sees({ host: 'HVNODE01', machines: 4 }, { all: true, unavailable: 0 }),
+  ),
+  always(
+    'The nodes keep asking each other whether they are alive. To decide who may continue, they count votes. A cluster runs only while it has more than half of them, which is called quorum.',
+    (begin) => {
+      const kill = { do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' } as const;
+      begin()
+        .act(kill)
+        .wait(MINUTE)
+        .sees({ fact: 'nodeRemoved' }, { cluster: 'HVCLUSTER01', up: true, votes: 2 });
+      begin()
+        .act(kill, { do: 'injectFault', fault: 'witnessDiskFail', cluster: 'HVCLUSTER01' })
+        .wait(3 * MINUTE)
+        .sees({ cluster: 'HVCLUSTER01', up: false });
+    },
+  ),
+  always('Machines do not return to a node just because it is back.', (begin) =>
+    without('HVNODE02', begin())
+      .act({ do: 'startHost', host: 'HVNODE02' })
+      .wait(90 * MINUTE)
+      .sees({ host: 'HVNODE02', node: 'Up', machines: 0 }),
+  ),
+  told('pointer', 'To move them, right-click the host, and choose Bring machines back.'),
+  here('The machines need a node that is Up to move to. The witness only votes. It runs nothing.', (begin) =>
+    without('HVNODE01', without('HVNODE02', begin())).sees({ all: true, unavailable: 4 }),
+  ),
+]);

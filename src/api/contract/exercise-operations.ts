@@ -83,6 +83,15 @@ const verdict = z.object({
     .meta({ description: 'Virtual machines that are still down at the end, if any' }),
   parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
   repairs: z.array(z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late']) })),
+  steps: z.array(
+    z.object({
+      at: time('When the learner did it'),
+      kind: z.enum(['action', 'repair', 'evidence']),
+      text: z.string(),
+      details: z.string().optional(),
+      outcome: z.enum(['refused', 'helped', 'useless', 'late']).optional(),
+    }),
+  ),
   solution: z.array(z.string()),
   alternatives: z.array(z.array(z.string())).optional().meta({ description: 'Other sound solutions' }),
 });
@@ -100,6 +109,8 @@ const drill = z.object({
   kind: z.literal('drill'),
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
+  format: z.literal(2).optional().meta({ description: 'Missing for a drill file of the first format' }),
+  learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),
   title: z.string(),
   level: z.literal([1, 2, 3]),
   takes: z.string(),

@@ -3,8 +3,8 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
-import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { NIGHT_TITLE } from '../../domain/learn/drill.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewName } from '../../ui/view-props.ts';
@@ -15,7 +15,8 @@ import { SaveResult } from './trainer/save-result.tsx';
 export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
-  const [id, turn] = [drill?.id ?? drill?.identity, drill?.turn ?? 0];
+  const isResult = drill?.learner !== undefined;
+  const [id, turn] = [!isResult && (drill?.id ?? drill?.identity), drill?.turn ?? 0];
   // Start again counts, too.
   useEffect(() => void (id && keepTurn(id, turn)), [id, turn]);
   const goToTime = useGoToTime();
@@ -29,22 +30,24 @@ export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { o
   });
   const isSolution = drill?.phase === 'solution';
   useEffect(() => follow(isSolution), [isSolution]);
-  const show = async ({ at }: CostliestMoment) => {
+  const show = async (at: SimMs) => {
     await goToTime(at);
     showView('overview');
     await call(transporter, 'replay', { body: { kind: 'play' } }).catch(report);
+  };
+  const nextAfter = ({ title }: { title: string }) => {
+    if (isResult) return { label: 'Results…', run: () => onOpen({ kind: 'results' }) };
+    return title.startsWith(NIGHT_TITLE)
+      ? { label: 'Next night…', run: () => onOpen({ kind: 'on-call' }) }
+      : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) };
   };
   return (
     drill && (
       <DrillPanel
         key={run}
         drill={drill}
-        onShow={(moment) => void show(moment)}
-        next={
-          drill.title.startsWith(NIGHT_TITLE)
-            ? { label: 'Next night…', run: () => onOpen({ kind: 'on-call' }) }
-            : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) }
-        }
+        onShow={(at) => void show(at)}
+        next={nextAfter(drill)}
         onLeave={onLeave}
       >
         <SaveResult files={files} />

@@ -48,7 +48,26 @@ export type VerdictRow = {
   reason: string;
 };
 
-/** The first cause of the downtime that the solution does not have. `event` is its number in the event log. */
+/** Something that the learner did. `details` are the values of an action. */
+export type TakenStep = {
+  at: SimMs;
+  kind: 'action' | 'repair' | 'evidence';
+  text: string;
+  details?: string;
+  outcome?: 'refused' | 'helped' | 'useless' | 'late';
+};
+
+export const STEP_OUTCOMES: Record<NonNullable<TakenStep['outcome']>, string> = {
+  refused: 'Refused',
+  helped: 'A fault was repaired',
+  useless: 'Nothing was wrong there',
+  late: 'Not done before the drill ended',
+};
+
+export const stepText = ({ kind, text, details }: TakenStep): string =>
+  kind === 'repair' ? `Requested: ${text}` : details ? `${text} (${details})` : text;
+
+/** What the learner did, or did late or never, that cost most downtime. `event` began that outage in the event log. */
 export type CostliestMoment = {
   at: SimMs;
   event: number;
@@ -78,6 +97,7 @@ export type Verdict = {
   parStillDown?: number;
   /** The requested repairs, and whether each healed a fault. */
   repairs: { text: string; outcome: 'helped' | 'useless' | 'late' }[];
+  steps: TakenStep[];
   /** The solution in words. */
   solution: string[];
   /** The other sound solutions in words, if any. */

@@ -27,6 +27,8 @@ export type Sitting = {
   resumesAt?: SimMs;
   /** Whether the datacenter shows the solution instead of the attempt, which is finished then. */
   showsSolution: boolean;
+  /** Whose result it is, if a trainer has opened one. Nothing of it counts as the trainer's progress. */
+  learner?: string;
 };
 
 export type Exercise = OpenLesson | Sitting;
@@ -48,8 +50,8 @@ export type Debrief = { verdict: Verdict; attempt: Attempt; text: string };
 /** What the learner may know of a drill. */
 export type ShownDrill = DrillCard &
   LiveScore &
-  Pick<Sitting, 'kind' | 'id' | 'turn'> &
-  Pick<Drill, 'identity' | 'story' | 'task' | 'takeoverMs'> & {
+  Pick<Sitting, 'kind' | 'id' | 'turn' | 'learner'> &
+  Pick<Drill, 'identity' | 'format' | 'story' | 'task' | 'takeoverMs'> & {
     phase: DrillPhase;
     /** Whether it continues an attempt whose debrief the learner has seen. Such a score is no result. */
     isRetry: boolean;

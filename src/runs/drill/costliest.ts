@@ -1,13 +1,17 @@
-/** Finds the moment that cost most: the first cause of the downtime that the solution does not have. */
+/**
+ * Finds the moment that cost most: the outage with the most downtime beyond that of the solution, and the learner's part
+ * in it. A hidden fault is nobody's mistake, so for its outage the moment is where the learner left the solution.
+ */
 import { causeOf } from '../../domain/outages/causes.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact } from '../../domain/facts.ts';
-import type { CostliestMoment } from '../../domain/learn/attempt.ts';
+import type { CostliestMoment, TakenStep } from '../../domain/learn/attempt.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { departureOf } from './departure.ts';
 import { stillDownIn, totalOf } from './figures.ts';
 import type { Run } from './run.ts';
 
@@ -51,17 +55,41 @@ const whenText = ({ world }: Run, at: SimMs): string => {
     weekday: 'long',
     timeZone: 'UTC',
   });
-  return `${world.now > DAY ? `On ${day} at` : 'At'} ${timeText(startsAt, at)}`;
+  return `${world.now > DAY ? `on ${day} at` : 'at'} ${timeText(startsAt, at)}`;
 };
 
-/** The solution has the same outage, so its cause is not what the learner did wrong. */
-const delayText = ({ world }: Run, { until }: Cost, par: Cost): string => {
-  const clock = (at: SimMs) => timeText(world.datacenter.startsAt, at);
-  const yours = until < world.now ? `you ended it at ${clock(until)}` : 'you did not end it';
-  return `The solution ends this outage at ${clock(par.until)}, and ${yours}.`;
+/** A run, and the steps that were taken in it. */
+type Way = { run: Run; steps: readonly TakenStep[] };
+
+/** `par` is the same outage in the solution, if it has one. */
+const momentOf = (way: Way, model: Way, { root, until }: Cost, par: Cost | undefined) =>
+  departureOf(way.steps, model.steps, {
+    beganAt: root.at,
+    endedAt: until,
+    parEndedAt: par?.until ?? null,
+    when: (at) => whenText(way.run, at),
+  });
+
+const effectOf = (run: Run, solution: Run, worst: Cost, par: Cost | undefined): string => {
+  const left = stillDownIn(run) - stillDownIn(solution);
+  // What is still down has no duration.
+  if (left > 0 && worst.until === run.world.now)
+    return `At the end, ${formatQuantity(left, 'virtual machine was', 'virtual machines were')} still down, unlike in the solution.`;
+  const more = `${formatDuration(worst.ms)} more downtime`;
+  if (keyOf(run, worst) === worst.sentence)
+    return par
+      ? `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`
+      : `What followed cost ${more} than the solution.`;
+  const total = formatDuration(totalOf(run, 'downtime') - totalOf(solution, 'downtime'));
+  const ends =
+    par && par.until < worst.until && worst.until < run.world.now
+      ? `The outage ended ${whenText(run, worst.until)}, and in the solution ${whenText(run, par.until)}. `
+      : '';
+  return `${ends}In all, you had ${total} more downtime than the solution.`;
 };
 
-export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => {
+export const costliestOf = (way: Way, model: Way): CostliestMoment | null => {
+  const [{ run }, solution] = [way, model.run];
   const extra = totalOf(run, 'downtime') - totalOf(solution, 'downtime');
   const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost]));
   const [worst] = costsOf(run)
@@ -72,26 +100,15 @@ export const costliestOf = (run: Run, solution: Run): CostliestMoment | null => 
   const { root, sentence } = worst;
   const takeover = run.tally.since.at;
   const isOwn = keyOf(run, worst) === sentence;
-  const what = !isAction(root) ? sentence : `${isOwn ? 'you' : 'an administrator'} chose "${sentence}"`;
-  const more = `${formatDuration(costMs)} more downtime`;
   const par = needed.get(keyOf(run, worst));
-  const left = stillDownIn(run) - stillDownIn(solution);
-  const effect = (): string => {
-    // What is still down has no duration.
-    if (left > 0 && worst.until === run.world.now)
-      return `${par && par.until < worst.until ? `${delayText(run, worst, par)} ` : ''}At the end, ${formatQuantity(left, 'virtual machine was', 'virtual machines were')} still down, unlike in the solution.`;
-    if (isOwn && par)
-      return `The solution does this too, but at another time or beside other actions. Yours cost ${more}.`;
-    if (par && par.until < worst.until) return `${delayText(run, worst, par)} The delay cost ${more}.`;
-    return `What followed cost ${more} than the solution.`;
-  };
-  // The learner could do nothing before the takeover.
-  const at = Math.max(root.at, takeover);
-  const began = root.at < takeover ? `you took over an outage that began when ${what}` : what;
+  const moment = isOwn
+    ? { at: root.at, text: `${whenText(run, root.at)}, you chose "${sentence}".` }
+    : momentOf(way, model, worst, par);
+  if (moment === null) return null;
   return {
-    at,
+    at: moment.at,
     event: root.id,
-    text: `${whenText(run, at)}, ${began}. ${effect()}`,
+    text: `${moment.text[0].toUpperCase()}${moment.text.slice(1)} ${effectOf(run, solution, { ...worst, ms: costMs }, par)}`,
     costMs,
     // A fault may have needed precautions long before it came.
     retryAt: isOwn ? Math.max(takeover, root.at - SECOND) : takeover,

@@ -191,11 +191,64 @@ it('given an outage from before the takeover, when the solution comes late or ne
   const { takeoverMs, variants } = unreachable;
   const late = variants[0].solution.map((move) => ({ ...move, at: move.at + 3 * MINUTE }));
   const [slow, idle] = [late, []].map((moves) => verdictOn(unreachable, moves).costliest!);
-  expect(slow).toMatchObject({ at: takeoverMs, retryAt: takeoverMs });
+  expect(slow).toMatchObject({ at: late[0].at, retryAt: takeoverMs });
   expect(slow.text).toMatch(
-    /^At 09:01:00, you took over an outage .* and you ended it at 09:07:\d\d\. The delay cost 3 min/,
+    /^At 09:06:00, you chose "Reset virtual machine: VM-SQL01", 3 min later than the solution\. .* 3 min more downtime than the solution\.$/,
   );
-  expect(idle.text).toContain('and you did not end it.');
+  expect(idle.text).toBe(
+    'At 09:03:00, the solution has a step that you left out: "Reset virtual machine: VM-SQL01". At the end, 1 virtual machine was still down, unlike in the solution.',
+  );
+});
+
+it('given a fault after the takeover, when another precaution than that of the solution fails, then the costliest moment names both, and not the fault', () => {
+  const drill = firstEdition('two-interruptions');
+  const { text } = verdictOn(drill, [{ at: drill.takeoverMs, do: 'pauseNode', host: 'HVNODE02' }]).costliest!;
+  expect(text).toMatch(/left out: "Evacuate node: HVNODE01"\. Instead, you chose "Pause node: HVNODE02"/);
+  expect(text).not.toContain('stop error');
+});
+
+it.each([
+  ['site-a-is-silent', 'DNS was forgotten', /"Fail over site: Site A" with other values.*update dns no/],
+  [
+    'build-a-cluster',
+    'The cluster had no witness',
+    /"Create cluster: HVCLUSTER01" with other values.*Node Majority/,
+  ],
+])(
+  'given %s, when the mistake "%s" is made a minute later, then the costliest moment names it, and not the delay',
+  (id, title, says) => {
+    const drill = firstEdition(id);
+    const { moves, variant } = drill.mistakes.find((one) => one.title === title)!.example!;
+    const later = moves.map((move) => ({ ...move, at: move.at + MINUTE }));
+    expect(verdictOn(drill, later, variant).costliest!.text).toMatch(says);
+  },
+);
+
+it('given actions with values, a refused one and a repair, then the verdict tells them in the order of time', () => {
+  const { steps } = verdictOn(
+    unreachable,
+    [
+      { at: 6 * MINUTE, do: 'startHost', host: 'HVNODE01' },
+      { at: 5 * MINUTE, repair: 'space' },
+      { at: 4 * MINUTE, do: 'quickMigrate', vm: 'VM-SQL01', to: 'HVNODE03' },
+    ],
+    SERVICE_STOPPED,
+  );
+  expect(steps).toEqual([
+    {
+      at: 4 * MINUTE,
+      kind: 'action',
+      text: 'Quick migrate virtual machine: VM-SQL01',
+      details: 'to HVNODE03',
+    },
+    {
+      at: 5 * MINUTE,
+      kind: 'repair',
+      text: unreachable.repairs.find(({ id }) => id === 'space')!.text,
+      outcome: 'useless',
+    },
+    { at: 6 * MINUTE, kind: 'action', text: 'Start host: HVNODE01', outcome: 'refused' },
+  ]);
 });
 
 it('given drills whose feedback was reworded, then results that were saved for them still name them', () => {

@@ -28,7 +28,7 @@ describe('given a room that is silent', () => {
     expect([score, passed, rows.at(-1)]).toMatchObject([40, false, { kind: 'danger', points: -43 }]);
     expect(mistakes).toEqual([
       {
-        title: 'You answered: Force quorum on one node.',
+        title: 'You answered "Force quorum on one node"',
         feedback: expect.stringContaining('only if'),
         dangerous: true,
       },

@@ -4,6 +4,7 @@ import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
 import { PASSING_SCORE, type Check, type Drill, type Question } from '../../domain/learn/drill.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
+import type { ActiveFault } from '../../domain/records/management.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import { costliestOf } from './costliest.ts';
@@ -12,6 +13,7 @@ import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
 import type { Run } from './run.ts';
 import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
+import { stepsTaken } from './steps-taken.ts';
 
 const MOST_MISTAKES = 2;
 
@@ -67,7 +69,11 @@ const dangerousAnswers = ({ questions }: Drill, { answers, variant }: Attempt): 
   questions.flatMap((question, i) => {
     const chosen = question.answers.find((_, place) => place === answers[i]);
     if (!chosen?.dangerousIn?.includes(variant)) return [];
-    return { title: `You answered: ${chosen.text}`, feedback: chosen.feedback, dangerous: true };
+    return {
+      title: `You answered "${chosen.text.replace(/\.$/, '')}"`,
+      feedback: chosen.feedback,
+      dangerous: true,
+    };
   });
 
 /** A danger counts even if it did no harm. Otherwise, an unusual way that meets every check is no mistake. */
@@ -84,20 +90,27 @@ const feedbackOf = (drill: Drill, played: Played, meetsAll: boolean): Verdict['m
 };
 
 /** A learner cannot inject faults, so all that are in effect were hidden. */
-const remainingIn = ({ world }: Run): string[] =>
-  Object.values(world.faults).map(({ fault, because }) => {
-    const nameOf = nameIn(world);
+const remainingIn = ({ world }: Run): string[] => {
+  const nameOf = nameIn(world);
+  const sentenceOf = ({ fault, because }: ActiveFault): string => {
     const began = factOf(world.history, because);
     // The log forgets old events.
     return began?.kind === 'faultInjected'
-      ? `${causeOf([began], nameOf)!.sentence}.`
-      : `${FAULT_CATALOGUE[fault.kind].label}: ${faultSubject(fault, nameOf)}.`;
-  });
+      ? causeOf([began], nameOf)!.sentence
+      : `${FAULT_CATALOGUE[fault.kind].label}: ${faultSubject(fault, nameOf)}`;
+  };
+  return [...Map.groupBy(Object.values(world.faults), sentenceOf)].map(([sentence, { length }]) =>
+    length > 1 ? `${sentence}, ${length === 2 ? 'twice' : `${length} times`}.` : `${sentence}.`,
+  );
+};
 
 export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const { attempt, run } = played;
   const variant = drill.variants[attempt.variant];
-  const solution = playSolution(drill, attempt.variant).run;
+  const model = playSolution(drill, attempt.variant);
+  const solution = model.run;
+  const stepsOf = (one: Played) => stepsTaken(drill, one, repairsOf(drill, one));
+  const steps = stepsOf(played);
   const checks = drill.checks.map((check) => checkPart(run, check));
   const questions = drill.questions.map((one, i) =>
     questionPart(one, attempt.answers[i] ?? null, variant.answers[i]),
@@ -119,12 +132,13 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     rows,
     mistakes,
     ...(remaining.length > 0 && { remaining }),
-    costliest: costliestOf(run, solution),
+    costliest: costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
     downtimeMs: totalOf(run, 'downtime'),
     parMs: totalOf(solution, 'downtime'),
     ...(stillDown > 0 && { stillDown }),
     ...(parStillDown > 0 && { parStillDown }),
     repairs: repairsOf(drill, played),
+    steps,
     solution: variant.steps,
     ...(variant.alternatives && { alternatives: variant.alternatives.map(({ steps }) => steps) }),
   };

@@ -1,7 +1,11 @@
-import { FULL_SCORE, HINT_PRICE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
+import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
+import { FULL_SCORE, HINT_PRICE, PASSING_SCORE, USELESS_REPAIR_PRICE } from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
 import { useIsTouch } from '../../../ui/column.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { PageTop, Section } from './section.tsx';
@@ -27,14 +31,24 @@ function WhatCounts({ drill: { checks, questions } }: { drill: ShownDrill }) {
   );
 }
 
+/** A host that was reinstalled with another version may be the hidden fault, so its cluster speaks for it. */
+const useVersions = (): string =>
+  useDatacenter(({ tables: { hosts, clusters } }) => {
+    const names = [...hosts.values()].map(({ esx, os, cluster }) =>
+      esx ? ESX_NAMES[esx.version] : OS_NAMES[(cluster && clusters.get(cluster)?.os) ?? os ?? DEFAULT_OS],
+    );
+    return listed([...new Set(names)]);
+  });
+
 export function Briefing({ drill }: { drill: ShownDrill }) {
   const clockText = useClockText();
   const isTouch = useIsTouch();
+  const versions = useVersions();
   return (
     <>
       <PageTop label="Briefing">
         <p className="ui-muted">
-          Level {drill.level} of 3, about {drill.takes}
+          {versions} · Level {drill.level} of 3, about {drill.takes}
         </p>
         <Prose text={drill.story} />
       </PageTop>
@@ -58,6 +72,8 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
           <li>
             {PASSING_SCORE} of {FULL_SCORE} points pass.
             {drill.hintsLeft > 0 && ` A hint costs ${HINT_PRICE}.`}
+            {drill.format && drill.repairs.length > 0 && ` A useless repair costs ${USELESS_REPAIR_PRICE}.`}
+            {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
         </ul>
       </Section>

@@ -1,20 +1,29 @@
 import type { ReactNode } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
-import type { CostliestMoment, Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
+import type { Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
 import { FULL_SCORE, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import { formatCount, formatDuration } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge, StatusShape } from '../../../ui/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
-import { OUTCOMES } from './repairs.tsx';
 import { Figure, PageTop, Section } from './section.tsx';
+import { StepsTaken } from './steps-taken.tsx';
 
 const downtimeText = (ms: number, stillDown?: number): string =>
   stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? 'None' : formatDuration(ms);
 
-function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
+const recordText = ({ isRetry, learner }: ShownDrill): string => {
+  if (learner !== undefined) return `This is the debrief that ${learner} saw.`;
+  return isRetry
+    ? 'You had seen the debrief, so this score is not recorded.'
+    : 'Learn keeps your best score.';
+};
+
+function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
+  const isDangerous = verdict.mistakes.some(({ dangerous }) => dangerous);
   const { score, passed, downtimeMs, parMs, stillDown, parStillDown } = verdict;
   return (
     <PageTop label="Result">
@@ -27,10 +36,10 @@ function Score({ verdict, isRetry }: { verdict: Verdict; isRetry: boolean }) {
         </Figure>
       </dl>
       <p className="ui-muted">
-        {!passed && `${PASSING_SCORE} points pass. `}
-        {isRetry
-          ? 'You had seen the debrief, so this score is not recorded.'
-          : 'Learn keeps your best score.'}
+        {isDangerous
+          ? 'A dangerous answer or action fails the drill, whatever the points. '
+          : !passed && `${PASSING_SCORE} points pass. `}
+        {recordText(drill)}
       </p>
       {downtimeMs + parMs > 0 && (
         <>
@@ -72,14 +81,16 @@ function Row({ text, points, of, reason }: VerdictRow) {
 type DebriefProps = {
   drill: ShownDrill;
   debrief: Judged;
-  onShow: (moment: CostliestMoment) => void;
+  onShow: (at: SimMs) => void;
   children: ReactNode;
 };
 
 export function Debrief({ drill, debrief: { verdict, text }, onShow, children }: DebriefProps) {
   const order = useExerciseOrder();
   const clockText = useClockText();
-  const { passed, cause, mistakes, costliest, rows, repairs } = verdict;
+  const { passed, cause, mistakes, costliest, rows, steps, remaining, alternatives = [] } = verdict;
+  const isOwn = drill.learner === undefined;
+  const otherWays = alternatives.filter((way) => way.length > 0);
   // A learner who failed asks first where the points went.
   const lesson = (
     <>
@@ -93,37 +104,57 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           Play the solution
         </Button>
       </div>
+      {otherWays.map((way, index) => (
+        <Section key={index} title="Another way that passes">
+          <Prose text={way.join('\n\n')} />
+        </Section>
+      ))}
     </>
   );
   return (
     <>
-      <Score verdict={verdict} isRetry={drill.isRetry} />
+      <Score verdict={verdict} drill={drill} />
       {cause && (
         <Section title="The hidden cause">
           <Prose text={cause} />
         </Section>
       )}
-      {mistakes.map(({ title, feedback }, index) => (
-        <div key={index} className="drill-mistake">
-          <Section title={title}>
+      {mistakes.map(({ title, feedback, dangerous }, index) => (
+        <div key={index} className="drill-mistake" data-dangerous={dangerous}>
+          <Section title={dangerous ? `Dangerous: ${title}` : title}>
             <Prose text={feedback} />
           </Section>
         </div>
       ))}
+      {remaining && (
+        <Section title="Still not repaired at the end">
+          <p>{remaining.join(' ')}</p>
+        </Section>
+      )}
+      <StepsTaken
+        title={isOwn ? 'What you did' : 'What the learner did'}
+        steps={steps}
+        isCharged={rows.some(({ kind }) => kind === 'repairs')}
+        onShow={onShow}
+      />
       {passed && lesson}
       {costliest && (
         <Section title="The moment that cost most">
           <p>{costliest.text}</p>
           <div className="drill-buttons">
-            <Button onClick={() => onShow(costliest)}>Show me</Button>
-            <Button onClick={() => void order({ kind: 'retry', at: costliest.retryAt })}>
-              Try again from here
-            </Button>
+            <Button onClick={() => onShow(costliest.at)}>Show me</Button>
+            {isOwn && (
+              <Button onClick={() => void order({ kind: 'retry', at: costliest.retryAt })}>
+                Try again from here
+              </Button>
+            )}
           </div>
-          <p className="drill-detail">
-            The try begins at {clockText(costliest.retryAt)}, while this extra downtime can still be avoided.
-            Its score is not recorded.
-          </p>
+          {isOwn && (
+            <p className="drill-detail">
+              The try begins at {clockText(costliest.retryAt)}, while this extra downtime can still be
+              avoided. Its score is not recorded.
+            </p>
+          )}
         </Section>
       )}
       <Section title="Points">
@@ -133,24 +164,8 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           ))}
         </ul>
       </Section>
-      {repairs.length > 0 && (
-        <Section title="Repairs that you requested">
-          <ul className="drill-rows">
-            {repairs.map((repair, index) => (
-              <li key={index}>
-                <div>
-                  <Marked text={repair.text} />
-                  <p className="drill-detail">
-                    <StatusBadge {...OUTCOMES[repair.outcome]} />
-                  </p>
-                </div>
-              </li>
-            ))}
-          </ul>
-        </Section>
-      )}
       {!passed && lesson}
-      {!drill.isRetry && children && (
+      {isOwn && !drill.isRetry && children && (
         <Section title="Only if a trainer asks for your result">{children}</Section>
       )}
     </>

@@ -2,8 +2,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStartAgain } from '../../../client/commands.ts';
 import { useExerciseOrder } from '../../../client/exercise.ts';
-import type { CostliestMoment } from '../../../domain/learn/attempt.ts';
 import type { DrillPhase, ShownDrill } from '../../../domain/learn/exercise.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import { Button } from '../../../ui/button.tsx';
 import { useNotify } from '../../../ui/notices.tsx';
 import { LearnPanel } from '../panel.tsx';
@@ -19,7 +19,7 @@ import './drill.css';
 type DrillPanelProps = {
   drill: ShownDrill;
   /** Shows a moment of the attempt in the console. */
-  onShow: (moment: CostliestMoment) => void;
+  onShow: (at: SimMs) => void;
   /** Where the learner can go on after the debrief. */
   next: { label: string; run: () => void };
   onLeave: () => void;
@@ -36,13 +36,13 @@ const KICKERS: Record<DrillPhase, string> = {
 };
 
 export function DrillPanel({ drill, onShow, next, onLeave, children }: DrillPanelProps) {
-  const { phase, isRetry, debrief } = drill;
+  const { phase, isRetry, learner, debrief } = drill;
   const id = drill.id ?? drill.identity;
   const order = useExerciseOrder();
   const notify = useNotify();
   const restart = useStartAgain();
   const [asked, setAsked] = useState<Asked | null>(null);
-  const score = debrief?.verdict.score;
+  const score = learner === undefined ? debrief?.verdict.score : undefined;
   useEffect(() => {
     if (score !== undefined && !isRetry) recordScore(id, score);
   }, [id, score, isRetry]);
@@ -62,19 +62,29 @@ export function DrillPanel({ drill, onShow, next, onLeave, children }: DrillPane
     </Button>
   );
   const again = (look?: 'primary') => button('Start again', ask('again'), look);
+  const afterDebrief = (): ReactNode => {
+    if (learner !== undefined)
+      return [button(next.label, next.run), button('Replay', () => onShow(drill.takeoverMs), 'primary')];
+    return debrief?.verdict.passed
+      ? [again(), button(next.label, next.run, 'primary')]
+      : [button(next.label, next.run), again('primary')];
+  };
+  const kicker = (): string => {
+    if (phase === 'solution') return KICKERS.solution;
+    if (learner !== undefined) return `Result of ${learner}`;
+    return isRetry ? `${KICKERS[phase]}, second try` : KICKERS[phase];
+  };
   const footers: Record<DrillPhase, ReactNode> = {
     briefing: button('Start', () => void order({ kind: 'start' }), 'primary'),
     running: [<Reached key="reached" drill={drill} />, again(), button('Finish', ask('finish'), 'primary')],
     finishing: null,
-    debrief: debrief?.verdict.passed
-      ? [again(), button(next.label, next.run, 'primary')]
-      : [button(next.label, next.run), again('primary')],
+    debrief: afterDebrief(),
     solution: [again(), button('Back to the debrief', () => void order({ kind: 'review' }), 'primary')],
   };
 
   return (
     <LearnPanel
-      kicker={isRetry && phase !== 'solution' ? `${KICKERS[phase]}, second try` : KICKERS[phase]}
+      kicker={kicker()}
       title={drill.title}
       leaveLabel="Leave the drill"
       onLeave={ask('leave')}

@@ -1,0 +1,35 @@
+/** What the learner did, step by step. Each time shows its moment in the console. */
+import { STEP_OUTCOMES, stepText, type TakenStep } from '../../../domain/learn/attempt.ts';
+import { USELESS_REPAIR_PRICE } from '../../../domain/learn/drill.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { useClockText } from '../../../store/clock.ts';
+import { LinkButton } from '../../../ui/link-button.tsx';
+import { Marked } from '../prose.tsx';
+import { Section } from './section.tsx';
+
+type Props = { title: string; steps: readonly TakenStep[]; isCharged: boolean; onShow: (at: SimMs) => void };
+
+export function StepsTaken({ title, steps, isCharged, onShow }: Props) {
+  const clockText = useClockText();
+  return (
+    <Section title={title}>
+      {steps.length === 0 && <p>No action was taken.</p>}
+      <ol className="drill-rows">
+        {steps.map((step, index) => (
+          <li key={index}>
+            <span>
+              <LinkButton onClick={() => onShow(step.at)}>{clockText(step.at)}</LinkButton>
+            </span>
+            <div>
+              <Marked text={stepText(step)} />
+              {step.outcome && <p className="drill-detail">{STEP_OUTCOMES[step.outcome]}</p>}
+            </div>
+            {isCharged && step.outcome === 'useless' && (
+              <span className="drill-points">−{USELESS_REPAIR_PRICE}</span>
+            )}
+          </li>
+        ))}
+      </ol>
+    </Section>
+  );
+}

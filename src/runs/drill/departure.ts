@@ -1,0 +1,82 @@
+/** Where a learner left the solution, as far as that can matter for one outage. Each text states only what was done. */
+import type { TakenStep } from '../../domain/learn/attempt.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
+import { formatDuration } from '../../format/format.ts';
+
+/** Nobody keeps the times of the solution, so a shorter delay says less than another step or other values. */
+const NOTABLE_DELAY = 30 * SECOND;
+
+/** `parEndedAt` is null if the solution prevents the outage. `when` puts a time into words. */
+type Outage = { beganAt: SimMs; endedAt: SimMs; parEndedAt: SimMs | null; when: (at: SimMs) => string };
+type Pair = { wanted: TakenStep; taken: TakenStep; delay: SimMs };
+type Moment = { at: SimMs; text: string };
+
+const counts = ({ kind, outcome }: TakenStep): boolean => kind !== 'evidence' && outcome !== 'refused';
+
+/** The pairs have the longest delay first. */
+const matched = (steps: readonly TakenStep[], solution: readonly TakenStep[]) => {
+  const added = steps.filter(counts);
+  const missing: TakenStep[] = [];
+  const pairs: Pair[] = [];
+  for (const wanted of solution.filter(counts)) {
+    const place = added.findIndex(({ text }) => text === wanted.text);
+    const taken = place < 0 ? undefined : added.splice(place, 1)[0];
+    if (taken) pairs.push({ wanted, taken, delay: taken.at - wanted.at });
+    else missing.push(wanted);
+  }
+  return { added, missing, pairs: pairs.toSorted((a, b) => b.delay - a.delay) };
+};
+
+/** Any host with room will do as a target, so that is no difference to speak of. */
+const hasOtherValues = ({ wanted, taken }: Pair): boolean =>
+  taken.details !== wanted.details && !(taken.details ?? wanted.details)!.startsWith('to ');
+
+export const departureOf = (
+  steps: readonly TakenStep[],
+  solution: readonly TakenStep[],
+  { beganAt, endedAt, parEndedAt, when }: Outage,
+): Moment | null => {
+  const { added, missing, pairs } = matched(steps, solution);
+  // Later steps of the solution neither prevented nor shortened the outage.
+  const matters = ({ at }: TakenStep) => at <= (parEndedAt ?? beganAt);
+  const due = pairs.filter(({ wanted }) => matters(wanted));
+  const extra = added.find(({ at }) => at <= endedAt);
+  const did = ({ kind, text }: TakenStep) => `you ${kind === 'repair' ? 'requested' : 'chose'} "${text}"`;
+  const taking = (step: TakenStep, rest: string) => ({
+    at: step.at,
+    text: `${when(step.at)}, ${did(step)}${rest}.`,
+  });
+
+  const leftOut = (step?: TakenStep) => {
+    const instead = extra ? ` Instead, ${did(extra)} ${when(extra.at)}.` : '';
+    return (
+      step && {
+        at: step.at,
+        text: `${when(step.at)}, the solution has a step that you left out: "${step.text}".${instead}`,
+      }
+    );
+  };
+  const timed = (pair?: Pair) =>
+    pair &&
+    taking(
+      pair.taken,
+      `, ${formatDuration(Math.abs(pair.delay))} ${pair.delay > 0 ? 'later' : 'earlier'} than the solution`,
+    );
+  const valued = (pair?: Pair) =>
+    pair &&
+    taking(pair.taken, ` with other values than the solution: ${pair.taken.details ?? 'the defaults'}`);
+
+  return (
+    leftOut(missing.find(matters)) ??
+    timed(
+      due.find(
+        ({ taken, delay }) => taken.at > beganAt && delay >= (parEndedAt === null ? 1 : NOTABLE_DELAY),
+      ),
+    ) ??
+    valued(due.find(hasOtherValues)) ??
+    (extra && taking(extra, ', which the solution does not need')) ??
+    leftOut(missing.find(({ at }) => at <= endedAt)) ??
+    timed(pairs.find(({ delay }) => delay > 0) ?? pairs.findLast(({ delay }) => delay < 0)) ??
+    null
+  );
+};

@@ -42,7 +42,8 @@ export type ProposedCheck = Scored &
 
 export type DraftQuestion = Scored & {
   text: string;
-  answers: { text: string; feedback: string }[];
+  /** The right answer is never dangerous, whatever was ticked before it became the right one. */
+  answers: { text: string; feedback: string; isDangerous?: boolean }[];
   right: number;
 };
 
@@ -56,6 +57,7 @@ export type DraftMistake = {
   moves: RecordedMove[];
   signs: Sign[];
   sign: number;
+  isDangerous?: boolean;
 };
 
 export const DRAFT_STEPS = ['break', 'solve', 'repairs', 'checks', 'texts', 'try', 'send'] as const;
@@ -102,7 +104,12 @@ export type DraftProblem = { step: DraftStep; text: string };
 /** `file` is null until the draft is a valid drill. `scores` is null if it cannot be played at all. */
 export type TriedDraft = {
   problems: DraftProblem[];
-  scores: { solution: Verdict; idle: Verdict; mistakes: Verdict[] } | null;
+  scores: {
+    solution: Verdict;
+    idle: Verdict;
+    careless: { way: string; verdict: Verdict }[];
+    mistakes: Verdict[];
+  } | null;
   file: object | null;
 };
 

@@ -4,7 +4,7 @@ import { checkText } from '../../domain/learn/draft.ts';
 import type { Figure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { lengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { orderIn, toFile } from '../../scenario/to-file.ts';
@@ -29,15 +29,19 @@ export const composeDrill = (draft: RecordedDraft): object => {
       .moves.filter(({ at }) => at <= untilMs)
       .map((move) => ('do' in move ? orderIn(move) : { ...move, at: formatDuration(move.at) }));
   return {
-    format: FIRST_DRILL_FORMAT,
+    format: DRILL_FORMAT,
     title,
     story: story.trim(),
     task: task.trim(),
     takeover: formatDuration(takeoverMs),
-    questions: questions.map(({ id, text, answers }) => ({
+    questions: questions.map(({ id, text, answers, right }) => ({
       text: cleanLine(text),
       points: points.get(id),
-      answers: answers.map((answer) => ({ text: cleanLine(answer.text), feedback: answer.feedback.trim() })),
+      answers: answers.map((answer, place) => ({
+        text: cleanLine(answer.text),
+        feedback: answer.feedback.trim(),
+        ...(answer.isDangerous && place !== right && { dangerous: true }),
+      })),
     })),
     checks: draft.checks
       .filter(({ isOn }) => isOn)
@@ -55,6 +59,7 @@ export const composeDrill = (draft: RecordedDraft): object => {
       title: cleanLine(mistake.title),
       feedback: mistake.feedback.trim(),
       conditions: mistake.signs[mistake.sign].conditions,
+      ...(mistake.isDangerous && { dangerous: true }),
       example: { moves: written(mistake.moves) },
     })),
     variants: [

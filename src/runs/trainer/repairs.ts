@@ -62,7 +62,13 @@ export const repairsFor = (world: World, healed: Fault[], hidden: Fault[]): Offe
   const useless = of([...healed, ...hidden].flatMap((fault) => lookAlikes(world, fault))).filter(
     ({ text }) => !texts.has(text) && texts.add(text),
   );
-  return [...real.values(), ...useless.slice(0, MOST_USELESS)]
+  const sorted = [...real.values(), ...useless.slice(0, MOST_USELESS)]
     .map((repair) => ({ ...repair, isOn: healed.length > 0 }))
     .toSorted((a, b) => (a.text < b.text ? -1 : 1));
+  // Otherwise a learner who guesses from the top could score 100.
+  const first = Math.max(
+    0,
+    sorted.findIndex(({ id }) => !real.has(id)),
+  );
+  return [...sorted.slice(first), ...sorted.slice(0, first)];
 };

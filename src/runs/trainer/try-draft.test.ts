@@ -1,11 +1,15 @@
 /** What a trainer records becomes a valid drill, without changing anything that the editor proposes. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { NEW_DRAFT, type RecordedDraft } from '../../domain/learn/draft.ts';
+import type { Move } from '../../domain/learn/drill.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { createEngine } from '../../engine/engine.ts';
 import { randomHistory } from '../../engine/testing/random-history.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
+import { attemptOf, judge } from '../drill/judge.ts';
+import { drillFrom, firstEdition } from '../drill/testing/drills.ts';
 import { proposeChecks } from './propose.ts';
-import { record } from './record.ts';
+import { record, type History } from './record.ts';
 import { tryDraft } from './try-draft.ts';
 
 const NO_GOAL = 'The drill has nothing to reach. Tick a goal, or add a question.';
@@ -43,4 +47,74 @@ it('given a service that the trainer changes after the takeover, then the change
 
   expect(recording.moves).toEqual([]);
   expect(recording.scenario.orders.at(-1)).toMatchObject({ at: takeover.at, do: 'changeService' });
+});
+
+describe('given a drill with the default checks, in which a host lost its virtual network', () => {
+  const { scenario } = firstEdition('empty-a-host');
+  const host = Object.values(createEngine(scenario).world.hosts)[2].id;
+  const actions: History['actions'] = [
+    { at: 0, name: 'injectFault', args: { fault: { kind: 'virtualNetworkMissing', host } } },
+    { at: MINUTE, name: 'healEverything', args: {} },
+  ];
+  const recording = record({ scenario, actions, at: 2 * MINUTE }, { at: MINUTE, actions: 1 });
+  const written = { ...NEW_DRAFT, recording, title: 'No network', story: 'A story.', task: 'A task.' };
+  const draft: RecordedDraft = { ...written, checks: proposeChecks(written) };
+  const verdictOn = (given: RecordedDraft, moves: Move[], answers: number[] = []) => {
+    const drill = drillFrom(tryDraft(given).file);
+    return judge(drill, attemptOf(drill, 0, moves, answers));
+  };
+  const asking = (feedback: string): RecordedDraft => {
+    const answers = ['Repair it', 'Format it'].map((text) => ({ text, feedback, isDangerous: true }));
+    return { ...draft, questions: [{ id: 'question1', fixed: 5, text: 'What now?', answers, right: 0 }] };
+  };
+  const needed = drillFrom(tryDraft(draft).file).variants[0].solution;
+
+  it('when repairs are guessed from the top until one helps, then each useless one costs points', () => {
+    const ids = recording.repairs.map(({ id }) => id);
+    const guessed = ids.slice(
+      0,
+      ids.findIndex((id) => needed.some((move) => 'repair' in move && move.repair === id)) + 1,
+    );
+    const { score } = verdictOn(
+      draft,
+      guessed.map((repair, place) => ({ at: (1 + place) * MINUTE, repair })),
+    );
+    expect(guessed.length).toBeGreaterThan(1);
+    expect(score).toBeLessThanOrEqual(100 - 15 * (guessed.length - 1));
+  });
+
+  it('when the host is evacuated instead, then that passes, and the fault is named', () => {
+    expect(verdictOn(draft, [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }])).toMatchObject({
+      passed: true,
+      remaining: ['HVNODE03 lost its virtual network.'],
+    });
+  });
+
+  it('when answers are ticked as dangerous, then the wrong one fails the drill, and needs feedback', () => {
+    expect([0, 1].map((answer) => verdictOn(asking('All is lost.'), needed, [answer]).score)).toEqual([
+      100, 40,
+    ]);
+    expect(tryDraft(asking('')).problems).toEqual([
+      { step: 'texts', text: expect.stringContaining('Say why') },
+    ]);
+  });
+
+  it('when a mistake is ticked as dangerous, then it fails the drill, although it repairs the fault', () => {
+    const reset = {
+      at: MINUTE,
+      text: 'Reset',
+      order: { at: MINUTE, do: 'resetVm', vm: 'VM-SQL01' },
+    } as const;
+    const signs = [{ text: 'Reset', conditions: [{ used: 'resetVm' as const }] }];
+    const mistake = {
+      id: 'mistake1',
+      title: 'Reset',
+      feedback: 'No.',
+      moves: [reset, ...recording.moves],
+      signs,
+      sign: 0,
+    };
+    const { scores } = tryDraft({ ...draft, mistakes: [{ ...mistake, isDangerous: true }] });
+    expect(scores!.mistakes).toMatchObject([{ score: 40, mistakes: [{ dangerous: true }] }]);
+  });
 });

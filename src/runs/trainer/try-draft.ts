@@ -1,4 +1,5 @@
 /** Tries a draft out, and tells its trainer what to change in the words of the editor. */
+import type { Verdict } from '../../domain/learn/attempt.ts';
 import type { Draft, DraftProblem, DraftStep, RecordedDraft, TriedDraft } from '../../domain/learn/draft.ts';
 import { FULL_SCORE, PASSING_SCORE, type Drill } from '../../domain/learn/drill.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
@@ -26,6 +27,11 @@ const missingIn = ({ checks, title, story, task, questions }: Draft): DraftProbl
         [question, ...question.answers].some(({ text }) => isBlank(text)) &&
         `Question ${place + 1} or one of its answers is empty. Fill it in, or remove it.`,
     ),
+    ...questions.map(
+      ({ answers, right }, place) =>
+        answers.some(({ isDangerous, feedback }, i) => isDangerous && i !== right && isBlank(feedback)) &&
+        `A dangerous answer to question ${place + 1} has no feedback. Say why it is dangerous.`,
+    ),
   ]),
 ];
 
@@ -45,12 +51,32 @@ const ofScores = ({ solution, idle }: NonNullable<TriedDraft['scores']>): DraftP
   problemsIn('checks', [
     ...solution.rows.map(
       ({ points, of, text, reason }) =>
+        points >= 0 &&
         points < of &&
         `Your solution misses points for "${text}". ${reason} Change the figure, or untick the check.`,
     ),
     idle.passed &&
       `Doing nothing scores ${idle.score}, and ${PASSING_SCORE} points pass. Give more points to goals that need an action.`,
   ]);
+
+const ofDeductions = ({ repairs, mistakes }: Verdict): DraftProblem[] => [
+  ...problemsIn(
+    'solve',
+    repairs.map(
+      ({ text, outcome }) =>
+        outcome === 'useless' &&
+        `Your solution requests "${text}", but that fault is gone by then. Solve it without this repair.`,
+    ),
+  ),
+  ...problemsIn(
+    'try',
+    mistakes.map(
+      ({ title, dangerous }) =>
+        dangerous === true &&
+        `Your solution makes the dangerous mistake "${title}". Change when it is shown.`,
+    ),
+  ),
+];
 
 const ofMistakes = ({ mistakes }: Drill, verdicts: NonNullable<TriedDraft['scores']>['mistakes']) =>
   problemsIn(
@@ -80,14 +106,15 @@ export const tryDraft = (draft: RecordedDraft): TriedDraft => {
   const read = readDrill(file);
   if (!read.ok) return { problems: read.problems.map(ofFile), scores: null, file: null };
   const { trials, examples } = prove(read.drill);
-  const [{ solution, idle }] = trials;
-  const scores = { solution, idle, mistakes: examples.map(({ verdict }) => verdict) };
+  const [{ solution, idle, careless }] = trials;
+  const scores = { solution, idle, careless, mistakes: examples.map(({ verdict }) => verdict) };
   const unwritten = draft.mistakes.map(
     ({ title, feedback }, place) =>
       (isBlank(title) || isBlank(feedback)) && `Mistake ${place + 1} needs a title and feedback.`,
   );
   const problems = [
     ...ofScores(scores),
+    ...ofDeductions(solution),
     ...problemsIn('try', unwritten),
     ...ofMistakes(read.drill, scores.mistakes),
   ];

@@ -4,10 +4,10 @@ import type { DraftMistake } from '../../../domain/learn/draft.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
 import { changeDraft } from './draft-store.ts';
-import { changedAt, TextField } from './fields.tsx';
+import { changedAt, TextField, Tick } from './fields.tsx';
 
 export function Mistakes({ mistakes, verdicts }: { mistakes: DraftMistake[]; verdicts?: Verdict[] }) {
-  return mistakes.map(({ id, title, feedback, signs, sign }, place) => {
+  return mistakes.map(({ id, title, feedback, signs, sign, isDangerous = false }, place) => {
     const change = (changes: Partial<DraftMistake>) =>
       changeDraft({ mistakes: changedAt(mistakes, place, changes) });
     const score = verdicts?.at(place)?.score;
@@ -31,6 +31,9 @@ export function Mistakes({ mistakes, verdicts }: { mistakes: DraftMistake[]; ver
           value={feedback}
           onChange={(text) => change({ feedback: text })}
         />
+        <Tick isOn={isDangerous} onChange={(isOn) => change({ isDangerous: isOn })}>
+          Dangerous: it fails the drill
+        </Tick>
         <fieldset className="trainer-stack">
           <legend>Show it when</legend>
           {signs.map(({ text }, option) => (

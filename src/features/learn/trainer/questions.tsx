@@ -6,7 +6,7 @@ import { FULL_SCORE } from '../../../domain/learn/drill.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LinkButton } from '../../../ui/link-button.tsx';
 import { changeDraft } from './draft-store.ts';
-import { changedAt, NumberField, TextField } from './fields.tsx';
+import { changedAt, NumberField, TextField, Tick } from './fields.tsx';
 
 const MOST_QUESTIONS = 10;
 const MOST_ANSWERS = 12;
@@ -21,7 +21,7 @@ function Answers({ question: { answers, right }, onChange }: QuestionProps) {
       answers: answers.toSpliced(place, 1),
       right: right === place ? 0 : right - Number(right > place),
     });
-  return answers.map(({ text, feedback }, place) => (
+  return answers.map(({ text, feedback, isDangerous = false }, place) => (
     <div key={place} className="trainer-stack trainer-answer">
       <TextField
         label={`Answer ${place + 1}`}
@@ -45,6 +45,14 @@ function Answers({ question: { answers, right }, onChange }: QuestionProps) {
           />
           Answer {place + 1} is right
         </label>
+        {right !== place && (
+          <Tick
+            isOn={isDangerous}
+            onChange={(isOn) => onChange({ answers: changedAt(answers, place, { isDangerous: isOn }) })}
+          >
+            Answer {place + 1} is dangerous: it fails the drill
+          </Tick>
+        )}
         {answers.length > 2 && (
           <LinkButton onClick={() => remove(place)}>Remove answer {place + 1}</LinkButton>
         )}

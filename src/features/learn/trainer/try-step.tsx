@@ -45,7 +45,15 @@ function Outcome({ tried: { scores, problems } }: { tried: TriedDraft }) {
               text={`Doing nothing: ${scores.idle.score} of ${FULL_SCORE}`}
             />
           </li>
+          {scores.careless.map(({ way, verdict: { score, passed } }) => (
+            <li key={way}>
+              <StatusBadge status={passed ? 'warning' : 'good'} text={`${way}: ${score} of ${FULL_SCORE}`} />
+            </li>
+          ))}
         </ul>
+      )}
+      {scores?.careless.some(({ verdict }) => verdict.passed) && (
+        <p>A learner can pass by guessing. Offer more useless repairs or wrong answers.</p>
       )}
       {problems.length === 0 && <p>The drill is ready.</p>}
       {problems.map(({ step, text }) => (
@@ -80,7 +88,7 @@ export function TryStep({ draft, workshop }: StepProps) {
   return (
     <StepPanel
       step="try"
-      intro={`The drill is played twice. Your solution must score ${FULL_SCORE}, and doing nothing must not pass.`}
+      intro={`Your solution must score ${FULL_SCORE}, and doing nothing must not pass.`}
       next={{ label: 'Finish the drill', run: finish }}
       error={error}
     >

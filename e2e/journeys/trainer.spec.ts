@@ -45,7 +45,7 @@ test('given a drill that a trainer made in the console, when it is solved in ano
     await page.getByRole('textbox', { name: 'Task' }).fill('Bring it back.');
     await press(page, 'Try out');
     await expect(page.getByRole('list', { name: 'Scores' })).toHaveText(
-      'Your solution: 100 of 100Doing nothing: 0 of 100',
+      /^Your solution: 100 of 100Doing nothing: 0 of 100Requesting each repair in turn: \d\d? of 100/,
     );
     await press(page, 'Finish the drill');
     await press(page, 'Copy link');
@@ -92,5 +92,21 @@ test('given a drill that a trainer made in the console, when it is solved in ano
       /^Bob.*Failed/,
     ]);
     expect(await savedBy(dialog, 'Save as CSV')).toContain(`Ada,${TITLE},100,Yes,0,`);
+  });
+
+  await test.step('the trainer sees what was done, and replays it without earning its score', async () => {
+    const dialog = page.getByRole('dialog', { name: 'Results' });
+    await dialog.getByRole('row', { name: /^Ada/ }).click();
+    await expect(dialog.getByRole('list', { name: 'What Ada did' })).toContainText(`Requested: ${REPAIR}`);
+    await press(dialog, 'Open in the console');
+    const panel = page.getByRole('complementary', { name: TITLE });
+    await expect(panel).toContainText('This is the debrief that Ada saw.');
+    await expect(panel.getByLabel('Your name')).toHaveCount(0);
+    await press(panel, 'Replay');
+    await expect(page.getByRole('main')).toContainText(/VM-SQL01/);
+    await press(page, 'Learn');
+    await press(page, 'My drills');
+    await expect(page.getByRole('listitem', { name: TITLE })).toBeVisible();
+    await expect(page.getByRole('listitem', { name: TITLE })).not.toContainText('Best score');
   });
 });

@@ -229,7 +229,7 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
     case 'learn':
       return <Learn key={opened.asked} asked={opened.asked} files={files} goTo={goTo} onOpen={onOpen} />;
     case 'results':
-      return <Results onClose={onClose} />;
+      return <Results files={files} onClose={onClose} />;
     case 'read':
       return <IncomingDialog files={files} {...opened} goTo={goTo} onClose={onClose} />;
   }

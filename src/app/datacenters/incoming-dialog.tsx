@@ -56,7 +56,8 @@ export function IncomingDialog({ files: load, from, others, goTo, onClose }: Pro
   if ('inventory' in read)
     return <Import files={load} given={given} first={read.inventory} goTo={goTo} onClose={onClose} />;
   const is = 'is' in read ? read.is : undefined;
-  if (given.length > (is === 'result' ? 0 : 1)) return <Results dropped={given} onClose={onClose} />;
+  if (given.length > (is === 'result' ? 0 : 1))
+    return <Results files={load} dropped={given} onClose={onClose} />;
   if (is === 'drill') return <IncomingDrill exercises={files.exercises} from={from} onClose={onClose} />;
   return <Refused from={from} problems={read.problems} onClose={onClose} />;
 }

@@ -15,7 +15,17 @@ export type Result = {
   /** A night on call brings its datacenter file, from which the same night is drawn again. */
   drill: { identity: string; title: string; datacenter?: object };
   score: number;
+  /** How often the learner had begun the drill in that browser, this attempt included. Earlier files lack it. */
+  attempts?: number;
   attempt: Attempt;
+};
+
+/** What the learner did, in words. A check that an earlier version stored lacks it. */
+export type Done = {
+  /** `time` is the time of day in the drill. Answers and hints have none. */
+  steps: { time: string; text: string }[];
+  /** The hidden faults that were still in effect at the end. */
+  remaining: string[];
 };
 
 /** `verified`: playing the attempt again gives its score. `waiting`: this browser does not have its drill. */
@@ -24,7 +34,7 @@ export type ResultCheck = {
   /** Why it is not verified, and what to do. */
   reason: string;
   /** From playing it again; null if it was not played. `timeMs` is simulated time from the takeover to Finish. */
-  played: { score: number; passed: boolean; timeMs: SimMs; mistakes: string[] } | null;
+  played: { score: number; passed: boolean; timeMs: SimMs; mistakes: string[]; done?: Done } | null;
   /** The same for attempts with the same actions at the same milliseconds; null where that can be chance. */
   trace: string | null;
 };

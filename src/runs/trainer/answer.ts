@@ -2,7 +2,7 @@
 import { nightFile } from '../drill/on-call/night.ts';
 import { readBlob } from '../files/file-bytes.ts';
 import { contentOfLink } from '../files/link-text.ts';
-import { checkResults } from './check-results.ts';
+import { checkResults, drillOfResult } from './check-results.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, receive } from './received.ts';
@@ -20,6 +20,7 @@ const JOBS = {
   readLink: async (hash: string) => drillIn(await contentOfLink(hash)),
   receive: (files: readonly Blob[]) => Promise.all(files.map(receive)),
   checkResults,
+  drillOfResult,
   nightFile,
   neutralDrill,
   neutralResult,

@@ -11,6 +11,7 @@ import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { shapes } from '../files/saved-file.ts';
 import type { Misfit } from '../timeline/misfit.ts';
+import { doneIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
 import { nightNumber } from './result-file.ts';
@@ -74,11 +75,25 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
       score,
       passed,
       timeMs: attempt.finishedAt! - drill.takeoverMs,
-      mistakes: mistakes.map(({ title }) => title),
+      mistakes: mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
+      done: doneIn(drill, attempt, verdict),
     },
     trace: traceOf(drill, result),
   };
 };
+
+/** Returns the drill of a result. A night is drawn again, and added to the others. */
+const drillAmong = (drills: Drill[], { drill }: Result): Drill | undefined => {
+  const find = () => drills.find(({ identity }) => identity === drill.identity);
+  if (!find() && drill.datacenter) drills.push(...nightOf(drill));
+  return find();
+};
+
+const editionsIn = (files: readonly unknown[]): Drill[] =>
+  drillsIn([...files, ...files.flatMap(asItWasSent)]);
+
+export const drillOfResult = (result: Result, files: readonly unknown[]): Drill | null =>
+  drillAmong(editionsIn(files), result) ?? null;
 
 /** `files` are the drills that the browser has. */
 export const checkResults = async (
@@ -86,14 +101,11 @@ export const checkResults = async (
   files: readonly unknown[],
 ): Promise<ResultCheck[]> => {
   const misfit = await shapes();
-  const drills = drillsIn([...files, ...files.flatMap(asItWasSent)]);
+  const drills = editionsIn(files);
   const check = (result: Result): ResultCheck => {
-    const { identity, title, datacenter } = result.drill;
-    const find = () => drills.find((drill) => drill.identity === identity);
-    if (!find() && datacenter) drills.push(...nightOf(result.drill));
-    const drill = find();
+    const drill = drillAmong(drills, result);
     if (drill) return replayed(drill, result, misfit);
-    return drills.some((one) => one.title === title) ? OTHER_VERSION : UNKNOWN;
+    return drills.some((one) => one.title === result.drill.title) ? OTHER_VERSION : UNKNOWN;
   };
   return results.map((result) => {
     try {

@@ -17,16 +17,25 @@ export const nightNumber = (title: string): number | null => {
 };
 
 /** `scenario` is that of the drill. */
-export type Finished = Pick<Result, 'learner' | 'savedAt' | 'drill' | 'score' | 'attempt'> & {
+export type Finished = Pick<Result, 'learner' | 'savedAt' | 'drill' | 'score' | 'attempts' | 'attempt'> & {
   scenario: Scenario;
 };
 
-export const writeResult = ({ learner, savedAt, drill, score, attempt, scenario }: Finished): Result => ({
+export const writeResult = ({
+  learner,
+  savedAt,
+  drill,
+  score,
+  attempts,
+  attempt,
+  scenario,
+}: Finished): Result => ({
   format: RESULT_FORMAT,
   version: WORLD_VERSION,
   learner: cleanLine(learner),
   savedAt,
   score,
+  ...(attempts !== undefined && { attempts }),
   drill:
     nightNumber(drill.title) === null ? drill : { ...drill, datacenter: toFile({ ...scenario, orders: [] }) },
   attempt,
@@ -45,6 +54,7 @@ const resultFile = z.object({
     .number()
     .min(0)
     .max(10 * FULL_SCORE),
+  attempts: z.int().min(1).exactOptional(),
   drill: z.object({
     identity: z.string().max(64),
     title: z.string().max(200),

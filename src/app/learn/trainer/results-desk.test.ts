@@ -1,9 +1,11 @@
 /** The trainer's check, from the bytes of files to the lines of the table. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Attempt } from '../../../domain/learn/attempt.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { scenarioOf } from '../../../domain/learn/drill.ts';
+import type { CheckedResult } from '../../../domain/learn/result.ts';
 import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
 import { solutionOf } from '../../../runs/drill/judge.ts';
 import { nightFile } from '../../../runs/drill/on-call/night.ts';
@@ -11,7 +13,9 @@ import { firstEdition, drillFrom, firstEditionJson } from '../../../runs/drill/t
 import { writeResult } from '../../../runs/trainer/result-file.ts';
 import { tableOf } from '../../../ui/grid/grid-table.ts';
 import { createProfile } from '../../datacenters/testing/browser.ts';
-import { resultsDesk } from './results-desk.ts';
+import type { Exercises } from '../exercises.ts';
+import { createKeptList } from './kept-list.ts';
+import { openResult, resultsDesk } from './results-desk.ts';
 
 const ID = 'sql-is-unreachable';
 const DRILL = firstEdition(ID);
@@ -160,4 +164,75 @@ it('given a result that was relabeled as one of a harder drill, when both are kn
     outcome: 'failed',
     reason: expect.stringContaining(DRILL.title),
   });
+});
+
+it('given the results that releases saved, when they are added, then each is verified with its score', async () => {
+  const paths = readdirSync('released', { recursive: true, encoding: 'utf8' });
+  const saved = paths
+    .filter((path) => path.endsWith('learner-files.json.gz'))
+    .map((path) => JSON.parse(JSON.parse(String(gunzipSync(readFileSync(`released/${path}`)))).result));
+  await resultsDesk.add(saved.map((result, place) => fileOf({ ...result, learner: `Learner ${place}` })));
+
+  expect(saved.length).toBeGreaterThan(0);
+  expect((await rows()).map(({ check }) => check.outcome)).toEqual(saved.map(() => 'verified'));
+});
+
+it('given a guesser and an earlier file, when the table is exported, then it has their attempts and what each did', async () => {
+  const guess = { at: DRILL.takeoverMs, repair: 'space' };
+  const guessed = resultOf({ learner: 'Bob', attempt: { repairs: [guess], answers: [0, null], hints: 1 } });
+  await resultsDesk.add([fileOf(resultOf()), fileOf({ ...guessed, attempts: 3 })]);
+  const [, bob, ada] = tableOf({
+    label: '',
+    rows: await rows(),
+    columns: EXPORTED_COLUMNS,
+    getRowId: ({ id }) => String(id),
+  });
+
+  expect(ada.slice(-3, -1)).toEqual(['not recorded', '']);
+  expect(bob.slice(-3, -1)).toEqual(['3', 'The application on VM-SQL01 crashed.']);
+  expect(bob.at(-1)!.split(' | ')).toEqual([
+    '09:01:00 Requested: Delete old backup files from LUN-SQL01. Nothing was wrong there',
+    '09:03:00 Finished',
+    `Answered "${DRILL.questions[0].text}" wrongly: ${DRILL.questions[0].answers[0].text}`,
+    `Did not answer "${DRILL.questions[1].text}"`,
+    expect.stringMatching(/^Took hint 1: \w/),
+  ]);
+});
+
+it.each([
+  [100, true],
+  [90, false],
+])(
+  'given a check with %i points that an earlier version stored, when Results opens, then it keeps them, and has steps only if a replay agrees',
+  async (score, hasSteps) => {
+    const played = { score, passed: true, timeMs: 0, mistakes: [] };
+    const check = { outcome: 'verified', reason: '', played, trace: null } as const;
+    await createKeptList<CheckedResult>('results').add('old.json', {
+      fileName: 'old.json',
+      result: resultOf({ score }),
+      check,
+    });
+    await resultsDesk.add([]);
+
+    expect(
+      (await rows()).map((row) => [row.check.outcome, row.check.played!.score, 'done' in row.check.played!]),
+    ).toEqual([['verified', score, hasSteps]]);
+  },
+);
+
+it('given a result, when it is opened in the console, then its own edition and variant are begun with its attempt', async () => {
+  const begin = vi.fn<Exercises['begin']>(async () => ({ ok: true }));
+  await openResult({ begin }, resultOf(), true);
+  const unknown = await openResult({ begin }, resultOf({ drill: { ...DRILL, identity: 'gone' } }), true);
+
+  expect(begin.mock.calls).toMatchObject([
+    [
+      {
+        scenario: scenarioOf(DRILL, 1),
+        exercise: { drill: { identity: DRILL.identity }, attempt: SOLVED, learner: 'Ada' },
+      },
+      true,
+    ],
+  ]);
+  expect(unknown).toMatchObject({ ok: false, message: expect.stringContaining('Add the file') });
 });

@@ -1,10 +1,18 @@
 /** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import { EARLIER_DRILLS } from '../../../domain/learn/earlier-drills.ts';
-import { resultKey, rowsOf, type CheckedResult, type Intake } from '../../../domain/learn/result.ts';
+import {
+  resultKey,
+  rowsOf,
+  type CheckedResult,
+  type Intake,
+  type Result,
+} from '../../../domain/learn/result.ts';
+import { resultSitting } from '../../../domain/learn/sitting.ts';
 import { drillHasRealNames } from '../../../domain/real-names.ts';
 import type { ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
+import type { Begun, Exercises } from '../exercises.ts';
 import { keepDrill, keptDrills } from './kept-drills.ts';
 import { createKeptList, isUnstored } from './kept-list.ts';
 
@@ -20,7 +28,7 @@ const bundledFile = async (path: string): Promise<unknown> => {
 };
 
 /** Every version of these drills that the browser has. */
-const drillFilesFor = async (unchecked: readonly Unchecked[]): Promise<unknown[]> => {
+const drillFilesFor = async (unchecked: readonly { result: Result }[]): Promise<unknown[]> => {
   const named = new Set(unchecked.flatMap(({ result: { drill } }) => [drill.title, drill.identity]));
   const kept = (await keptDrills.list()).filter(
     // With neutral names, a drill has another identity, and maybe another title.
@@ -55,6 +63,23 @@ const playableNow = async (): Promise<Unchecked[]> => {
   );
 };
 
+/** Adds what was done to the checks that an earlier version stored. Their scores stay as they were found. */
+const completeEarlier = async (): Promise<void> => {
+  const earlier = (await results.list()).filter(({ check: { played } }) => played && !played.done);
+  if (earlier.length === 0) return;
+  const checks = await askTrainer(
+    'checkResults',
+    earlier.map(({ result }) => result),
+    await drillFilesFor(earlier),
+  );
+  for (const [place, { id, fileName, result, check }] of earlier.entries()) {
+    const { played } = checks[place];
+    if (played?.score !== check.played!.score) continue;
+    await results.add(fileName, { fileName, result, check: { ...check, played } });
+    await results.remove(id);
+  }
+};
+
 const takeIn = async (files: readonly File[]): Promise<Intake> => {
   const received = files.length === 0 ? [] : await askTrainer('receive', files);
   const keys = new Set((await results.list()).map(({ result }) => resultKey(result)));
@@ -73,6 +98,8 @@ const takeIn = async (files: readonly File[]): Promise<Intake> => {
     }
   }
   await checkAndKeep([...(await playableNow()), ...fresh]);
+  // Without its drill, an earlier check is still shown.
+  await completeEarlier().catch(() => {});
   return { ...intake, added: fresh.length };
 };
 
@@ -95,4 +122,22 @@ export const resultsDesk: ResultsDesk = {
     inTurn(async () => {
       for (const id of ids) await results.remove(id);
     }),
+};
+
+/** Opens the attempt of a result in the console, like `Exercises.begin`. */
+export const openResult = async (
+  exercises: Pick<Exercises, 'begin'>,
+  result: Result,
+  keep: boolean,
+): Promise<Begun> => {
+  const files = await drillFilesFor([{ result }]).catch(() => null);
+  if (files === null)
+    return {
+      ok: false,
+      message: 'The drill could not be loaded. Check that the server is running, and try again.',
+    };
+  const drill = await askTrainer('drillOfResult', result, files);
+  if (drill === null)
+    return { ok: false, message: 'This browser no longer has the drill. Add the file of the drill.' };
+  return exercises.begin(resultSitting(drill, result), keep);
 };

@@ -1,10 +1,21 @@
 import { ResultsDialog } from '../../../features/learn/trainer/results-dialog.tsx';
 import { chooseFile } from '../../datacenters/choose-file.ts';
-import { resultsDesk } from './results-desk.ts';
+import type { FilesLater } from '../../datacenters/files-later.ts';
+import { openResult, resultsDesk } from './results-desk.ts';
 
 const choose = (take: (files: File[]) => void) => chooseFile((...files) => take(files), true);
 
+type ResultsProps = { files: FilesLater; dropped?: readonly File[]; onClose: () => void };
+
 /** The table of results. `dropped` are added to it at once. */
-export function Results({ dropped = [], onClose }: { dropped?: readonly File[]; onClose: () => void }) {
-  return <ResultsDialog desk={resultsDesk} dropped={dropped} chooseFiles={choose} onClose={onClose} />;
+export function Results({ files, dropped = [], onClose }: ResultsProps) {
+  return (
+    <ResultsDialog
+      desk={resultsDesk}
+      dropped={dropped}
+      chooseFiles={choose}
+      open={async (result, keep) => openResult((await files()).exercises, result, keep)}
+      onClose={onClose}
+    />
+  );
 }

@@ -26,13 +26,14 @@ const neutralFile = async (original: Result) => {
 export function SaveResult({ files }: { files: FilesLater }) {
   const { link } = use(files()).exercises;
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
-  const save = async ({ identity, title, debrief }: ShownDrill, learner: string) => {
+  const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
     const { scenario } = valueOf(await link.ask('saved', { withState: false }));
     const result = await askTrainer('writeResult', {
       learner,
       savedAt: new Date().toISOString(),
       drill: { identity, title },
       score: debrief!.verdict.score,
+      attempts: turn + 1,
       attempt: debrief!.attempt,
       scenario,
     });

@@ -29,6 +29,18 @@ const clockOf = (ms: number): string => {
   return `${Math.floor(seconds / 3_600)}:${padded(seconds / 60)}:${padded(seconds)}`;
 };
 
+const ATTEMPTS: GridColumn<ResultRow> = {
+  id: 'attempts',
+  title: 'Attempts',
+  optional: 2,
+  hint: 'How often the learner had begun this drill in that browser. It cannot be verified',
+  value: ({ result }) => result.attempts,
+  text: ({ result }) => String(result.attempts ?? 'not recorded'),
+  numeric: true,
+  width: 100,
+  grow: 0,
+};
+
 /** Scores are those of playing again, never those that a file claims. A result that fails the check does not pass. */
 export const COLUMNS: readonly GridColumn<ResultRow>[] = [
   {
@@ -74,6 +86,7 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
     width: 76,
     grow: 0,
   },
+  ATTEMPTS,
   {
     id: 'mistakes',
     title: 'Mistakes',
@@ -92,9 +105,9 @@ export const COLUMNS: readonly GridColumn<ResultRow>[] = [
   },
 ];
 
-/** The table shows these below it, for the selected result. */
+/** The table shows most of these below it, for the selected result. New ones come last, so that spreadsheets keep working. */
 export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
-  ...COLUMNS,
+  ...COLUMNS.filter((column) => column !== ATTEMPTS),
   { id: 'remark', title: 'Reason', value: remarkOf },
   {
     id: 'saved',
@@ -103,4 +116,12 @@ export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
     text: ({ result }) => localTime(result.savedAt),
   },
   { id: 'file', title: 'File', value: ({ fileName }) => fileName },
+  ATTEMPTS,
+  { id: 'remaining', title: 'Not repaired', value: ({ check }) => check.played?.done?.remaining.join(' ') },
+  {
+    id: 'done',
+    title: 'What was done',
+    value: ({ check }) =>
+      check.played?.done?.steps.map(({ time, text }) => `${time} ${text}`.trim()).join(' | '),
+  },
 ];

@@ -1,6 +1,7 @@
 /** The trainer's table of results. */
 import { useState } from 'react';
-import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
+import type { OpenOther } from '../../../client/opening.ts';
+import type { Intake, Result, ResultRow } from '../../../domain/learn/result.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -11,8 +12,8 @@ import { DataGrid } from '../../../ui/grid/data-grid.tsx';
 import { NO_DATACENTER } from '../../../ui/door/open-source.ts';
 import { useListExport } from '../../../ui/grid/export-button.tsx';
 import type { GridSort } from '../../../ui/grid/grid-types.ts';
-import { localTime } from './local-time.ts';
 import { COLUMNS, EXPORTED_COLUMNS, remarkOf } from './result-columns.tsx';
+import { ResultDetails } from './result-details.tsx';
 import { useResults, type ResultsDesk } from './use-results.ts';
 import './trainer.css';
 
@@ -20,6 +21,8 @@ type ResultsDialogProps = {
   desk: ResultsDesk;
   dropped: readonly File[];
   chooseFiles: (take: (files: File[]) => void) => void;
+  /** Opens the attempt of a result in the console. */
+  open: OpenOther<Result>;
   onClose: () => void;
 };
 
@@ -56,24 +59,7 @@ function RefusedFiles({ refused }: Pick<Intake, 'refused'>) {
   );
 }
 
-function Details({ row }: { row: ResultRow }) {
-  const { result, check, fileName } = row;
-  const mistakes = check.played?.mistakes ?? [];
-  return (
-    <p className="trainer-wrap">
-      <strong>
-        {result.learner}, {result.drill.title}:
-      </strong>{' '}
-      {remarkOf(row) || 'Playing the attempt again gives the same score.'}{' '}
-      {mistakes.length > 0 && `Mistakes: ${mistakes.join('; ')}. `}
-      <span className="ui-muted">
-        Saved {localTime(result.savedAt)} as {fileName}
-      </span>
-    </p>
-  );
-}
-
-export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDialogProps) {
+export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: ResultsDialogProps) {
   const { rows, isStored, adding, removing } = useResults(desk, dropped);
   const [selection, select] = useState<ReadonlySet<string>>(new Set());
   const [sort, setSort] = useState<GridSort | null>({ column: 'learner', descending: false });
@@ -81,7 +67,7 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
   const isColumn = useIsColumn();
   const { save } = useListExport();
   const selected = rows.filter((row) => selection.has(idOf(row)));
-  const shown = selected.at(0) ?? rows.find((row) => remarkOf(row) !== '');
+  const shown = selected.at(0) ?? rows.find((row) => remarkOf(row) !== '') ?? rows.at(0);
   const remove = (gone: readonly ResultRow[]) => removing.mutate(gone.map(({ id }) => id));
   const clear = () => {
     if (isClearing) remove(rows);
@@ -157,7 +143,7 @@ export function ResultsDialog({ desk, dropped, chooseFiles, onClose }: ResultsDi
           emptyText="No results yet. Learners save theirs in the debrief of a drill."
         />
       </div>
-      <div aria-live="polite">{shown && <Details row={shown} />}</div>
+      {shown && <ResultDetails key={shown.id} row={shown} open={open} onOpened={onClose} />}
     </Dialog>
   );
 }

@@ -16,7 +16,7 @@ for (const [name, size] of [
     await lab.advance(60_000);
     await look(`${name}-running`);
     await panel.getByRole('radio').first().check();
-    await press(/^Request .* HVNODE02/);
+    await press(/^Request .* HVNODE01/);
     await press(/^Show hint 1/);
     await panel.getByRole('button', { name: /^Show hint 2/ }).scrollIntoViewIfNeeded();
     await look(`${name}-hint`);

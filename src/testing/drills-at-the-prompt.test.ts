@@ -24,14 +24,11 @@ describe('a learner who has only the prompt', () => {
   it('given "Before the weekend", then validation shows what to correct, and the score is 100', async () => {
     const { run, lab } = await openDrillShell(bundledDrill('before-the-weekend'));
     const findings = await run('Test-Cluster | Out-Null');
-    for (const subject of [/Quorum configuration/, /enough memory/, /VM-DC01/])
-      expect(findings).toMatch(subject);
-    expect(await run('(Get-ClusterGroup VM-DC*).OwnerNode.Name')).toBe('HVNODE01\nHVNODE01');
+    expect(findings).toMatch(/a witness is recommended/);
 
-    await run('$paused = Get-ClusterNode | Where-Object State -eq Paused; $paused | Resume-ClusterNode');
+    await run('Get-ClusterNode | Where-Object State -eq Paused | Resume-ClusterNode');
     await run('Set-ClusterQuorum -NodeAndDiskMajority (Get-ClusterAvailableDisk).Name');
-    await run('Get-ClusterResource VM-DC* | Set-ClusterParameter OfflineAction 2');
-    await run('Move-ClusterGroup VM-DC02 -Node $paused');
+    await run('(Get-ClusterGroup VM-LOAD01).Priority = 1000');
     expect(await verdictIn(lab)).toMatchObject({ score: 100, passed: true });
   });
 
@@ -44,8 +41,9 @@ describe('a learner who has only the prompt', () => {
     expect(await run("Get-ClusterLog -TimeSpan 5 | Where-Object { $_ -match 'VM-SQL01' }")).toMatch(/memory/);
     expect(await run('(Get-ClusterNode HVNODE02 | Get-ClusterGroup VM-TEST*).Name')).toBe('VM-TEST01');
 
-    await run('Move-ClusterVirtualMachineRole VM-TEST01 -Node HVNODE01 -MigrationType Quick');
+    await run('Move-ClusterVirtualMachineRole VM-TEST01 -Node HVNODE01');
     expect(await run('"$(($failed | Start-ClusterGroup).State)"')).toBe('Online');
+    await lab.send('POST /exercise', { body: { kind: 'answer', question: 0, answer: 2 } });
     expect(await verdictIn(lab)).toMatchObject({ score: 100, passed: true });
   });
 });

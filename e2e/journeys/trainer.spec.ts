@@ -100,10 +100,10 @@ test('given a drill that a trainer made in the console, when it is solved in ano
     await expect(dialog.getByRole('list', { name: 'What Ada did' })).toContainText(`Requested: ${REPAIR}`);
     await press(dialog, 'Open in the console');
     const panel = page.getByRole('complementary', { name: TITLE });
-    await expect(panel).toContainText('This is the debrief that Ada saw.');
+    await expect(panel).toContainText('Result of Ada');
     await expect(panel.getByLabel('Your name')).toHaveCount(0);
     await press(panel, 'Replay');
-    await expect(page.getByRole('main')).toContainText(/VM-SQL01/);
+    await page.getByRole('button', { name: 'Back to now' }).waitFor();
     await press(page, 'Learn');
     await press(page, 'My drills');
     await expect(page.getByRole('listitem', { name: TITLE })).toBeVisible();

@@ -7,10 +7,10 @@ import { timeText } from '../../domain/text/clock-text.ts';
 const answersOf = ({ questions, variants }: Drill, { answers, variant }: Attempt): string[] =>
   questions.map((question, place) => {
     const chosen = question.answers.find((_, i) => i === answers[place]);
-    if (!chosen) return `Did not answer "${question.text}"`;
+    if (!chosen) return `No answer to "${question.text}"`;
     const isRight = answers[place] === variants[variant].answers[place];
-    const how = chosen.dangerousIn?.includes(variant) ? 'dangerously' : isRight ? 'rightly' : 'wrongly';
-    return `Answered "${question.text}" ${how}: ${chosen.text}`;
+    const how = chosen.dangerousIn?.includes(variant) ? 'Dangerous' : isRight ? 'Right' : 'Wrong';
+    return `${how} answer to "${question.text}": ${chosen.text}`;
   });
 
 export const doneIn = (drill: Drill, attempt: Attempt, { steps, remaining = [] }: Verdict): Done => {

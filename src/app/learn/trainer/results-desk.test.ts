@@ -193,8 +193,8 @@ it('given a guesser and an earlier file, when the table is exported, then it has
   expect(bob.at(-1)!.split(' | ')).toEqual([
     '09:01:00 Requested: Delete old backup files from LUN-SQL01. Nothing was wrong there',
     '09:03:00 Finished',
-    `Answered "${DRILL.questions[0].text}" wrongly: ${DRILL.questions[0].answers[0].text}`,
-    `Did not answer "${DRILL.questions[1].text}"`,
+    `Wrong answer to "${DRILL.questions[0].text}": ${DRILL.questions[0].answers[0].text}`,
+    `No answer to "${DRILL.questions[1].text}"`,
     expect.stringMatching(/^Took hint 1: \w/),
   ]);
 });

@@ -16,7 +16,7 @@ const downtimeText = (ms: number, stillDown?: number): string =>
   stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? 'None' : formatDuration(ms);
 
 const recordText = ({ isRetry, learner }: ShownDrill): string => {
-  if (learner !== undefined) return `This is the debrief that ${learner} saw.`;
+  if (learner !== undefined) return `In this debrief, “you” is ${learner}.`;
   return isRetry
     ? 'You had seen the debrief, so this score is not recorded.'
     : 'Learn keeps your best score.';

@@ -16,7 +16,9 @@ describe('given the drill in the manual', () => {
     expect(play('--format', 'ndjson', '--seed', '7').out.map((line) => JSON.parse(line))).toMatchObject([
       { played: 'solution', variant: 0, score: 100 },
       { played: 'nothing', variant: 0, score: 0 },
-      { played: 'mistake', passed: true, mistakes: [{ title: 'The guest was reset' }] },
+      { played: 'careless', score: 55 },
+      { played: 'careless', score: 55 },
+      { played: 'mistake', passed: false, mistakes: [{ title: 'The guest was reset' }] },
     ]);
   });
 
@@ -28,7 +30,7 @@ describe('given the drill in the manual', () => {
     ['variants[0].hidden=[]', 1, 'mine.json: variants[0]: Doing nothing scores 100'],
   ])('when it has %s, then it ends with %i', (setting, exitCode, says) => {
     const { code, err } = play('--set', setting);
-    expect([code, err[0]]).toEqual([exitCode, expect.stringContaining(says)]);
+    expect([code, err.join()]).toEqual([exitCode, expect.stringContaining(says)]);
   });
 
   it.each([

@@ -65,7 +65,7 @@ async function faultOf(c: Connection, { Kind, Target = [] }: Given): Promise<Fau
 const start = cmdlet({
   name: 'Start-LabFault',
   module,
-  summary: 'Injects a fault, as the Faults menu does. It exists only in Failover Lab.',
+  summary: 'Injects a fault, as Break something does. It exists only in Failover Lab.',
   example: 'Start-LabFault NodePowerLoss HVNODE02',
   parameters,
   changes: true,

@@ -16,7 +16,7 @@ import type { Exercises } from './exercises.ts';
 import { lessonDatacenter } from './items.ts';
 
 /** A longer wait is played at 100×, so that none takes more than half a minute. */
-const LONG_WAIT_MS = 3 * MINUTE;
+const LONG_WAIT_MS = 8 * MINUTE;
 
 const outline = ({ startsAt, hosts, vms }: Scenario) =>
   [startsAt, ...[...hosts, ...vms].map(({ name }) => name)].join();

@@ -1,13 +1,12 @@
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { COURSE } from '../../domain/learn/course.ts';
-import type { LessonOrder } from '../../domain/learn/lesson.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
+import { kill } from '../../domain/learn/lessons/how-to.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import { afterSteps, stateOf } from './follow.ts';
+import { afterSteps, playOn2008, stateOf } from './follow.ts';
 import { datacenterOf, Learner } from './testing/learner.ts';
-
-const kill = (host: string): LessonOrder => ({ do: 'injectFault', fault: 'nodePowerLoss', host });
 
 /** Between nothing and most of a day, at any phase of heartbeats and health checks. */
 const WAITS = Array.from(
@@ -49,30 +48,45 @@ describe.each(COURSE)('$title', ({ id }) => {
   });
 });
 
+it('given any lesson, then a test checks its claims', () => {
+  const tests = globSync('src/runs/lesson/*.claims.test.ts').map((file) => readFileSync(file, 'utf8'));
+  expect(COURSE.filter(({ id }) => !tests.some((text) => text.includes(`checkClaims('${id}'`)))).toEqual([]);
+});
+
+it.each(COURSE.filter(({ id }) => LESSONS[id].on2008))(
+  'given $title on 2008, then its result comes',
+  ({ id }) => {
+    expect(playOn2008(datacenterOf(id, '2008'), LESSONS[id].on2008!).text).toMatch(/^[^{}]*2008[^{}]*$/);
+  },
+);
+
 describe('another way to the same result', () => {
   it('given lesson 2, when the machines move to other nodes than Do it for me takes, then the texts name those', () => {
     const learner = new Learner('quick-and-live-migration');
-    expect(learner.act({ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-2' }).next().text).toContain(
-      'HV2008-2',
+    expect(learner.act({ do: 'liveMigrate', vm: 'VM-SQL01', to: 'HVNODE02' }).next().text).toContain(
+      'HVNODE02',
     );
-    expect(learner.act({ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-2' }).state.kind).toBe('done');
+    expect(learner.act({ do: 'quickMigrate', vm: 'VM-SQL02', to: 'HVNODE03' }).state.kind).toBe('done');
   });
 
-  it.each(['why-quorum', 'the-witness'] as const)(
-    'given %s, when the other room is cut off, then it counts',
-    (id) => {
-      const learner = new Learner(id);
-      if (id === 'the-witness') learner.solve().next();
-      learner.act({ do: 'injectFault', fault: 'split', hosts: ['HVNODE01', 'HVNODE02'] });
-      expect(learner.state.kind).toBe('done');
-    },
-  );
+  it('given lesson 3, when the other room is cut off, then it counts', () => {
+    const learner = new Learner('why-quorum');
+    learner.act({ do: 'injectFault', fault: 'split', hosts: ['HVNODE01', 'HVNODE02'] });
+    expect(learner.state.kind).toBe('done');
+  });
+
+  it('given lesson 1, when only VM-SQL02 gets a shorter period, then it counts', () => {
+    const learner = new Learner('what-a-failover-costs');
+    learner.solve().next();
+    learner.act({ do: 'configureGroup', group: 'VM-SQL02', resiliencyPeriodSeconds: 0 }, kill('HVNODE04'));
+    expect(learner.state.kind).toBe('done');
+  });
 
   it('given lesson 7, when the node is paused and its machines are moved one by one, then it counts', () => {
     const learner = new Learner('maintenance-and-patching')
       .wait(SECOND)
       .act({ do: 'pauseNode', host: 'HVNODE03' });
-    for (const vm of ['VM-SQL02', 'VM-STATIC01', 'VM-FS01', 'VM-APP01']) {
+    for (const vm of ['VM-SQL02', 'VM-WEB02', 'VM-FS01', 'VM-APP01']) {
       expect(learner.wait(2 * MINUTE).state).toEqual({
         kind: 'to-do',
         tried: expect.stringContaining('You chose'),
@@ -123,6 +137,26 @@ describe('a learner who does something else', () => {
         /^You chose “Node power loss: HVNODE01”, .*HVNODE04”\. As a result, .* more stay unavailable\.$/,
       ),
     });
+  });
+
+  it('given lesson 2, when the machine is moved by quick migration, then the step says so, and what it cost', () => {
+    const learner = new Learner('quick-and-live-migration').wait(SECOND);
+    expect(
+      learner.act({ do: 'quickMigrate', vm: 'VM-SQL01', to: 'HVNODE02' }).wait(2 * MINUTE).state,
+    ).toEqual({
+      kind: 'to-do',
+      tried: expect.stringMatching(
+        /^You chose “Quick migrate: VM-SQL01”\. As a result, VM-SQL01 is unavailable for 1 min/,
+      ),
+    });
+  });
+
+  it('given lesson 3, when only one node is split off, then the step names it, and its machine', () => {
+    const learner = new Learner('why-quorum').wait(SECOND);
+    learner.act({ do: 'injectFault', fault: 'split', hosts: ['HVNODE03'] }).wait(MINUTE);
+    expect(JSON.stringify(learner.state)).toMatch(
+      /You chose “[^”]*HVNODE03”\. As a result, VM-FS01 is unavailable for 4 min/,
+    );
   });
 
   it('given the wrong network was taken down, then the text about the right one is not shown', () => {

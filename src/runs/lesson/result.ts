@@ -67,7 +67,8 @@ export const resultOf = ({ result, outages = [] }: Outcome, run: LessonRun): Ste
   const drawn = outages.map((name) => {
     const vm = named(world, 'vms', name)!;
     const [last] = vm.pastOutages;
-    return { name, phases: last ? phasesOf(stepsOf(vm, last, run.facts), last.to!, false) : [] };
+    const isShared = world.luns[vm.luns[0]].kind === 'csv';
+    return { name, phases: last ? phasesOf(stepsOf(vm, last, run.facts), last.to!, isShared) : [] };
   });
   return { at: world.now, text: textOf(result, run), outages: drawn };
 };

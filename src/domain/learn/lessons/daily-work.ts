@@ -1,46 +1,55 @@
 /** Lessons about what an administrator does while nothing has failed. */
 import { NEW_CLUSTER, NEW_VM, type Lesson } from '../lesson.ts';
-import { howToKill } from './how-to.ts';
+import { howToKill, kill, killCommand } from './how-to.ts';
 
 export const maintenanceAndPatching: Lesson = {
   think: {
-    question: 'HVNODE03 needs updates and a restart. It runs four virtual machines. What do you do first?',
+    question:
+      'HVNODE03 runs four virtual machines, and needs updates and a restart. What will their users notice if you empty it during working hours?',
     answers: [
-      'Shut down the host. The cluster will take care of the rest.',
-      'Move the machines to other nodes, one at a time.',
-      'Stop the machines until the host is back.',
+      'Each machine restarts.',
+      'Each machine pauses for about a second.',
+      'The machines are down until the host is back.',
     ],
     right: 1,
   },
   steps: [
     {
-      task: `Empty the host.
+      task: `Empty the host. This is called draining it. To the cluster, each virtual machine is a *role*.
 
-- Right-click *HVNODE03* in the list of hosts, and choose *Evacuate node*.
-- Read how long each machine will be unavailable, and confirm.`,
+- Right-click *HVNODE03* in the list of hosts, and choose *Drain roles*.
+- Read where each machine will go, and confirm.`,
+      command: 'Suspend-ClusterNode HVNODE03 -Drain',
       startsAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
-      command:
-        'Suspend-ClusterNode HVNODE03\nGet-ClusterNode HVNODE03 | Get-ClusterGroup | Move-ClusterGroup',
       solution: [{ do: 'evacuateNode', host: 'HVNODE03' }],
       until: [
         { host: 'HVNODE03', node: 'Paused', machines: 0 },
         { all: true, unavailable: 0, lostMemory: 0 },
       ],
       seenAt: { view: 'hosts', object: 'HVNODE03', tab: 'vms' },
-      watch: 'Watch the virtual machines of HVNODE03. Each is unavailable only during its own move.',
+      watch: 'Watch the virtual machines leave HVNODE03.',
       result:
         'HVNODE03 is empty and paused, so it can be restarted at any time. No machine lost its memory, and the longest downtime was {longest}.',
     },
   ],
-  why: `Three actions sound alike. All of them keep new machines away from the host:
+  on2008: {
+    orders: [{ at: 0, do: 'evacuateNode', host: 'HVNODE03' }],
+    until: [
+      { host: 'HVNODE03', node: 'Paused', machines: 0 },
+      { all: true, unavailable: 0, lostMemory: 0 },
+    ],
+    result:
+      'Windows Server 2008 moves each machine by quick migration, and the longest downtime is {longest}.',
+  },
+  why: `Three actions sound alike:
 
-- *Pause node* lets its machines keep running.
-- *Evacuate node* also moves them, one at a time.
-- *Start maintenance mode* saves them, so they are unavailable. With 2008 R2, it can move them instead.
+- *Pause node* lets the machines of a node keep running, but no other machine can fail over to it.
+- *Drain roles* pauses the node and moves its machines away. In Windows Server 2008, this console calls that *Evacuate node*.
+- *Start maintenance mode* belongs to Virtual Machine Manager. Since 2012 R2, it pauses the node, and moves or saves the machines. In 2008, it can only save them, so they are unavailable.
 
-To patch a cluster, take one host at a time: evacuate, install, restart, check the event log, resume. Continue only when the node is Up again. A paused node keeps its vote, but no machine can fail over to it.
+To patch a cluster, take one host at a time: drain, install, restart, check the event log, resume. Continue only when the node is Up again. A paused node keeps its vote.
 
-Windows Server 2008 has no tool for the whole round, so administrators scripted it. In this console, *Update cluster* does it, and predicts the downtime first.`,
+Since Windows Server 2012 R2, a host that is shut down drains itself first. Drain it yourself anyway, so that you see whether every machine has left.`,
   check: {
     question: 'HVNODE03 has restarted, and its status is Paused. What do you have to do?',
     answers: [
@@ -49,7 +58,7 @@ Windows Server 2008 has no tool for the whole round, so administrators scripted 
         feedback: 'A node stays paused until you resume it. Until then, it cannot take over any machine.',
       },
       { text: 'Nothing. It is resumed automatically', feedback: 'A node is still paused after a restart.' },
-      { text: 'Start maintenance mode', feedback: 'That would keep virtual machines away in one more way.' },
+      { text: 'Drain it again', feedback: 'It is empty already, and would stay paused.' },
     ],
   },
 };
@@ -57,7 +66,7 @@ Windows Server 2008 has no tool for the whole round, so administrators scripted 
 export const aNewVirtualMachine: Lesson = {
   think: {
     question:
-      'You need a new server with 2 GB of memory. HVNODE01 has the most free memory, but its processors are busy. HVNODE02 is idle, but its memory is full. HVNODE03 has some of both to spare. Which host gets the best rating?',
+      'HVNODE01 has the most free memory, but its processors are busy. HVNODE02 is idle, but its memory is full. HVNODE03 has some of both to spare. Which host gets the best rating for a new server with 4 GB of memory?',
     answers: [
       'HVNODE01. Only memory counts.',
       'HVNODE02. Only the processors count.',
@@ -69,14 +78,14 @@ export const aNewVirtualMachine: Lesson = {
     {
       task: `Create the server from a template.
 
-- Open the search (Ctrl+K), type *new virtual machine*, and press Enter.
+- Choose *Search*, type *new virtual machine*, and press Enter.
 - Keep the source and the hardware.
 - On the page *Host*, choose the host with the most stars.
 - On the last page, create the machine.`,
       startsAt: { view: 'hosts' },
       command:
-        "New-VM -Name VM-WEB02 -Template (Get-Template 'Windows Server 2008') -VMHost HVNODE03 -HighlyAvailable $true -StartVM",
-      solution: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2008', start: true }],
+        "New-SCVirtualMachine VM-WEB02 -Template 'Windows Server 2025' -VMHost HVNODE03 -HighlyAvailable $true -StartVM",
+      solution: [{ do: 'createVm', name: 'VM-WEB02', source: 'Windows Server 2025', start: true }],
       until: [
         { vm: NEW_VM, available: true, on: 'HVNODE03' },
         { group: NEW_VM, state: 'Online' },
@@ -84,21 +93,23 @@ export const aNewVirtualMachine: Lesson = {
       seenAt: { view: 'overview', object: 'HVNODE03' },
       watch:
         'Watch HVNODE03 in the picture. The disk of the new machine is prepared, and then Windows is set up.',
-      result: `${NEW_VM} is available on HVNODE03. The job took {job of ${NEW_VM}}, and then its guest booted. It is highly available: it has its own group in the cluster, and can fail over.`,
+      result: `${NEW_VM} is available on HVNODE03. The job took {job of ${NEW_VM}}, and then its guest booted. It is highly available: it is a role of the cluster, and can fail over.`,
     },
   ],
   why: `A *template* in the library is a disk with Windows already installed, together with settings for the hardware. Virtual Machine Manager copies it, and gives the copy its own name and identity. That is much faster than an installation.
 
 *Intelligent Placement* rates each host with up to five stars, by the processor, memory, disk and network that it would have left. A host that cannot run the machine gets none, and the list says why.
 
-The rating is advice for today. It does not move anything later, and a failover ignores it. After you add machines, validate the cluster: it must still have room for the loss of a node.`,
+The rating is only advice, and moves nothing later. Since Windows Server 2016, the cluster itself moves machines off a node that is too busy. That is turned off here.
+
+After you add machines, validate the cluster: it must still have room for the loss of a node.`,
   check: {
     question:
       'You create a virtual machine on a node of a cluster, but not as highly available. The node fails. What happens?',
     answers: [
       {
         text: 'The machine stays down until its host is back.',
-        feedback: 'The cluster restarts only the machines that have a group in it.',
+        feedback: 'The cluster restarts only the machines that are its roles.',
       },
       {
         text: 'The machine fails over like the others.',
@@ -115,7 +126,7 @@ The rating is advice for today. It does not move anything later, and a failover 
 export const buildingACluster: Lesson = {
   think: {
     question:
-      'Three new hosts are in the rack, and all of them run Hyper-V and respond on the network. Are they ready to become a cluster?',
+      'HVNODE01, HVNODE02 and HVNODE03 are new, run Hyper-V and respond on the network. Are they ready to become a cluster?',
     answers: [
       'Not before their networks and storage have been tested together.',
       'Yes. Hosts that reach each other can form a cluster.',
@@ -132,7 +143,8 @@ export const buildingACluster: Lesson = {
 - Read the validation: one host fails it. Clear the check box of that host.
 - Keep the witness that is proposed, and create the cluster.`,
       startsAt: { view: 'hosts' },
-      command: 'New-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',
+      command:
+        'Test-Cluster -Node HVNODE01, HVNODE02, HVNODE03\nNew-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',
       solution: [
         {
           do: 'createCluster',
@@ -155,8 +167,8 @@ export const buildingACluster: Lesson = {
 
 ${howToKill('HVNODE01')}`,
       startsAt: { view: 'overview' },
-      command: 'Start-LabFault NodePowerLoss HVNODE01',
-      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
+      command: killCommand('HVNODE01'),
+      solution: [kill('HVNODE01')],
       until: [{ cluster: NEW_CLUSTER, up: true, nodes: 2, votes: 2 }, { fact: 'quorumKept' }],
       events: [['hostPowerLost', 'HVNODE01']],
       seenAt: { view: 'overview' },
@@ -169,18 +181,20 @@ ${howToKill('HVNODE01')}`,
 - *Failed* means that the cluster will not work as it should. Repair the cause, and validate again.
 - *Warning* means that it works, but has a weakness that you should know.
 
-A host that was left out can join later, with *Add node*. Then review the quorum model, because it depends on the number of nodes. Validate again after every change of hardware.`,
+A host that was left out can join later, with *Add node*. Validate again after every change of hardware.`,
   check: {
     question: 'HVNODE03 is repaired, and you add it as the third node. What should you do next?',
     answers: [
       {
-        text: 'Validate the cluster, and change to Node Majority',
-        feedback: 'Three nodes have an odd number of votes without a witness.',
+        text: 'Validate the cluster, and keep the witness',
+        feedback:
+          'Since Windows Server 2012 R2, the cluster counts the vote of the witness only when it is needed.',
       },
       { text: 'Add a second witness', feedback: 'A cluster has one witness at most.' },
       {
-        text: 'Nothing. The cluster adjusts its quorum model',
-        feedback: 'Windows Server 2008 keeps the model that you chose, whatever the number of nodes.',
+        text: 'Remove the witness, because three is an odd number',
+        feedback:
+          'That was the advice for 2008. With 2025, the witness lets three nodes survive any two losses, one after the other.',
       },
     ],
   },

@@ -1,13 +1,15 @@
 /** The lesson about the votes of Windows Server 2012 R2 and later. */
+import { MINUTE } from '../../units.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';
+import { howToKill, kill, killCommand } from './how-to.ts';
 
 const CLUSTER = 'HVCLUSTER01';
 
 /** `losses` counts this one, too. `votes` are those that the cluster has afterward. */
 const lose = (host: string, losses: number, votes: number): Omit<LessonStep, 'task' | 'result'> => ({
   startsAt: { view: 'overview', object: host },
-  command: `Start-LabFault NodePowerLoss ${host}`,
-  solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host }],
+  command: killCommand(host),
+  solution: [kill(host)],
   until: [
     { host, power: 'off' },
     { fact: 'quorumKept', count: losses },
@@ -27,9 +29,11 @@ export const votesThatAdapt: Lesson = {
   steps: [
     {
       ...lose('HVNODE04', 1, 3),
-      task: 'Cut the power to HVNODE04.',
+      task: `Cut the power to HVNODE04.
+
+${howToKill('HVNODE04')}`,
       result:
-        'The cluster kept quorum, and then counted again. It has three votes now, and needs two. HVNODE04 no longer counts, and the witness gave up its vote, so that the total is odd.',
+        'The cluster kept quorum, and then counted again. It has three votes now, and needs two. HVNODE04 no longer counts, and the witness gave up its vote, so that the total is odd.\n\nAs after any loss, HVNODE04 is *Isolated* for four minutes before its machine fails over.',
     },
     {
       ...lose('HVNODE03', 2, 3),
@@ -38,14 +42,26 @@ export const votesThatAdapt: Lesson = {
     },
     {
       ...lose('HVNODE02', 3, 2),
-      task: 'Cut the power to HVNODE02, too. With Windows Server 2008, this would stop the cluster.',
+      task: 'Cut the power to HVNODE02, too.',
       result:
         'HVNODE01 and the witness have two of three votes, and the cluster is still up. The total does not fall any further, so the last node depends on the witness.',
     },
   ],
+  on2008: {
+    orders: ['HVNODE04', 'HVNODE03', 'HVNODE02'].map((host, losses) => ({
+      at: losses * 5 * MINUTE,
+      ...kill(host),
+    })),
+    until: [
+      { fact: 'quorumKept', count: 2 },
+      { cluster: CLUSTER, up: false },
+    ],
+    result:
+      'In Windows Server 2008, the total stays five. HVNODE01 and the witness have two votes, so the third loss stops the cluster.',
+  },
   why: `Since Windows Server 2012, the nodes that keep quorum agree on a new total that includes only themselves. This is *dynamic quorum*. Since 2012 R2, the witness has a vote only when that makes the total odd.
 
-It is safe because only a majority of the old votes can change them. For the same reason, it does not help when most nodes fail at once: no majority is left to count again.
+It is safe because only a majority of the old votes can change them. For the same reason, even Windows Server 2025 stops when most votes are lost at once: no majority is left to count again.
 
 In *Hosts*, the cluster shows the *Assigned Vote* and the *Current Vote* of each node.`,
   check: {

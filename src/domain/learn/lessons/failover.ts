@@ -1,56 +1,81 @@
 /** Lessons about what users notice when a virtual machine changes its host. */
 import type { Lesson } from '../lesson.ts';
-import { howToKill } from './how-to.ts';
+import { howToKill, kill, killCommand } from './how-to.ts';
 
 export const whatAFailoverCosts: Lesson = {
   think: {
     question:
-      'HVNODE02 runs four virtual machines. One of them, VM-SQL01, has SQL Server. The host loses power. How long until users can work with SQL Server again?',
+      'HVNODE02 runs VM-SQL01, a virtual machine with SQL Server. HVNODE02 loses power. How long until users can work with SQL Server again?',
     answers: [
       'They notice nothing.',
       'About 10 seconds.',
-      'About a minute and a half.',
+      'About five minutes.',
       'Until the host is repaired.',
     ],
     right: 2,
+    shownIn: 1,
   },
   steps: [
     {
       task: `Cut the power to HVNODE02.
 
 ${howToKill('HVNODE02')}`,
+      command: killCommand('HVNODE02'),
       startsAt: { view: 'overview' },
-      command: 'Start-LabFault NodePowerLoss HVNODE02',
-      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE02' }],
-      until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=80s <=110s' }],
-      events: [['hostPowerLost', 'HVNODE02']],
+      solution: [kill('HVNODE02')],
+      until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', outage: '>=5m <=6m' }],
+      events: [['nodeIsolated', 'HVNODE02']],
       seenAt: { view: 'overview', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 in the picture. Another node takes it over, and starts it again.',
+      watch:
+        'HVNODE02 becomes *Isolated*, and VM-SQL01 *Unmonitored*: the cluster waits for the node to return.',
       result:
-        'VM-SQL01 is available again after {outage of VM-SQL01}, on {host of VM-SQL01}. This is where the time went:',
+        'VM-SQL01 is available again after {outage of VM-SQL01}, on {host of VM-SQL01}. For four minutes, the cluster only waited.',
       outages: ['VM-SQL01'],
     },
+    {
+      task: `Shorten the wait, and try again with HVNODE04.
+
+- Choose *Search*, type *heartbeat settings*, and press Enter.
+- Set *Resiliency period* to 30 seconds, and confirm.
+${howToKill('HVNODE04')}`,
+      command: `(Get-Cluster).ResiliencyDefaultPeriod = 30\n${killCommand('HVNODE04')}`,
+      startsAt: { view: 'overview' },
+      solution: [
+        { do: 'configureHeartbeat', cluster: 'HVCLUSTER01', resiliencyPeriodSeconds: 30 },
+        kill('HVNODE04'),
+      ],
+      until: [{ vm: 'VM-SQL02', available: true, lostMemory: '>=1', outage: '<=4m' }],
+      events: [['hostPowerLost', 'HVNODE04']],
+      seenAt: { view: 'overview', object: 'VM-SQL02' },
+      watch: 'Follow VM-SQL02 in the picture.',
+      result: 'VM-SQL02 was down for only {outage of VM-SQL02}.',
+      outages: ['VM-SQL02'],
+    },
   ],
-  why: `A cluster does not keep a virtual machine running. It starts the machine again on another node, as after a power cut. Everything that was in memory is lost.
+  on2008: {
+    orders: [{ at: 0, ...kill('HVNODE02') }],
+    until: [{ vm: 'VM-SQL01', available: true, lostMemory: 1, outage: '<=2m' }],
+    result: 'Windows Server 2008 never waits. VM-SQL01 is back after {outage of VM-SQL01}.',
+    outages: ['VM-SQL01'],
+  },
+  why: `A cluster does not keep a virtual machine running. It starts the machine again on another node, and everything in its memory is lost. This is a *failover*.
 
-The cluster itself is quick: within seconds, the other nodes notice the loss and take over the disk. Most of the time goes to Windows and the application.
+A silent node may be dead, or only cut off for a moment. So since Windows Server 2016, the cluster waits for 240 seconds, the *resiliency period*. Meanwhile the node is *Isolated*, and its machines are *Unmonitored*. If contact returns in time, they continue without a restart.
 
-That is why a *failover* is good for accidents, and never the right way to empty a host.`,
+Since 2016, a machine can also have its own period. You find it in its *Failover and failback settings*. Make it longer than the network outages that you expect.`,
   check: {
-    question: 'What would make this failover shorter?',
+    question: 'Why not set the resiliency period to 0 on every cluster with Windows Server 2025?',
     answers: [
       {
-        text: 'A guest that boots faster, such as Server Core',
-        feedback: 'More than half of the time is Windows booting.',
+        text: 'A short network outage would restart machines',
+        feedback:
+          'After 45 seconds without a network, they would have booted on another node instead of continuing.',
       },
       {
-        text: 'A faster network between the nodes',
-        feedback: 'The nodes exchange only small messages, so the speed of the network makes no difference.',
+        text: 'Machines would no longer fail over',
+        feedback: 'With 0, they fail over as soon as the loss is noticed.',
       },
-      {
-        text: 'A fifth node',
-        feedback: 'More nodes can take over more machines, but each machine still has to boot.',
-      },
+      { text: 'Machines would lose their memory in a power cut', feedback: 'They lose it with any period.' },
     ],
   },
 };
@@ -58,60 +83,65 @@ That is why a *failover* is good for accidents, and never the right way to empty
 export const quickAndLiveMigration: Lesson = {
   think: {
     question:
-      'You want to move a running database server to another host, without a restart. It has 4 GB of memory. What must happen to that memory?',
+      'You want to move VM-SQL01 to another host, without a restart. VM-SQL01 has 64 GB of memory. What must happen to that memory?',
     answers: [
       'Nothing. The new host reads what it needs from the disk.',
       'It has to reach the other host, one way or another.',
       'It stays on the old host, and is used over the network.',
     ],
     right: 1,
+    shownIn: 1,
   },
   steps: [
     {
-      task: `CLUSTER-2008 runs Windows Server 2008, which has only quick migration. Move its database server.
+      task: `Move VM-SQL01 while its users work.
 
-- Right-click *08-SQL*, and choose *Migrate*.
+- Right-click *VM-SQL01*, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
-      startsAt: { view: 'virtual-machines', object: '08-SQL' },
-      command: 'Move-ClusterVirtualMachineRole 08-SQL -Node HV2008-3 -MigrationType Quick',
-      solution: [{ do: 'quickMigrate', vm: '08-SQL', to: 'HV2008-3' }],
-      until: [{ vm: '08-SQL', available: true, coldBoot: false, outage: '>=10s' }],
-      events: [['migrationCompleted', '08-SQL']],
-      seenAt: { view: 'overview', object: '08-SQL' },
-      watch:
-        'Follow 08-SQL in the picture. Its memory is saved to its disk on the array, which the console calls a *LUN*. The other node takes over that disk, and reads the memory from it.',
+      command: 'Move-ClusterVirtualMachineRole VM-SQL01 -Node HVNODE03 -MigrationType Live',
+      startsAt: { view: 'virtual-machines', object: 'VM-SQL01' },
+      solution: [{ do: 'liveMigrate', vm: 'VM-SQL01', to: 'HVNODE03' }],
+      until: [{ vm: 'VM-SQL01', available: true, coldBoot: false, outage: '>=1ms <=3s' }],
+      events: [['liveMigrationCompleted', 'VM-SQL01']],
+      seenAt: { view: 'overview', object: 'VM-SQL01' },
+      watch: 'Follow VM-SQL01 in the picture. It keeps running while its memory is copied.',
       result:
-        '08-SQL runs on {host of 08-SQL}, without a restart. But its users waited for {outage of 08-SQL}:',
-      outages: ['08-SQL'],
+        'VM-SQL01 runs on {host of VM-SQL01}. The move took {job of VM-SQL01}, but users waited for only {outage of VM-SQL01}.',
     },
     {
-      task: `CLUSTER-R2 has the same hosts, but runs Windows Server 2008 R2. Move its database server, which is just as large.
+      task: `Move VM-SQL02, which is just as large, in the older way.
 
-- Right-click *R2-SQL*, and choose *Migrate*, then *Live migrate*.
-- Choose any other node, and confirm.`,
-      startsAt: { view: 'virtual-machines', object: 'R2-SQL' },
-      command: 'Move-ClusterVirtualMachineRole R2-SQL -Node HVR2-3',
-      solution: [{ do: 'liveMigrate', vm: 'R2-SQL', to: 'HVR2-3' }],
+- Right-click *VM-SQL02*, and choose *Migrate*, then any node.
+- Choose *Quick migration*, and confirm.`,
+      command: 'Move-ClusterVirtualMachineRole VM-SQL02 -Node HVNODE01 -MigrationType Quick',
+      startsAt: { view: 'virtual-machines', object: 'VM-SQL02' },
+      solution: [{ do: 'quickMigrate', vm: 'VM-SQL02', to: 'HVNODE01' }],
       until: [
-        { vm: 'R2-SQL', available: true, coldBoot: false, outage: '>=1ms <=3s' },
-        { vm: '08-SQL', outage: '>=10s' },
+        { vm: 'VM-SQL02', available: true, coldBoot: false, outage: '>=10s' },
+        { vm: 'VM-SQL01', outage: '<=3s' },
       ],
-      events: [['liveMigrationCompleted', 'R2-SQL']],
-      seenAt: { view: 'overview', object: 'R2-SQL' },
-      watch: 'Follow R2-SQL in the picture. It keeps running while its memory is copied.',
-      result:
-        'The move of R2-SQL took {job of R2-SQL}, but its users waited for only {outage of R2-SQL}. Here is the downtime of both:',
-      outages: ['08-SQL', 'R2-SQL'],
+      events: [['migrationCompleted', 'VM-SQL02']],
+      seenAt: { view: 'overview', object: 'VM-SQL02' },
+      watch:
+        'Follow VM-SQL02 in the picture. Its memory is saved to the array, and the other node reads it from there.',
+      result: 'VM-SQL02 did not restart either, but its users waited for {outage of VM-SQL02}.',
+      outages: ['VM-SQL01', 'VM-SQL02'],
     },
   ],
-  why: `*Quick migration* stops the machine, writes its memory to its disk on the array, hands that disk to the other node, and reads the memory back. The guest continues where it left off, but users cannot reach it in between. More memory means more downtime.
+  on2008: {
+    orders: [{ at: 0, do: 'quickMigrate', vm: 'VM-SQL01', to: 'HVNODE03' }],
+    until: [{ vm: 'VM-SQL01', available: true, coldBoot: false, outage: '>=10s' }],
+    result:
+      'Windows Server 2008 has only quick migration. Every move of VM-SQL01 costs its users about {outage of VM-SQL01}.',
+    outages: ['VM-SQL01'],
+  },
+  why: `*Live migration*, since Windows Server 2008 R2, copies the memory over the network while the guest keeps running. Only at the end does the guest pause, for about a second.
 
-*Live migration*, new in 2008 R2, copies the memory over the network while the guest keeps running, then copies again what has changed. Only at the end does the guest pause, for about a second.
+*Quick migration* stops the machine, saves its memory to the array, and restores it on the other node. The guest continues where it left off, but users cannot reach it in between. More memory means more downtime.
 
 Both are for planned moves. When a host has lost power, there is no memory left to move.`,
   check: {
-    question:
-      'A host with Windows Server 2008 R2 has just lost power. How do its virtual machines get to another node?',
+    question: 'A host has just lost power. How do its virtual machines get to another node?',
     answers: [
       {
         text: 'They fail over, and boot again',
@@ -132,7 +162,7 @@ Both are for planned moves. When a host has lost power, there is no memory left 
 export const guestClusters: Lesson = {
   think: {
     question:
-      'So far, the hosts formed the cluster. Two virtual machines can form one as well, and run SQL Server together. What is that good for, if the hosts are clustered anyway?',
+      'VM-SQL01 and VM-SQL02 form a cluster of their own, and run SQL Server together. What is that good for, if the hosts are clustered anyway?',
     answers: [
       'Nothing. One cluster is enough.',
       'It saves memory.',
@@ -142,47 +172,47 @@ export const guestClusters: Lesson = {
   },
   steps: [
     {
-      task: `HVNODE01 runs VM-SQL01, the active node of a guest cluster, and VM-ERP01, which has no partner. Cut its power.
+      task: `HVNODE01 runs VM-SQL01, the active node of the guest cluster, and VM-ERP01, which has no partner. Cut its power.
 
 ${howToKill('HVNODE01')}`,
+      command: killCommand('HVNODE01'),
       startsAt: { view: 'overview' },
-      command: 'Start-LabFault NodePowerLoss HVNODE01',
-      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE01' }],
+      solution: [kill('HVNODE01')],
       until: [
-        { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02', outage: '>=1s <=40s' },
+        { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02', outage: '>=1s <=50s' },
         { vm: 'VM-ERP01', available: true, lostMemory: '>=1' },
         { vm: 'VM-SQL01', available: true },
       ],
       events: [['hostPowerLost', 'HVNODE01']],
       seenAt: { view: 'overview', object: 'VM-SQL02' },
-      watch:
-        'Watch the picture. VM-SQL02 takes over the database while the two other machines are still booting.',
+      watch: 'Watch the picture. VM-SQL02 takes over the database while the hosts still wait for HVNODE01.',
       result:
-        'The database of the guest cluster was available again after {outage of SQLCLUSTER01}, on VM-SQL02. The one of VM-ERP01 needed {outage of VM-ERP01}.\n\nMeanwhile, the hosts restarted VM-SQL01 on {host of VM-SQL01}, so VM-SQL02 has a partner again.',
+        'The database of the guest cluster was available again after {outage of SQLCLUSTER01}, on VM-SQL02. The one of VM-ERP01 needed {outage of VM-ERP01}.\n\nThe hosts also restarted VM-SQL01 on {host of VM-SQL01}, so VM-SQL02 has a partner again.',
     },
   ],
-  why: `The hosts watch virtual machines from outside. The guests watch the application from inside. Each sees failures that the other one misses:
+  on2008: {
+    orders: [{ at: 0, ...kill('HVNODE01') }],
+    until: [
+      { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02' },
+      { vm: 'VM-ERP01', available: true, lostMemory: 1 },
+    ],
+    result:
+      'With Windows Server 2008, the guest cluster needs {outage of SQLCLUSTER01}, and VM-ERP01 {outage of VM-ERP01}.',
+  },
+  why: `The hosts watch virtual machines from outside. A *guest cluster* watches the application from inside. The virtual machine that runs the application is its *active node*, and the other one waits as its partner.
 
-- *A host fails.* The partner takes over, and the host cluster restarts the lost machine.
-- *A guest hangs.* Hosts with Windows Server 2008 do nothing. The partner takes over.
-- *The application crashes.* The hosts do nothing. The guest cluster restarts it, or moves it to the partner.
+- *A host fails.* The partner takes over, and the hosts restart the lost machine.
+- *A guest hangs.* The partner takes over. Since Windows Server 2012 R2, the hosts also restart the guest after a minute. In 2008, they do nothing.
+- *The application crashes.* By default, the hosts do nothing. The guest cluster restarts it.
 
-A *guest cluster* needs an application that supports clustering, and iSCSI storage inside the guests.
-
-Keep the two virtual machines on different hosts, or one failure takes both. Before you work on the host of the active node, move the application.`,
+Use a guest cluster for an application that supports one. Keep the two virtual machines on different hosts, or one failure takes both. Before you work on the host of the active node, move the application.`,
   check: {
     question:
-      'A guest hangs. Windows inside no longer responds, but the process of the virtual machine is running. Which cluster helps?',
+      'SQL Server crashes in a virtual machine, while Windows in it keeps running. With the default settings, which cluster helps?',
     answers: [
-      { text: 'A guest cluster', feedback: 'The partner misses five heartbeats and takes over.' },
-      {
-        text: 'The host cluster of Windows Server 2008',
-        feedback: 'To the hosts, the virtual machine is running. They do nothing.',
-      },
-      {
-        text: 'Neither',
-        feedback: 'The partner in a guest cluster notices that the heartbeats are missing.',
-      },
+      { text: 'A guest cluster', feedback: 'It watches SQL Server itself, and starts it again.' },
+      { text: 'The cluster of the hosts', feedback: 'To the hosts, the virtual machine is healthy.' },
+      { text: 'Neither', feedback: 'The guest cluster notices the crash.' },
     ],
   },
 };

@@ -1,17 +1,18 @@
 /** Lessons about the disks, cables and memory that a cluster depends on. */
-import type { Lesson, LessonOrder } from '../lesson.ts';
-import { howToKill } from './how-to.ts';
+import { MINUTE } from '../../units.ts';
+import type { Lesson } from '../lesson.ts';
+import { howToKill, kill, killCommand } from './how-to.ts';
 
-const CRASH: LessonOrder = { do: 'injectFault', fault: 'vmWorkerCrash', vm: 'VM-SQL01' };
+const CRASH = { do: 'injectFault', fault: 'vmWorkerCrash', vm: 'VM-SQL01' } as const;
 
 export const oneDiskOneOwner: Lesson = {
   think: {
     question:
-      'Every host is connected to the same array. What keeps two hosts from writing to the disk of one virtual machine at the same time?',
+      'VM-SQL01 and VM-WEB01 run on HVNODE02, and have their files on the same volume of the array. What happens to VM-WEB01 if the cluster moves VM-SQL01 to another node?',
     answers: [
-      'Each host has its own copy of the disk.',
-      'Windows compares the files afterwards.',
-      'One node reserves the disk, and only that node may write.',
+      'It has to move, too.',
+      'It loses its disk.',
+      'Nothing. Both nodes use the volume at the same time.',
     ],
     right: 2,
   },
@@ -27,9 +28,8 @@ export const oneDiskOneOwner: Lesson = {
       until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=1', on: 'HVNODE02' }],
       events: [['vmWorkerCrashed', 'VM-SQL01']],
       seenAt: { view: 'overview', object: 'VM-SQL01' },
-      watch:
-        'Follow VM-SQL01 in the picture, and its disk on the array below. Each disk stands under the node that owns it.',
-      result: 'VM-SQL01 was restarted where it was. HVNODE02 still owns its disk, LUN-SQL01.',
+      watch: 'Follow VM-SQL01 in the picture.',
+      result: 'VM-SQL01 was restarted where it was, on HVNODE02.',
     },
     {
       task: `Crash the same process again, within 15 minutes of the first time.
@@ -39,28 +39,41 @@ export const oneDiskOneOwner: Lesson = {
       startsAt: { view: 'overview', object: 'VM-SQL01' },
       command: 'Start-LabFault VmWorkerCrash VM-SQL01',
       solution: [CRASH],
-      until: [{ vm: 'VM-SQL01', available: true, lostMemory: '>=2' }],
+      until: [
+        { vm: 'VM-SQL01', available: true, lostMemory: '>=2' },
+        { vm: 'VM-WEB01', on: 'HVNODE02', downtime: '<=0s' },
+      ],
       events: [['groupFailingOver', 'VM-SQL01']],
       seenAt: { view: 'overview', object: 'VM-SQL01' },
-      watch: 'Watch the disk of VM-SQL01 on the array, below the nodes.',
-      result: 'This time, {host of VM-SQL01} took over LUN-SQL01, and VM-SQL01 followed its disk.',
+      watch: 'Follow VM-SQL01 and VM-WEB01 in the picture.',
+      result:
+        'This time, VM-SQL01 moved to {host of VM-SQL01}. VM-WEB01 kept running on HVNODE02, with its files on the same volume.',
     },
   ],
-  why: `What the array presents as one disk is a *LUN*. One node at a time holds the *reservation* of a LUN, and is its owner. A virtual machine, its configuration and its LUN form a *group*, which is always on one node as a whole. So give each virtual machine its own LUN: machines that share one can only move together. The Cluster Shared Volumes of 2008 R2 lift this limit.
+  on2008: {
+    orders: [0, 5 * MINUTE].map((at) => ({ at, ...CRASH })),
+    until: [{ vm: 'VM-SQL01', available: true, lostMemory: 2 }],
+    events: [['groupFailingOver', 'VM-SQL01']],
+    result:
+      'In Windows Server 2008, VM-SQL01 needs a disk of its own, LUN-SQL01. {host of VM-SQL01} has to take over that disk before it can start the machine.',
+  },
+  why: `What the array presents as one disk is a *LUN*. Each LUN of a cluster has one owner, the node that holds its *reservation*. On an ordinary LUN, only the owner can run machines, so those that share one move together.
 
-What the cluster does about a failure is a *policy*. By default, a machine that fails is restarted once where it is. If it fails again within 15 minutes, its group moves. *Preferred owners* are the nodes that are tried first, and *possible owners* the only ones that are allowed.`,
+Since Windows Server 2008 R2, a LUN can be a *Cluster Shared Volume*, which all nodes use at once. It still has one owner, the *coordinator*. If that node fails, another one takes its place.
+
+What the cluster does about a failure is a *policy*. By default, a machine that fails is restarted once where it is. If it fails again within 15 minutes, it moves. *Preferred owners* are the nodes that are tried first, and *possible owners* the only ones that are allowed.`,
   check: {
     question:
-      'In Windows Server 2008, VM-WEB01 and VM-WEB02 are on the same LUN. You migrate VM-WEB01. What happens to VM-WEB02?',
+      'Windows Server 2008 has no shared volumes. Two machines are on the same LUN, and you migrate one. What happens to the other?',
     answers: [
       {
         text: 'It moves as well, and its users are interrupted, too.',
-        feedback: 'One LUN, one owner: both machines are in one group.',
+        feedback: 'One LUN, one owner: both machines follow it.',
       },
       { text: 'It stays and keeps running.', feedback: 'Its disk would be on the other node.' },
       {
         text: 'Nothing, because the migration is refused.',
-        feedback: 'The migration is allowed. The dialog names the machines that move as well.',
+        feedback: 'The migration is allowed, and moves both.',
       },
     ],
   },
@@ -69,7 +82,7 @@ What the cluster does about a failure is a *policy*. By default, a machine that 
 export const twoOfEverything: Lesson = {
   think: {
     question:
-      'The nodes of a cluster send each other a heartbeat every second. The switch of the heartbeat network fails. What happens to the virtual machines?',
+      'The nodes of a cluster send each other a heartbeat every second. What happens to the virtual machines if the switch of the heartbeat network fails?',
     answers: [
       'Nothing, if the nodes can reach each other in another way.',
       'They fail over.',
@@ -95,7 +108,7 @@ export const twoOfEverything: Lesson = {
       seenAt: { view: 'hosts', object: 'HVCLUSTER01', tab: 'networks' },
       watch: 'Watch the networks of the cluster.',
       result:
-        'The network Heartbeat is down, but the heartbeats still arrive over the LAN. The cluster has all three votes, and users have noticed nothing.',
+        'The network Heartbeat is down, but the heartbeats still arrive over the LAN. HVCLUSTER01 has all three votes, and users have noticed nothing.',
     },
     {
       task: `Now pull one of the two storage cables of HVNODE02.
@@ -111,12 +124,14 @@ export const twoOfEverything: Lesson = {
       watch:
         'Watch *Storage link* in the details of HVNODE02. Its virtual machines are waiting for their disks.',
       result:
-        'The disks of HVNODE02 paused for 15 s, and continue over the other cable. No virtual machine was restarted.',
+        'The disks of HVNODE02 waited for {took}, and continue over the other cable. No virtual machine was restarted.',
     },
   ],
-  why: `After five missed heartbeats in a row, a node counts as lost. But they must be missing on *every* network that the cluster may use, so a cluster has at least two. Storage has its own networks or cables, and *Multipath I/O* switches from a broken path to a good one.
+  why: `A node counts as lost after 20 missed heartbeats in a row, or 5 in Windows Server 2008. But they must be missing on *every* network that the cluster may use, so give it at least two. Storage has its own networks or cables, and *Multipath I/O* switches from a broken path to a good one.
 
-The danger begins afterwards. Users notice nothing, and the second failure hits a host that has no reserve. A host that loses its last storage path disconnects its LUNs, and its machines restart on other nodes. So repair the first failure, even though nothing is down.`,
+The danger begins afterward: users notice nothing, and the reserve is gone. If a host loses its last storage path, it reaches a shared volume through another node, over the cluster network. In Windows Server 2008, which has no shared volumes, its machines restart on other nodes.
+
+So repair the first failure, even though nothing is down.`,
   check: {
     question: 'Which of these is a single point of failure?',
     answers: [
@@ -133,7 +148,7 @@ The danger begins afterwards. Users notice nothing, and the second failure hits 
 export const howManyNodesMayFail: Lesson = {
   think: {
     question:
-      'Three hosts with 32 GB each run eight virtual machines. Every host has more than 10 GB to spare. Will all machines come back if one host fails?',
+      'Three hosts with 128 GB each run eight virtual machines. Every host has more than 50 GB to spare. Will all machines come back if one host fails?',
     answers: [
       'Yes. Two nodes of three are a majority.',
       'Yes. There is enough free memory in total.',
@@ -154,15 +169,15 @@ export const howManyNodesMayFail: Lesson = {
       seenAt: { view: 'validation' },
       watch: 'Read the warnings of the report.',
       result:
-        'Find the warning *Room for the loss of a node*. VM-SQL01 on HVNODE03 needs 16 GB, and no other node has that much free.',
+        'Find the warning *Room for the loss of a node*. VM-SQL01 on HVNODE03 needs 64 GB, and no other node has that much free.',
     },
     {
       task: `See whether the report is right.
 
 ${howToKill('HVNODE03')}`,
       startsAt: { view: 'overview' },
-      command: 'Start-LabFault NodePowerLoss HVNODE03',
-      solution: [{ do: 'injectFault', fault: 'nodePowerLoss', host: 'HVNODE03' }],
+      command: killCommand('HVNODE03'),
+      solution: [kill('HVNODE03')],
       until: [
         { cluster: 'HVCLUSTER01', up: true },
         { vm: 'VM-APP01', available: true, lostMemory: '>=1' },
@@ -170,30 +185,30 @@ ${howToKill('HVNODE03')}`,
       ],
       events: [['hostPowerLost', 'HVNODE03']],
       seenAt: { view: 'overview', object: 'VM-SQL01' },
-      watch: 'Follow VM-SQL01 and VM-APP01 in the picture.',
+      watch: 'Follow VM-SQL01 and VM-APP01 in the picture. They fail over after the resiliency period.',
       result:
         'The cluster kept quorum, and the small VM-APP01 is back. VM-SQL01 fits on neither node, and stays down.',
     },
   ],
-  why: `Two questions decide how many nodes may fail, and the smaller answer counts. Are there enough votes? Is there enough memory, on single nodes and not just in total? The cluster does not ask the second question when it chooses a node. It tries, and fails.
+  why: `Two questions decide how many nodes may fail, and the smaller answer counts. Are there enough votes? Is there enough memory, on single nodes and not just in total? A machine that fits nowhere stays down. Make room on one node, by moving or stopping other machines, and then start it.
 
-Before you buy, check these as well:
+Before you buy, make sure of these as well:
 
-- The hosts have the same processors and updates, and Enterprise or Datacenter Edition.
+- The hosts have the same processors and updates.
 - The storage supports persistent reservations.
 - There are two storage paths, two switches and two power circuits.
-- An even number of nodes has a witness.
+- The cluster has a witness.
 - A domain controller and a DNS server run outside the cluster.
 - You have measured what your servers really use.`,
   check: {
     question:
-      'Four hosts have room for 30 GB of virtual machines each. The machines need 80 GB in total, and the largest has 4 GB. There is a witness disk. How many hosts may fail?',
+      'Four hosts have room for 120 GB of virtual machines each. The machines need 320 GB in total, and the largest has 8 GB. There is a witness disk. How many hosts may fail?',
     answers: [
-      { text: 'One', feedback: 'Three hosts have room for 90 GB, but two for only 60 GB.' },
-      { text: 'None', feedback: 'Three hosts have room for 90 GB.' },
+      { text: 'One', feedback: 'Three hosts have room for 360 GB, but two for only 240 GB.' },
+      { text: 'None', feedback: 'Three hosts have room for 360 GB.' },
       {
         text: 'Two',
-        feedback: 'Two nodes and the witness have enough votes. But two hosts have room for only 60 GB.',
+        feedback: 'Two nodes and the witness have enough votes. But two hosts have room for only 240 GB.',
       },
     ],
   },

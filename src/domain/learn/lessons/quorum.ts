@@ -1,16 +1,15 @@
 /** Lessons about the conditions under which a cluster runs at all. */
 import { SECOND } from '../../units.ts';
-import type { Half, Lesson, LessonOrder } from '../lesson.ts';
+import type { Half, Lesson } from '../lesson.ts';
+import { howToKill, kill, killCommand } from './how-to.ts';
 
-const SPLIT: LessonOrder = { do: 'injectFault', fault: 'split', hosts: ['HVNODE03', 'HVNODE04'] };
-const HOW_TO_SPLIT = `- Choose *Search*, type *split HVNODE03*, and press Enter.
-- Choose *Add*, and select *HVNODE04* in the new row, so that both are on one side. Then confirm.`;
+const SPLIT = { do: 'injectFault', fault: 'split', hosts: ['HVNODE03', 'HVNODE04'] } as const;
 
-/** The simulation never lets both halves run, so each is forced to run in a datacenter where the other one is off. */
+/** The simulation never lets both halves run, so each runs in a datacenter where the other one is off, by force if it must. */
 const alone = (label: string, host: string, others: string[]): Half => ({
   label,
   orders: [
-    ...others.map((other) => ({ at: 0, do: 'injectFault', fault: 'nodePowerLoss', host: other }) as const),
+    ...others.map((other) => ({ at: 0, ...kill(other) })),
     { at: 90 * SECOND, do: 'forceQuorum', host },
   ],
 });
@@ -18,47 +17,61 @@ const alone = (label: string, host: string, others: string[]): Half => ({
 export const whyQuorum: Lesson = {
   think: {
     question:
-      'HVNODE01 and HVNODE02 are in room A, HVNODE03 and HVNODE04 in room B. The network between the rooms breaks, and all four servers keep running. What will the two halves of the cluster do?',
+      'HVNODE01 and HVNODE02 are in room A, HVNODE03 and HVNODE04 in room B. What will the two halves of the cluster do if the network between the rooms breaks?',
     answers: [
       'Both continue. Nothing is wrong with the servers.',
       'Both stop.',
-      'Each half starts the virtual machines of the other one.',
+      'One continues, and the other one stops.',
     ],
-    right: 1,
+    right: 2,
   },
   steps: [
     {
       task: `Break the network between the rooms.
 
-${HOW_TO_SPLIT}`,
-      startsAt: { view: 'overview' },
+- Choose *Search*, type *split HVNODE03*, and press Enter.
+- Choose *Add*, and select *HVNODE04* in the new row, so that both are on one side. Then confirm.`,
       command: 'Start-LabFault Split HVNODE03, HVNODE04',
+      startsAt: { view: 'overview' },
       solution: [SPLIT],
       until: [
-        { fact: 'quorumLost', count: 2 },
-        { cluster: 'HVCLUSTER01', up: false },
-        { all: true, hostsOn: 4, unavailable: 4 },
+        { fact: 'quorumLost', count: 1 },
+        { fact: 'quorumChanged', count: 0 },
+        { cluster: 'HVCLUSTER01', up: true },
+        { host: 'HVNODE03', machines: 0 },
+        { host: 'HVNODE04', machines: 0 },
+        { all: true, hostsOn: 4, unavailable: 0 },
       ],
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
-      watch:
-        'Room A is HVNODE01 and HVNODE02, and room B the two others. Each half misses the heartbeats of the other one, and then counts its own votes.',
+      watch: 'Each half misses the heartbeats of the other one, and then counts its own votes.',
       result:
-        'Within seconds, both halves have stopped, because each has only two of the four votes. The Cluster service has ended on every node, and four healthy hosts run nothing.',
+        'The cluster had three votes, because it had taken that of HVNODE04 away to prevent a tie. Room A had two of them, and continued. Room B had one, and stopped. After the resiliency period, room A restarted VM-FS01 and VM-WEB01.',
     },
   ],
   whatIf: {
-    question: 'What if they had continued?',
+    question: 'What if both had continued?',
     halves: [
       alone('Room A', 'HVNODE01', ['HVNODE03', 'HVNODE04']),
       alone('Room B', 'HVNODE03', ['HVNODE01', 'HVNODE02']),
     ],
     text: 'Each room takes the other one for dead, and starts its machines. Every machine runs twice, and both copies write to the same disk.',
   },
+  on2008: {
+    orders: [{ at: 0, ...SPLIT }],
+    until: [
+      { fact: 'quorumLost', count: 2 },
+      { all: true, hostsOn: 4, unavailable: 4 },
+    ],
+    result:
+      'In Windows Server 2008, each room has two of four votes. Both stop, and four healthy hosts run nothing.',
+  },
   why: `From inside, a broken cable and a dead room look the same: the other nodes are silent. If each half continued, both would run the same virtual machines on the same disks, and damage them.
 
-So there is one rule, called *quorum*: a cluster runs only with more than half of all votes. Two parts can never both have that.
+So there is one rule, called *quorum*: a cluster runs only with more than half of its votes. Two parts can never both have that.
 
-Each node has one vote, and the total includes nodes that are off. Of four votes, three are needed, and neither room has them. Stopping costs time. Continuing could cost the data.`,
+Since Windows Server 2012 R2, a cluster without a witness keeps the total odd by taking the vote of one node away. That settles a tie, but in advance: if room A loses power, the healthy room B stops, too.
+
+In 2008, every node has a vote, even while it is off.`,
   check: {
     question:
       'Five nodes, three in room A and two in room B. The network between the rooms breaks. What happens?',
@@ -79,11 +92,11 @@ Each node has one vote, and the total includes nodes that are off. Of four votes
 export const theWitness: Lesson = {
   think: {
     question:
-      'Four nodes are in two rooms, and share one array. When the network between the rooms breaks, each half has two of four votes, and both stop. What is the cheapest safe way to let one half continue?',
+      'Of two nodes, only HVNODE01 has a vote, so that there is no tie. If HVNODE01 fails, the healthy HVNODE02 stops, too. What is the cheapest safe way to survive the loss of either node?',
     answers: [
-      'Give a fifth vote to something small that both halves can reach.',
-      'Buy a fifth server.',
-      'Let half of the votes be enough.',
+      'Give a third vote to something small that both nodes can reach.',
+      'Buy a third server.',
+      'Let each node continue without a majority.',
     ],
     right: 0,
   },
@@ -91,69 +104,80 @@ export const theWitness: Lesson = {
     {
       task: `Give a vote to a small disk on the array. The console calls such a disk a *LUN*.
 
-- Open the search (Ctrl+K), type *configure quorum HVCLUSTER01*, and press Enter.
+- Choose *Search*, type *configure quorum HVCLUSTER01*, and press Enter.
 - Choose the model *Node and Disk Majority* and the LUN *Spare*. Then confirm.`,
-      startsAt: { view: 'overview' },
       command: "Get-ClusterAvailableDisk | Add-ClusterDisk\nSet-ClusterQuorum -DiskWitness 'Disk Spare'",
+      startsAt: { view: 'overview' },
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
-      until: [{ cluster: 'HVCLUSTER01', up: true, votes: 5 }],
+      until: [{ cluster: 'HVCLUSTER01', up: true, votes: 3 }],
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch: 'Watch the number of votes, beside the name of the cluster.',
       result:
-        'The cluster has five votes now: four nodes and the *witness*. It still needs three. In the picture, a witness disk stands below the node that owns it, here under its name Spare.\n\nWithout the search, you find this setting in *Hosts*: select the cluster in the tree, and look in its *Actions*.',
+        'HVCLUSTER01 has three votes now: both nodes and the *witness*. Any two of them are a majority.',
     },
     {
-      task: `Now break the network between the rooms.
+      task: `Now cut the power to HVNODE01.
 
-${HOW_TO_SPLIT}`,
+${howToKill('HVNODE01')}`,
+      command: killCommand('HVNODE01'),
       startsAt: { view: 'overview' },
-      command: 'Start-LabFault Split HVNODE03, HVNODE04',
-      solution: [SPLIT],
+      solution: [kill('HVNODE01')],
       until: [
-        { fact: 'quorumLost' },
-        { cluster: 'HVCLUSTER01', up: true, votes: 3 },
-        { host: 'HVNODE03', machines: 0 },
-        { host: 'HVNODE04', machines: 0 },
-        { all: true, hostsOn: 4, unavailable: 0 },
+        { cluster: 'HVCLUSTER01', up: true, votes: 2 },
+        { host: 'HVNODE01', machines: 0 },
+        { all: true, unavailable: 0 },
       ],
+      events: [['hostPowerLost', 'HVNODE01']],
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
-      watch:
-        'Watch the number of votes, beside the name of the cluster. Both rooms try to reserve the witness, and only one can own it.',
+      watch: 'Watch the votes. HVNODE02 claims the witness, and then waits for the resiliency period.',
       result:
-        'Room A, with HVNODE01 and HVNODE02, has the witness: three of five votes. Room B has stopped, and room A has restarted its machines. All {available} are available.\n\nThe nodes of room B show *Joining* whenever they try to come back. They fail until the network is repaired.',
+        'HVNODE02 and the witness have two of three votes. The cluster kept running, and all {available} machines are available again.',
     },
   ],
-  why: `A *witness* has a vote and no other work. Usually it is a small disk on the array, which one node at a time can reserve. Choose the quorum model by the number of nodes:
+  why: `A *witness* has a vote and no other work. If the nodes lose contact, only one side can claim it. Choose its kind by what the nodes share:
 
-- An odd number: *Node Majority*, without a witness.
-- An even number that shares one array, as here: *Node and Disk Majority*.
-- An even number at two sites, each with its own array: *Node and File Share Majority*, with the share at a third site.
+- One array, as here: a witness disk.
+- Two sites, or no array: a file share somewhere else.
+- Since Windows Server 2016, also a *cloud witness* in Azure.
+
+Since 2012 R2, always configure a witness. The cluster counts its vote only when that makes the total odd.
+
+In 2008, the vote always counts, so only an even number of nodes gains from it.
 
 Avoid *No Majority: Disk Only*. Everything stops when that one disk fails.`,
   check: {
-    question: 'You have three nodes and add a witness disk. How many nodes can fail now?',
+    question: 'A cluster with Windows Server 2025 has three nodes. Should it have a witness?',
     answers: [
       {
-        text: 'One, as before',
+        text: 'Yes',
         feedback:
-          'There are four votes now, and three are needed. With an odd number of nodes, a witness gains nothing.',
+          'After one node has failed, the witness gets its vote. Either of the other two may then fail, too.',
       },
-      { text: 'Two', feedback: 'One node and the disk would be left: two of four votes. That is only half.' },
-      { text: 'None', feedback: 'Two nodes and the disk have three of four votes. That is enough.' },
+      {
+        text: 'No, four votes could end in a tie',
+        feedback: 'While three nodes are up, the witness has no vote.',
+      },
+      {
+        text: 'No, the cluster would stop with the witness',
+        feedback: 'Three nodes keep running when their witness fails.',
+      },
     ],
   },
 };
 
+const restore = (host: string) => ({ do: 'healFault', fault: 'nodePowerLoss', host }) as const;
+const RESTORE = [restore('HVNODE01'), restore('HVNODE02')];
+
 export const domainControllers: Lesson = {
   think: {
     question:
-      'Your only domain controller is a virtual machine on the cluster. The power has failed for both hosts. What happens when it is back?',
+      'Your only domain controller, VM-DC01, is a virtual machine on the cluster. HVNODE01 and HVNODE02 have lost power. What happens when it is back?',
     answers: [
       'The hosts start, then the cluster, then the virtual machines.',
       'The hosts start, and then nothing.',
       'The domain controller starts first, and then the cluster.',
     ],
-    right: 1,
+    right: 0,
   },
   steps: [
     {
@@ -161,44 +185,47 @@ export const domainControllers: Lesson = {
 
 - Right-click *HVNODE01*, and choose *Restore power*.
 - Do the same for *HVNODE02*.`,
-      startsAt: { view: 'hosts', object: 'HVNODE01' },
       command: 'Stop-LabFault NodePowerLoss HVNODE01\nStop-LabFault NodePowerLoss HVNODE02',
-      solution: [
-        { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE01' },
-        { do: 'healFault', fault: 'nodePowerLoss', host: 'HVNODE02' },
-      ],
+      startsAt: { view: 'hosts', object: 'HVNODE01' },
+      solution: RESTORE,
       until: [
-        { fact: 'formUnauthenticated', count: '>=4' },
-        { cluster: 'HVCLUSTER01', up: false },
-        { all: true, hostsOn: 2, unavailable: 2 },
+        { cluster: 'HVCLUSTER01', up: true, votes: 3 },
+        { all: true, hostsOn: 2, unavailable: 0 },
       ],
-      events: [
-        ['formUnauthenticated', 'HVNODE01'],
-        ['formUnauthenticated', 'HVNODE02'],
-      ],
-      seenAt: { view: 'hosts', object: 'HVNODE01', tab: 'events' },
-      watch: 'The hosts take a few minutes to boot. Watch the events of HVNODE01.',
-      result:
-        'Both hosts are running, but the cluster is not. The Cluster service tries once a minute, and stops with event 1092: no domain controller responds.',
+      events: [['clusterFormed', 'HVCLUSTER01']],
+      seenAt: { view: 'overview' },
+      watch: 'The hosts take a few minutes to boot. Watch the picture.',
+      result: 'HVCLUSTER01 formed without a domain controller, and then started VM-DC01 and VM-SQL01.',
     },
   ],
-  why: `A node must authenticate before it forms or joins a cluster. The domain controller could answer, but the cluster has to start it first. Neither can begin. While everything is running, such a cluster works as well as any other.
+  on2008: {
+    orders: RESTORE.map((order) => ({ at: SECOND, ...order })),
+    until: [
+      { fact: 'formUnauthenticated', count: '>=4' },
+      { cluster: 'HVCLUSTER01', up: false },
+      { all: true, hostsOn: 2, unavailable: 2 },
+    ],
+    result:
+      'With Windows Server 2008, both hosts run, but the cluster does not. The Cluster service tries once a minute, and stops with event 1092: no domain controller responds.',
+  },
+  why: `A *domain controller* checks the accounts of users and computers, and the nodes of a cluster have such accounts, too.
+
+In Windows Server 2008 and 2008 R2, a node needs a domain controller to form a cluster. If the cluster has to start that domain controller first, neither can begin.
+
+Since 2012, a cluster starts without one. Your users and applications still need it, so these habits remain:
 
 - Keep one domain controller outside the cluster: on a physical server, or as a virtual machine that belongs to one host and starts with it.
-- Put the others on different nodes, and give them a common *anti-affinity class*, so that they stay apart.
-- Let a domain controller shut down instead of being saved. A directory that continues with an old state can disagree with the others.
-- Never restore a domain controller from a checkpoint.`,
+- Put the others on different nodes, and give them a common *anti-affinity class*.
+- Let a domain controller shut down instead of being saved.
+- Restore it from a backup, not from a checkpoint.`,
   check: {
     question: 'A cluster is running. Then all domain controllers fail. What happens to its virtual machines?',
     answers: [
       {
         text: 'They keep running, and can still fail over.',
-        feedback: 'Only nodes that start or join need a domain controller.',
+        feedback: 'Nodes that are already in the cluster need no domain controller for a failover.',
       },
-      {
-        text: 'They stop within a minute.',
-        feedback: 'The nodes are already authenticated, and stay together.',
-      },
+      { text: 'They stop within a minute.', feedback: 'The nodes stay together, and stop nothing.' },
       { text: 'They are saved.', feedback: 'The cluster keeps running, and has no reason to save them.' },
     ],
   },

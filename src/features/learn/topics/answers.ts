@@ -90,10 +90,10 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture }> = {
   diagnosis: {
     text: 'Begin with the outage of the machine: it shows when users lost it, and where the time went. Then read the events around that moment, and look for the first one that reports a failure.',
     picture: {
-      caption: 'Where the time of one failover went, on Server 2008',
+      caption: 'Where the time of one failover went, on Server 2025',
       tone: 'busy',
       format: seconds,
-      bars: { Detection: 7, Disk: 4.1, Boot: 66, App: 20 },
+      bars: { Detection: 22, Unmonitored: 240, Owner: 2.1, Boot: 32, App: 20 },
     },
   },
   sites: {

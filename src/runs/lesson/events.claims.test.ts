@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { eventsOf } from '../../domain/facts.ts';
 import type { LessonOrder } from '../../domain/learn/lesson.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { played } from '../story/testing/files.ts';
 import { runOf } from './run.ts';
 import { always, checkClaims, here, shown, told } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';
@@ -85,7 +87,7 @@ checkClaims('reading-events', [
     const learner = begin(quiet).act({ do: 'restartHost', host: HOST }).wait(HOUR);
     expect([6006, 6005, 1135, 6008].map((id) => timesOf(learner, id).length)).toEqual([1, 1, 0, 0]);
   }),
-  told('pointer', 'Select an event in Events to see what its ID means.'),
+  told('pointer', 'Type any event ID into the search (Ctrl+K) to see what it means.'),
 ]);
 
 checkClaims('the-same-in-powershell', [
@@ -152,4 +154,17 @@ it('given the lesson at the prompt, when its commands are typed, then they print
   expect(here.match(/(?<=M )\d{4}/g)).toEqual(['1127', '1135', '1127']);
   expect(there).toContain('1554');
   expect(interfaces.match(/^HVNODE.*/gm)).toEqual([expect.stringMatching(/HVNODE02 +Cluster +Failed/)]);
+});
+
+it('given the story about events, then each event that a sentence names is logged in its beat, or just before', () => {
+  const story = played('one-outage-read-from-its-events');
+  const scenes = story.beats.flatMap((beat) => [{ scene: beat, scenario: story.scenario }, ...beat.whatIfs]);
+  const named = scenes.flatMap(({ scene, scenario }) => {
+    const { player, facts } = runOf({ scenario, actions: [] });
+    player.runUntil(scene.to);
+    const logged = facts.filter((fact) => fact.at >= scene.from).flatMap(eventsOf);
+    const ids = `${scene.screen} ${scene.result}`.match(/(?<=Event )\d+/g) ?? [];
+    return ids.map((id) => [id, logged.some((event) => event.id === Number(id))]);
+  });
+  expect(named).toEqual(['1135', '1135', '1673', '1682', '18500', '6008'].map((id) => [id, true]));
 });

@@ -82,6 +82,13 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     shows: 'One database that only the hosts protect, and one that a guest cluster protects as well',
   },
   {
+    id: 'one-outage-read-from-its-events',
+    title: 'One outage, read from its events',
+    takes: '2 minutes',
+    audience: 'Administrators who have to explain an outage afterward',
+    shows: 'What Windows Server 2025 logs when a server dies, and why the cause comes last',
+  },
+  {
     id: 'the-second-site',
     title: 'The second site',
     takes: '4 minutes',

@@ -55,7 +55,7 @@ In real life, you extend the LUN with the tools of the array, and then its parti
       seenAt: { view: 'virtual-machines', object: VM, tab: 'storage' },
       watch: 'Watch the status of VM-SQL01.',
       result:
-        'VM-SQL01 continues where it was, after {outage of VM-SQL01}. But the file of VM-SQL01 is growing again.',
+        'VM-SQL01 continues where it was, after {outage of VM-SQL01}. But the checkpoint of VM-SQL01 is growing again.',
     },
     {
       task: `Remove the cause.

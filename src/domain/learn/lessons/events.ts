@@ -42,10 +42,10 @@ Ignore the rows without an event ID. Only the simulation knows them.`,
     },
     {
       ...reading({ view: 'hosts', object: HOST, tab: 'events' }, { view: 'hosts', object: HOST }),
-      task: 'Ask the silent node itself. Open the tab *Events* of HVNODE02, and look at the seconds before 08:14:22.',
+      task: 'Ask the silent node itself. Open the tab *Events* of HVNODE02.',
       command: eventsWith('Level = 1, 2', HOST),
       result:
-        'At 08:14:01, HVNODE02 logged event 1554: it had lost all cluster networks. So HVNODE02 was running, and there is no event 6008 of an unexpected shutdown.',
+        'Scroll down to just before HVNODE02 was removed. At 08:14:01, HVNODE02 logged event 1554: it had lost all cluster networks. So HVNODE02 was running, and there is no event 6008 of an unexpected shutdown.',
     },
     {
       ...reading({ view: 'events', query: 'interface' }, { view: 'events' }),
@@ -58,7 +58,7 @@ Ignore the rows without an event ID. Only the simulation knows them.`,
       task: `Repair the first cause.
 
 - Open the search (Ctrl+K), and type *Replace network adapter*.
-- Choose the entry for HVNODE02.`,
+- Press Enter, and confirm.`,
       startsAt: { view: 'events', query: 'interface' },
       command: 'Stop-LabFault NicFailure HVNODE02, Cluster',
       solution: [{ do: 'healFault', fault: 'nicFailure', host: HOST, network: 'Cluster' }],
@@ -77,7 +77,7 @@ Ignore the rows without an event ID. Only the simulation knows them.`,
 - *1069*: a resource, such as a disk, failed.
 - *6008*: the host had stopped unexpectedly. It logs this at its next start.
 
-Select an event in *Events* to see what its ID means.`,
+Type any event ID into the search (Ctrl+K) to see what it means.`,
   check: {
     question:
       'Another night: event 1135 for a node at 03:10, and event 6008 on that node at 03:16. What happened first?',

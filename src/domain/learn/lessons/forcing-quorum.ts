@@ -67,7 +67,8 @@ Choose *Search*, type *split HV-B1*, press Enter, and confirm.`,
     },
     {
       ...force,
-      task: 'Make the mistake here, where it costs nothing. Force quorum on *HV-B1* again.',
+      task: 'Make the mistake here, where it costs nothing: force quorum again. The menu sees both rooms and would stop you, so use the prompt.',
+      startsAt: { view: 'prompt' },
       until: [{ fact: 'forcedDiskDefended' }],
       result:
         'Now two clusters call themselves HVCLUSTER01: a *split brain*. HV-B1 tried to take the disks, and failed only because room A defended them.',

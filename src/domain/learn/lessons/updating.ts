@@ -36,7 +36,7 @@ const resume = {
 export const drainAndUpdate: Lesson = {
   think: {
     question:
-      'Both nodes of HVCLUSTER01, with Windows Server 2025, need an update and a restart during office hours. What is the longest interruption that the users of a virtual machine have to accept?',
+      'Both nodes of HVCLUSTER01, with Windows Server 2025, need updates and a restart during office hours. What is the longest interruption that the users of a virtual machine have to accept?',
     answers: ['About a second.', 'About a minute, while the machine boots.', 'As long as a host restarts.'],
     right: 0,
   },
@@ -57,7 +57,7 @@ export const drainAndUpdate: Lesson = {
     {
       task: `Now let Windows do this for every node.
 
-- Right-click *HVCLUSTER01* in the tree, and choose *Cluster-Aware Updating*.
+- Choose *Update HVCLUSTER01* in the tab *Updates*.
 - Read the forecast, and confirm.
 
 In Windows, run the command on a computer outside the cluster.`,
@@ -69,7 +69,7 @@ In Windows, run the command on a computer outside the cluster.`,
       seenAt: { view: 'overview' },
       watch: 'Watch the nodes take turns. The second begins only when the first is back in service.',
       result:
-        'Both nodes are updated after {took}. No machine restarted, and the longest interruption was {longest}.',
+        'Both nodes have had their turn after {took}. No machine restarted, and the longest interruption was {longest}.',
     },
   ],
   why: `Since Windows Server 2012, a *drain* pauses a node and moves its roles away. A *role* is something that the cluster keeps running, such as a virtual machine. The cluster remembers what it moved, so *failback* can return it.

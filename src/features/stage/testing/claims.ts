@@ -2,6 +2,7 @@
 import { APP_WORDS } from '../../../explain/picture/tile-look.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { MONEY_AND_TIME, SIDES } from './phrases/comparisons.ts';
+import { EVENTS } from './phrases/events.ts';
 import { FAILOVER, PARTNERS } from './phrases/failover.ts';
 import { MAINTENANCE, MOVES } from './phrases/moves.ts';
 
@@ -15,6 +16,7 @@ type Claim = { phrase: string; holds: (seen: Seen) => boolean };
 
 /** They are tried in this order, and a phrase that has matched is taken out of the sentence. */
 const PHRASES = [
+  EVENTS,
   POOLS,
   SITES,
   VMWARE,

@@ -15,8 +15,8 @@ import { departureOf } from './departure.ts';
 import { stillDownIn, totalOf } from './figures.ts';
 import type { Run } from './run.ts';
 
-/** `until`: when the last of its outages ended. */
-type Cost = { root: Fact; sentence: string; ms: SimMs; until: SimMs };
+/** `until`: when the last of its outages ended. `byVm` divides `ms` among the virtual machines. */
+type Cost = { root: Fact; sentence: string; ms: SimMs; until: SimMs; byVm: Map<string, SimMs> };
 
 const isAction = ({ kind }: Fact): boolean => kind !== 'faultInjected' && FACTS[kind].area === 'order';
 
@@ -25,13 +25,18 @@ const costsOf = ({ world, tally }: Run): Cost[] => {
   const { history, now } = world;
   const nameOf = nameIn(world);
   const outages = [
-    ...world.outages.past.map(({ from, to, reasons }) => ({ from, to, root: factOf(history, reasons[0]) })),
-    ...Object.values(world.vms).flatMap(({ outage }) =>
-      outage ? { from: outage.from, to: now, root: chainOf(history, outage.because).at(0) } : [],
+    ...world.outages.past.map(({ vm, from, to, reasons }) => ({
+      vm,
+      from,
+      to,
+      root: factOf(history, reasons[0]),
+    })),
+    ...Object.values(world.vms).flatMap(({ id, outage }) =>
+      outage ? { vm: id, from: outage.from, to: now, root: chainOf(history, outage.because).at(0) } : [],
     ),
   ];
   const costs = new Map<number, Cost>();
-  for (const { from, to, root } of outages) {
+  for (const { vm, from, to, root } of outages) {
     const ms = to - Math.max(from, tally.since.at);
     if (!root || ms <= 0) continue;
     const cost = costs.get(root.id) ?? {
@@ -39,7 +44,9 @@ const costsOf = ({ world, tally }: Run): Cost[] => {
       sentence: isAction(root) ? factSentence(root, nameOf) : causeOf([root], nameOf)!.text,
       ms: 0,
       until: 0,
+      byVm: new Map<string, SimMs>(),
     };
+    cost.byVm.set(vm, (cost.byVm.get(vm) ?? 0) + ms);
     costs.set(root.id, { ...cost, ms: cost.ms + ms, until: Math.max(cost.until, to) });
   }
   return [...costs.values()];
@@ -48,6 +55,27 @@ const costsOf = ({ world, tally }: Run): Cost[] => {
 /** A hidden event has the same time in both runs. The same action of the learner can have another. */
 const keyOf = ({ taken }: Run, { root, sentence }: Cost): string =>
   taken.some(({ at }) => at === root.at) && isAction(root) ? sentence : `${root.at} ${sentence}`;
+
+/**
+ * The costs without what the solution has too. If the solution takes a machine down in another way, such as saving it
+ * instead of shutting it down, that downtime is no cost either.
+ */
+const beyond = (run: Run, needed: ReadonlyMap<string, Cost>): Cost[] => {
+  const costs = costsOf(run).toSorted((a, b) => a.root.at - b.root.at);
+  const keys = new Set(costs.map((cost) => keyOf(run, cost)));
+  const credit = new Map<string, SimMs>();
+  for (const [key, { byVm }] of needed)
+    if (!keys.has(key)) for (const [vm, ms] of byVm) credit.set(vm, (credit.get(vm) ?? 0) + ms);
+  return costs.map((cost) => {
+    let ms = cost.ms - (needed.get(keyOf(run, cost))?.ms ?? 0);
+    for (const [vm, own] of cost.byVm) {
+      const used = Math.min(own, Math.max(0, ms), credit.get(vm) ?? 0);
+      credit.set(vm, (credit.get(vm) ?? 0) - used);
+      ms -= used;
+    }
+    return { ...cost, ms };
+  });
+};
 
 const whenText = ({ world }: Run, at: SimMs): string => {
   const { startsAt } = world.datacenter;
@@ -92,9 +120,7 @@ export const costliestOf = (way: Way, model: Way): CostliestMoment | null => {
   const [{ run }, solution] = [way, model.run];
   const extra = totalOf(run, 'downtime') - totalOf(solution, 'downtime');
   const needed = new Map(costsOf(solution).map((cost) => [keyOf(solution, cost), cost]));
-  const [worst] = costsOf(run)
-    .map((cost) => ({ ...cost, ms: cost.ms - (needed.get(keyOf(run, cost))?.ms ?? 0) }))
-    .toSorted((a, b) => b.ms - a.ms);
+  const [worst] = beyond(run, needed).toSorted((a, b) => b.ms - a.ms);
   const costMs = Math.min(extra, worst?.ms ?? 0);
   if (costMs < SECOND) return null;
   const { root, sentence } = worst;

@@ -13,7 +13,10 @@ type Moment = { at: SimMs; text: string };
 
 const counts = ({ kind, outcome }: TakenStep): boolean => kind !== 'evidence' && outcome !== 'refused';
 
-/** The pairs have the longest delay first. */
+const labelOf = ({ text }: TakenStep): string => text.split(': ')[0];
+const objectOf = ({ text }: TakenStep): string => text.split(': ').at(-1)!;
+
+/** The most telling come first, which among the pairs is the longest delay. */
 const matched = (steps: readonly TakenStep[], solution: readonly TakenStep[]) => {
   const added = steps.filter(counts);
   const missing: TakenStep[] = [];
@@ -24,6 +27,9 @@ const matched = (steps: readonly TakenStep[], solution: readonly TakenStep[]) =>
     if (taken) pairs.push({ wanted, taken, delay: taken.at - wanted.at });
     else missing.push(wanted);
   }
+  // Another action on the same object may have served as well.
+  const isReplaced = (step: TakenStep) => Number(added.some((one) => objectOf(one) === objectOf(step)));
+  missing.sort((a, b) => isReplaced(a) - isReplaced(b));
   return { added, missing, pairs: pairs.toSorted((a, b) => b.delay - a.delay) };
 };
 
@@ -40,7 +46,8 @@ export const departureOf = (
   // Later steps of the solution neither prevented nor shortened the outage.
   const matters = ({ at }: TakenStep) => at <= (parEndedAt ?? beganAt);
   const due = pairs.filter(({ wanted }) => matters(wanted));
-  const extra = added.find(({ at }) => at <= endedAt);
+  const extras = added.filter(({ at }) => at <= endedAt);
+  const extra = extras.find((one) => !missing.some((step) => objectOf(one) === objectOf(step)));
   const did = ({ kind, text }: TakenStep) => `you ${kind === 'repair' ? 'requested' : 'chose'} "${text}"`;
   const taking = (step: TakenStep, rest: string) => ({
     at: step.at,
@@ -48,13 +55,16 @@ export const departureOf = (
   });
 
   const leftOut = (step?: TakenStep) => {
-    const instead = extra ? ` Instead, ${did(extra)} ${when(extra.at)}.` : '';
-    return (
-      step && {
-        at: step.at,
-        text: `${when(step.at)}, the solution has a step that you left out: "${step.text}".${instead}`,
-      }
-    );
+    if (!step) return undefined;
+    const other =
+      extras.find((one) => labelOf(one) === labelOf(step)) ??
+      extras.find((one) => objectOf(one) === objectOf(step)) ??
+      extra;
+    const instead = other ? ` Instead, ${did(other)} ${when(other.at)}.` : '';
+    return {
+      at: step.at,
+      text: `${when(step.at)}, the solution has a step that you left out: "${step.text}".${instead}`,
+    };
   };
   const timed = (pair?: Pair) =>
     pair &&

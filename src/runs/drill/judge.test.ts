@@ -224,6 +224,16 @@ it.each([
   },
 );
 
+it('given machines that are shut down where the solution saves them, when the wrong host is kept, then the costliest moment is the host', () => {
+  const drill = firstEdition('two-hosts-left');
+  const moves = drill.mistakes[1].example!.moves.map((move): Move =>
+    'do' in move && move.do === 'saveVm' ? { ...move, do: 'shutDownVm' } : move,
+  );
+  expect(verdictOn(drill, moves).costliest!.text).toMatch(
+    /left out: "Evacuate node: HVNODE04"\. Instead, you chose "Evacuate node: HVNODE03"/,
+  );
+});
+
 it('given actions with values, a refused one and a repair, then the verdict tells them in the order of time', () => {
   const { steps } = verdictOn(
     unreachable,

@@ -2,6 +2,7 @@
  * What killing a host would do, told before the click. Counted from the mirror with the domain's own quorum arithmetic;
  * the tests kill the host in the engine and compare.
  */
+import { serverOf } from '../domain/clusters/witness-share.ts';
 import { clusterResiliency, isolationMs } from '../domain/clusters/resiliency.ts';
 import type { HostId, NodeId, VmId } from '../domain/ids.ts';
 import { vmMemoryMB } from '../domain/hosts/memory.ts';
@@ -100,7 +101,7 @@ const decide = (tables: Tables, cluster: Cluster, survivors: readonly NodeId[]):
 /** The witness as the survivors will see it, and whether one of them holds it now. */
 const witnessFor = (
   tables: Tables,
-  { witness: id, share, quorumModel }: Cluster,
+  { witness: id, share, quorumModel, nodes }: Cluster,
   survivors: readonly NodeId[],
 ): { view: WitnessView; held: boolean } => {
   const witness = id === null ? undefined : tables.resources.get(id);
@@ -112,7 +113,11 @@ const witnessFor = (
   const presented =
     lun !== undefined &&
     survivors.some((node) => reachesLun(tables, tables.hosts.get(tables.nodes.get(node)!.host)!, lun));
-  const reachable = isShare ? (share?.up ?? false) : presented;
+  const server = share && serverOf(share.name)?.toUpperCase();
+  const goesWithNode = nodes.some(
+    (node) => !survivors.includes(node) && tables.nodes.get(node)?.name.toUpperCase() === server,
+  );
+  const reachable = isShare ? share?.up === true && !goesWithNode : presented;
   const state =
     witness?.state === 'Online' ? 'online' : !witness || witness.state === 'Failed' ? 'failed' : 'claiming';
   return { view: { state, defended: held && reachable, reachable }, held };

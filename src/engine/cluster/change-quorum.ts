@@ -5,6 +5,7 @@ import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { countAmong, type ClusterVotes } from '../../domain/clusters/votes.ts';
 import { sharePath } from '../../domain/clusters/witness-share.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { isOnDarkHost } from '../hardware/witness-share.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { newResource } from '../records/groups.ts';
 import { adviseShare } from './advice.ts';
@@ -129,7 +130,10 @@ const appoint = (
   if (lun !== null) return appointDisk(ctx, id, lun, cause);
   if (share === null) return null;
   const cluster = ctx.edit('clusters', id);
-  const up = cluster.share !== null && sharePath(cluster.share.name) === share ? cluster.share.up : true;
+  const up =
+    cluster.share !== null && sharePath(cluster.share.name) === share
+      ? cluster.share.up
+      : !isOnDarkHost(ctx.world, share);
   cluster.share = { name: share, up, lockedBy: null };
   return newWitness(ctx, id, 'File Share Witness', share);
 };

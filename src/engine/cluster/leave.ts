@@ -74,12 +74,24 @@ const ownedBy = (world: ReadWorld, node: NodeId): GroupId[] =>
 const isIdle = (world: ReadWorld, id: GroupId): boolean =>
   placedIn(world, world.groups[id]).every(({ state }) => state === 'Offline');
 
+/** A shared volume that no other node can take goes Offline last, after the virtual machines that save their state to it. */
+const isStillNeeded = (world: ReadWorld, node: NodeId, id: GroupId): boolean =>
+  world.groups[id].kind === 'csv' &&
+  !isIdle(world, id) &&
+  bestTarget(world, id) === null &&
+  (stopsOwnMachines(world, node) ||
+    ownedBy(world, node).some((other) => world.groups[other].kind === 'vm' && !isIdle(world, other)));
+
 /** Rule: something on a leaving node has come to rest; what still runs there is sent away, and then it is gone. */
 export const leaveGoesOn: Rule = (ctx, ids) => {
   const id = ids.node!;
   const leaving = ctx.world.nodes[id]?.leaving ?? null;
   if (leaving === null) return;
-  for (const group of ownedBy(ctx.world, id)) sendAway(ctx, group, leaving.because);
+  const waits = ownedBy(ctx.world, id).filter((group) => isStillNeeded(ctx.world, id, group));
+  for (const group of ownedBy(ctx.world, id))
+    if (!waits.includes(group)) sendAway(ctx, group, leaving.because);
+  if (waits.length > 0 && stopsOwnMachines(ctx.world, id))
+    return ctx.after(timingOf(ctx.world).joinPoll, 'cluster.leaveGoesOn', { node: id }, { class: 6 });
   const stays = ownedBy(ctx.world, id).some(
     (group) => ctx.world.groups[group].work.kind !== 'none' || !isIdle(ctx.world, group),
   );

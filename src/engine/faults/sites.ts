@@ -4,7 +4,7 @@ import type { Ctx } from '../kernel/context.ts';
 import { shareSiteOf } from '../hardware/sites.ts';
 import type { FaultRule } from './fault-rule.ts';
 import { cutPower, restorePower } from './site-power-loss.ts';
-import { followShare } from './witness.ts';
+import { followShare } from '../hardware/witness-share.ts';
 
 const followShares = (ctx: Ctx, site: SiteId, cause: CauseId): void => {
   for (const { id } of Object.values(ctx.world.clusters))

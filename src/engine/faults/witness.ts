@@ -4,7 +4,7 @@ import type { Refusal } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { witnessLun } from '../cluster/witness-reach.ts';
 import { lunChanged } from '../hardware/storage-changes.ts';
-import { isLost, shareSiteOf } from '../hardware/sites.ts';
+import { followShare } from '../hardware/witness-share.ts';
 import type { FaultRule } from './fault-rule.ts';
 
 const none = (world: ReadWorld, id: ClusterId, what: string): Refusal => ({
@@ -13,22 +13,6 @@ const none = (world: ReadWorld, id: ClusterId, what: string): Refusal => ({
   field: 'fault.cluster',
   facts: { cluster: world.clusters[id].name, model: MODEL_NAMES[world.clusters[id].quorumModel], what },
 });
-
-/** A share responds unless its server has failed, or its site is lost (R-1143). */
-export const followShare = (ctx: Ctx, id: ClusterId, cause: number): void => {
-  const { world } = ctx;
-  const { share, quorumModel } = ctx.edit('clusters', id);
-  if (share === null || quorumModel === 'NCM') return;
-  const hasFailed = Object.values(world.faults).some(
-    ({ fault }) => fault.kind === 'witnessShareDown' && fault.cluster === id,
-  );
-  share.up = !hasFailed && !isLost(world, shareSiteOf(world, id));
-  ctx.tell(
-    share.up ? 'shareReachable' : 'shareUnreachable',
-    { cluster: id },
-    { data: { share: share.name }, cause },
-  );
-};
 
 /** F-14: the file server of the share is gone, for every node. */
 export const witnessShareDown: FaultRule<'witnessShareDown'> = {

@@ -8,6 +8,7 @@ import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
 import { mount, unmount } from './lun.ts';
 import { reaches } from './lun-access.ts';
+import { followSharesOn } from './witness-share.ts';
 
 /** Between the end of the operating system and the next boot; what follows from a host that is off happens first. */
 const RESET_MS = SECOND;
@@ -31,6 +32,7 @@ export const losePower = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   goDark(ctx, id);
   logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because };
+  followSharesOn(ctx, id, because);
 };
 
 /** The operating system stops with an error, writes its dump if it is given the time, and restarts by itself. */
@@ -46,6 +48,7 @@ export const stopError = (
   const host = ctx.edit('hosts', id);
   const until = ctx.world.now + dumpMs + timingOf(ctx.world).hostBoot[host.install];
   host.power = { kind: 'booting', since: ctx.world.now, until, after: 'stopError' };
+  followSharesOn(ctx, id, told);
   ctx.after(
     dumpMs,
     'hardware.dumpWritten',
@@ -60,6 +63,7 @@ export const turnOffHost = (ctx: Ctx, id: HostId, told: CauseId): void => {
   goDark(ctx, id);
   logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because: told };
+  followSharesOn(ctx, id, told);
   if (restarts)
     ctx.after(
       RESET_MS,
@@ -95,6 +99,7 @@ const boot = (ctx: Ctx, id: HostId, after: HostEnd, since: number, cause: CauseI
   const ms = timingOf(ctx.world).hostBoot[host.install];
   logPower(ctx, id);
   host.power = { kind: 'booting', since, until: ctx.world.now + ms, after };
+  followSharesOn(ctx, id, cause);
   ctx.after(ms, 'hardware.bootEnds', { host: id }, { class: 0, owner: { kind: 'hosts', id }, cause });
 };
 
@@ -107,7 +112,7 @@ export const bootEnds: Rule = (ctx, ids) => {
     if (lun.cluster === null && lun.reservedBy === ids.host && reaches(ctx.world, ids.host, lun))
       mount(ctx, lun.id, ids.host);
   const clean = power.kind === 'booting' && power.after === 'shutdown';
-  ctx.tell(clean ? 'hostStarted' : 'hostBooted', { host: ids.host });
+  followSharesOn(ctx, ids.host!, ctx.tell(clean ? 'hostStarted' : 'hostBooted', { host: ids.host }));
   if (power.kind === 'booting' && power.after === 'stopError')
     ctx.tell('stopErrorReported', { host: ids.host });
 };

@@ -1,6 +1,7 @@
 /** The witness and the name of a running cluster. */
 import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
 import type { Fault } from '../../../../domain/faults.ts';
+import { takesPower } from '../../../../domain/faults/power.ts';
 import type { ClusterId, HostId } from '../../../../domain/ids.ts';
 import { clientNetwork, nameObstacle, obstacleOf } from '../../../cluster/address.ts';
 import { placedIn } from '../../../cluster/resource.ts';
@@ -9,6 +10,7 @@ import { isShareClosed, isTooSlow } from '../../../cluster/witness.ts';
 import { needsDirectory } from '../../../hardware/directory.ts';
 import { hasLink } from '../../../hardware/network.ts';
 import { shareSiteOf } from '../../../hardware/sites.ts';
+import { hostOfShare } from '../../../hardware/witness-share.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { keepsFromDirectory, keepsFromLun, keepsFromSite, takesLink } from './in-the-way.ts';
 import { warningOf } from './warning.ts';
@@ -25,6 +27,8 @@ const keepsFromWitness = (world: ReadWorld, fault: Fault, cluster: Cluster): boo
   if (fault.kind === 'prUnsupported') return fault.array === lun?.array;
   if (fault.kind === 'witnessShareDown' || fault.kind === 'cloudKeyChanged')
     return fault.cluster === id && lun === null;
+  const server = quorumModel === 'NFSM' ? hostOfShare(world, cluster.share!.name) : undefined;
+  if (server && takesPower(fault, server.id, server.site)) return true;
   return membersOf(world, cluster).some((host) =>
     lun === null
       ? keepsFromSite(world, fault, host, shareSiteOf(world, id)) ||

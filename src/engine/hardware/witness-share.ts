@@ -1,0 +1,43 @@
+/** Whether the file share that is a cluster's witness responds. */
+import { serverOf } from '../../domain/clusters/witness-share.ts';
+import type { CauseId, ClusterId, HostId } from '../../domain/ids.ts';
+import type { Ctx, ReadWorld } from '../kernel/context.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import { isLost, shareSiteOf } from './sites.ts';
+
+const isOn = (world: ReadWorld, path: string, host: HostId): boolean =>
+  serverOf(path)?.toUpperCase() === world.hosts[host].name.toUpperCase();
+
+/** The host of the datacenter that serves this path, if any does. */
+export const hostOfShare = (world: ReadWorld, path: string) =>
+  Object.values(world.hosts).find(({ id }) => isOn(world, path, id));
+
+export const isOnDarkHost = (world: ReadWorld, path: string): boolean =>
+  (hostOfShare(world, path)?.power.kind ?? 'on') !== 'on';
+
+const responds = (world: ReadWorld, id: ClusterId, path: string): boolean =>
+  !Object.values(world.faults).some(
+    ({ fault }) => fault.kind === 'witnessShareDown' && fault.cluster === id,
+  ) &&
+  !isLost(world, shareSiteOf(world, id)) &&
+  !isOnDarkHost(world, path);
+
+/** A share responds unless its server has failed or is a host that is off, or its site is lost (R-1143). */
+export const followShare = (ctx: Ctx, id: ClusterId, cause: CauseId): void => {
+  const { share, quorumModel } = ctx.edit('clusters', id);
+  if (share === null || quorumModel === 'NCM') return;
+  share.up = responds(ctx.world, id, share.name);
+  ctx.tell(
+    share.up ? 'shareReachable' : 'shareUnreachable',
+    { cluster: id },
+    { data: { share: share.name }, cause },
+  );
+};
+
+/** Call it after the power of a host has changed. */
+export const followSharesOn = (ctx: Ctx, host: HostId, cause: CauseId): void => {
+  const { world } = ctx;
+  for (const { id, share } of allOf(world.clusters))
+    if (share !== null && isOn(world, share.name, host) && share.up !== responds(world, id, share.name))
+      followShare(ctx, id, cause);
+};

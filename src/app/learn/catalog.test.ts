@@ -67,7 +67,8 @@ it('given a lesson, then its length is that of reading 150 words a minute, and a
 const path = pathThrough(ITEMS);
 
 it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
-  expect(path.slice(0, 13).map(keyOf)).toEqual([
+  expect(path.slice(0, 15).map(keyOf)).toEqual([
+    'what-a-cluster-is',
     'story-a-dead-node',
     'what-a-failover-costs',
     'story-quick-migration',
@@ -75,6 +76,7 @@ it('given the path, then it begins gently, takes every lesson and drill once, an
     'maintenance-and-patching',
     'empty-a-host',
     'story-a-whole-cluster-in-an-afternoon',
+    'drain-and-update',
     'restart-two-hosts',
     'question-not-highly-available',
     'a-new-virtual-machine',

@@ -11,22 +11,33 @@ import { QUESTIONS } from '../../features/questions/questions.ts';
 import { DOES_IT_PAY, STORIES } from '../../runs/story/catalog.ts';
 import { DATACENTERS } from '../datacenters/datacenters.ts';
 
-/** By the key of the item, where it is not the default. The files load on demand, so a test compares this with them. */
+/**
+ * By the key of the item, where it is not the usual one: 2025 for a lesson or a drill, and 2008 for the rest. The files load
+ * on demand, so a test compares this with them.
+ */
 const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'story-2008-beside-2008-r2': ['2008', '2008R2'],
+  'story-one-outage-read-from-its-events': ['2025'],
   'story-one-restart-too-early': ['2022'],
   'question-four-minutes': ['2022'],
   'question-storage-timeout': ['2022'],
   'question-two-at-once': ['2022'],
-  'quick-and-live-migration': ['2008', '2008R2'],
-  'votes-that-adapt': ['2022'],
   'sample-cloud-witness': ['2022'],
   'sample-four-in-two-sites': ['2022'],
   'sample-hyperconverged': ['2022'],
   'sample-r2-shared-volumes': ['2008R2'],
   'sample-three-nodes': ['2022'],
+  'votes-that-adapt': ['2022'],
+  'after-the-blackout': ['2008'],
+  'build-a-cluster': ['2008'],
+  'empty-a-host': ['2008'],
   'four-minutes-of-battery': ['2008R2'],
   'four-minutes-too-long': ['2022'],
+  'place-a-new-server': ['2008'],
+  'restart-two-hosts': ['2008'],
+  'site-a-is-silent': ['2008'],
+  'sql-is-unreachable': ['2008'],
+  'the-other-room-is-silent': ['2008'],
   'the-wrong-node-first': ['2022'],
 };
 
@@ -61,7 +72,7 @@ const versionOf = (kind: ItemKind, id: string): string | false =>
   kind !== 'night' &&
   kind !== 'practice' &&
   id !== DOES_IT_PAY.id &&
-  `Server ${(VERSIONS[keyOf({ kind, id })] ?? [DEFAULT_OS])
+  `Server ${(VERSIONS[keyOf({ kind, id })] ?? [kind === 'lesson' || kind === 'drill' ? '2025' : DEFAULT_OS])
     .map((os) => OS_NAMES[os].replace('Windows Server ', ''))
     .join(' and ')}`;
 

@@ -14,7 +14,7 @@ const GROUPS = {
       title: 'What happens when a host dies?',
       story: ['a-dead-node', 'server-core-or-full'],
       question: ['failover-time', 'four-minutes'],
-      lesson: ['what-a-failover-costs'],
+      lesson: ['what-a-cluster-is', 'what-a-failover-costs'],
       sample: ['reference', 'three-demonstrations'],
       drill: ['four-minutes-too-long'],
     },
@@ -31,6 +31,7 @@ const GROUPS = {
       id: 'patching',
       title: 'How do I patch without downtime?',
       story: ['a-whole-cluster-in-an-afternoon'],
+      lesson: ['drain-and-update'],
       drill: ['restart-two-hosts'],
     },
     {
@@ -67,7 +68,7 @@ const GROUPS = {
       title: 'What if the network or storage fails?',
       story: ['one-lun-or-many'],
       question: ['switch-failed', 'shared-lun', 'storage-timeout'],
-      lesson: ['two-of-everything', 'one-disk-one-owner'],
+      lesson: ['two-of-everything', 'one-disk-one-owner', 'checkpoints'],
       drill: ['the-file-server-froze', 'the-file-server-is-paused'],
     },
     {
@@ -81,6 +82,8 @@ const GROUPS = {
     {
       id: 'diagnosis',
       title: 'How do I find out what happened?',
+      story: ['one-outage-read-from-its-events'],
+      lesson: ['reading-events', 'the-same-in-powershell'],
       drill: ['two-interruptions'],
       night: ['on-call'],
     },
@@ -89,7 +92,7 @@ const GROUPS = {
       title: 'What if a whole site goes dark?',
       story: ['the-second-site'],
       question: ['power-is-back'],
-      lesson: ['domain-controllers'],
+      lesson: ['domain-controllers', 'forcing-quorum'],
       sample: ['four-in-two-sites', 'two-sites'],
       drill: ['after-the-blackout', 'the-other-room-is-silent', 'site-a-is-silent'],
     },
@@ -99,6 +102,7 @@ const GROUPS = {
       id: 'pools',
       title: 'Can I do without a storage array?',
       story: ['one-restart-too-early'],
+      lesson: ['storage-spaces-direct'],
       sample: ['hyperconverged'],
     },
     {

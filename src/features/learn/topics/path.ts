@@ -17,6 +17,9 @@ const PARTS: Record<ItemKind, Part> = {
   practice: 'Test yourself',
 };
 
+/** It explains the words that everything else uses, so it comes before all. */
+const FIRST_LESSON = 'what-a-cluster-is';
+
 /** A beginner meets no medium drill in this many topics. */
 const GENTLE_TOPICS = 3;
 
@@ -47,7 +50,7 @@ export const pathThrough = (items: readonly Item[]): Item[] => {
     ),
   );
   const second = [2, 3].flatMap((level) => items.filter((one) => one.level === level));
-  return [...new Set([...first, ...second])];
+  return [...new Set([...items.filter(({ id }) => id === FIRST_LESSON), ...first, ...second])];
 };
 
 /** The first item of the path that is not done, in one topic or in all. */

@@ -3,17 +3,9 @@ import type { Word } from '../words.ts';
 import { COURSE, type LessonId } from './course.ts';
 
 export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
-  'what-a-failover-costs': [
-    'failoverCluster',
-    'node',
-    'failover',
-    'heartbeat',
-    'regroup',
-    'downtime',
-    'memoryLost',
-  ],
+  'what-a-failover-costs': ['failover', 'heartbeat', 'regroup', 'downtime', 'memoryLost'],
   'quick-and-live-migration': ['quickMigration', 'liveMigration', 'savedState'],
-  'why-quorum': ['quorum', 'vote', 'forceQuorum'],
+  'why-quorum': ['quorum', 'vote'],
   'the-witness': ['witnessDisk', 'fileShareWitness', 'quorumModel', 'arbitration'],
   'one-disk-one-owner': [
     'lun',
@@ -25,18 +17,18 @@ export const LESSON_WORDS: Record<LessonId, readonly Word[]> = {
     'coordinator',
   ],
   'two-of-everything': ['multipath', 'controller'],
-  'maintenance-and-patching': ['pauseNode', 'evacuateNode', 'maintenanceMode', 'rollingUpdate', 'failback'],
+  'maintenance-and-patching': ['pauseNode', 'evacuateNode', 'maintenanceMode'],
   'domain-controllers': ['antiAffinity'],
   'guest-clusters': ['guestCluster', 'activeNode', 'guestHeartbeat'],
   'how-many-nodes-may-fail': ['clusterReserve', 'overCommitted'],
   'a-new-virtual-machine': [],
   'building-a-cluster': ['validation'],
   'votes-that-adapt': ['dynamicQuorum'],
-  'what-a-cluster-is': [],
-  'drain-and-update': [],
+  'what-a-cluster-is': ['failoverCluster', 'node'],
+  'drain-and-update': ['rollingUpdate', 'failback'],
   'reading-events': [],
   'the-same-in-powershell': [],
-  'forcing-quorum': [],
+  'forcing-quorum': ['forceQuorum'],
   checkpoints: ['checkpoint', 'merge', 'pausedCritical'],
   'storage-spaces-direct': [],
 };

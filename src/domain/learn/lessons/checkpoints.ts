@@ -74,7 +74,7 @@ In real life, you extend the LUN with the tools of the array, and then its parti
   ],
   why: `A *checkpoint*, formerly called a snapshot, freezes the disk of a machine. All later writes go to a new file, which grows even if the disk is fixed. A checkpoint is no backup: it is on the same volume, and needs the original disk.
 
-*Removing* a checkpoint keeps everything that was written since. *Restoring* it throws all of that away.
+Removing a checkpoint keeps everything that was written since. Restoring it throws all of that away.
 
 Since Windows Server 2012, the merge runs while the machine does. In 2008 and 2008 R2, the space stays in use until the machine is off.
 

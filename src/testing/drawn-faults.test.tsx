@@ -148,7 +148,7 @@ describe('in a drill', () => {
       datacenter: null,
     };
     const records = structuredClone({ changed: everything(world), diagnosis: forFrames(diagnose(world)) });
-    applyFrame(store, veiledFrame({ ...frame, ...records }, new Map()));
+    applyFrame(store, veiledFrame({ ...frame, ...records }, { records: new Map() }));
     return drawnOn('full', store);
   };
 

@@ -7,7 +7,7 @@ import { allFacts } from '../engine/kernel/history.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { faultsAround } from '../runs/drill/on-call/troubles.ts';
 import { runOf } from '../runs/drill/play.ts';
-import { bundledDrill } from '../runs/drill/testing/drills.ts';
+import { firstEdition } from '../runs/drill/testing/drills.ts';
 import { storagePaths } from '../store/storage-paths.ts';
 import { veiledEvents } from '../worker/veil/events.ts';
 import { veiledRecords } from '../worker/veil/records.ts';
@@ -30,10 +30,10 @@ const signsIn = (world: World): string =>
     [...new Set(veiledEvents(allFacts(world.history)).map(({ kind }) => kind))].toSorted(),
   ]);
 
-it.each(['sql-is-unreachable', 'the-other-room-is-silent'])(
-  'given the drill %s, when the learner takes over, then each variant looks different',
+it.each(['sql-is-unreachable'])(
+  'given the first edition of %s, when the learner takes over, then each variant looks different',
   (id) => {
-    const drill = bundledDrill(id);
+    const drill = firstEdition(id);
     const signs = drill.variants.map((_, variant) => {
       const run = runOf(drill, variant);
       run.catchUp({ actions: [], repairs: [] }, drill.takeoverMs);

@@ -30,5 +30,5 @@ it('given a node that has just lost its storage, then its machines count as froz
     datacenter: replayedInfo(world, 1),
   };
   expect(countAfter(frame)).toBe('2 of 4 available, 2 frozen');
-  expect(countAfter(veiledFrame(frame, new Map()))).toBe('4 of 4 available');
+  expect(countAfter(veiledFrame(frame, { records: new Map() }))).toBe('4 of 4 available');
 });

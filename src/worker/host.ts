@@ -73,7 +73,9 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
         playback.unload();
         return session.fail(new Error(wrong.join('\n')));
       }
-      session.current()?.proctor?.watch(playback.tempo());
+      session
+        .current()
+        ?.proctor?.watch(playback.tempo(), playback.tempo().mode !== playback.transport().mode);
       if (playback.transport().mode === 'playing') keeper.worked(busyMs);
       else void storePause();
       poke();

@@ -216,6 +216,7 @@ export const createSession = ({
       parts,
       accepted,
       setExercise,
+      continueWith,
       stored: () => current?.record.exercise,
     });
     const plan = withPlan(proctor?.engine ?? scripted(engine, record, keysOf(entries)), {
@@ -234,6 +235,13 @@ export const createSession = ({
     if (found.notice !== null) notices = [...notices, found.notice];
     return plan.engine;
   };
+
+  const continueWith: Session['continueWith'] = (next, itsTempo) =>
+    gate.during(async () => {
+      opened(adopt(next), itsTempo);
+      const all = whole();
+      if (all) await recorder.replace(all);
+    });
 
   const setPlan = async (planned: AnyStep[], plannedBy?: Begun) => {
     const plan = current?.plan;
@@ -311,8 +319,8 @@ export const createSession = ({
         keptAs: keptAs ?? null,
         ...(exercise && { exercise }),
       };
-      const found = resume ? resume.reopened(parts, record, past) : anew(parts, record);
-      drills?.catchUp(parts, found);
+      const built = resume ? resume.reopened(parts, record, past) : anew(parts, record);
+      const found = drills?.staged(parts, built) ?? built;
       undone.clear();
       // What it was begun with is said once.
       notices = current === null ? notices : [];
@@ -352,7 +360,7 @@ export const createSession = ({
       fail(cause);
       return linkError('crashed', text(cause));
     }
-    const noted = run.proctor?.note({ at, name, args });
+    const noted = run.proctor?.note({ at, name, args }, reply.ok);
     if (!reply.ok) {
       await noted;
       return reply;
@@ -415,12 +423,7 @@ export const createSession = ({
       current?.proctor?.shown() ??
       (current?.record.exercise?.kind === 'lesson' ? current.record.exercise : null),
     setExercise,
-    continueWith: (next, itsTempo) =>
-      gate.during(async () => {
-        opened(adopt(next), itsTempo);
-        const all = whole();
-        if (all) await recorder.replace(all);
-      }),
+    continueWith,
     checkpoint,
     mark,
     fail,

@@ -1,5 +1,7 @@
 /** The lesson or drill that is open. Its requests belong to the lab and are not part of the simulated history. */
 import type { ExerciseOrder, ShownExercise } from '../../domain/learn/exercise.ts';
+import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
+import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 
@@ -19,6 +21,12 @@ const place = z.strictObject({
   helped: z.array(whole('Position of a step that Do it for me has done')).max(MOST_ANSWERS).optional(),
 });
 
+const evidenceKind = z.enum(EVIDENCE_KINDS);
+const inquiry = {
+  evidence: evidenceKind,
+  of: z.string().optional().meta({ description: 'Name of a host, or for a ping also of a virtual machine' }),
+};
+
 const order = z
   .discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('start') }).meta({ title: 'Start the drill' }),
@@ -32,7 +40,13 @@ const order = z
     z
       .strictObject({ kind: z.literal('hint'), hint: whole('How many hints were taken before') })
       .meta({ title: 'Take the next hint' }),
-    z.strictObject({ kind: z.literal('repair'), repair: z.string() }).meta({ title: 'Request a repair' }),
+    z
+      .strictObject({
+        kind: z.literal('repair'),
+        repair: z.string().meta({ description: 'The id of a repair, or `ID:NAME` for an entry of `work`' }),
+      })
+      .meta({ title: 'Request a repair' }),
+    z.strictObject({ kind: z.literal('evidence'), ...inquiry }).meta({ title: 'Request evidence' }),
     z.strictObject({ kind: z.literal('finish') }).meta({ title: 'Let the rest of the time pass' }),
     z
       .strictObject({ kind: z.literal('retry'), at: time('Where the finished attempt continues') })
@@ -100,6 +114,7 @@ const attempt = z.object({
   variant: z.int(),
   actions: z.array(z.object({ at: z.int(), name: z.string(), args: z.looseObject({}) as z.ZodType<object> })),
   repairs: z.array(z.object({ at: z.int(), repair: z.string() })),
+  evidence: z.array(z.object({ at: z.int(), ...inquiry })).exactOptional(),
   answers: z.array(z.int().nullable()),
   hints: z.int(),
   finishedAt: z.int().nullable(),
@@ -144,6 +159,32 @@ const drill = z.object({
       outcome: z.enum(['helped', 'useless']).nullable(),
     }),
   ),
+  work: z
+    .array(
+      z.object({
+        id: z.string(),
+        text: z.string(),
+        takes: time('How long it takes'),
+        of: z.enum(REPAIR_OBJECTS),
+      }),
+    )
+    .meta({ description: 'Repairs whose object the learner names' }),
+  evidenceKinds: z.array(evidenceKind).meta({ description: 'What the panel offers' }),
+  evidence: z.array(
+    z.object({
+      at: time('When it was requested'),
+      ...inquiry,
+      text: z.string(),
+      endsAt: time('When the answer arrives'),
+      answer: z.object({ responds: z.boolean(), text: z.string() }).nullable(),
+    }),
+  ),
+  seat: z
+    .object({ name: z.string(), other: z.string(), hosts: z.array(z.string()), isCutOff: z.boolean() })
+    .nullable()
+    .meta({
+      description: 'Where the learner sits. While it is cut off, all routes show only what it can know',
+    }),
   debrief: z.object({ verdict, attempt, text: z.string() }).nullable(),
 });
 

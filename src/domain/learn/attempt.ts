@@ -1,18 +1,21 @@
 /** What a learner did in a drill, and what it is worth. */
 import type { SimMs } from '../units.ts';
 import type { Check } from './drill.ts';
+import type { Inquiry } from './evidence.ts';
 
 /** An action with ids, as in the journal. A refused one is listed, too. */
 export type TakenAction = { at: SimMs; name: string; args: object };
 
 /**
- * Both lists are in the order of time. At one instant, hidden actions come first, then the repairs that end, then the
+ * The lists are in the order of time. At one instant, hidden actions come first, then the repairs that end, then the
  * actions of the learner.
  */
 export type Attempt = {
   variant: number;
   actions: TakenAction[];
   repairs: { at: SimMs; repair: string }[];
+  /** Left out if none was requested. */
+  evidence?: Inquiry[];
   /** For each question, the position of the chosen answer. */
   answers: (number | null)[];
   /** How many were taken. */

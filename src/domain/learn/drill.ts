@@ -5,6 +5,9 @@
 import type { Condition } from '../runs/condition.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
+import type { Inquiry } from './evidence.ts';
+import type { RepairObject } from './repairs.ts';
+import type { Seat } from './seat.ts';
 
 export const DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
@@ -40,10 +43,17 @@ export type Question = { text: string; points: number; answers: Answer[] };
 export type HealOrder = Extract<ScenarioOrder, { fault: unknown }>;
 
 /** What a technician can be asked to do. `takes` after the request, the fault is healed if it is in effect. */
-export type Repair = { id: string; text: string; takes: SimMs; heals: Omit<HealOrder, 'at' | 'do'> };
+export type Repair = {
+  id: string;
+  text: string;
+  takes: SimMs;
+  heals: Omit<HealOrder, 'at' | 'do'>;
+  /** The learner names an object of this kind, which completes `text` and `heals`. */
+  of?: RepairObject;
+};
 
-/** What a learner does, as an author writes it: an action, or the request for a repair. */
-export type Move = ScenarioOrder | { at: SimMs; repair: string };
+/** What a learner does, as an author writes it: an action, or the request for a repair or for evidence. */
+export type Move = ScenarioOrder | { at: SimMs; repair: string } | Inquiry;
 
 /** One hidden cause. `answers` has the position of the right answer to each question. */
 export type Variant = {
@@ -56,6 +66,8 @@ export type Variant = {
   steps: string[];
   /** What the texts claim about the solution. It is checked like the expectations of a datacenter file. */
   expect: ScenarioExpectation[];
+  /** What a call to the other side adds to the state of its hosts. */
+  news?: string | undefined;
   /** Other sound solutions and workarounds. They pass, but need not score 100. */
   alternatives?: { solution: Move[]; steps: string[] }[];
 };
@@ -91,6 +103,7 @@ export type Drill = DrillCard & {
   /** Its actions are hidden, and `untilMs` is the end of the drill. `scenarioOf` adds those of a variant. */
   scenario: Scenario;
   takeoverMs: SimMs;
+  seat?: Seat;
   questions: Question[];
   checks: Check[];
   repairs: Repair[];

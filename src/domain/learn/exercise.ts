@@ -1,7 +1,9 @@
 /** A lesson or a drill as the open datacenter: what is stored with it, what windows are shown, and what they can request. */
 import type { SimMs } from '../units.ts';
 import type { Attempt, LiveScore, Verdict } from './attempt.ts';
-import type { Drill, DrillCard } from './drill.ts';
+import type { Drill, DrillCard, Repair } from './drill.ts';
+import type { EvidenceKind, Inquiry, ShownEvidence } from './evidence.ts';
+import type { Seat } from './seat.ts';
 
 /** `helped`: the steps that Do it for me has done. */
 export type LessonPlace = {
@@ -25,6 +27,8 @@ export type Sitting = {
   isStarted: boolean;
   /** Where it continues an attempt whose debrief the learner has seen. */
   resumesAt?: SimMs;
+  /** The datacenter is the one that the seat of the drill can assume, not that of the variant. */
+  isCutOff?: boolean;
   /** Whether the datacenter shows the solution instead of the attempt, which is finished then. */
   showsSolution: boolean;
   /** Whose result it is, if a trainer has opened one. Nothing of it counts as the trainer's progress. */
@@ -66,7 +70,14 @@ export type ShownDrill = DrillCard &
     /** Those that were taken. */
     hints: string[];
     hintsLeft: number;
+    /** Those of the list, and those that the learner has named. */
     repairs: ShownRepair[];
+    /** The repairs whose object the learner names. */
+    work: Required<Omit<Repair, 'heals'>>[];
+    /** What the panel offers. */
+    evidenceKinds: EvidenceKind[];
+    evidence: ShownEvidence[];
+    seat: (Seat & { isCutOff: boolean }) | null;
     /** null until the time is up. */
     debrief: Debrief | null;
   };
@@ -79,6 +90,7 @@ export type DrillOrder =
   /** `hint` counts from 0, so that a repeated request costs nothing. */
   | { kind: 'hint'; hint: number }
   | { kind: 'repair'; repair: string }
+  | ({ kind: 'evidence' } & Omit<Inquiry, 'at'>)
   | { kind: 'finish' }
   /** Continues the finished attempt from just before this time. */
   | { kind: 'retry'; at: SimMs }

@@ -81,6 +81,8 @@ export type Condition =
   | { steps: true; count?: Amount }
   /** `with`, in a drill: only the actions with these values. */
   | { used: string; with?: Record<string, string | number | boolean>; times?: Amount }
+  /** In a drill: how often evidence of these kinds has arrived. */
+  | { obtained: string | string[]; times?: Amount }
   /** The action at the position `order` was refused for this reason, or actions with this name were refused. */
   | { refused: string; order?: number; times?: Amount }
   /** How often a fact was told so far; at least once where `count` is left out. */

@@ -21,6 +21,8 @@ export type Tally = {
   boots: Map<string, number>;
   /** The outages that ended up to `to`, by the id of their service. */
   ended: Map<string, Sums & { to: SimMs }>;
+  /** In a drill: the evidence that has arrived, by its kind. */
+  obtained: Map<string, number>;
   /** By the position of the action in the file. `refused` is the reason. */
   orders: Map<number, { order: ScenarioOrder; refused: string | null }>;
 };
@@ -54,6 +56,7 @@ const emptyTally = (since: Tally['since']): Tally => ({
   facts: new Map(),
   boots: new Map(),
   ended: new Map(),
+  obtained: new Map(),
   orders: new Map(),
 });
 
@@ -73,7 +76,8 @@ export const newTally = ({ outages, guestClusters }: World): Tally => {
   return tally;
 };
 
-const countUp = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
+export const countUp = (counts: Map<string, number>, key: string) =>
+  counts.set(key, (counts.get(key) ?? 0) + 1);
 
 /** Adds the changes of the engine, and returns its new events. Call it after every instant. */
 export const takeIn = (tally: Tally, engine: Engine): Fact[] => {

@@ -2,6 +2,7 @@
 import type { Amount, Condition } from '../../domain/runs/condition.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/checks/names.ts';
+import { sum } from '../../format/numbers.ts';
 import { shareWithin } from '../../scenario/comparison.ts';
 import { formatDuration } from '../../scenario/duration.ts';
 import { ofAll, ofCluster, ofGroup, ofGuestCluster, ofHost, ofVm, type Value } from './readings.ts';
@@ -69,6 +70,10 @@ export const findingsOf = (world: World, tally: Tally, c: Condition): Finding[] 
   if ('steps' in c)
     return compare('steps', { count: '>=1', ...c }, { count: () => actions(tally, 'accepted') });
   const wanted = { times: c.times ?? '>=1' };
+  if ('obtained' in c)
+    return compare(`obtained ${String(c.obtained)}`, wanted, {
+      times: () => sum([c.obtained].flat().map((kind) => tally.obtained.get(kind) ?? 0)),
+    });
   if ('used' in c)
     return compare(`used ${c.used}`, wanted, {
       times: () => actions(tally, 'accepted', { ...c.with, do: c.used }),

@@ -1,9 +1,12 @@
 /** Checks the fields that only the second format of drills has. */
 import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { known } from '../../scenario/check-names.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { Context } from './check-parts.ts';
 
-const newFieldsIn = ({ questions, mistakes, variants }: Context['file']): Path[] => [
+const newFieldsIn = ({ questions, mistakes, variants, repairs, seat }: Context['file']): Path[] => [
+  ...(seat ? [['seat']] : []),
+  ...repairs.flatMap((one, i) => ('of' in one ? [['repairs', i, 'of']] : [])),
   ...questions.flatMap(({ answers }, i) =>
     answers.flatMap((one, k) => ('dangerous' in one ? [['questions', i, 'answers', k, 'dangerous']] : [])),
   ),
@@ -35,8 +38,22 @@ const checkDangerousAnswers = ({ file: { questions, variants }, tell }: Context)
     }),
   );
 
+const checkSeat = ({ file: { seat, variants, takeover }, names, tell }: Context): void => {
+  seat?.hosts.forEach((host, i) => known(host, names.of('host'), 'host', ['seat', 'hosts', i], tell));
+  variants.forEach(({ news, hidden }, i) => {
+    if (news && !seat) tell(['variants', i, 'news'], 'The drill has no other side to call.', 'Add "seat".');
+    if (seat && !hidden.some(({ at }) => at <= takeover))
+      tell(
+        ['variants', i, 'hidden'],
+        `Nothing cuts ${seat.name} off before the takeover.`,
+        'Add that fault here.',
+      );
+  });
+};
+
 export const checkSecondFormat = (context: Context): void => {
   const { file, tell } = context;
+  checkSeat(context);
   if (file.format === DRILL_FORMAT) return checkDangerousAnswers(context);
   for (const path of newFieldsIn(file))
     tell(

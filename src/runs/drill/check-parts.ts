@@ -1,5 +1,7 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
-import { forbiddenBy, type Fixed } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, forbiddenBy, type Fixed, type Repair } from '../../domain/learn/drill.ts';
+import { openRepairIn } from '../../domain/learn/repairs.ts';
+import type { Inquiry } from '../../domain/learn/evidence.ts';
 import { checkCondition } from '../../scenario/check-conditions.ts';
 import { known } from '../../scenario/check-names.ts';
 import { checkOrder, inTime } from '../../scenario/check-orders.ts';
@@ -23,6 +25,17 @@ const checkTime = (at: number, path: Path, { file: { takeover, datacenter }, tel
     );
 };
 
+const inSecondFormat = (path: Path, { file, tell }: Context): void => {
+  if (file.format !== DRILL_FORMAT)
+    tell(path, `The format "${file.format}" has no evidence.`, `Change "format" to "${DRILL_FORMAT}".`);
+};
+
+const checkObtained = (fields: readonly string[], path: Path, context: Context): void => {
+  inSecondFormat(path, context);
+  for (const field of fields.filter((one) => one !== 'obtained' && one !== 'times'))
+    context.tell([...path, field], '"obtained" has only the field "times".', 'Remove it.');
+};
+
 export const checkCriterion = (
   { when, conditions }: Pick<Mistake, 'when' | 'conditions'>,
   path: Path,
@@ -30,8 +43,9 @@ export const checkCriterion = (
 ): void => {
   const { names, tell } = context;
   if (typeof when === 'number') checkTime(when, [...path, 'when'], context);
-  conditions.forEach(({ with: values, inService, ...condition }, i) => {
+  conditions.forEach(({ with: values, inService, obtained, ...condition }, i) => {
     const here = [...path, 'conditions', i];
+    if (obtained) return checkObtained(Object.keys(conditions[i]), here, context);
     const { fact, used, steps, refused } = condition;
     checkCondition(condition, here, names, tell);
     if (values && !used) tell([...here, 'with'], 'Only "used" has this field.', 'Remove it.');
@@ -55,13 +69,30 @@ const NO_MOVE: Record<Fixed, [reason: string, next: string]> = {
   customers: ['A learner cannot change the number of customers.', HIDE_IT],
 };
 
-export const checkMoves = (moves: Variant['solution'], path: Path, context: Context): void => {
+const checkInquiry = ({ evidence, of }: Inquiry, path: Path, context: Context): void => {
   const { file, names, tell } = context;
-  const repairs = new Map(file.repairs.map(({ id }) => [id, id]));
+  inSecondFormat(path, context);
+  if (evidence === 'call' && !file.seat)
+    tell(path, 'The drill has no other side to call.', 'Say in "seat" where the learner sits.');
+  if (evidence === 'call' && of !== undefined) tell([...path, 'of'], 'A call has no object.', 'Remove it.');
+  if (evidence === 'call' || (evidence === 'ping' && names.of('vm').has(of ?? ''))) return;
+  known(of ?? '', names.of('host'), 'host', [...path, 'of'], tell);
+};
+
+const checkRequest = (request: string, path: Path, { file: { repairs }, names, tell }: Context): void => {
+  const open = openRepairIn(repairs as Pick<Repair, 'id' | 'of'>[], request);
+  const ids = repairs.map(({ id, of }) => (of ? `${id}:NAME` : id));
+  if (open) known(open.name, names.of(open.of), open.of, path, tell);
+  else known(request, new Map(ids.map((id) => [id, id])), 'repair', path, tell);
+};
+
+export const checkMoves = (moves: Variant['solution'], path: Path, context: Context): void => {
+  const { names, tell } = context;
   moves.forEach((move, i) => {
     checkTime(move.at, [...path, i, 'at'], context);
     const fixed = 'do' in move && forbiddenBy(move.do);
-    if (!('do' in move)) known(move.repair, repairs, 'repair', [...path, i, 'repair'], tell);
+    if ('evidence' in move) checkInquiry(move, [...path, i], context);
+    else if (!('do' in move)) checkRequest(move.repair, [...path, i, 'repair'], context);
     else if (fixed) tell([...path, i, 'do'], ...NO_MOVE[fixed]);
     else checkOrder(move, [...path, i], names, tell);
   });

@@ -114,9 +114,15 @@ const checkRepairs = ({ file: { repairs }, names, tell }: Context): void => {
     'repair',
     tell,
   );
-  repairs.forEach(({ heals }, i) => {
+  repairs.forEach(({ heals, of }, i) => {
     const path = ['repairs', i, 'heals'];
-    checkOrder({ ...heals, at: 0, do: 'healFault' }, path, names, tell);
+    if (!of) checkOrder({ ...heals, at: 0, do: 'healFault' }, path, names, tell);
+    else if (!(of in FAULT_CATALOGUE[heals.fault].fields))
+      tell(
+        ['repairs', i, 'of'],
+        `The fault ${heals.fault} has no field "${of}".`,
+        'Name the field of its object.',
+      );
     if (FAULT_CATALOGUE[heals.fault].heal === null)
       tell([...path, 'fault'], `The fault ${heals.fault} has no lasting effect.`, 'Remove this repair.');
   });

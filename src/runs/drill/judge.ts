@@ -1,11 +1,12 @@
 /** Scores an attempt by playing it again: as a whole for the verdict, and bit by bit while the drill runs. */
 import type { Attempt, LiveCheck, LiveScore, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { deedsOf, playMoves, playSolution, runOf } from './play.ts';
 import { progressOf } from './progress.ts';
-import type { Deeds, Run } from './run.ts';
-import { rowsOf, scoreOf, type Part } from './score.ts';
+import { openRun, type Deeds, type Run } from './run.ts';
+import { rowsOf, scoreOf, type Charged, type Part } from './score.ts';
 import type { Standing } from './standing.ts';
 import { chargedIn, verdictOf } from './verdict.ts';
 
@@ -30,7 +31,7 @@ const stateOf = ({ share, ceiling }: Standing): LiveCheck['state'] => {
   return share === 1 ? 'met' : 'open';
 };
 
-const liveScoreOf = (drill: Drill, run: Run, hints: number): LiveScore => {
+const liveScoreOf = (drill: Drill, run: Run, charged: Charged): LiveScore => {
   const standings = drill.checks.map((check) => ({ check, standing: run.standing(check) }));
   const parts: Part[] = [
     ...drill.questions.map(({ points }) => ({ kind: 'question' as const, of: points, share: 1 })),
@@ -41,7 +42,7 @@ const liveScoreOf = (drill: Drill, run: Run, hints: number): LiveScore => {
     })),
   ].map((part) => ({ ...part, text: '', reason: '' }));
   return {
-    score: scoreOf(rowsOf(parts, chargedIn(drill, run, hints))),
+    score: scoreOf(rowsOf(parts, charged)),
     checks: standings.map(({ check, standing }) => ({
       kind: check.kind,
       points: check.points,
@@ -52,32 +53,49 @@ const liveScoreOf = (drill: Drill, run: Run, hints: number): LiveScore => {
   };
 };
 
+const LISTS = ['actions', 'repairs', 'evidence'] as const;
+
 /** Whether `later` only adds to `earlier`, and nothing before the time `from`. */
 const continues = (earlier: readonly object[], later: readonly { at: SimMs }[], from: SimMs): boolean =>
   JSON.stringify(earlier) === JSON.stringify(later.slice(0, earlier.length)) &&
   (later[earlier.length]?.at ?? from) >= from;
 
-export type Judge = { live: (attempt: Attempt, now: SimMs) => LiveScore };
-
-/** Plays only what is new since the last call. If the attempt or the time went back, it starts again. */
-export const createJudge = (drill: Drill): Judge => {
-  let last: { variant: number; deeds: Deeds; run: Run } | null = null;
-  const runFor = (variant: number, { actions, repairs }: Deeds, now: SimMs): Run => {
-    if (last?.variant !== variant) return runOf(drill, variant);
+/** Returns the run of an attempt at a time. It plays only what is new since the last call, unless the attempt or the time went back. */
+const following = (drill: Drill, open: (variant: number) => Run) => {
+  let last: { variant: number; deeds: Required<Deeds>; run: Run } | null = null;
+  const runFor = (variant: number, next: Required<Deeds>, now: SimMs): Run => {
+    if (last?.variant !== variant) return open(variant);
     const { deeds, run } = last;
     const from = run.world.now;
-    const goesOn =
-      from <= now && continues(deeds.actions, actions, from) && continues(deeds.repairs, repairs, from);
-    return goesOn ? run : runOf(drill, variant);
+    const goesOn = from <= now && LISTS.every((list) => continues(deeds[list], next[list], from));
+    return goesOn ? run : open(variant);
   };
+  return (attempt: Attempt, at: SimMs): Run => {
+    const now = Math.min(Math.max(at, drill.takeoverMs), drill.scenario.untilMs);
+    const deeds = deedsOf(drill, attempt);
+    const run = runFor(attempt.variant, deeds, now);
+    run.catchUp(deeds, now);
+    last = { variant: attempt.variant, deeds, run };
+    return run;
+  };
+};
+
+export type Judge = {
+  run: (attempt: Attempt, now: SimMs) => Run;
+  live: (attempt: Attempt, now: SimMs) => LiveScore;
+};
+
+export const createJudge = (drill: Drill): Judge => {
+  const { seat, takeoverMs, checks } = drill;
+  const real = following(drill, (variant) => runOf(drill, variant));
+  const seen = following(drill, () => openRun({ scenario: seenScenario(drill, seat!), takeoverMs }, checks));
   return {
-    live: (attempt, at) => {
-      const now = Math.min(Math.max(at, drill.takeoverMs), drill.scenario.untilMs);
-      const deeds = deedsOf(drill, attempt);
-      const run = runFor(attempt.variant, deeds, now);
-      run.catchUp(deeds, now);
-      last = { variant: attempt.variant, deeds, run };
-      return liveScoreOf(drill, run, attempt.hints);
+    run: real,
+    live: (attempt, now) => {
+      const run = real(attempt, now);
+      // The checks must not know more than the console does.
+      const shown = run.isCutOff ? seen(attempt, now) : run;
+      return liveScoreOf(drill, shown, chargedIn(drill, run, attempt.hints));
     },
   };
 };

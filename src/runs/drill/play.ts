@@ -2,24 +2,43 @@
 import { ACTION_NAMES } from '../../domain/actions.ts';
 import { newAttempt, type Attempt } from '../../domain/learn/attempt.ts';
 import { isForbidden, scenarioOf, type Drill, type Move } from '../../domain/learn/drill.ts';
+import type { Inquiry } from '../../domain/learn/evidence.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
+import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { openRun, type Deeds, type Run } from './run.ts';
+import { openRun, type Deeds, type Run, type Setting } from './run.ts';
+
+export const settingOf = (drill: Drill, variant: number): Setting => {
+  const { takeoverMs, seat, variants } = drill;
+  return {
+    scenario: scenarioOf(drill, variant),
+    takeoverMs,
+    repairOf: (request) => repairIn(drill, request)!,
+    from: seat && { seat, seen: seenScenario(drill, seat), news: variants[variant].news },
+  };
+};
 
 export const runOf = (drill: Drill, variant: number): Run =>
-  openRun({ ...drill, scenario: scenarioOf(drill, variant) }, [...drill.checks, ...drill.mistakes]);
+  openRun(settingOf(drill, variant), [...drill.checks, ...drill.mistakes]);
+
+/** Only a drill with a seat has another side to call. */
+export const isOffered = ({ seat }: Drill, { evidence, of }: Omit<Inquiry, 'at'>): boolean =>
+  evidence === 'call' ? seat !== undefined && of === undefined : of !== undefined;
 
 const byTime = (a: { at: SimMs }, b: { at: SimMs }): number => a.at - b.at;
 
 const ACTIONS: ReadonlySet<string> = new Set(ACTION_NAMES.filter((name) => !isForbidden(name)));
 
 /** Leaves out what the console does not allow in a drill. An attempt can come from a file that was edited. */
-export const deedsOf = (drill: Drill, { actions, repairs, finishedAt }: Attempt): Deeds => {
+export const deedsOf = (
+  drill: Drill,
+  { actions, repairs, evidence = [], finishedAt }: Attempt,
+): Required<Deeds> => {
   const isInTime = ({ at }: { at: SimMs }) => at >= drill.takeoverMs && at <= (finishedAt ?? Infinity);
   return {
     actions: actions.filter((action) => isInTime(action) && ACTIONS.has(action.name)).toSorted(byTime),
-    repairs: repairs
-      .filter((one) => isInTime(one) && drill.repairs.some(({ id }) => id === one.repair))
-      .toSorted(byTime),
+    repairs: repairs.filter((one) => isInTime(one) && repairIn(drill, one.repair)).toSorted(byTime),
+    evidence: evidence.filter((one) => isInTime(one) && isOffered(drill, one)).toSorted(byTime),
   };
 };
 
@@ -33,11 +52,22 @@ export const playMoves = (
   answers: Attempt['answers'],
 ): Played => {
   const sorted = moves.toSorted(byTime);
-  const repairs = sorted.flatMap((move) => ('do' in move ? [] : move));
+  const repairs = sorted.filter((move) => 'repair' in move);
+  const evidence = sorted.filter((move) => 'evidence' in move);
   const run = runOf(drill, variant);
-  run.catchUp({ actions: sorted.filter((move) => 'do' in move), repairs }, drill.scenario.untilMs);
+  run.catchUp({ actions: sorted.filter((move) => 'do' in move), repairs, evidence }, drill.scenario.untilMs);
   const finishedAt = sorted.at(-1)?.at ?? drill.takeoverMs;
-  return { run, attempt: { ...newAttempt(variant), actions: [...run.taken], repairs, answers, finishedAt } };
+  return {
+    run,
+    attempt: {
+      ...newAttempt(variant),
+      actions: [...run.taken],
+      repairs,
+      ...(evidence.length > 0 && { evidence }),
+      answers,
+      finishedAt,
+    },
+  };
 };
 
 const solutions = new WeakMap<Drill['variants'][number], Played>();

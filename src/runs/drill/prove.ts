@@ -8,6 +8,7 @@ import {
   type Drill,
   type Example,
 } from '../../domain/learn/drill.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { runCase } from '../conditions/run-case.ts';
 import { playMoves } from './play.ts';
@@ -29,14 +30,10 @@ const untrueClaims = (
 ): ScenarioProblem[] => {
   if (expect.length === 0) return [];
   const scenario = scenarioOf(drill, variant);
-  const orders = moves.map((move) =>
-    'do' in move
-      ? move
-      : repairOrder(
-          drill.repairs.find(({ id }) => id === move.repair)!,
-          move.at,
-        ),
-  );
+  const orders = moves.flatMap((move) => {
+    if ('evidence' in move) return [];
+    return 'do' in move ? move : repairOrder(repairIn(drill, move.repair)!, move.at);
+  });
   return runCase({ ...scenario, orders: [...scenario.orders, ...orders], expect }).wrong.map((line) => ({
     field,
     reason: `${line}.`,

@@ -51,13 +51,17 @@ const identityOf = (file: Record<string, unknown>): string => {
   return REWORDED[hash] ?? hash;
 };
 
-/** A move is an action or a request for a repair. Only the problems of the one that was meant are of use. */
+/** A move is an action or a request for a repair or for evidence. Only the problems of the one that was meant are of use. */
 const meantIssues = (issue: z.core.$ZodIssue): z.core.$ZodIssue[] => {
   const isMove = ['solution', 'moves'].includes(String(issue.path.at(-2)));
   if (issue.code !== 'invalid_union' || !isMove) return [issue];
-  const [ofAction, ofRequest] = issue.errors;
-  const isRequest = ofRequest.every((one) => one.code !== 'unrecognized_keys' || !one.keys.includes('do'));
-  return (isRequest ? ofRequest : ofAction).map((one) => ({ ...one, path: [...issue.path, ...one.path] }));
+  const [ofAction, ofRequest, ofInquiry] = issue.errors;
+  const has = (key: string) =>
+    ofRequest.some((one) => one.code === 'unrecognized_keys' && one.keys.includes(key));
+  return (has('do') ? ofAction : has('evidence') ? ofInquiry : ofRequest).map((one) => ({
+    ...one,
+    path: [...issue.path, ...one.path],
+  }));
 };
 
 const toCriterion = ({
@@ -94,6 +98,7 @@ const toDrill = (file: ReadFile, { scenario, identity }: Pick<Drill, 'scenario' 
     debrief,
     scenario,
     takeoverMs: takeover,
+    ...(file.seat && { seat: file.seat }),
     questions: toQuestions(file),
     checks: file.checks.map((check) => ({ ...check, ...toCriterion(check) })),
     repairs: repairs as Drill['repairs'],

@@ -4,6 +4,8 @@
  */
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
+import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
+import type { Seat } from '../../domain/learn/seat.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
@@ -11,15 +13,28 @@ import type { World } from '../../engine/kernel/world.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
-import { newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
+import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
 import { createPlayer, type Step } from '../play/player.ts';
+import { answerTo, type Answered } from './evidence.ts';
 import { namedOrder } from './named-order.ts';
+import { silenceBeside } from './silence.ts';
 import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
 
-export type Setting = { scenario: Scenario; takeoverMs: SimMs; repairs: readonly Repair[] };
+export type Setting = {
+  scenario: Scenario;
+  takeoverMs: SimMs;
+  /** Without it, no repair is carried out. */
+  repairOf?: (request: string) => Repair;
+  /** `seen` is the datacenter that the console shows while the seat is cut off. */
+  from?: { seat: Seat; seen: Scenario; news: string | undefined } | undefined;
+};
 
 /** An action has ids if a learner took it, and names if an author wrote it. */
-export type Deeds = { actions: readonly (TakenAction | ScenarioOrder)[]; repairs: Attempt['repairs'] };
+export type Deeds = {
+  actions: readonly (TakenAction | ScenarioOrder)[];
+  repairs: Attempt['repairs'];
+  evidence?: readonly Inquiry[];
+};
 
 export type Run = {
   readonly world: World;
@@ -29,27 +44,44 @@ export type Run = {
   readonly taken: readonly TakenAction[];
   /** Whether a repair healed a fault, by the position of its request. It is missing until the repair ends. */
   readonly repaired: ReadonlyMap<number, boolean>;
+  /** The answers that have arrived, by the position of their request. */
+  readonly answers: ReadonlyMap<number, Answered>;
+  /** Until the silence around the seat is broken, or a repair helps. */
+  readonly isCutOff: boolean;
   /** Plays up to and including `now`. From one call to the next, deeds may only be appended. */
   catchUp(deeds: Deeds, now: SimMs): void;
   /** For one of the criteria that the run was opened with. */
   standing(criterion: Criterion): Standing;
 };
 
-export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: readonly Criterion[]): Run => {
+const give = (engine: Pick<Engine, 'world' | 'order'>, action: Deeds['actions'][number]) =>
+  'do' in action
+    ? giveOrder(engine, action)
+    : engine.order(action.name as CommandName, action.args as Args<CommandName>);
+
+export const openRun = (
+  { scenario, takeoverMs, repairOf, from }: Setting,
+  criteria: readonly Criterion[],
+): Run => {
   const engine = createEngine(scenario);
   const { world } = engine;
   const taken: TakenAction[] = [];
   const repaired = new Map<number, boolean>();
+  const answers = new Map<number, Answered>();
+  const silence = from && silenceBeside(engine, from.seen, from.seat);
+  let isCutOff = silence !== undefined;
   const decided = new Map<Criterion, Look | undefined>();
   let tally = newTally(world);
   let hasBegun = false;
   let requests = 0;
+  let inquiries = 0;
   let acts = 0;
 
   const lookFor = ({ conditions }: Criterion) => lookAt(world, tally, conditions);
   const look = () => {
     takeIn(tally, engine);
     if (!hasBegun) return;
+    isCutOff &&= !silence!.isBroken() && ![...repaired.values()].includes(true);
     for (const one of criteria)
       decided.set(
         one,
@@ -70,12 +102,10 @@ export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: re
   };
   const act = (action: Deeds['actions'][number]) => {
     acts += 1;
+    // What the console refuses does not reach the other side, which might have accepted it.
+    if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
-    const outcome =
-      'do' in action
-        ? giveOrder(recording, action)
-        : recording.order(action.name as CommandName, action.args as Args<CommandName>);
-    noteOrder(tally, order, tally.orders.size, outcome);
+    noteOrder(tally, order, tally.orders.size, give(recording, action));
   };
 
   const stepAt = (at: SimMs, take: () => unknown): Step => ({
@@ -87,15 +117,23 @@ export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: re
     },
   });
   const requestSteps = ({ at, repair }: Attempt['repairs'][number]): Step[] => {
-    const order = repairOrder(
-      repairs.find(({ id }) => id === repair)!,
-      at,
-    );
     const place = requests++;
+    if (!repairOf) return [];
+    const order = repairOrder(repairOf(repair), at);
     return [
       stepAt(at, () => noteOrder(tally, order, tally.orders.size, { ok: true })),
       stepAt(order.at, () => repaired.set(place, giveOrder(engine, order).ok)),
     ];
+  };
+  const answerStep = (inquiry: Inquiry): Step => {
+    const place = inquiries++;
+    return stepAt(inquiry.at + EVIDENCE_TAKES[inquiry.evidence], () => {
+      answers.set(
+        place,
+        answerTo(world, inquiry, { seat: from?.seat, news: isCutOff ? from?.news : undefined }),
+      );
+      countUp(tally.obtained, inquiry.evidence);
+    });
   };
 
   // The player gets a step only once it is due, because the learner can still act before it.
@@ -105,7 +143,7 @@ export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: re
     ...criteria.flatMap(({ when }) => (typeof when === 'number' ? stepAt(when, () => null) : [])),
   ];
   const steps: Step[] = [];
-  const player = createPlayer(engine, steps, { afterInstant: look });
+  const player = createPlayer(silence?.both ?? engine, steps, { afterInstant: look });
 
   const standing = (criterion: Criterion) =>
     standingOf(criterion, decided.get(criterion), () => lookFor(criterion));
@@ -116,9 +154,14 @@ export const openRun = ({ scenario, takeoverMs, repairs }: Setting, criteria: re
     },
     taken,
     repaired,
+    answers,
+    get isCutOff() {
+      return isCutOff;
+    },
     catchUp: (deeds, now) => {
       const isDue = ({ at }: { at: SimMs }) => at <= now;
       waiting.push(...deeds.repairs.slice(requests).filter(isDue).flatMap(requestSteps));
+      waiting.push(...(deeds.evidence ?? []).slice(inquiries).filter(isDue).map(answerStep));
       const actions = deeds.actions.slice(acts).map((action) => stepAt(action.at, () => act(action)));
       steps.push(...[...waiting, ...actions].filter(isDue).toSorted((a, b) => a.at - b.at));
       waiting = waiting.filter((step) => !isDue(step));

@@ -1,6 +1,8 @@
 /** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
 import { z } from 'zod';
 import { DRILL_FORMAT, FIRST_DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
+import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
 import { slidingAmount, slidingTime } from '../../scenario/comparison.ts';
 import { condition, expectation } from '../../scenario/condition-schema.ts';
 import { duration, list, oneOf, text, whole } from '../../scenario/fields.ts';
@@ -29,6 +31,12 @@ const drillCondition = condition.omit({ order: true }).extend({
   machines: slidingAmount.optional(),
   count: slidingAmount.optional(),
   times: slidingAmount.optional(),
+  obtained: z
+    .union([oneOf(EVIDENCE_KINDS), list(oneOf(EVIDENCE_KINDS), EVIDENCE_KINDS.length, 1)], {
+      error: `one or more of ${EVIDENCE_KINDS.join(', ')} is needed`,
+    })
+    .optional()
+    .meta({ description: 'Format 2: evidence of one of these kinds has arrived' }),
   inService: z
     .boolean()
     .optional()
@@ -94,10 +102,28 @@ const repair = z.strictObject({
   heals: randomFault
     .omit({ on: true, perYear: true, repair: true, spread: true, from: true })
     .meta({ description: 'The fault that it heals, as in "healFault". The fault need not exist' }),
+  of: oneOf(REPAIR_OBJECTS).optional().meta({
+    description:
+      'Format 2: the learner names an object of this kind, which completes the text and the fault. A solution requests "ID:NAME"',
+  }),
 });
 
-const moves = list(z.union([order, z.strictObject({ at: duration, repair: repairId })]), MOST_MOVES).meta({
-  description: 'Actions of the learner, and requests for repairs',
+const request = z.strictObject({ at: duration, repair: oneLine(300, 'The id of a repair') });
+
+const inquiry = z.strictObject({
+  at: duration,
+  evidence: oneOf(EVIDENCE_KINDS),
+  of: oneLine(200, 'The host, or for a ping also a virtual machine').optional(),
+});
+
+const seat = z.strictObject({
+  name: oneLine(60, 'Where the learner sits, such as "room B"'),
+  other: oneLine(60, 'The place that can be called, such as "room A"'),
+  hosts: list(oneLine(200, 'A host that the learner can reach'), 64, 1),
+});
+
+const moves = list(z.union([order, request, inquiry]), MOST_MOVES).meta({
+  description: 'Actions of the learner, and requests for repairs and evidence',
 });
 
 const answers = list(whole(0, MOST_ANSWERS - 1), MOST_QUESTIONS).meta({
@@ -113,6 +139,7 @@ const steps = list(prose(500, 'A step of the solution in words'), MOST_MOVES).de
 const variant = z.strictObject({
   name: text(500).default('').meta({ description: 'The cause, shown in the debrief' }),
   hidden: list(order, 1_000).default([]).meta({ description: 'Besides the "orders" of the datacenter' }),
+  news: prose(500, 'Format 2: what a call adds to the state of the hosts over there').optional(),
   answers: answers.default([]),
   solution: moves,
   steps,
@@ -151,6 +178,9 @@ export const drillFile = z.strictObject({
   story: prose(4_000, 'Read before the clock starts'),
   task: prose(2_000, 'Stays in the panel'),
   takeover: duration.prefault('0s').meta({ description: 'When the learner takes over' }),
+  seat: seat
+    .optional()
+    .meta({ description: 'Format 2: the hidden actions cut these hosts off from all others' }),
   questions: list(question, MOST_QUESTIONS).default([]),
   checks: list(check, 30, 1).meta({ description: 'With the questions, their points add up to 100' }),
   repairs: list(repair, 60).default([]),

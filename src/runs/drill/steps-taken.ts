@@ -3,6 +3,7 @@ import { actionOf, hasJob, jobLabel } from '../../domain/actions.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { TakenStep, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
+import { inquiryText } from '../../domain/learn/evidence.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
@@ -51,6 +52,15 @@ export const stepsTaken = (
     kind: 'repair',
     ...repairs[place],
   }));
+  const evidence = deedsOf(drill, attempt).evidence.map((inquiry, place): TakenStep => {
+    const details = run.answers.get(place)?.text;
+    return {
+      at: inquiry.at,
+      kind: 'evidence',
+      text: inquiryText(inquiry, drill.seat?.other),
+      ...(details && { details }),
+    };
+  });
   const actions = [...run.tally.orders.values()]
     .filter(({ order }) => order.do !== 'healFault')
     .map(({ order, refused }): TakenStep => ({
@@ -59,5 +69,5 @@ export const stepsTaken = (
       ...wordsOf(order),
       ...(refused !== null && { outcome: 'refused' }),
     }));
-  return [...requests, ...actions].toSorted((a, b) => a.at - b.at);
+  return [...evidence, ...requests, ...actions].toSorted((a, b) => a.at - b.at);
 };

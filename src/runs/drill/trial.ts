@@ -2,6 +2,7 @@
 import { answersInOrder } from '../../domain/learn/answer-order.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill, Move } from '../../domain/learn/drill.ts';
+import { objectsIn, requestFor } from '../../domain/learn/repairs.ts';
 import { playMoves, playSolution } from './play.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -14,16 +15,31 @@ export type Trial = {
   careless: { way: string; verdict: Verdict }[];
 };
 
+const MOST_TRIED = 60;
+
+/** A repair that leaves its object open is tried on each. */
+const requestsOf = ({ repairs, scenario }: Drill) =>
+  repairs
+    .flatMap(({ id, of, takes }) =>
+      (of ? objectsIn(scenario, of).map((name) => requestFor(id, name)) : [id]).map((one) => ({
+        id: one,
+        takes,
+      })),
+    )
+    .slice(0, MOST_TRIED);
+
 /** From the top of the list, each when the one before has ended. */
-const repairsInTurn = ({ repairs, takeoverMs, scenario }: Drill): Move[] => {
+const repairsInTurn = (drill: Drill): Move[] => {
+  const { takeoverMs, scenario } = drill;
   let free = takeoverMs;
-  return repairs
+  return requestsOf(drill)
     .map(({ id, takes }) => ({ at: (free += takes) - takes, repair: id }))
     .filter(({ at }) => at < scenario.untilMs);
 };
 
 const carelessWays = (drill: Drill): { way: string; moves: Move[] }[] => {
-  const { questions, repairs, takeoverMs } = drill;
+  const { questions, takeoverMs } = drill;
+  const repairs = requestsOf(drill);
   const atOnce = repairs.map(({ id }) => ({ at: takeoverMs, repair: id }));
   return [
     ...(questions.length > 0 ? [{ way: 'Choosing each first answer', moves: [] }] : []),

@@ -3,6 +3,7 @@ import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
 import { PASSING_SCORE, type Check, type Drill, type Question } from '../../domain/learn/drill.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -51,7 +52,7 @@ const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =
   deedsOf(drill, attempt).repairs.map(({ repair }, place) => {
     const helped = run.repaired.get(place);
     const outcome = helped === undefined ? 'late' : helped ? 'helped' : 'useless';
-    return { text: drill.repairs.find(({ id }) => id === repair)!.text, outcome };
+    return { text: repairIn(drill, repair)!.text, outcome };
   });
 
 /** The mistakes that a run shows, the most important one first. */

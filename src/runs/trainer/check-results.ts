@@ -7,6 +7,8 @@ import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { judge } from '../drill/judge.ts';
+import { FIRST_EDITION } from '../drill/on-call/first-edition.ts';
+import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { shapes } from '../files/saved-file.ts';
@@ -42,17 +44,20 @@ const asItWasSent = (file: unknown): object[] => {
   }
 };
 
-const nightOf = ({ title, datacenter }: Result['drill']): Drill[] => {
+const nightOf = ({ title, datacenter }: Result['drill'], edition?: Edition): Drill[] => {
   const number = nightNumber(title);
   const read = parseScenario(datacenter);
-  const night = number !== null && read.ok ? nightFile(read.scenario, number) : null;
+  const night = number !== null && read.ok ? nightFile(read.scenario, number, edition) : null;
   return night?.ok ? drillsIn([night.file]) : [];
 };
 
 /** Learners who act without starting the clock can agree to the millisecond by chance. */
-const traceOf = ({ identity, takeoverMs }: Drill, { attempt: { actions, repairs } }: Result): string | null =>
-  [...actions, ...repairs].some(({ at }) => at > takeoverMs)
-    ? `${identity} ${fold(JSON.stringify([actions, repairs]), FNV_START)}`
+const traceOf = (
+  { identity, takeoverMs }: Drill,
+  { attempt: { actions, repairs, evidence = [] } }: Result,
+): string | null =>
+  [...actions, ...repairs, ...evidence].some(({ at }) => at > takeoverMs)
+    ? `${identity} ${fold(JSON.stringify([actions, repairs, ...evidence]), FNV_START)}`
     : null;
 
 const mismatchOf = ({ score, version }: Result, played: Verdict): string =>
@@ -85,7 +90,8 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
 /** Returns the drill of a result. A night is drawn again, and added to the others. */
 const drillAmong = (drills: Drill[], { drill }: Result): Drill | undefined => {
   const find = () => drills.find(({ identity }) => identity === drill.identity);
-  if (!find() && drill.datacenter) drills.push(...nightOf(drill));
+  for (const edition of [undefined, FIRST_EDITION])
+    if (!find() && drill.datacenter) drills.push(...nightOf(drill, edition));
   return find();
 };
 

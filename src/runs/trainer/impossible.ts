@@ -3,23 +3,30 @@ import { ACTION_NAMES } from '../../domain/actions.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { forbiddenBy, type Drill, type Fixed } from '../../domain/learn/drill.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import { shown } from '../../domain/text/shown.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { isOffered } from '../drill/play.ts';
 import type { Misfit } from '../timeline/misfit.ts';
 
-const ofChoices = (drill: Drill, { variant, hints, answers, repairs }: Attempt): string | null => {
+const ofChoices = (
+  drill: Drill,
+  { variant, hints, answers, repairs, evidence = [] }: Attempt,
+): string | null => {
   if (variant >= drill.variants.length)
     return 'The attempt names a hidden cause that the drill does not have.';
   if (hints < 0 || hints > drill.hints.length) return `The drill has no way to take ${hints} hints.`;
   if (answers.some((answer, place) => answer !== null && !drill.questions[place]?.answers[answer]))
     return 'The attempt has an answer that the drill does not offer.';
-  const unknown = repairs.find(({ repair }) => !drill.repairs.some(({ id }) => id === repair));
+  if (!evidence.every((one) => isOffered(drill, one)))
+    return 'The attempt has evidence that the drill does not offer.';
+  const unknown = repairs.find(({ repair }) => !repairIn(drill, repair));
   return unknown ? `The drill does not offer the repair ${shown(unknown.repair)}.` : null;
 };
 
 const ofTimes = (
   { takeoverMs, scenario }: Drill,
-  { actions, repairs, finishedAt }: Attempt,
+  { actions, repairs, evidence = [], finishedAt }: Attempt,
 ): string | null => {
   if (finishedAt === null) return 'The attempt was not finished.';
   const isInOrder = (list: readonly { at: SimMs }[]) =>
@@ -28,6 +35,8 @@ const ofTimes = (
     );
   if (!isInOrder([])) return 'The attempt was finished outside the time of the drill.';
   if (!isInOrder(actions)) return 'An action lies before the takeover, after Finish or out of order.';
+  if (!isInOrder(evidence))
+    return 'Evidence was requested before the takeover, after Finish or out of order.';
   return isInOrder(repairs)
     ? null
     : 'A repair was requested before the takeover, after Finish or out of order.';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { newAttempt } from '../../domain/learn/attempt.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
-import { sampleSize } from '../../testing/sample-size.ts';
+import { IS_THOROUGH } from '../../testing/sample-size.ts';
 import { judge } from '../drill/judge.ts';
 import { prove } from '../drill/prove.ts';
 import { drillFrom, drillJson } from '../drill/testing/drills.ts';
@@ -9,7 +9,7 @@ import { checkResults } from './check-results.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { writeResult } from './result-file.ts';
 
-it.each(DRILLS.slice(0, sampleSize(1, DRILLS.length)))(
+it.each(IS_THOROUGH ? DRILLS : DRILLS.filter(({ id }) => id === 'site-a-is-silent'))(
   'given the drill $id with neutral names, then no host or virtual machine is named, and all its claims still hold',
   ({ id }) => {
     const { hosts, vms } = drillFrom(drillJson(id)).scenario;

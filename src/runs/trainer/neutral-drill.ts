@@ -1,6 +1,7 @@
 /** A drill, and the result of an attempt at it, with neutral names. */
 import type { Criterion, Drill, Move } from '../../domain/learn/drill.ts';
 import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { Result } from '../../domain/learn/result.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../format/renamer.ts';
@@ -8,6 +9,7 @@ import { formatDuration } from '../../scenario/duration.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { expectationIn, orderIn, toFile, withTimes } from '../../scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
+import { FIRST_EDITION } from '../drill/on-call/first-edition.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../files/neutral/renamed-design.ts';
@@ -21,9 +23,9 @@ const drillOf = (file: unknown): Drill => {
   throw new Error(`${read.problems[0].field}: ${read.problems[0].reason}`);
 };
 
-const drawn = (scenario: Scenario, title: string): object | null => {
+const drawn = (scenario: Scenario, { title, format }: Pick<Drill, 'title' | 'format'>): object | null => {
   const number = nightNumber(title);
-  const night = number === null ? null : nightFile(scenario, number);
+  const night = number === null ? null : nightFile(scenario, number, format ? undefined : FIRST_EDITION);
   return night?.ok ? night.file : null;
 };
 
@@ -44,6 +46,21 @@ const proseRenamer = ({ table }: Design, title: string): Rename => {
       .join('');
 };
 
+const nameIn = ({ table }: Design, name: string): string =>
+  table().names.find(({ before }) => before === name)?.after ?? name;
+
+/** Renames the object of a request for evidence or for a repair. `id` renames the id of a repair. */
+const requestRenamer =
+  (drill: Drill, design: Design, id: Rename) =>
+  <M extends Exclude<Move, { do: unknown }>>(move: M): M => {
+    if ('evidence' in move) return { ...move, ...(move.of && { of: nameIn(design, move.of) }) };
+    const open = openRepairIn(drill.repairs, move.repair);
+    return {
+      ...move,
+      repair: open ? requestFor(id(open.repair.id), nameIn(design, open.name)) : id(move.repair),
+    };
+  };
+
 /** Writes the file field by field, so that a field that is added later and forgotten is missing instead of real. */
 const rewritten = (drill: Drill, design: Design): object => {
   const { replaced } = design;
@@ -58,8 +75,9 @@ const rewritten = (drill: Drill, design: Design): object => {
   ];
   replaced(moves.filter((move) => 'do' in move));
   const prose = proseRenamer(design, drill.title);
+  const request = requestRenamer(drill, design, prose);
   const moveIn = (move: Move) =>
-    'do' in move ? orderIn(replaced(move)) : { at: formatDuration(move.at), repair: prose(move.repair) };
+    'do' in move ? orderIn(replaced(move)) : { ...request(move), at: formatDuration(move.at) };
   const criterionIn = ({ when, conditions }: Criterion) => ({
     when: typeof when === 'number' ? formatDuration(when) : when,
     conditions: replaced(conditions).map(withTimes),
@@ -73,6 +91,13 @@ const rewritten = (drill: Drill, design: Design): object => {
     story: prose(drill.story),
     task: prose(drill.task),
     takeover: formatDuration(drill.takeoverMs),
+    ...(drill.seat && {
+      seat: {
+        name: prose(drill.seat.name),
+        other: prose(drill.seat.other),
+        hosts: drill.seat.hosts.map((host) => nameIn(design, host)),
+      },
+    }),
     questions: drill.questions.map(({ text, points, answers }) => ({
       text: prose(text),
       points,
@@ -89,11 +114,12 @@ const rewritten = (drill: Drill, design: Design): object => {
       quiet,
       ...criterionIn(criterion),
     })),
-    repairs: drill.repairs.map(({ id, text, takes, heals }) => ({
+    repairs: drill.repairs.map(({ id, text, takes, heals, of }) => ({
       id: prose(id),
       text: prose(text),
       takes: formatDuration(takes),
       heals: replaced(heals),
+      ...(of && { of }),
     })),
     hints: drill.hints.map(prose),
     mistakes: drill.mistakes.map(({ variants, example, ...mistake }) => ({
@@ -114,6 +140,7 @@ const rewritten = (drill: Drill, design: Design): object => {
     variants: drill.variants.map((variant) => ({
       name: prose(variant.name),
       hidden: variant.hidden.map(moveIn),
+      ...(variant.news && { news: prose(variant.news) }),
       answers: variant.answers,
       solution: variant.solution.map(moveIn),
       steps: variant.steps.map(prose),
@@ -134,9 +161,9 @@ const rewritten = (drill: Drill, design: Design): object => {
 const renamedDrill = (original: unknown) => {
   const drill = drillOf(original);
   const design = renamedDesign(drill.scenario);
-  const again = drawn(drill.scenario, drill.title);
+  const again = drawn(drill.scenario, drill);
   const isNight = again !== null && drillOf(again).identity === drill.identity;
-  const file = (isNight && drawn(design.scenario, drill.title)) || rewritten(drill, design);
+  const file = (isNight && drawn(design.scenario, drill)) || rewritten(drill, design);
   return { file, design, before: drill, after: drillOf(file) };
 };
 
@@ -146,20 +173,24 @@ export const neutralDrill = (original: unknown): { file: object; names: Replacem
   return { file, names: design.table().names };
 };
 
+const nightOf = ({ title, identity, datacenter }: Result['drill']): object | null => {
+  const read = parseScenario(datacenter);
+  const night = read.ok ? drawn(read.scenario, { title, format: 2 }) : null;
+  return read.ok && night && drillOf(night).identity !== identity ? drawn(read.scenario, { title }) : night;
+};
+
 /** Returns the result as an attempt at the neutral drill. `file` is its drill, which a night does not need. */
 export const neutralResult = (result: Result, file: unknown): { result: Result; names: Replacement[] } => {
-  const read = parseScenario(result.drill.datacenter);
-  const original = file ?? (read.ok ? drawn(read.scenario, result.drill.title) : null);
+  const original = file ?? nightOf(result.drill);
   if (original === null) throw new Error('The drill is not listed in Learn. Open its file or link first.');
   const { design, before, after } = renamedDrill(original);
   const { attempt, drill } = result;
-  const repairs = attempt.repairs.map(({ at, repair }) => ({
-    at,
-    // The repairs of a night are numbered, but sorted by their texts.
-    repair: after.repairs.some(({ id }) => id === repair)
+  // The repairs of a night of the first format are numbered, but sorted by their texts.
+  const request = requestRenamer(before, design, (repair) =>
+    after.repairs.some(({ id }) => id === repair)
       ? repair
       : after.repairs[before.repairs.findIndex(({ id }) => id === repair)].id,
-  }));
+  );
   return {
     result: {
       ...result,
@@ -168,7 +199,12 @@ export const neutralResult = (result: Result, file: unknown): { result: Result; 
         title: after.title,
         ...(drill.datacenter && { datacenter: toFile({ ...after.scenario, orders: [] }) }),
       },
-      attempt: { ...attempt, actions: attempt.actions.map(design.renamedAction), repairs },
+      attempt: {
+        ...attempt,
+        actions: attempt.actions.map(design.renamedAction),
+        repairs: attempt.repairs.map(request),
+        ...(attempt.evidence && { evidence: attempt.evidence.map(request) }),
+      },
     },
     names: design.table().names,
   };

@@ -6,7 +6,10 @@ import { openRun, type Run } from '../drill/run.ts';
 export const playDraft = (draft: RecordedDraft, recorded: readonly RecordedMove[]): Run => {
   const { recording } = draft;
   const { moves } = timedMoves(recording, recorded);
-  const run = openRun(recording, []);
+  const run = openRun(
+    { ...recording, repairOf: (request) => recording.repairs.find(({ id }) => id === request)! },
+    [],
+  );
   run.catchUp(
     { actions: moves.filter((move) => 'do' in move), repairs: moves.filter((move) => 'repair' in move) },
     recording.takeoverMs + lengthOf(draft),

@@ -1,6 +1,7 @@
 /** Writes and reads the file of a learner's result. */
 import { z } from 'zod';
 import { FULL_SCORE } from '../../domain/learn/drill.ts';
+import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { LONGEST_NAME, RESULT_FORMAT, type Result } from '../../domain/learn/result.ts';
 import { cleanLine, isReadable } from '../../domain/names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -63,7 +64,11 @@ const resultFile = z.object({
   attempt: z.object({
     variant: count,
     actions: z.array(z.object({ at: count, name: z.string().max(100), args: anyObject })).max(MOST_ACTIONS),
-    repairs: z.array(z.object({ at: count, repair: z.string().max(100) })).max(MOST_ACTIONS),
+    repairs: z.array(z.object({ at: count, repair: z.string().max(300) })).max(MOST_ACTIONS),
+    evidence: z
+      .array(z.object({ at: count, evidence: z.enum(EVIDENCE_KINDS), of: z.string().max(200).optional() }))
+      .max(MOST_ACTIONS)
+      .exactOptional(),
     answers: z.array(count.nullable()).max(100),
     hints: z.int(),
     finishedAt: count.nullable(),

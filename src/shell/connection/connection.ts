@@ -136,6 +136,12 @@ export class Connection {
     }
   }
 
+  /** Takes a step of the open drill. */
+  async request(body: BodyInput<'orderExercise'>): Promise<void> {
+    await this.#call('orderExercise', { body }).catch(rethrow);
+    this.refresh();
+  }
+
   /** Starts an action and waits until its job is completed. */
   async run<N extends JobKind>(name: N, fields: Fields<N>): Promise<Shown<'jobs'>> {
     const { job } = (await this.act(name, fields)) as { job: JobId };

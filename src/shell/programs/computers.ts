@@ -9,6 +9,7 @@ import { enumType } from '../language/values.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { COMPUTER_NAME, localHost, windowsHost, type ProgramCall } from './arguments.ts';
+import { testConnection } from './ping.ts';
 
 const module = 'Microsoft.PowerShell.Management';
 
@@ -202,4 +203,4 @@ const hostname = program({
   },
 });
 
-export const COMPUTER_COMMANDS = [restart, stop, getService, hostname];
+export const COMPUTER_COMMANDS = [restart, stop, getService, testConnection, hostname];

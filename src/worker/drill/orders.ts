@@ -2,17 +2,20 @@
 import type { Attempt } from '../../domain/learn/attempt.ts';
 import { scenarioOf } from '../../domain/learn/drill.ts';
 import type { DrillOrder, DrillPhase, Sitting } from '../../domain/learn/exercise.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import type { SimMs } from '../../domain/units.ts';
-import type { StoredEntry } from '../../runs/timeline/timeline.ts';
+import { named } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { isOffered } from '../../runs/drill/play.ts';
 import { Refused, valueOf, type Context } from '../travel/context.ts';
 import { IN_PHASE, PAUSED, phaseOf, refusal, stepRefusal } from './rules.ts';
-import { repairsOf } from './shown.ts';
+import { revealed } from './scene.ts';
 import { playedIn } from './steps.ts';
 
 /** Slow enough to follow a move. The learner can skip the time between two steps. */
 const SOLUTION_SPEED = 5;
 
-type Asked = Context & { sitting: Sitting; now: SimMs; entries: readonly StoredEntry[] };
+type Asked = Context & { sitting: Sitting; now: SimMs; world: World };
 
 const refused = (...words: Parameters<typeof refusal>) => new Refused(refusal(...words));
 const SEE_API = 'Check /exercise for what this drill offers.';
@@ -62,10 +65,10 @@ const ORDERS: {
   repair: {
     phases: ['running'],
     carryOut: (asked, { repair }) => {
-      const { sitting, now, entries } = asked;
-      const found = repairsOf(sitting, now, entries).find(({ id }) => id === repair);
+      const { sitting, now } = asked;
+      const found = repairIn(sitting.drill, repair);
       if (!found) throw refused('This drill has no such repair.', SEE_API, 'repair');
-      if (found.endsAt !== null && found.outcome === null)
+      if (sitting.attempt.repairs.some((one) => one.repair === repair && one.at + found.takes > now))
         throw refused(
           'This repair is already under way.',
           'Wait until it has ended, or speed up the clock.',
@@ -76,10 +79,41 @@ const ORDERS: {
       return amend(asked, { repairs: [...sitting.attempt.repairs, { at: now, repair }] });
     },
   },
+  evidence: {
+    phases: ['running'],
+    carryOut: (asked, { evidence, of }) => {
+      const { sitting, now, world } = asked;
+      if (!isOffered(sitting.drill, { evidence, of }))
+        throw evidence === 'call'
+          ? refused(
+              'This drill has no such call.',
+              'Leave "of" out. Only a drill with a seat has another side to call.',
+              'evidence',
+            )
+          : refused('The request names no computer.', 'Give its name in "of".', 'of');
+      const found =
+        of && (named(world, 'hosts', of) ?? (evidence === 'ping' ? named(world, 'vms', of) : null));
+      if (of !== undefined && !found)
+        throw refused(
+          `No ${evidence === 'ping' ? 'host or virtual machine' : 'host'} has this name.`,
+          'Choose a name that the console lists.',
+          'of',
+        );
+      const no = stepRefusal(sitting, now);
+      if (no) throw new Refused(no);
+      const inquiry = { at: now, evidence, ...(found && { of: found.name }) };
+      return amend(asked, { evidence: [...(sitting.attempt.evidence ?? []), inquiry] });
+    },
+  },
   finish: {
     phases: ['running', 'solution'],
-    carryOut: async ({ session, sitting, playback, now }) => {
+    carryOut: async ({ parts, session, sitting, playback, now }) => {
       const attempt = sitting.showsSolution ? sitting.attempt : { ...sitting.attempt, finishedAt: now };
+      if (sitting.isCutOff)
+        return session.continueWith(
+          revealed(parts, session.current()!.record, { ...sitting, attempt }, now),
+          PAUSED,
+        );
       const stored = session.setExercise({ ...sitting, attempt }, PAUSED);
       await Promise.all([
         stored,
@@ -104,6 +138,7 @@ const ORDERS: {
           ...attempt,
           actions: attempt.actions.filter(isKept),
           repairs: attempt.repairs.filter(isKept),
+          ...(attempt.evidence && { evidence: attempt.evidence.filter(isKept) }),
           finishedAt: null,
         },
         resumesAt: at,
@@ -122,8 +157,8 @@ const ORDERS: {
   skip: {
     phases: ['solution'],
     carryOut: async ({ sitting, transport, now }) => {
-      const { actions, repairs } = playedIn(sitting);
-      const later = [...actions, ...repairs].map(({ at }) => at).filter((at) => at > now);
+      const { actions, repairs, evidence = [] } = playedIn(sitting);
+      const later = [...actions, ...repairs, ...evidence].map(({ at }) => at).filter((at) => at > now);
       await transport({ kind: 'advance', ms: Math.min(...later, sitting.drill.scenario.untilMs) - now });
       await transport({ kind: 'play' });
     },
@@ -136,11 +171,11 @@ const ORDERS: {
 
 export const carryOut = (context: Context, order: DrillOrder): Promise<void> => {
   context.playback.catchUp();
-  const { record, engine, entries } = context.session.current()!;
+  const { record, engine } = context.session.current()!;
   const [sitting, { now }] = [record.exercise as Sitting, engine!.world];
   const phase = phaseOf(sitting, now);
   const { phases, carryOut: act } = ORDERS[order.kind];
   if (!phases.includes(phase)) throw new Refused(IN_PHASE[phase]);
   // One entry per kind: the compiler checks the table, but can't follow the pair through the lookup.
-  return act({ ...context, sitting, now, entries }, order as never);
+  return act({ ...context, sitting, now, world: engine!.world }, order as never);
 };

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { newAttempt } from '../../domain/learn/attempt.ts';
 import { isForbidden } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
+import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
+import { objectsIn, requestFor } from '../../domain/learn/repairs.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { mixOf, ORDERS } from '../../engine/testing/random-orders.ts';
 import { judge } from '../../runs/drill/judge.ts';
@@ -13,13 +15,15 @@ import { openExamRoom } from './testing/exam-room.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
 
 const STEPS = 14;
+/** Their consoles change from one datacenter to another, so they are drawn more often. */
+const SEATED = ['the-other-room-is-silent', 'site-a-is-silent'];
 const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, i) => `attempt ${i}`);
 
 it.each(SEEDS)(
   'given the random %s with reloads, then each reload shows the same, and console and verdict equal a replay',
   async (seed) => {
     const dice = diceOf(seed);
-    const drill = bundledDrill(dice.pick(DRILLS).id);
+    const drill = bundledDrill(seed.endsWith('5') ? dice.pick(SEATED) : dice.pick(DRILLS).id);
     const attempt = newAttempt(dice.below(drill.variants.length));
     const names = mixOf(dice);
     const room = await openExamRoom(drill, attempt.variant);
@@ -27,6 +31,7 @@ it.each(SEEDS)(
     const replay = runOf(drill, attempt.variant);
     const end = drill.scenario.untilMs;
     let now = drill.takeoverMs;
+    let sent = 0;
 
     const act = async () => {
       replay.catchUp(deedsOf(drill, attempt), now);
@@ -36,13 +41,21 @@ it.each(SEEDS)(
       );
       if (!order || isForbidden(order.name)) return;
       const { name, args } = order;
-      attempt.actions.push({ at: now, name, args });
-      await room.window().order(name, args, `${seed} ${attempt.actions.length}`);
+      const reply = await room.window().order(name, args, `${seed} ${(sent += 1)}`);
+      if (reply?.ok || !replay.isCutOff) attempt.actions.push({ at: now, name, args });
     };
     const repair = async () => {
-      const id = dice.pick(drill.repairs)?.id ?? 'none';
+      if (drill.repairs.length === 0) return;
+      const { id: kind, of } = dice.pick(drill.repairs);
+      const id = of ? requestFor(kind, dice.pick(objectsIn(drill.scenario, of))) : kind;
       if ((await room.panel({ kind: 'repair', repair: id }))?.ok)
         attempt.repairs.push({ at: now, repair: id });
+    };
+    const inquire = async () => {
+      const evidence = dice.pick(EVIDENCE_KINDS);
+      const inquiry = { evidence, ...(evidence !== 'call' && { of: dice.pick(drill.scenario.hosts).name }) };
+      if ((await room.panel({ kind: 'evidence', ...inquiry }))?.ok)
+        (attempt.evidence ??= []).push({ at: now, ...inquiry });
     };
     const hint = async () => {
       if ((await room.panel({ kind: 'hint', hint: attempt.hints }))?.ok) attempt.hints += 1;
@@ -69,7 +82,7 @@ it.each(SEEDS)(
     };
 
     for (let step = 0; step < STEPS; step++)
-      await dice.pick([act, act, act, wait, wait, reload, reload, repair, hint, answer])();
+      await dice.pick([act, act, act, wait, wait, reload, reload, repair, inquire, hint, answer])();
     await room.panel({ kind: 'finish' });
     attempt.finishedAt = now;
     now = end;

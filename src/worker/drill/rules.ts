@@ -60,12 +60,12 @@ const TOO_MANY = refusal(
   'Choose Finish in the drill panel.',
 );
 
-/** Why the learner cannot act or request a repair now; null if they can. */
+/** Why the learner cannot act or request anything now; null if they can. */
 export const stepRefusal = (sitting: Sitting, now: SimMs): LinkError | null => {
   const phase = phaseOf(sitting, now);
   if (phase !== 'running') return IN_PHASE[phase];
-  const { actions, repairs } = sitting.attempt;
-  return actions.length + repairs.length < MOST_STEPS ? null : TOO_MANY;
+  const { actions, repairs, evidence = [] } = sitting.attempt;
+  return actions.length + repairs.length + evidence.length < MOST_STEPS ? null : TOO_MANY;
 };
 
 export const actionRefusal = (sitting: Sitting, now: SimMs, name: CommandName): LinkError | null => {

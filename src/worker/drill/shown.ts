@@ -1,12 +1,22 @@
 /** What the learner may know of a drill. */
 import { answersInOrder } from '../../domain/learn/answer-order.ts';
-import type { Attempt, LiveScore } from '../../domain/learn/attempt.ts';
+import type { Attempt } from '../../domain/learn/attempt.ts';
+import type { Drill } from '../../domain/learn/drill.ts';
+import {
+  EVIDENCE_KINDS,
+  EVIDENCE_TAKES,
+  inquiryText,
+  type EvidenceKind,
+  type ShownEvidence,
+} from '../../domain/learn/evidence.ts';
 import type { Debrief, ShownDrill, ShownRepair, Sitting } from '../../domain/learn/exercise.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { judge } from '../../runs/drill/judge.ts';
-import type { StoredEntry } from '../../runs/timeline/timeline.ts';
+import { judge, type Judge } from '../../runs/drill/judge.ts';
+import { deedsOf } from '../../runs/drill/play.ts';
+import type { Run } from '../../runs/drill/run.ts';
 import { phaseOf } from './rules.ts';
-import { playedIn, repairKey } from './steps.ts';
+import { playedIn } from './steps.ts';
 
 const questionsOf = ({ drill, turn, attempt }: Sitting): ShownDrill['questions'] =>
   drill.questions.map((question, place) => ({
@@ -16,16 +26,32 @@ const questionsOf = ({ drill, turn, attempt }: Sitting): ShownDrill['questions']
     chosen: attempt.answers[place] ?? null,
   }));
 
-export const repairsOf = (sitting: Sitting, now: SimMs, entries: readonly StoredEntry[]): ShownRepair[] => {
-  const requests = playedIn(sitting).repairs;
-  return sitting.drill.repairs.map(({ id, text, takes }) => {
-    const place = requests.findLastIndex(({ at, repair }) => repair === id && at <= now);
-    const endsAt = place < 0 ? null : requests[place].at + takes;
-    if (endsAt === null || endsAt > now) return { id, text, takes, endsAt, outcome: null };
-    const hasHelped = entries.some(({ key }) => key === repairKey(place));
-    return { id, text, takes, endsAt, outcome: hasHelped ? 'helped' : 'useless' };
+const repairsOf = (sitting: Sitting, now: SimMs, { repaired }: Run): ShownRepair[] => {
+  const { drill } = sitting;
+  const requests = deedsOf(drill, playedIn(sitting)).repairs.filter(({ at }) => at <= now);
+  const listed = drill.repairs.flatMap(({ id, of }) => (of ? [] : id));
+  return [...new Set([...listed, ...requests.map(({ repair }) => repair)])].map((id) => {
+    const { text, takes } = repairIn(drill, id)!;
+    const place = requests.findLastIndex(({ repair }) => repair === id);
+    const helped = repaired.get(place);
+    const outcome = helped === undefined ? null : helped ? 'helped' : 'useless';
+    return { id, text, takes, endsAt: place < 0 ? null : requests[place].at + takes, outcome };
   });
 };
+
+const evidenceOf = (sitting: Sitting, now: SimMs, { answers }: Run): ShownEvidence[] =>
+  deedsOf(sitting.drill, playedIn(sitting))
+    .evidence.filter(({ at }) => at <= now)
+    .map((inquiry, place) => ({
+      ...inquiry,
+      text: inquiryText(inquiry, sitting.drill.seat?.other),
+      endsAt: inquiry.at + EVIDENCE_TAKES[inquiry.evidence],
+      answer: answers.get(place) ?? null,
+    }));
+
+/** A drill without a fault to find needs no evidence in its panel. The prompt can ping in any. */
+const kindsOf = ({ format, seat, repairs }: Drill): EvidenceKind[] =>
+  EVIDENCE_KINDS.filter((kind) => seat ?? (format && repairs.length > 0 && kind !== 'call'));
 
 const debriefs = new WeakMap<Attempt, Debrief>();
 
@@ -35,17 +61,13 @@ const debriefOf = ({ drill, attempt }: Sitting): Debrief => {
   return debriefs.get(attempt)!;
 };
 
-export const shownDrill = (
-  sitting: Sitting,
-  now: SimMs,
-  entries: readonly StoredEntry[],
-  live: LiveScore,
-): ShownDrill => {
+export const shownDrill = (sitting: Sitting, now: SimMs, { run, live }: Judge): ShownDrill => {
   const { kind, id, turn, resumesAt, drill, attempt } = sitting;
   const { identity, title, level, takes, story, task, takeoverMs } = drill;
   const phase = phaseOf(sitting, now);
+  const played = run(playedIn(sitting), now);
   return {
-    ...live,
+    ...live(playedIn(sitting), now),
     kind,
     id,
     turn,
@@ -64,7 +86,13 @@ export const shownDrill = (
     questions: questionsOf(sitting),
     hints: drill.hints.slice(0, attempt.hints),
     hintsLeft: drill.hints.length - attempt.hints,
-    repairs: repairsOf(sitting, now, entries),
+    repairs: repairsOf(sitting, now, played),
+    work: drill.repairs.flatMap((one) =>
+      one.of ? { id: one.id, text: one.text, takes: one.takes, of: one.of } : [],
+    ),
+    evidenceKinds: kindsOf(drill),
+    evidence: evidenceOf(sitting, now, played),
+    seat: drill.seat ? { ...drill.seat, isCutOff: sitting.isCutOff === true } : null,
     debrief: phase === 'debrief' || phase === 'solution' ? debriefOf(sitting) : null,
   };
 };

@@ -11,13 +11,17 @@ it.each(DRILLS.slice(0, sampleSize(3, DRILLS.length)))(
   async ({ id }) => {
     const drill = bundledDrill(id);
     for (const variant of drill.variants.keys()) {
-      const { actions, repairs, answers } = solutionOf(drill, variant);
+      const { actions, repairs, evidence = [], answers } = solutionOf(drill, variant);
       const room = await openExamRoom(drill, variant);
       await room.start();
       await room.wait();
-      for (const step of [...repairs, ...(actions as JournalEntry[])].toSorted((a, b) => a.at - b.at)) {
+      for (const step of [...repairs, ...evidence, ...(actions as JournalEntry[])].toSorted(
+        (a, b) => a.at - b.at,
+      )) {
         await room.advance(step.at - room.now());
         if ('repair' in step) await room.panel({ kind: 'repair', repair: step.repair });
+        else if ('evidence' in step)
+          await room.panel({ kind: 'evidence', evidence: step.evidence, of: step.of });
         else await room.window().order(step.name, step.args);
       }
       for (const [question, answer] of answers.entries())

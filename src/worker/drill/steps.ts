@@ -5,6 +5,7 @@
 import type { Attempt } from '../../domain/learn/attempt.ts';
 import { repairOrder } from '../../domain/learn/drill.ts';
 import type { Sitting } from '../../domain/learn/exercise.ts';
+import { repairIn } from '../../domain/learn/repairs.ts';
 import { same } from '../../domain/same.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -23,7 +24,7 @@ export const playedIn = ({ drill, attempt, showsSolution }: Sitting): Attempt =>
 
 const REPAIR = 'repair:';
 /** Marks the end of a repair in the journal, by the position of its request. A useless repair has no entry. */
-export const repairKey = (place: number): string => `${REPAIR}${place}`;
+const repairKey = (place: number): string => `${REPAIR}${place}`;
 
 export type Stage = {
   parts: EngineParts;
@@ -47,11 +48,9 @@ const repairSteps = (stage: Stage, sitting: Sitting, from: number): Due[] => {
   return playedIn(sitting)
     .repairs.slice(from)
     .map(({ at, repair }, i) => {
-      const order = repairOrder(
-        sitting.drill.repairs.find(({ id }) => id === repair)!,
-        at,
-      );
-      return orderStep(stage, order, repairKey(from + i));
+      const step = orderStep(stage, repairOrder(repairIn(sitting.drill, repair)!, at), repairKey(from + i));
+      // What the seat assumes is no fault that could be repaired. A repair that really helps ends the silence.
+      return sitting.isCutOff ? { ...step, take: () => {} } : step;
     });
 };
 

@@ -1,6 +1,7 @@
 /** The answers to a learner's queries. */
 import { HIDDEN } from '../../domain/hidden.ts';
 import { packed, unpacked } from '../../domain/packed.ts';
+import { GUEST_MUST_RESPOND, TURNS_ON_WHILE_STOPPED } from '../../engine/manage/machines/memory.ts';
 import type { LinkError, QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
@@ -19,6 +20,16 @@ const CAUSE = { hidden: HIDDEN.cause };
 const FORECAST = { hidden: HIDDEN.forecast };
 /** The file and the journal contain the actions that inject the faults. */
 const HISTORY = { hidden: HIDDEN.history };
+
+/** Whether a guest responds shows when its memory is changed, not before. */
+const asIfResponding = <L extends { ramMB?: string; dynamicMemory?: string }>(locks: L): L => {
+  const { ramMB, ...others } = locks;
+  if (!ramMB?.includes(GUEST_MUST_RESPOND)) return locks;
+  return {
+    ...others,
+    dynamicMemory: locks.dynamicMemory?.replace(GUEST_MUST_RESPOND, TURNS_ON_WHILE_STOPPED),
+  } as L;
+};
 
 const ANSWERS: { [N in QueryName]: Rule<N> } = {
   why: CAUSE,
@@ -51,6 +62,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
       unfit: null,
     })) ?? null,
   hostStatuses: (hosts) => hosts.map((host) => ({ ...host, status: host.evident })),
+  vmOptions: (options) => options && { ...options, locks: asIfResponding(options.locks) },
   // The wizards of VMM check their choices. They do not know how the job will go.
   moveForecast: (told) =>
     'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },
@@ -88,7 +100,6 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   proSettings: 'shown',
   replicationSettings: 'shown',
   vmProperties: 'shown',
-  vmOptions: 'shown',
   money: 'shown',
   enteredMoney: 'shown',
   heartbeat: 'shown',

@@ -7,15 +7,20 @@ import {
   type Diagnosis,
 } from '../../domain/diagnosis.ts';
 import { KINDS, type EntityOf, type Kind } from '../../domain/records.ts';
+import { same } from '../../domain/same.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import { veiledEvents } from './events.ts';
 import { isShownWhole, veiledRecords } from './records.ts';
 import { veiledWarnings } from './warnings.ts';
 
-/** The records of one window as they really are. A mask reads several fields, and a patch may have only one of them. */
-export type Known = Map<string, EntityOf<Kind>>;
+export type Known = {
+  /** The records of one window as they really are. A mask reads several fields, and a patch may have only one of them. */
+  records: Map<string, EntityOf<Kind>>;
+  /** As it was sent last. Sending the same again would tell that something hidden has changed. */
+  diagnosis?: Diagnosis;
+};
 
-const recordsOf = (frame: Frame, known: Known): Pick<Frame, 'changed' | 'patched'> => {
+const recordsOf = (frame: Frame, { records: known }: Known): Pick<Frame, 'changed' | 'patched'> => {
   if (frame.full) known.clear();
   for (const id of Object.values(frame.removed).flat()) known.delete(id);
   const changed: Record<string, unknown> = {};
@@ -99,5 +104,8 @@ export const veiledFrame = (frame: Frame, known: Known): Frame => {
     if (field === 'records' || value === undefined) return [];
     return [[name, field === 'shown' ? value : field(value as never)]];
   });
-  return { ...(Object.fromEntries(fields) as Frame), ...recordsOf(frame, known), veiled: true };
+  const { diagnosis, ...rest } = Object.fromEntries(fields) as Frame;
+  const isNew = diagnosis !== undefined && (frame.full || !same(diagnosis, known.diagnosis));
+  if (isNew) known.diagnosis = diagnosis;
+  return { ...rest, ...(isNew && { diagnosis }), ...recordsOf(frame, known), veiled: true };
 };

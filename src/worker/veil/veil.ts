@@ -11,7 +11,7 @@ const CRASH = 'The simulation stopped during a drill. The details would show its
 
 const known = new WeakMap<Port, Known>();
 
-const knownBy = (port: Port): Known => known.get(port) ?? known.set(port, new Map()).get(port)!;
+const knownBy = (port: Port): Known => known.get(port) ?? known.set(port, { records: new Map() }).get(port)!;
 
 const veiledReply = (message: ReplyMessage, asked: QueryMessage | undefined): FromWorker => {
   const { reply } = message;

@@ -8,8 +8,9 @@ import { scenarioOf } from '../../../domain/learn/drill.ts';
 import type { CheckedResult } from '../../../domain/learn/result.ts';
 import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
 import { solutionOf } from '../../../runs/drill/judge.ts';
+import { FIRST_EDITION } from '../../../runs/drill/on-call/first-edition.ts';
 import { nightFile } from '../../../runs/drill/on-call/night.ts';
-import { firstEdition, drillFrom, firstEditionJson } from '../../../runs/drill/testing/drills.ts';
+import { firstEdition, drillFrom, drillJson, firstEditionJson } from '../../../runs/drill/testing/drills.ts';
 import { writeResult } from '../../../runs/trainer/result-file.ts';
 import { tableOf } from '../../../ui/grid/grid-table.ts';
 import { createProfile } from '../../datacenters/testing/browser.ts';
@@ -129,9 +130,23 @@ it.each([
   },
 );
 
-it('given a night on call that this browser has never seen, when its result is added, then it is verified', async () => {
-  const night = nightFile(DRILL.scenario, 7);
-  const drill = drillFrom(night.ok && night.file);
+it.each([
+  ['present', undefined],
+  ['first', FIRST_EDITION],
+])(
+  'given a night on call of the %s edition that this browser has never seen, when its result is added, then it is verified',
+  async (_, edition) => {
+    const night = nightFile(DRILL.scenario, 7, edition);
+    const drill = drillFrom(night.ok && night.file);
+
+    expect(await checkOf({ drill, attempt: solutionOf(drill, 0) })).toMatchObject({ outcome: 'verified' });
+  },
+);
+
+it('given a drill whose score depends on evidence, when its result is added, then it is verified', async () => {
+  const file = drillJson('site-a-is-silent');
+  const drill = drillFrom(file);
+  await resultsDesk.add([fileOf(file)]);
 
   expect(await checkOf({ drill, attempt: solutionOf(drill, 0) })).toMatchObject({ outcome: 'verified' });
 });

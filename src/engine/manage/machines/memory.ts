@@ -96,6 +96,10 @@ export const maximumIsFixed = (world: ReadWorld, id: VmId): Check =>
 const switchesKind = (world: ReadWorld, id: VmId, { dynamic }: Memory): Check =>
   dynamic === null ? null : isUnused(world, id, 'dynamicMemory');
 
+export const GUEST_MUST_RESPOND = 'Its guest must be running and responding to change its memory';
+export const TURNS_ON_WHILE_STOPPED =
+  'Dynamic Memory can be turned on only while the virtual machine is stopped';
+
 /** Why static memory cannot change in this running virtual machine, on a version where it otherwise can (R-1400). */
 const whyNotLive = ({
   phase,
@@ -109,7 +113,7 @@ const whyNotLive = ({
   if (!integrationServices) return 'Its guest needs the integration components to change its memory';
   return phase.kind === 'running' && !['booting', 'hung'].includes(phase.guest.kind)
     ? null
-    : 'Its guest must be running and responding to change its memory';
+    : GUEST_MUST_RESPOND;
 };
 
 const whyInUse = (world: ReadWorld, id: VmId): string => {
@@ -118,7 +122,7 @@ const whyInUse = (world: ReadWorld, id: VmId): string => {
   if (!can(os, 'dynamicMemory')) return 'Its memory can be changed only while it is stopped';
   if (vm.phase.kind !== 'running' || !can(os, vm.dynamicMemory ? 'liveMaximumMemory' : 'liveMemory'))
     return 'Until the virtual machine is stopped, only the memory buffer and memory weight of Dynamic Memory can be changed';
-  return whyNotLive(vm) ?? 'Dynamic Memory can be turned on only while the virtual machine is stopped';
+  return whyNotLive(vm) ?? TURNS_ON_WHILE_STOPPED;
 };
 
 /** It is off, and no checkpoint needs its memory as it is. */

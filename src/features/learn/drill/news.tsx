@@ -4,13 +4,15 @@ import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { stateText } from './checks.tsx';
 import { OUTCOMES } from './repairs.tsx';
 
-const linesOf = ({ phase, checks, repairs, debrief }: ShownDrill): string[] => {
+const linesOf = ({ phase, checks, repairs, evidence, seat, debrief }: ShownDrill): string[] => {
   if (phase === 'debrief' && debrief)
     return [
       `${debrief.verdict.passed ? 'Passed' : 'Not passed'} with ${debrief.verdict.score} of ${FULL_SCORE} points.`,
     ];
   return [
     ...checks.map((check) => `${stateText(check)}: ${check.text}.`),
+    ...(seat?.isCutOff === false ? ['The silence has ended.'] : []),
+    ...evidence.map(({ text, answer }) => `${text}. ${answer?.text ?? 'Requested.'}`),
     ...repairs.flatMap(({ text, endsAt, outcome }) =>
       endsAt === null ? [] : `${text}. ${outcome ? OUTCOMES[outcome].text : 'Requested'}.`,
     ),

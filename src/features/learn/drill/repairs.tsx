@@ -1,11 +1,13 @@
 import { useId } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
-import type { ShownRepair } from '../../../domain/learn/exercise.ts';
+import type { ShownDrill, ShownRepair } from '../../../domain/learn/exercise.ts';
+import { requestFor } from '../../../domain/learn/repairs.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { formatDuration } from '../../../format/format.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { Marked } from '../prose.tsx';
+import { Request } from './request.tsx';
 import { Section } from './section.tsx';
 import { countdownText, useLeftUntil } from './time-left.ts';
 
@@ -15,12 +17,12 @@ export const OUTCOMES = {
   late: { status: 'warning', text: 'Not done before the drill ended' },
 } as const;
 
-function UnderWay({ endsAt, endMs }: { endsAt: SimMs; endMs: SimMs }) {
+export function UnderWay({ endsAt, endMs }: { endsAt: SimMs; endMs: SimMs }) {
   const left = `${countdownText(useLeftUntil(endsAt))} left`;
   return <StatusBadge status="busy" text={endsAt > endMs ? `${left}, longer than the drill` : left} />;
 }
 
-type Shared = { endMs: SimMs; canRequest?: boolean };
+type Shared = { endMs: SimMs; canRequest: boolean };
 
 function Repair({ id, text, takes, endsAt, outcome, endMs, canRequest }: ShownRepair & Shared) {
   const order = useExerciseOrder();
@@ -52,13 +54,24 @@ function Repair({ id, text, takes, endsAt, outcome, endMs, canRequest }: ShownRe
   );
 }
 
-export function Repairs({ repairs, ...shared }: { repairs: readonly ShownRepair[] } & Shared) {
-  if (repairs.length === 0) return null;
+export function Repairs({ drill: { phase, repairs, work, endMs } }: { drill: ShownDrill }) {
+  const order = useExerciseOrder();
+  const canRequest = phase === 'running';
+  const listed = repairs.filter(({ endsAt }) => canRequest || endsAt !== null);
+  const offers = canRequest ? work.map((one) => ({ ...one, of: [one.of] })) : [];
+  if (listed.length + offers.length === 0) return null;
   return (
     <Section anchor="repairs" title="Repairs by a technician">
+      {offers.length > 0 && (
+        <Request
+          label="Repair"
+          offers={offers}
+          onRequest={(id, name) => void order({ kind: 'repair', repair: requestFor(id, name!) })}
+        />
+      )}
       <ul className="drill-rows">
-        {repairs.map((repair) => (
-          <Repair key={repair.id} {...repair} {...shared} />
+        {listed.map((repair) => (
+          <Repair key={repair.id} {...repair} endMs={endMs} canRequest={canRequest} />
         ))}
       </ul>
     </Section>

@@ -5,6 +5,7 @@ import { Button } from '../../../ui/button.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
 import { Checks } from './checks.tsx';
+import { Evidence, Seat } from './evidence.tsx';
 import { Hints } from './hints.tsx';
 import { Questions } from './questions.tsx';
 import { Repairs } from './repairs.tsx';
@@ -25,13 +26,15 @@ export function Running({ drill }: Props) {
           <summary>What happened before</summary>
           <Prose text={drill.story} />
         </details>
+        <Seat drill={drill} />
         {!isOpen && <StatusBadge status="busy" text="The rest of the time is passing" />}
       </PageTop>
       <Checks checks={drill.checks} />
       {isOpen && (
         <>
+          <Evidence drill={drill} />
           <Questions questions={drill.questions} />
-          <Repairs repairs={drill.repairs} endMs={drill.endMs} canRequest />
+          <Repairs drill={drill} />
           <Hints hints={drill.hints} left={drill.hintsLeft} />
         </>
       )}
@@ -75,7 +78,8 @@ export function Solution({ drill }: Props) {
         </Section>
       )}
       <Checks checks={drill.checks} />
-      <Repairs repairs={drill.repairs.filter(({ endsAt }) => endsAt !== null)} endMs={drill.endMs} />
+      <Evidence drill={drill} />
+      <Repairs drill={drill} />
     </>
   );
 }

@@ -34,12 +34,14 @@ const jumpTo = (anchor: string) => (event: MouseEvent<HTMLElement>) => {
 };
 
 /** The sections that a low window shows only after scrolling. */
-function Contents({ drill: { questions, repairs, hints, hintsLeft } }: { drill: ShownDrill }) {
+function Contents({ drill }: { drill: ShownDrill }) {
+  const { questions, evidenceKinds, repairs, work, hints, hintsLeft } = drill;
   const answered = questions.filter(({ chosen }) => chosen !== null).length;
   const entries = [
     { anchor: 'goal', label: 'Goals', count: 1 },
+    { anchor: 'evidence', label: 'Evidence', count: evidenceKinds.length },
     { anchor: 'questions', label: `Questions ${answered}/${questions.length}`, count: questions.length },
-    { anchor: 'repairs', label: 'Repairs', count: repairs.length },
+    { anchor: 'repairs', label: 'Repairs', count: repairs.length + work.length },
     { anchor: 'hints', label: 'Hints', count: hints.length + hintsLeft },
   ].filter(({ count }) => count > 0);
   return (

@@ -1,4 +1,4 @@
-/** Draws the faults of a night, and the repairs that are on offer. */
+/** Draws the faults of a night. */
 import { sameFault } from '../../../domain/faults.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
@@ -9,7 +9,7 @@ import { faultsAround, type NightFault } from './troubles.ts';
 /** Returns a number from 0 to below 1. */
 export type Roll = () => number;
 
-/** `possible` depends only on two virtual machines, not on the faults, so the list of repairs gives nothing away. */
+/** `possible` has all faults that could hit two of the virtual machines. */
 export type Draw = { possible: NightFault[]; faults: NightFault[] };
 
 const COUNTS = [1, 1, 2, 2, 3];

@@ -3,7 +3,8 @@ import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { FIRST_DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
@@ -15,7 +16,7 @@ import { toFile } from '../../../scenario/to-file.ts';
 import { namedOrder } from '../named-order.ts';
 import type { DrillFile } from '../schema.ts';
 import type { Par } from './par.ts';
-import { repairMsOf, signOf, type NightFault } from './troubles.ts';
+import { repairMsOf, signOf, WORK, type NightFault } from './troubles.ts';
 
 export type Night = {
   /** Before the first fault. */
@@ -31,63 +32,88 @@ export type Night = {
 };
 
 type Variant = DrillFile['variants'][number];
-type Repair = NonNullable<DrillFile['repairs']>[number];
+export type Repair = NonNullable<DrillFile['repairs']>[number];
 
 const MOST_NAMED = 10;
-const MOST_REPAIRS = 3;
+export const MOST_REPAIRS = 3;
 
 /** The actions of a plan and faults have no times besides `at`. */
-const written = (world: World, at: SimMs, name: string, args: object) => ({
+export const written = (world: World, at: SimMs, name: string, args: object) => ({
   ...namedOrder(world, { at, name, args }),
   at: formatDuration(at),
 });
 
-const repairText = (world: World, fault: NightFault): string =>
-  stagesOf([{ at: 0, name: 'healFault', args: { fault: 'fault:0' }, fault }], { nameOf: nameIn(world) })[0]
-    .text;
+/** What differs between the editions of a night. `points` are those for the goal and for the downtime. */
+export type Edition = {
+  format: DrillFile['format'];
+  technician: string;
+  points: [number, number];
+  moreChecks: DrillFile['checks'];
+  signOf: (fault: NightFault) => string;
+  repairsOf: (night: Night) => Repair[];
+  requestOf: (night: Night, fault: NightFault) => { id: string; text: string };
+};
 
-const repairsOf = ({ world, possible }: Night): Repair[] =>
-  possible
-    .filter((fault) => repairMsOf(fault) !== null)
-    .map((fault) => {
-      const { at: _, do: __, ...heals } = written(world, 0, 'injectFault', { fault });
-      const takes = formatDuration(repairMsOf(fault)!);
-      return { id: String(possible.indexOf(fault)), text: repairText(world, fault), takes, heals } as Repair;
-    })
-    .toSorted((a, b) => (a.text < b.text ? -1 : 1));
+const objectOf = (world: World, fault: NightFault): string =>
+  nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0]));
 
-const stepsOf = ({ world, takeoverMs, par }: Night): { at: SimMs; text: string }[] => [
-  ...par.repairs.map((fault) => ({
-    at: takeoverMs,
-    text: `Request the repair "${repairText(world, fault)}"`,
+const PRESENT_EDITION: Edition = {
+  format: DRILL_FORMAT,
+  technician: 'A technician can make repairs, but you must name the work and its object.',
+  points: [55, 45],
+  moreChecks: [],
+  signOf,
+  repairsOf: () =>
+    WORK.map(({ fault, text, of }) => ({
+      id: fault,
+      text,
+      takes: formatDuration(repairMsOf({ kind: fault })!),
+      heals: { fault },
+      of,
+    })),
+  requestOf: ({ world }, fault) => ({
+    id: requestFor(fault.kind, objectOf(world, fault)),
+    text: `${WORK.find((one) => one.fault === fault.kind)!.text} ${objectOf(world, fault)}`,
+  }),
+};
+
+const stepsOf = (night: Night, edition: Edition): { at: SimMs; text: string }[] => [
+  ...night.par.repairs.map((fault) => ({
+    at: night.takeoverMs,
+    text: `Request the repair "${edition.requestOf(night, fault).text}"`,
   })),
-  ...stagesOf(par.actions, { nameOf: nameIn(world) }).map(({ steps, text }) => ({ at: steps[0].at, text })),
+  ...stagesOf(night.par.actions, { nameOf: nameIn(night.world) }).map(({ steps, text }) => ({
+    at: steps[0].at,
+    text,
+  })),
 ];
 
-const variantOf = (night: Night): Variant => {
-  const { world, takeoverMs, possible, faults, par } = night;
+const variantOf = (night: Night, edition: Edition): Variant => {
+  const { world, takeoverMs, faults, par } = night;
   return {
     name: faults.map(({ cause }) => `${cause.sentence}.`).join(' '),
     hidden: faults.map(({ fault, at }) => written(world, at, 'injectFault', { fault })),
     solution: [
       ...par.repairs.map((fault) => ({
         at: formatDuration(takeoverMs),
-        repair: String(possible.indexOf(fault)),
+        repair: edition.requestOf(night, fault).id,
       })),
       ...par.actions.map(({ at, name, args }) => written(world, at, name, args)),
     ],
-    steps: stepsOf(night).map(({ at, text }) => `${timeText(world.datacenter.startsAt, at)}: ${text}.`),
+    steps: stepsOf(night, edition).map(
+      ({ at, text }) => `${timeText(world.datacenter.startsAt, at)}: ${text}.`,
+    ),
   } as Variant;
 };
 
 /** The texts name neither the par nor the number of faults, which would point to the cause. */
-const checksOf = ({ down, keptDown, parMs }: Night): DrillFile['checks'] => {
+const checksOf = ({ down, keptDown, parMs }: Night, { points, moreChecks }: Edition): DrillFile['checks'] => {
   // A person needs some time for each action, and the plan does not.
   const fullMs = Math.ceil((1.25 * parMs + down.length * 2 * MINUTE) / SECOND) * SECOND;
   return [
     {
       kind: 'goal',
-      points: 35,
+      points: points[0],
       text: 'All virtual machines that were running are available at 06:00',
       conditions: [
         { all: true, unavailable: `<=${keptDown}` },
@@ -96,26 +122,21 @@ const checksOf = ({ down, keptDown, parMs }: Night): DrillFile['checks'] => {
     },
     {
       kind: 'limit',
-      points: 33,
+      points: points[1],
       text: 'Downtime stays close to that of the recovery plan',
       conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
     },
-    {
-      kind: 'limit',
-      points: 32,
-      text: 'No more than three repairs: look first, then request',
-      conditions: [{ used: 'healFault', times: `${MOST_REPAIRS}..6` }],
-    },
+    ...moreChecks,
   ];
 };
 
-const hintsOf = (night: Night): string[] => {
+const hintsOf = (night: Night, edition: Edition): string[] => {
   const { world, faults } = night;
-  const targets = faults.map(({ fault }) => nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0])));
-  const steps = stepsOf(night).map(({ text }) => `${text}.`);
+  const targets = faults.map(({ fault }) => objectOf(world, fault));
+  const steps = stepsOf(night, edition).map(({ text }) => `${text}.`);
   return [
     'Find out what the unavailable virtual machines have in common: a host, a LUN, a network, or nothing. Then read the events since 02:00.',
-    `Look at ${listed([...new Set(targets)])}. ${[...new Set(faults.map(({ fault }) => signOf(fault)))].join(' ')}`,
+    `Look at ${listed([...new Set(targets)])}. ${[...new Set(faults.map(({ fault }) => edition.signOf(fault)))].join(' ')}`,
     `${steps.slice(0, MOST_REPAIRS).join(' ')} Afterward, start or resume any virtual machine that is still down.`,
   ];
 };
@@ -136,28 +157,33 @@ const leftDown = ({ keptDown }: Night): NonNullable<DrillFile['mistakes']>[numbe
   conditions: [{ all: true, unavailable: `>=${keptDown + 1}` }],
 });
 
-const debriefOf = ({ world, faults }: Night): string =>
+const debriefOf = ({ world, faults }: Night, edition: Edition): string =>
   [
     ...faults.map(
       ({ fault, at, cause }) =>
-        `At ${timeText(world.datacenter.startsAt, at)}, ${cause.text}. ${signOf(fault)}`,
+        `At ${timeText(world.datacenter.startsAt, at)}, ${cause.text}. ${edition.signOf(fault)}`,
     ),
     'The par is the downtime of the recovery plan, with the same repair times. The plan prefers repairs, so you can beat it where a migration is faster.',
   ].join('\n\n');
 
-export const fileOf = (scenario: Scenario, number: number, night: Night): DrillFile => ({
-  format: FIRST_DRILL_FORMAT,
+export const fileOf = (
+  scenario: Scenario,
+  number: number,
+  night: Night,
+  edition = PRESENT_EDITION,
+): DrillFile => ({
+  format: edition.format,
   title: `${NIGHT_TITLE} ${number}`,
   level: 2,
   takes: '5 to 10 minutes',
-  story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. A technician can make repairs, but you must say which.`,
+  story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. ${edition.technician}`,
   task: 'Find the causes, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again.',
   takeover: formatDuration(night.takeoverMs),
-  checks: checksOf(night),
-  repairs: repairsOf(night),
-  hints: hintsOf(night),
+  checks: checksOf(night, edition),
+  repairs: edition.repairsOf(night),
+  hints: hintsOf(night, edition),
   mistakes: [leftDown(night), ...MISTAKES],
-  variants: [variantOf(night)],
-  debrief: debriefOf(night),
+  variants: [variantOf(night, edition)],
+  debrief: debriefOf(night, edition),
   datacenter: toFile(scenario),
 });

@@ -2,12 +2,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { newAttempt } from '../../../domain/learn/attempt.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
+import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { randomScenario } from '../../../engine/testing/random-scenario.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
+import { tryOut } from '../trial.ts';
+import { FIRST_EDITION } from './first-edition.ts';
+import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
 
 const FOLDER = `${import.meta.dirname}/../../../../public/datacenters`;
@@ -20,8 +24,8 @@ const [SMALLEST] = DATACENTERS.toSorted((a, b) => a.vms.length - b.vms.length);
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
 /** As it arrives in a link. */
-const nightIn = (datacenter: Scenario, number: number): Drill => {
-  const night = nightFile(datacenter, number);
+const nightIn = (datacenter: Scenario, number: number, edition?: Edition): Drill => {
+  const night = nightFile(datacenter, number, edition);
   if (!night.ok) throw new Error(night.reason);
   return drillFrom(JSON.parse(JSON.stringify(night.file)));
 };
@@ -87,21 +91,33 @@ describe('given a night on call', () => {
     expect(new Set(numbers(8).map((n) => nightIn(SMALLEST, n).variants[0].name)).size).toBeGreaterThan(5);
   });
 
-  it('when every repair is requested, then it does not pass', () => {
-    const drill = nightIn(SMALLEST, 7);
-    const all = drill.repairs.map(({ id }) => ({ at: drill.takeoverMs, repair: id }));
-    const verdict = judge(drill, attemptOf(drill, 0, [...all, ...drill.variants[0].solution], []));
-    expect(verdict).toMatchObject({
-      passed: false,
-      mistakes: [{ title: 'Repairs were requested by guessing' }],
-    });
+  it.each(numbers(sampleSize(2, 40)))(
+    'when a learner tries each kind of work in night %i on the right objects, or on all in turn, then that fails',
+    (n) => {
+      const drill = nightIn(SMALLEST, n);
+      const { hidden, solution } = drill.variants[0];
+      const guesses = drill.repairs.map(({ id, of }) => {
+        const names = objectsIn(drill.scenario, of!);
+        const hit = names.find((name) => hidden.some((order) => Reflect.get(order, of!) === name));
+        return { at: drill.takeoverMs, repair: requestFor(id, hit ?? names[0]) };
+      });
+      const verdicts = [
+        judge(drill, attemptOf(drill, 0, [...guesses, ...solution], [])),
+        ...tryOut(drill)[0].careless.map(({ verdict }) => verdict),
+      ];
+      expect(verdicts.map(({ passed }) => passed)).toEqual([false, false, false]);
+    },
+  );
+
+  it('when it is drawn in its first edition, then it is the drill that released results name', () => {
+    const identities = numbers(3).map((n) => nightIn(SMALLEST, n, FIRST_EDITION).identity);
+    expect(identities).toEqual(['6f73b008a78eb178', '14c39966d8313be5', '864a12569d96683b']);
   });
 
-  it('when nights have different causes, then their tasks, checks and kinds of repairs are the same', () => {
+  it('when nights have different causes, then their tasks, checks and repairs are the same', () => {
     const shown = numbers(6).map((n) => {
       const { story, task, checks, repairs, takeoverMs, scenario } = nightIn(SMALLEST, n);
-      const kinds = repairs.map(({ heals }) => heals.fault).toSorted();
-      return JSON.stringify([story, task, checks.map(({ text }) => text), kinds, takeoverMs, scenario]);
+      return JSON.stringify([story, task, checks.map(({ text }) => text), repairs, takeoverMs, scenario]);
     });
     expect(new Set(shown).size).toBe(1);
   });

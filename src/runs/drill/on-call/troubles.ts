@@ -1,6 +1,7 @@
 /** What can go wrong during a night on call, around one virtual machine. All repair times are our own assumptions. */
 import type { Fault, FaultKind } from '../../../domain/faults.ts';
 import type { HostId } from '../../../domain/ids.ts';
+import type { RepairObject } from '../../../domain/learn/repairs.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
@@ -35,7 +36,7 @@ const TROUBLES = {
   hostStorageLoss: { minutes: 20, sign: 'A host that has lost its storage shows no working path.' },
   nodePowerLoss: {
     minutes: 30,
-    sign: 'A host without power is Not Responding, and its details show that it is off.',
+    sign: 'A host without power is Not Responding, and its management controller does not answer either.',
   },
   networkDown: {
     minutes: 45,
@@ -47,9 +48,23 @@ const TROUBLES = {
 
 export type NightFault = Extract<Fault, { kind: keyof typeof TROUBLES }>;
 
+/** The work of a technician. It is the same in every night, and the learner names its object. */
+export const WORK: { fault: NightFault['kind']; text: string; of: RepairObject }[] = [
+  { fault: 'appCrash', text: 'Restart the application in', of: 'vm' },
+  { fault: 'nodePowerLoss', text: 'Restore power to', of: 'host' },
+  { fault: 'virtualNetworkMissing', text: 'Create the virtual network on', of: 'host' },
+  { fault: 'nicFailure', text: 'Replace the adapters for guests in', of: 'host' },
+  { fault: 'networkDown', text: 'Repair the switch of', of: 'network' },
+  { fault: 'hostStorageLoss', text: 'Reconnect the storage paths of', of: 'host' },
+  { fault: 'lunFill', text: 'Delete the files that fill', of: 'lun' },
+  { fault: 'lunLost', text: 'Present a lost LUN again:', of: 'lun' },
+  { fault: 'arrayDown', text: 'Turn on the array', of: 'array' },
+  { fault: 'witnessDiskFail', text: 'Replace the witness disk of', of: 'cluster' },
+];
+
 export const signOf = ({ kind }: NightFault): string => TROUBLES[kind].sign;
 
-export const repairMsOf = ({ kind }: NightFault): SimMs | null => {
+export const repairMsOf = ({ kind }: Pick<NightFault, 'kind'>): SimMs | null => {
   const { minutes } = TROUBLES[kind];
   return minutes === null ? null : minutes * MINUTE;
 };

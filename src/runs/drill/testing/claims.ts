@@ -7,10 +7,10 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import type { Attempt, Verdict } from '../../../domain/learn/attempt.ts';
-import { scenarioOf, type Criterion, type Drill } from '../../../domain/learn/drill.ts';
+import { type Criterion, type Drill } from '../../../domain/learn/drill.ts';
 import { toCondition } from '../../../scenario/parse.ts';
 import { shareOf } from '../../conditions/unmet.ts';
-import { deedsOf } from '../play.ts';
+import { deedsOf, settingOf } from '../play.ts';
 import { openRun } from '../run.ts';
 import { drillFile } from '../schema.ts';
 
@@ -87,7 +87,7 @@ export const falseFeedback = (
     .map(({ told }) => `A figure has nothing to tell: ${told.feedback}`);
   if (due.length === 0) return empty;
   const run = openRun(
-    { ...drill, scenario: scenarioOf(drill, attempt.variant) },
+    settingOf(drill, attempt.variant),
     due.map(({ criterion }) => criterion),
   );
   run.catchUp(deedsOf(drill, attempt), drill.scenario.untilMs);

@@ -1,5 +1,6 @@
 /** Random attempts that get part of the way: some steps of a sound solution, some of a mistake, and a few of their own. */
 import type { Drill, Example, Move } from '../../../domain/learn/drill.ts';
+import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { SECOND } from '../../../domain/units.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 
@@ -7,7 +8,11 @@ const OWN_ACTIONS = ['quickMigrate', 'liveMigrate', 'startVm', 'resetVm', 'repai
 
 const ownMove = ({ scenario, repairs }: Drill, at: number, dice: Dice): Move[] => {
   const action = dice.pick(OWN_ACTIONS);
-  if (action === 'repair') return repairs.length > 0 ? [{ at, repair: dice.pick(repairs).id }] : [];
+  if (action === 'repair') {
+    if (repairs.length === 0) return [];
+    const { id, of } = dice.pick(repairs);
+    return [{ at, repair: of ? requestFor(id, dice.pick(objectsIn(scenario, of))) : id }];
+  }
   if (scenario.vms.length === 0) return [];
   const vm = dice.pick(scenario.vms).name;
   if (action === 'startVm' || action === 'resetVm') return [{ at, do: action, vm }];

@@ -1,0 +1,43 @@
+/** Whether a computer answers a ping. The prompt and the evidence of a drill both ask this. No firewall is simulated. */
+import type { Host } from '../records/hardware.ts';
+import type { Site, SiteLink } from '../records/sites.ts';
+import type { Vm } from '../records/virtual-machines.ts';
+import { linkOf } from '../sites/reach.ts';
+
+type End = Pick<Host, 'id' | 'site' | 'power' | 'cuts' | 'nics'>;
+
+/** `from` null: a management computer, which a cut between hosts or sites does not affect. */
+export type Origin = { from: End | null; links: readonly SiteLink[] };
+
+export const isLineCut = ({ from, links }: Origin, site: Site['id'] | null): boolean =>
+  from !== null && linkOf(links, from.site, site)?.cut === true;
+
+const cuts = (a: End, b: End, network: string | null): boolean =>
+  a.cuts.some((cut) => (cut.other ?? b.id) === b.id && (cut.network ?? network) === network);
+
+const isCut = (origin: Origin, to: End, network: string | null): boolean => {
+  const { from } = origin;
+  if (from === null || from.id === to.id) return false;
+  return isLineCut(origin, to.site) || cuts(from, to, network) || cuts(to, from, network);
+};
+
+/** The name of a host stands for the address of its parent partition. */
+export const hostAnswers = (origin: Origin, host: End): boolean => {
+  const ports = host.nics.filter(({ purpose }) => purpose === 'parent');
+  if (host.power.kind !== 'on') return false;
+  return ports.length === 0
+    ? !isCut(origin, host, null)
+    : ports.some(({ link, network }) => link === 'up' && !isCut(origin, host, network));
+};
+
+/** A guest answers whether or not its application works. */
+export const guestAnswers = (
+  origin: Origin,
+  { phase, connected }: Pick<Vm, 'phase' | 'connected'>,
+  hostOf: (id: Host['id']) => End,
+): boolean =>
+  phase.kind === 'running' &&
+  phase.guest.kind !== 'booting' &&
+  phase.guest.kind !== 'hung' &&
+  connected &&
+  !isCut(origin, hostOf(phase.on), null);

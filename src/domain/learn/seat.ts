@@ -1,0 +1,24 @@
+/**
+ * Where the learner of a drill sits, if the rest of the datacenter is out of reach. A node cannot tell a dead peer from
+ * a cut line, so the console does not play the variant then, but the least that the seat can assume: everything else
+ * has stopped. That datacenter is the same in all variants, so nothing in it can give the cause away.
+ */
+import type { Scenario, ScenarioOrder } from '../scenario.ts';
+import type { Drill } from './drill.ts';
+
+/** `name` and `other` are places as they stand in a sentence, such as "room B" and "room A". */
+export type Seat = { name: string; other: string; hosts: string[] };
+
+/** The datacenter that the console shows while the learner is cut off. The silence begins with the first hidden action. */
+export const seenScenario = ({ scenario, variants }: Drill, seat: Seat): Scenario => {
+  const at = Math.min(...variants.flatMap(({ hidden }) => hidden.map((order) => order.at)));
+  const isHere = ({ name }: { name: string }) => seat.hosts.includes(name);
+  const sitesHere = new Set(scenario.hosts.filter(isHere).map(({ site }) => site));
+  const away = scenario.hosts.filter((host) => !isHere(host));
+  const sites = new Set(away.flatMap(({ site }) => (site === undefined || sitesHere.has(site) ? [] : site)));
+  const losses = [
+    ...[...sites].map((site) => ({ fault: 'siteLoss', site })),
+    ...away.flatMap(({ name, site = '' }) => (sites.has(site) ? [] : { fault: 'nodePowerLoss', host: name })),
+  ].map((loss) => ({ at, do: 'injectFault', ...loss }) as ScenarioOrder);
+  return { ...scenario, orders: [...scenario.orders, ...losses] };
+};

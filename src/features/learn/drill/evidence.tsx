@@ -1,0 +1,60 @@
+import { useExerciseOrder } from '../../../client/exercise.ts';
+import { EVIDENCE_TAKES, inquiryText } from '../../../domain/learn/evidence.ts';
+import type { ShownDrill } from '../../../domain/learn/exercise.ts';
+import { useClockText } from '../../../store/clock.ts';
+import { Marked } from '../prose.tsx';
+import { UnderWay } from './repairs.tsx';
+import { Request } from './request.tsx';
+import { Section } from './section.tsx';
+
+const OBJECTS = { ping: ['host', 'vm'], controller: ['host'], call: [] } as const;
+
+/** Says what the console can know, in a drill whose learner is cut off. */
+export function Seat({ drill: { seat } }: { drill: ShownDrill }) {
+  if (!seat) return null;
+  return (
+    <p className="ui-muted">
+      {seat.isCutOff
+        ? `The console shows only what ${seat.name} can see. It counts what does not respond as down, even if it runs.`
+        : `The silence has ended: the console now also shows ${seat.other}, and what happened there.`}
+    </p>
+  );
+}
+
+export function Evidence({ drill: { phase, evidenceKinds, evidence, seat, endMs } }: { drill: ShownDrill }) {
+  const order = useExerciseOrder();
+  const clock = useClockText();
+  const offers = (phase === 'running' ? evidenceKinds : []).map((id) => ({
+    id,
+    text: inquiryText({ evidence: id, of: '' }, seat?.other).trim(),
+    takes: EVIDENCE_TAKES[id],
+    of: OBJECTS[id],
+  }));
+  if (offers.length + evidence.length === 0) return null;
+  return (
+    <Section anchor="evidence" title="Evidence">
+      {offers.length > 0 && (
+        <Request
+          label="Evidence"
+          offers={offers}
+          onRequest={(kind, of) => void order({ kind: 'evidence', evidence: kind, of })}
+        />
+      )}
+      <ul className="drill-rows">
+        {evidence
+          .map(({ text, endsAt, answer }, place) => (
+            <li key={place}>
+              <div>
+                <p className="drill-detail">
+                  {text}
+                  {answer && `, ${clock(endsAt)}`}
+                </p>
+                {answer ? <Marked text={answer.text} /> : <UnderWay endsAt={endsAt} endMs={endMs} />}
+              </div>
+            </li>
+          ))
+          .toReversed()}
+      </ul>
+    </Section>
+  );
+}

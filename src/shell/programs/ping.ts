@@ -1,0 +1,85 @@
+/** Test-Connection. A drill hides what a ping depends on, so there it is a request for evidence, and takes its time. */
+import { guestAnswers, hostAnswers } from '../../domain/hosts/ping.ts';
+import { forEach } from '../cluster/acting.ts';
+import type { Connection } from '../connection/connection.ts';
+import { cmdlet, objectType } from '../connection/definitions.ts';
+import { NotSimulated, ShellError } from '../language/errors.ts';
+import { isLocal } from '../language/host.ts';
+import { COMPUTER_NAME, type ProgramCall } from './arguments.ts';
+
+const REPLY = objectType<{ source: string; name: string }>({
+  name: 'System.Management.ManagementObject#root\\cimv2\\Win32_PingStatus',
+  text: ({ name }) => name,
+  properties: {
+    Source: ({ source }) => source,
+    Destination: ({ name }) => name,
+    Address: ({ name }) => name,
+    StatusCode: () => 0,
+  },
+  table: ['Source', 'Destination', 'StatusCode'],
+});
+
+const runningDrill = async (c: Connection) => {
+  const { exercise } = await c.read('exercise');
+  return exercise?.kind === 'drill' && exercise.phase === 'running' ? exercise : null;
+};
+
+async function obtained(c: Connection, of: string, place: number): Promise<boolean> {
+  await c.request({ kind: 'evidence', evidence: 'ping', of });
+  const answer = async () => (await runningDrill(c))?.evidence[place]?.answer;
+  await c.until(`a reply from ${of}`, async () => (await answer()) !== null);
+  return (await answer())?.responds ?? false;
+}
+
+async function answers({ context: c, computer }: ProgramCall, typed: string): Promise<boolean> {
+  if (isLocal(typed)) return true;
+  const isMeant = ({ name }: { name: string }) =>
+    [typed, typed.split('.')[0]].some((one) => one.toLowerCase() === name.toLowerCase());
+  const hosts = await c.list('hosts');
+  const [host, vm] = [hosts.find(isMeant), (await c.list('vms')).find(isMeant)];
+  const name = (host ?? vm)?.name;
+  if (name === undefined)
+    throw new NotSimulated(`A ping of '${typed}' is not simulated. Name a host or a virtual machine.`);
+  const drill = await runningDrill(c);
+  if (drill) return obtained(c, name, drill.evidence.length);
+  const origin = {
+    from: hosts.find((one) => one.name === computer) ?? null,
+    links: await c.list('siteLinks'),
+  };
+  return host
+    ? hostAnswers(origin, host)
+    : guestAnswers(origin, vm!, (id) => hosts.find((one) => one.id === id)!);
+}
+
+export const testConnection = cmdlet({
+  name: 'Test-Connection',
+  module: 'Microsoft.PowerShell.Management',
+  summary: 'Pings hosts and virtual machines by name. No firewall is simulated.',
+  example: 'Test-Connection HVNODE02 -Count 1 -Quiet',
+  parameters: {
+    ComputerName: {
+      ...COMPUTER_NAME,
+      position: 0,
+      mandatory: true,
+      pipeline: 'both',
+      help: 'Hosts or virtual machines.',
+    },
+    Count: { type: 'integer', range: [1, 100], help: 'How many replies are listed. The default is 4.' },
+    Quiet: { type: 'switch', help: 'Returns only True or False.' },
+  },
+  notSimulated: ['AsJob', 'BufferSize', 'Delay', 'Source', 'ThrottleLimit', 'TimeToLive'],
+  outputs: [REPLY],
+  run: ({ ComputerName, Count = 4, Quiet }, call) =>
+    forEach(call, ComputerName, async (name) => {
+      const responds = await answers(call, name);
+      if (Quiet) return call.write(responds);
+      if (!responds)
+        throw new ShellError(`Testing connection to computer '${name}' failed: Request timed out.`, {
+          category: 'ResourceUnavailable',
+          id: 'TestConnectionException',
+          target: name,
+        });
+      for (let i = 0; i < Count; i += 1)
+        await call.write(REPLY.of({ source: call.computer ?? 'localhost', name }));
+    }),
+});

@@ -1,7 +1,8 @@
 /** Drills through the real worker, its proctor and its veil, with nothing but the prompt. */
 import { describe, expect, it } from 'vitest';
 import { FAULT_CATALOGUE, FAULT_KINDS } from '../domain/faults.ts';
-import { MINUTE } from '../domain/units.ts';
+import { DRILLS } from '../domain/learn/drills.ts';
+import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
 import { bundledDrill } from '../runs/drill/testing/drills.ts';
 import { openDrillShell, openShell, shellOver } from '../shell/testing/shell-lab.ts';
@@ -46,6 +47,43 @@ describe('a learner who has only the prompt', () => {
     await lab.send('POST /exercise', { body: { kind: 'answer', question: 0, answer: 2 } });
     expect(await verdictIn(lab)).toMatchObject({ score: 100, passed: true });
   });
+});
+
+const TYPED_STEP = /^(\d\d:\d\d(?::\d\d)?): .* PowerShell: (.+)$/;
+
+/** The solutions and alternatives in which every step has a time and a command. */
+const TYPED_SOLUTIONS = DRILLS.flatMap(({ id }) => {
+  const drill = bundledDrill(id);
+  return drill.variants.flatMap((one, variant) =>
+    [one, ...(one.alternatives ?? [])]
+      .map(({ steps }, way) => ({ id, drill, variant, way, steps }))
+      .filter(({ steps }) => steps.length > 0 && steps.every((step) => TYPED_STEP.test(step))),
+  );
+});
+
+describe('the commands that a debrief shows', () => {
+  // An updating run is waited for second by second, which takes too long for the usual sample.
+  it.each(TYPED_SOLUTIONS.filter(({ id }) => IS_THOROUGH || id === 'empty-a-host'))(
+    'given $id, variant $variant, when those of solution $way are typed at their times, then the drill is passed',
+    async ({ drill, variant, way, steps }) => {
+      const { result, run, lab } = await openDrillShell(drill, variant);
+      // The app's prompt begins on the first host, where some names belong to other cmdlets.
+      await run(`Enter-PSSession ${drill.scenario.hosts[0].name}`);
+      for (const step of steps) {
+        const [, time, command] = TYPED_STEP.exec(step)!;
+        const [hours, minutes, seconds = 0] = time.split(':').map(Number);
+        const now = Number(await run('(Get-Date).TimeOfDay.TotalSeconds'));
+        await lab.advance(
+          Math.max(0, Math.round(hours * HOUR + minutes * MINUTE + (seconds - now) * SECOND)),
+        );
+        const { outcome, text } = await result(command);
+        expect(outcome, `${command}\n${text}`).toBe('succeeded');
+      }
+      for (const [question, answer] of drill.variants[variant].answers.entries())
+        await lab.send('POST /exercise', { body: { kind: 'answer', question, answer } });
+      expect(await verdictIn(lab)).toMatchObject(way === 0 ? { score: 100 } : { passed: true });
+    },
+  );
 });
 
 const EVERYTHING = [

@@ -2,12 +2,12 @@
 import type { DrillCard } from './drill.ts';
 
 export const DRILLS: readonly (DrillCard & { id: string })[] = [
-  { id: 'empty-a-host', title: 'Empty a host for repair', level: 1, takes: '5 minutes' },
+  { id: 'empty-a-host', title: 'Empty a host for repair', level: 1, takes: '3 minutes' },
   {
     id: 'restart-two-hosts',
     title: 'Restart two hosts',
     level: 1,
-    takes: '8 minutes, most of them in fast forward',
+    takes: '6 minutes, most of them in fast forward',
   },
   { id: 'sql-is-unreachable', title: 'Users cannot reach SQL Server', level: 2, takes: '5 minutes' },
   { id: 'the-file-server-froze', title: 'The file server froze for a moment', level: 2, takes: '5 minutes' },
@@ -35,5 +35,18 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
   { id: 'two-hosts-left', title: 'Two hosts left', level: 3, takes: '10 minutes' },
   { id: 'the-wrong-node-first', title: 'The wrong node first', level: 2, takes: '5 minutes' },
   { id: 'place-a-new-server', title: 'Place a new server', level: 1, takes: '5 minutes' },
-  { id: 'build-a-cluster', title: 'Build a cluster', level: 2, takes: '8 minutes' },
+  { id: 'build-a-cluster', title: 'Build a cluster', level: 2, takes: '6 minutes' },
+  { id: 'bring-a-host-back', title: 'Bring a host back', level: 1, takes: '3 minutes' },
+  {
+    id: 'patch-night',
+    title: 'Patch night on 2025',
+    level: 2,
+    takes: '6 minutes, most of them in fast forward',
+  },
+  {
+    id: 'patch-four-servers',
+    title: 'Patch four servers',
+    level: 2,
+    takes: '8 minutes, most of them in fast forward',
+  },
 ];

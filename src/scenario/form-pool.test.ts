@@ -54,7 +54,9 @@ describe('a new datacenter with Storage Spaces Direct', () => {
   );
 
   it('given four servers with four drives of 2 TB, then 8 TB as sold are usable in a three-way mirror', () => {
-    expect(capacityText(4, { ...usualPool(4), driveGB: 2_000 })).toMatch(/^7\.3.TB usable, .* 32 TB\./);
+    expect(capacityText(4, { ...usualPool(4), driveGB: 2_000 })).toMatch(
+      /^7\.3.TB usable, .* 32 TB, which Windows shows as 29\.1.TB\./,
+    );
   });
 
   it('given more disks than the pool holds, then the preview warns', () => {

@@ -48,5 +48,5 @@ export const poolCanLose = (hosts: number, { resiliency }: PoolValues): number =
 export const capacityText = (hosts: number, pool: PoolValues): string => {
   const raw = Math.round((hosts * pool.drives * pool.driveGB) / 100) / 10;
   const usable = formatMB(usableMB(pool.resiliency, hosts, pool));
-  return `${usable} usable, from drives that are sold as ${raw} TB. The rest holds copies and a reserve for repairs.`;
+  return `${usable} usable, from drives that are sold as ${raw} TB, which Windows shows as ${formatMB((hosts * pool.drives * pool.driveGB * 1e9) / 2 ** 20)}. The rest holds copies and a reserve for repairs.`;
 };

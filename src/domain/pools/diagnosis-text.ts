@@ -38,7 +38,7 @@ export const explainPool = ({ array, lun, why, away, behind }: PoolObstacle, wor
   const lacks = clauses(
     [
       away.length > 0 && `drives of ${namesOf(away, words)} ${verbsFor(2, words).is} out of use`,
-      behind.length > 0 && `${namesOf(behind, words)} ${verbsFor(behind.length, words).has} not caught up`,
+      behind.length > 0 && `the data on ${namesOf(behind, words)} ${is} not repaired yet`,
     ].filter((it) => it !== false),
   );
   return {

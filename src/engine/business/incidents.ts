@@ -1,5 +1,5 @@
 /** The incidents of a datacenter, and the one that headline, figures, cost, stage and report all tell. */
-import type { VmId } from '../../domain/ids.ts';
+import type { GroupId, VmId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import {
   groupOutages,
@@ -51,6 +51,16 @@ const longestSum = (outages: readonly AnyOutage[]): SimMs => {
   return longest;
 };
 
+/** Whether a group that was taken over came online only after a repair, as without its storage. */
+const waitedForRepair = ({ history }: World, group: GroupId, from: number, to: number): boolean => {
+  for (let id = from; id < to; id += 1) {
+    const { kind, ids } = factOf(history, id)!;
+    if (kind === 'faultHealed') return true;
+    if (kind === 'groupOnline' && ids.group === group) return false;
+  }
+  return false;
+};
+
 /**
  * Reads the wait from the events, because the settings may have changed since. It counts only if its end led to the failover:
  * without quorum, a shorter one would not have helped.
@@ -66,6 +76,7 @@ const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => 
     const [began, node] = [factOf(history, ended.cause), nodes[ended.ids.node!]];
     // On a host that only lost contact, the virtual machine may have run during the wait.
     const ms = began ? ended.at - Math.max(began.at, startOf(outage)) : 0;
+    if (waitedForRepair(world, group, id, outage.endedBy!)) return undefined;
     if (ms > 0 && node) return { host: node.host, ms };
   }
   return undefined;

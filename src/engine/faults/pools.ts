@@ -1,6 +1,7 @@
 /** R-1505 to R-1507, R-1514: the drives and the space of a pool. They only mark what is broken; the pool follows. */
 import { isTarget, faultValues, type Fault } from '../../domain/faults.ts';
 import type { CauseId, HostId } from '../../domain/ids.ts';
+import { OF_ARRAYS } from '../../domain/pools/faults-of-arrays.ts';
 import { freeMB } from '../../domain/pools/layouts.ts';
 import type { DriveOut, ReadPool } from '../../domain/pools/pool.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
@@ -80,20 +81,6 @@ export const poolFill: FaultRule<'poolFill'> = {
     ctx.edit('arrays', array).pool!.fillMB = 0;
   },
 };
-
-/** Faults of arrays, and of the paths to them, that have no counterpart in a pool. */
-const OF_ARRAYS: ReadonlySet<Fault['kind']> = new Set([
-  'storagePathLoss',
-  'hostStorageLoss',
-  'lunPathLoss',
-  'lunLost',
-  'arrayDown',
-  'controllerFailover',
-  'diskFailure',
-  'secondDiskFailure',
-  'prUnsupported',
-  'reservationStolen',
-] as const);
 
 export const checkPoolFault = (world: ReadWorld, fault: Fault): Refusal | null => {
   if (!OF_ARRAYS.has(fault.kind)) return null;

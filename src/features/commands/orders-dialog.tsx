@@ -18,6 +18,7 @@ import { START } from './search/result-list.tsx';
 import { SearchExample, SearchStep, type SearchState } from './search/search-step.tsx';
 import { shownAt } from './search/shown-at.ts';
 import { SubjectStep } from './search/subject-step.tsx';
+import { fittingFaults, isPool } from './fitting-faults.ts';
 import { keyOf, type Settings } from './start-values.ts';
 import { stepAgain, stepFor, type ForecastRequest, type Step } from './steps.ts';
 import './commands.css';
@@ -51,11 +52,16 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Or
   // Both are taken when the dialog opens, so that nothing changes while the user is choosing.
   const [entries] = useState(() =>
     faultsOnly
-      ? faultEntries(forms)
-      : allEntries(tables, forms, actions).filter((entry) => !veiled || !isAboutFaults(entry)),
+      ? faultEntries(fittingFaults(tables, on, forms))
+      : allEntries(tables, fittingFaults(tables, null, forms), actions).filter(
+          (entry) => !veiled || !isAboutFaults(entry),
+        ),
   );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : aroundThing(tables, on)));
-  const [state, onState] = useState<SearchState>({ ...START, onlyRelated: on !== null });
+  const [state, onState] = useState<SearchState>({
+    ...START,
+    onlyRelated: on !== null && !(faultsOnly && isPool(tables, on)),
+  });
   const [step, setStep] = useState<Step | null>(() => {
     if (again) return stepAgain(forms, again.name, again.fields);
     const form = forms.find(({ id }) => id === command);

@@ -77,6 +77,7 @@ const BY_REASON: Partial<Record<string, Kind[]>> = {
   idle: ['autoStart'],
   savedState: ['sameProcessors'],
   site: ['newestVersion'],
+  pool: ['oneMoreNode'],
 };
 
 /** The spare for the part that fails. */

@@ -43,7 +43,9 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
     );
   }
   const obstacle = storageObstacle(world, vm, host);
+  const isForGood = obstacle?.kind === 'pool' && obstacle.why === 'dataLost';
   return (
-    ofClosedVolume(world, vm) ?? (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, offAt })
+    ofClosedVolume(world, vm) ??
+    (obstacle && { kind: 'obstacle', obstacle, hosts: [host], others: 0, ...(!isForGood && { offAt }) })
   );
 };

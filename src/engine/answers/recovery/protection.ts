@@ -36,6 +36,8 @@ class Protector {
   readonly #from: SimMs;
   readonly #hopeless: ReadonlySet<string>;
   #seen = -1;
+  /** When the repairs of pools end, which can take hours and need nobody. */
+  #repairedAt = 0;
 
   constructor(world: World, plan: RecoveryPlan, from: SimMs, hopeless: ReadonlySet<string>) {
     const suspects = suspectsIn(world);
@@ -70,9 +72,13 @@ class Protector {
     return true;
   }
 
-  get #endsAt(): SimMs {
+  get #actedAt(): SimMs {
     const { steps, backAt } = this.#plan;
-    const acted = Math.max(backAt, this.#from, steps.at(-1)?.at ?? 0, this.added.at(-1)?.step.at ?? 0);
+    return Math.max(backAt, this.#from, steps.at(-1)?.at ?? 0, this.added.at(-1)?.step.at ?? 0);
+  }
+
+  get #endsAt(): SimMs {
+    const acted = Math.max(this.#actedAt, this.#repairedAt);
     const ended = [...this.endedAt.values()].reduce(
       (last, at) => (at < Infinity ? Math.max(last, at) : last),
       acted,
@@ -89,6 +95,10 @@ class Protector {
     for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, world.now);
     this.warnings = warningsAmong(world, this.#suspects, troubledClusters(world));
     for (const topic of this.warnings.flatMap(topicsOf)) this.endedAt.set(topic, Infinity);
+    // A host that keeps failing would make the wait endless.
+    if (world.now > this.#actedAt + PATIENCE_MS) return;
+    for (const it of this.warnings)
+      if (it.kind === 'pool') this.#repairedAt = Math.max(this.#repairedAt, it.until ?? 0);
   }
 
   /** Takes the next step for a warning, and returns whether there was one. */

@@ -38,7 +38,8 @@ const follow = (ctx: Ctx, array: ArrayId): void => {
   const living = volumesIn(ctx.world, array).flatMap(({ id, inPool }) =>
     inPool!.state === 'lost' ? [] : { id, ...inPool! },
   );
-  it.pool.spare = spareOf(it.pool, living);
+  // Nothing is left to keep once all volumes are lost.
+  it.pool.spare = living.length === 0 && record.luns.length > 0 ? 0 : spareOf(it.pool, living);
   it.pool.healthyAt = healthyAt(it.pool);
   record.disks = sumOf(it.pool.servers, drivesInUse);
   record.capacityMB = roomForMB({ ...it.pool, fillMB: 0 }, []);

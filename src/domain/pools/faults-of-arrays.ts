@@ -1,0 +1,15 @@
+import type { Fault } from '../faults.ts';
+
+/** Faults of arrays, and of the paths to them, that have no counterpart in a pool. */
+export const OF_ARRAYS: ReadonlySet<Fault['kind']> = new Set([
+  'storagePathLoss',
+  'hostStorageLoss',
+  'lunPathLoss',
+  'lunLost',
+  'arrayDown',
+  'controllerFailover',
+  'diskFailure',
+  'secondDiskFailure',
+  'prUnsupported',
+  'reservationStolen',
+] as const);

@@ -67,10 +67,11 @@ it('given a lesson, then its length is that of reading 150 words a minute, and a
 const path = pathThrough(ITEMS);
 
 it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
-  expect(path.slice(0, 15).map(keyOf)).toEqual([
+  expect(path.slice(0, 16).map(keyOf)).toEqual([
     'what-a-cluster-is',
     'story-a-dead-node',
     'what-a-failover-costs',
+    'bring-a-host-back',
     'story-quick-migration',
     'quick-and-live-migration',
     'maintenance-and-patching',

@@ -16,7 +16,7 @@ const GROUPS = {
       question: ['failover-time', 'four-minutes'],
       lesson: ['what-a-cluster-is', 'what-a-failover-costs'],
       sample: ['reference', 'three-demonstrations'],
-      drill: ['four-minutes-too-long'],
+      drill: ['bring-a-host-back', 'four-minutes-too-long'],
     },
     {
       id: 'moving',
@@ -32,7 +32,7 @@ const GROUPS = {
       title: 'How do I patch without downtime?',
       story: ['a-whole-cluster-in-an-afternoon'],
       lesson: ['drain-and-update'],
-      drill: ['restart-two-hosts'],
+      drill: ['restart-two-hosts', 'patch-night'],
     },
     {
       id: 'building',
@@ -104,6 +104,7 @@ const GROUPS = {
       story: ['one-restart-too-early'],
       lesson: ['storage-spaces-direct'],
       sample: ['hyperconverged'],
+      drill: ['patch-four-servers'],
     },
     {
       id: 'vmware',

@@ -13,62 +13,91 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key);
   };
+  const see = async () => {
+    // The lesson keeps playing, and on a busy computer its result comes before the click.
+    await panel.getByRole('button', { name: 'Skip to the result' }).or(heading('See')).click();
+    await heading('See').waitFor();
+  };
   await lab.pauseVm('VM-WEB01');
   await lab.pause();
   const before = await lab.hash();
 
-  await test.step('the keys alone play the first story, whose end leads back to Learn', async () => {
+  await test.step('the keys alone begin the first lesson, and a command does the step that only looks', async () => {
+    const first = page.getByRole('complementary', { name: 'What a cluster is' });
     await page.getByRole('button', { name: 'Learn' }).press('Enter');
-    await expect(learn.getByRole('button', { name: 'Watch the story' })).toBeFocused();
+    await expect(learn.getByRole('button', { name: 'Start the lesson' })).toBeFocused();
     await press('Enter');
+    await expect(first.getByRole('heading', { name: 'Think first' })).toBeFocused();
+    await press('Tab', 'Tab', 'Enter');
+    await expect(first.getByRole('heading', { name: 'Do', exact: true })).toBeFocused();
+    await press('Alt+p');
+    await page.getByRole('textbox', { name: 'Command' }).fill('get-clusternode');
+    await press('Enter');
+    await first.getByRole('heading', { name: 'See' }).waitFor();
+    await press('Alt+p');
+    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+    await first.waitFor({ state: 'hidden' });
+  });
+
+  await test.step('the end of a story leads back to Learn, where the next lesson begins', async () => {
+    await page.getByRole('button', { name: 'Learn' }).press('Enter');
+    await learn.getByRole('button', { name: 'Watch the story' }).press('Enter');
     const stage = new Stage(page);
     await expect(stage.sentence).toContainText('Four servers run');
     for (let beat = 0; beat < 5; beat += 1) await stage.skip();
     await learn.getByRole('button', { name: 'Watch the story again' }).waitFor();
-  });
-
-  await test.step('the keys alone begin the lesson and answer its first question', async () => {
-    await expect(learn.getByRole('button', { name: 'Start the lesson' })).toBeFocused();
-    await press('Enter');
-    await expect(heading('Think first')).toBeFocused();
-    await press('Tab', 'Tab', 'Enter');
-    await expect(heading('Do')).toBeFocused();
+    await beginItem(page, 'What a failover costs');
+    await panel.getByRole('button', { name: 'About 10 seconds.' }).click();
+    await heading('Do').waitFor();
   });
 
   await test.step('the wrong node leaves the step open, and it can be started again', async () => {
     await lab.killNode('HVNODE04');
+    await expect(panel).toContainText('You chose “Node power loss: HVNODE04”');
     const again = panel.getByRole('button', { name: /start this step again/i });
     await again.click();
     await again.waitFor({ state: 'hidden' });
     await expect(lab.healthyHosts).toHaveCount(4);
   });
 
-  await test.step('the right node ends it, and a reload loses nothing', async () => {
-    await lab.killNode('HVNODE02');
-    // The lesson keeps playing, and on a busy computer its result comes before the click.
-    await panel.getByRole('button', { name: 'Skip to the result' }).or(heading('See')).click();
-    await heading('See').waitFor();
+  await test.step('the command at the prompt ends it, and a reload loses nothing', async () => {
+    await panel.getByRole('button', { name: 'Put into the prompt' }).click();
+    await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
+    await press('Enter');
+    await see();
     await lab.pause();
     await page.reload();
-    await expect(panel).toContainText(/VM-SQL01 is available again after 1\smin\s3\d\ss/);
-    await expect(panel.getByRole('definition')).toHaveText([
-      'About 10 seconds.',
-      'About a minute and a half.',
-    ]);
+    await expect(panel).toContainText(/VM-SQL01 is available again after 5\smin\s1\d\ss/);
+    await expect(panel.getByRole('definition')).toHaveText(['About 10 seconds.', 'About five minutes.']);
+  });
+
+  await test.step('the next step is done in the console, and 2008 is played beside it', async () => {
+    await panel.getByRole('button', { name: 'Next step' }).click();
+    await heading('Do').waitFor();
+    await lab.find('heartbeat settings HVCLUSTER01');
+    await page.getByLabel('Resiliency period').fill('30');
+    await press('Enter');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await lab.killNode('HVNODE04');
+    await see();
+    await panel.getByRole('button', { name: 'And on Windows Server 2008?' }).click();
+    await expect(panel).toContainText(/VM-SQL01 is back after 1\smin/);
   });
 
   await test.step('a wrong answer gets its feedback, and the right one completes the lesson', async () => {
     await panel.getByRole('button', { name: 'Next: why?' }).click();
     await panel.getByRole('button', { name: 'Next: one question' }).click();
-    await panel.getByRole('button', { name: 'A fifth node' }).click();
-    await expect(panel).toContainText('each machine still has to boot');
-    await panel.getByRole('button', { name: /boots faster/ }).click();
+    await panel.getByRole('button', { name: 'Machines would no longer fail over' }).click();
+    await expect(panel).toContainText('as soon as the loss is noticed');
+    await panel.getByRole('button', { name: /^A short network outage/ }).click();
     await heading('Lesson completed').waitFor();
   });
 
   await test.step('leaving the next lesson brings the datacenter back', async () => {
     await panel.getByRole('button', { name: 'Continue in Learn' }).click();
-    await learn.getByRole('heading', { name: 'How do I move a running machine?' }).waitFor();
+    await expect(learn.getByRole('listitem').filter({ hasText: 'What a failover costs' })).toContainText(
+      'Completed',
+    );
     await beginItem(page, 'Quick migration and live migration');
     await page.getByRole('complementary', { name: /^Quick migration/ }).waitFor();
     await page.getByRole('button', { name: 'Leave the lesson' }).click();
@@ -89,7 +118,7 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
       await chooser.setFiles(file);
     };
     await page.getByRole('button', { name: 'Learn' }).click();
-    const standing = learn.getByRole('button', { name: /host dies\? 2\sof\s3/ });
+    const standing = learn.getByRole('button', { name: /host dies\? 1\sof\s3/ });
     await standing.waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), choose(/^Save/)]);
     await choose(/^Reset/);

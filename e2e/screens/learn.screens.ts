@@ -22,7 +22,9 @@ const quorumLesson =
     await click(/^Both continue/);
     await lookAt('Do', 'do');
     await click('Do it for me');
-    await click('What if they had continued?');
+    await click('Skip to the result');
+    await click('And on Windows Server 2008?');
+    await click('What if both had continued?');
     await panel.getByRole('figure').waitFor();
     await lookAt('See', 'see');
     await click(/^Next/);
@@ -31,7 +33,7 @@ const quorumLesson =
     await click('Both rooms stop.');
     await panel.getByText('Not right.').waitFor();
     await click(/^Room A continues/);
-    await lookAt('Lesson completed', 'check');
+    await lookAt('Lesson watched', 'check');
     await click('Continue in Learn');
     await chooseTopic(page, 'need a witness');
     await look(`${prefix}-progress`);

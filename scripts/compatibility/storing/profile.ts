@@ -16,9 +16,17 @@ const completeFirstLesson = async (lab: Lab): Promise<void> => {
   await press(page, 'Learn');
   await beginItem(page, 'What a failover costs');
   await panel.getByRole('button', { name: 'About 10 seconds.' }).click();
-  await lab.killNode('HVNODE02');
-  await panel.getByRole('button', { name: 'Skip to the result' }).click();
-  for (const name of ['Next: why?', 'Next: one question', /boots faster/, 'Leave the lesson'])
+  for (const next of ['Next step', 'Next: why?']) {
+    await panel.getByRole('button', { name: 'Put into the prompt' }).click();
+    await page.getByRole('textbox', { name: 'Command' }).filter({ hasText: 'Start-LabFault' }).press('Enter');
+    for (const name of ['Skip to the result', next]) await panel.getByRole('button', { name }).click();
+  }
+  for (const name of [
+    'Close PowerShell',
+    'Next: one question',
+    /^A short network outage/,
+    'Leave the lesson',
+  ])
     await page.getByRole('button', { name }).click();
   await panel.waitFor({ state: 'hidden' });
 };

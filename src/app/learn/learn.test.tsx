@@ -75,6 +75,7 @@ it('given commands of a learner who completed nothing, when progress is reset, t
 
 it('given a browser that stores nothing, then Learn says so, and progress lasts as long as the page', async () => {
   vi.stubGlobal('localStorage', undefined);
+  recordLesson('what-a-cluster-is');
   recordLesson('what-a-failover-costs');
   show();
   expect((await screen.findByRole('alert')).textContent).toContain('your progress is lost when you close it');
@@ -95,7 +96,8 @@ it('given an address with an unknown lesson, then Learn says so and begins nothi
   expect(begin).not.toHaveBeenCalled();
 });
 
-it('given the first story is watched, then the lesson of its topic has the only blue button, and Enter begins it', async () => {
+it('given the first lesson and story are done, then the next lesson has the only blue button, and Enter begins it', async () => {
+  recordLesson('what-a-cluster-is');
   recordWatched('story', 'a-dead-node');
   const begin = show();
   await waitFor(() => expect(blue()).toEqual([document.activeElement]));
@@ -103,6 +105,14 @@ it('given the first story is watched, then the lesson of its topic has the only 
   screen.getByRole('button', { name: 'Watch the story again' });
   fireEvent.click(blue()[0]);
   await waitFor(() => expect(begin.mock.calls[0][0].id).toBe('what-a-failover-costs'));
+});
+
+it('given a lesson that was only watched, then Learn says so, and proposes it until it is done', async () => {
+  recordLesson('what-a-cluster-is', true);
+  show();
+  const part = await screen.findByRole('region', { name: 'Try' });
+  expect(part.textContent).toMatch(/^TryWhat a cluster is .*Watched, not yet doneStart the lesson/);
+  expect(part.contains(blue()[0])).toBe(true);
 });
 
 it('given the first lesson of a topic is completed, then the second one takes its button', async () => {

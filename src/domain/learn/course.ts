@@ -1,6 +1,6 @@
 /** The lessons. An address such as `#/learn/3` names one by its position here, so a new one is appended. */
 export const COURSE = [
-  { id: 'what-a-failover-costs', title: 'What a failover costs', minutes: 4 },
+  { id: 'what-a-failover-costs', title: 'What a failover costs', minutes: 5 },
   { id: 'quick-and-live-migration', title: 'Quick migration and live migration', minutes: 5 },
   { id: 'why-quorum', title: 'Why a cluster needs quorum', minutes: 4 },
   { id: 'the-witness', title: 'The witness', minutes: 5 },

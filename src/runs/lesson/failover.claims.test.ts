@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import type { LessonOrder } from '../../domain/learn/lesson.ts';
 import { kill } from '../../domain/learn/lessons/how-to.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { always, checkClaims, here, on, shown, told } from './testing/claims.ts';
@@ -197,6 +198,16 @@ checkClaims('guest-clusters', [
   ),
   told(
     'advice',
-    'Use a guest cluster for an application that supports one. Before you work on the host of the active node, move the application.',
+    'Use a guest cluster for an application that supports one. Before you work on the host of the active node, choose Fail over application.',
   ),
+  always('Such a planned move is quicker than a failure.', (begin) => {
+    const outageAfter = (order: LessonOrder) => {
+      const { world } = begin().act(order).wait(LATER).sees(partnerHasIt).run.engine;
+      const [{ from, to }] = Object.values(world.guestClusters)[0].pastOutages;
+      return to! - from;
+    };
+    expect(outageAfter({ do: 'failOverApplication', guestCluster: 'SQLCLUSTER01' })).toBeLessThan(
+      outageAfter(kill('HVNODE01')),
+    );
+  }),
 ]);

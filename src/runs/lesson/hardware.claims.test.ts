@@ -7,7 +7,7 @@ import { ALL_AVAILABLE, DOWN, fault, LATER, NOBODY_NOTICED, UP, withNode } from 
 
 const GB = 1_024;
 
-/** Puts VM-SQL01 and VM-WEB01 on one ordinary LUN. */
+/** Puts the virtual machines of HVNODE02 on one ordinary LUN. */
 const onOneLun: Change = ({ arrays, vms }) => {
   arrays![0].luns.push({ name: 'Both', sizeMB: 1_024 * GB });
   for (const vm of vms!) if (vm.on === 'HVNODE02') vm.luns = ['Both'];
@@ -124,11 +124,10 @@ checkClaims('two-of-everything', [
         .wait(LATER)
         .sees({ vm: 'VM-SQL01', available: true, on: 'HVNODE02', lostMemory: 0 }),
   ),
-  on(
-    ['2008'],
-    'In Windows Server 2008, which has no shared volumes, its machines restart on other nodes.',
+  always(
+    'A machine on an ordinary LUN, as all are in Windows Server 2008, restarts on another node.',
     (begin) =>
-      begin()
+      begin(onOneLun)
         .act(lastPath)
         .wait(LATER)
         .sees({ vm: 'VM-SQL01', available: true, lostMemory: 1 }, { host: 'HVNODE02', machines: 0 }),

@@ -6,7 +6,16 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { playHalf } from './follow.ts';
 import { always, checkClaims, here, on, shown, told } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';
-import { ALL_AVAILABLE, DOWN, fault, LATER, NOBODY_NOTICED, UP, withNode } from './testing/moves.ts';
+import {
+  ALL_AVAILABLE,
+  DOWN,
+  fault,
+  LATER,
+  NOBODY_NOTICED,
+  UP,
+  withNode,
+  withoutWitness,
+} from './testing/moves.ts';
 
 const split = (...hosts: string[]) => fault('split', { hosts });
 const votes = (count: number, spareVotes: number) => ({ ...UP, votes: count, spareVotes });
@@ -182,6 +191,20 @@ checkClaims('votes-that-adapt', [
       inTurn(inTurn(begin().sees(votes(5, 2)), 'HVNODE04').sees(votes(3, 1)), 'HVNODE03').sees(votes(3, 1)),
   ),
   told('definition', 'This is dynamic quorum.'),
+  on(
+    ['2012R2', '2025'],
+    'Since 2012 R2, a node that is shut down passes its vote on. After you shut down all nodes in turn, start the last one first.',
+    (begin) => {
+      const start = (host: string) => {
+        const learner = begin(withoutWitness, THREE);
+        for (const next of ['HVNODE03', 'HVNODE02', 'HVNODE01'])
+          learner.sees(UP).act({ do: 'shutDownHost', host: next }).wait(LATER);
+        return learner.act({ do: 'startHost', host }).wait(LATER);
+      };
+      start('HVNODE03').sees(DOWN);
+      start('HVNODE01').sees(UP);
+    },
+  ),
   on(
     ['2025'],
     'It is safe because only a majority of the old votes can change them. For the same reason, even Windows Server 2025 stops when most votes are lost at once: no majority is left to count again.',

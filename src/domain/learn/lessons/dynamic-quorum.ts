@@ -63,6 +63,8 @@ ${howToKill('HVNODE04')}`,
 
 It is safe because only a majority of the old votes can change them. For the same reason, even Windows Server 2025 stops when most votes are lost at once: no majority is left to count again.
 
+Since 2012 R2, a node that is shut down passes its vote on. After you shut down all nodes in turn, start the last one first.
+
 In *Hosts*, the cluster shows the *Assigned Vote* and the *Current Vote* of each node.`,
   check: {
     question:

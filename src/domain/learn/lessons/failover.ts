@@ -35,7 +35,7 @@ ${howToKill('HVNODE02')}`,
     {
       task: `Shorten the wait, and try again with HVNODE04.
 
-- Choose *Search*, type *heartbeat settings*, and press Enter.
+- Choose *Search*, type *heartbeat settings HVCLUSTER01*, and press Enter.
 - Set *Resiliency period* to 30 seconds, and confirm.
 ${howToKill('HVNODE04')}`,
       command: `(Get-Cluster).ResiliencyDefaultPeriod = 30\n${killCommand('HVNODE04')}`,
@@ -205,7 +205,7 @@ ${howToKill('HVNODE01')}`,
 - *A guest hangs.* The partner takes over. Since Windows Server 2012 R2, the hosts also restart the guest after a minute. In 2008, they do nothing.
 - *The application crashes.* By default, the hosts do nothing. The guest cluster restarts it.
 
-Use a guest cluster for an application that supports one. Keep the two virtual machines on different hosts, or one failure takes both. Before you work on the host of the active node, move the application.`,
+Use a guest cluster for an application that supports one. Keep the two virtual machines on different hosts, or one failure takes both. Before you work on the host of the active node, choose *Fail over application*. Such a planned move is quicker than a failure.`,
   check: {
     question:
       'SQL Server crashes in a virtual machine, while Windows in it keeps running. With the default settings, which cluster helps?',

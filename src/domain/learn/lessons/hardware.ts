@@ -129,7 +129,7 @@ export const twoOfEverything: Lesson = {
   ],
   why: `A node counts as lost after 20 missed heartbeats in a row, or 5 in Windows Server 2008. But they must be missing on *every* network that the cluster may use, so give it at least two. Storage has its own networks or cables, and *Multipath I/O* switches from a broken path to a good one.
 
-The danger begins afterward: users notice nothing, and the reserve is gone. If a host loses its last storage path, it reaches a shared volume through another node, over the cluster network. In Windows Server 2008, which has no shared volumes, its machines restart on other nodes.
+The danger begins afterward: users notice nothing, and the reserve is gone. If a host loses its last storage path, it reaches a shared volume through another node, over the cluster network. A machine on an ordinary LUN, as all are in Windows Server 2008, restarts on another node.
 
 So repair the first failure, even though nothing is down.`,
   check: {

@@ -27,7 +27,13 @@ export function Command({ text }: { text: string }) {
   return (
     <section className="lesson-command" aria-label="In PowerShell">
       <strong>In PowerShell</strong>
-      <pre ref={pre}>{text}</pre>
+      <pre ref={pre}>
+        {text.split('\n').map((line, row) => (
+          <code key={row}>
+            {line.split(/( )/).map((word, at) => (word === ' ' ? word : <span key={at}>{word}</span>))}
+          </code>
+        ))}
+      </pre>
       {own && <small className="ui-muted">{own} exists only in this lab. Windows has no such command.</small>}
       <div>
         <Button onClick={() => offer(text, { runs: false })}>Put into the prompt</Button>

@@ -33,6 +33,7 @@ const layers: Record<string, Layer> = {
     folders: ['runs/story', 'runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
     packages: [],
   },
+  'runs/practice': { folders: ['runs/lesson', 'engine', 'scenario', 'domain'], packages: [] },
   'runs/trainer': {
     folders: [
       'threads',
@@ -138,6 +139,7 @@ const layers: Record<string, Layer> = {
       'shell',
       'runs/what-if',
       'runs/lesson',
+      'runs/practice',
       'worker',
       'link',
       'api',

@@ -12,12 +12,12 @@ import { findRemedy } from '../runs/weak-points/remedy.ts';
 import { surveyOf } from '../runs/weak-points/survey.ts';
 import { poolScenario } from './pool-files.ts';
 
-/** A minute passes after each fault. Rebuilding one drive takes an hour. */
+/** Two minutes pass after each fault. Rebuilding one drive takes an hour. */
 const after = (...faults: Fault[]) => {
   const engine = createEngine(poolScenario({ servers: 4, volumes: [{ gb: 9_600 }] }));
   for (const fault of faults) {
     inject(engine, fault);
-    engine.runUntil(engine.world.now + MINUTE);
+    engine.runUntil(engine.world.now + 2 * MINUTE);
   }
   return { ...toldDiagnosis(engine.world), pool: engine.world.arrays['array:1'].pool! };
 };
@@ -26,9 +26,7 @@ const drive = (host: number): Fault => ({ kind: 'driveFailure', host: `host:${ho
 const power = (host: number): Fault => ({ kind: 'nodePowerLoss', host: `host:${host}` });
 
 it('given a repair of an hour, then the plan waits for it', () => {
-  expect(after(drive(1)).plan.outlook).toMatch(
-    /Protection will be .*restored automatically within (59 min|1 h)/,
-  );
+  expect(after(drive(1)).plan.outlook).toMatch(/Protection will be .*restored automatically within 5\d min/);
 });
 
 it('given a pool without quorum and a long repair, then the plan does not deny what it mends', () => {

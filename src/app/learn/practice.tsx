@@ -1,12 +1,12 @@
 /** The open case of the quorum practice, with the means to play it and to begin the next. */
 import { useQuery } from '@tanstack/react-query';
 import { use, useEffect, useEffectEvent, useMemo } from 'react';
-import { levelAfter, PRACTICE_ID, type CaseKey } from '../../domain/learn/practice.ts';
+import { levelAfter, PRACTICE_ID, type CaseKey, type DrawnCase } from '../../domain/learn/practice.ts';
 import type { Leg } from '../../domain/runs/leg.ts';
 import { SECOND } from '../../domain/units.ts';
 import { PracticePanel } from '../../features/learn/practice/practice-panel.tsx';
 import { timeOfStep } from '../../runs/practice/case-file.ts';
-import { drawCase, type DrawnCase } from '../../runs/practice/draw-case.ts';
+import { drawCase } from '../../runs/practice/draw-case.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 import { valueOf } from '../datacenters/my-datacenters.ts';

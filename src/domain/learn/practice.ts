@@ -26,6 +26,9 @@ export type PlayedCase = {
   steps: { at: SimMs; hosts: string[]; events: { at: SimMs; text: string }[]; runs: boolean }[];
 };
 
+/** `shown` is played in the console. `otherwise` hits other nodes, and is given if it ends differently. */
+export type DrawnCase = Case & { outcome: Outcome; shown: PlayedCase; otherwise: PlayedCase | null };
+
 export const idOfCase = ({ level, number }: CaseKey): string => `${PRACTICE_ID}-${level}-${number}`;
 
 /** Returns null for the id of any other lesson. */

@@ -1,13 +1,10 @@
 /** Draws the case of a level and a number, and finds its answer by playing it. */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
-import type { Case, CaseKey, CaseStep, Outcome, PlayedCase, Witness } from '../../domain/learn/practice.ts';
+import type { Case, CaseKey, CaseStep, DrawnCase, Outcome, Witness } from '../../domain/learn/practice.ts';
 import { can } from '../../domain/versions.ts';
 import { keyed } from '../../engine/kernel/random.ts';
 import { victimsOf } from './case-file.ts';
 import { playCase } from './play-case.ts';
-
-/** `shown` is played in the console. `otherwise` hits other nodes, and is given if it ends differently. */
-export type DrawnCase = Case & { outcome: Outcome; shown: PlayedCase; otherwise: PlayedCase | null };
 
 type Pick = <T>(things: readonly T[]) => T;
 type Level = { nodes: number[]; steps: number; kinds: CaseStep['kind'][]; versions: ClusterOs[] };

@@ -4,10 +4,10 @@ import {
   OUTCOMES,
   PRACTICE_TITLE,
   type Case,
+  type DrawnCase,
   type PlayedCase,
 } from '../../../domain/learn/practice.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import type { DrawnCase } from '../../../runs/practice/draw-case.ts';
 import { Button } from '../../../ui/button.tsx';
 import { StatusBadge } from '../../../ui/status-badge.tsx';
 import { revealed, Stage } from '../lesson/stage.tsx';

@@ -18,24 +18,26 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
     await button('Start').click({ trial: true });
   });
 
-  await test.step('answers, a hint and a repair are given by keyboard', async () => {
+  await test.step('answers, a hint and a ping are given by keyboard', async () => {
     await button('Start').press('Enter');
     await expect(panel.getByRole('group', { name: 'Task' })).toBeFocused();
     await lab.pause();
     await cause.press('Space');
-    await panel.getByRole('radio', { name: 'To the cluster, VM-SQL01 is healthy.' }).press('Space');
+    await panel.getByRole('radio', { name: 'Its resources in the cluster have not failed.' }).press('Space');
     await button('Show hint 1 of 3 (−10 points)').press('Enter');
-    await button(/^Request Start the SQL Server service/).press('Enter');
-    await expect(panel.getByText('1:00 left')).toBeVisible();
+    await panel.getByRole('combobox', { name: 'Evidence' }).selectOption('ping');
+    await panel.getByRole('combobox', { name: 'Ping' }).selectOption('VM-SQL01');
+    await button('Request evidence').press('Enter');
+    await expect(panel.getByText('0:10 left')).toBeVisible();
   });
 
-  await test.step('a reload keeps them, and the repair ends in time', async () => {
+  await test.step('a reload keeps them, and the ping is answered in time', async () => {
     await page.reload();
     await expect(cause).toBeChecked();
     await expect(panel).toContainText('Compare VM-SQL01 with VM-WEB01');
     await expect(panel.getByRole('definition').last()).toHaveText('90 of 100');
-    await lab.advance(60_000);
-    await expect(panel.getByRole('status')).toContainText('nothing was wrong there');
+    await lab.advance(10_000);
+    await expect(panel.getByRole('status')).toContainText('No reply from VM-SQL01.');
   });
 
   await test.step('the goal follows an action in the console', async () => {

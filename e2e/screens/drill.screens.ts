@@ -34,3 +34,18 @@ for (const [name, size] of [
     await panel.getByText('The solution has ended.').waitFor();
     await look(`${name}-solution`);
   });
+
+for (const [name, size] of [
+  ['drill-evidence', WINDOWS.small],
+  ['phone-drill-evidence', PHONE],
+] as const)
+  tour(`drill: ${name}`, async ({ page, lab, look }) => {
+    const panel = await openDrill(page, 'Site A is silent');
+    await page.setViewportSize(size);
+    await panel.getByRole('button', { name: 'Start', exact: true }).click();
+    await panel.getByRole('combobox', { name: 'Evidence' }).selectOption('call');
+    await panel.getByRole('button', { name: 'Request evidence' }).click();
+    await lab.advance(300_000);
+    await panel.getByRole('button', { name: 'Evidence', exact: true }).click();
+    await look(name);
+  });

@@ -21,10 +21,9 @@ for (const [name, size] of [
     await panel.getByRole('group', { name: 'Task' }).waitFor();
     await lab.advance(60_000);
     await look(`${name}-running`);
-    await panel
-      .getByRole('button', { name: /^Request Replace the adapter/ })
-      .first()
-      .click();
+    await panel.getByRole('combobox', { name: 'Repair', exact: true }).selectOption('nicFailure');
+    await panel.getByRole('combobox', { name: /^Replace the adapters/ }).selectOption({ index: 1 });
+    await press('Request repair');
     await look(`${name}-repairs`);
     await finishDrill(panel);
     await look(`${name}-debrief`);

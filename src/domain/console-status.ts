@@ -22,6 +22,12 @@ export type HostStatus =
 /** A drill marks the power of a host that is off as unknown: from the console, such a host only does not respond. */
 export const isUnknown = (power: Host['power']): boolean => 'unknown' in power;
 
+/** Whether a drill's console hears nothing from any host of a site. */
+export const isSiteSilent = (hosts: Iterable<Host>, site: Host['site']): boolean => {
+  const here = [...hosts].filter((host) => host.site === site);
+  return here.length > 0 && here.every(({ power }) => isUnknown(power));
+};
+
 /** Completes "HVNODE01 is". */
 export const powerWord = (power: Host['power']) => (isUnknown(power) ? 'not responding' : power.kind);
 

@@ -239,5 +239,16 @@ const usualHeadline = (
   );
 };
 
+/** A learner who is cut off is told first what is known, and then what the console makes of it. */
+const fromSeat = (headline: Headline, { exercise }: DatacenterState): Headline => {
+  const seat = exercise?.kind === 'drill' ? exercise.seat : null;
+  if (!seat?.isCutOff || headline.tone !== 'error') return headline;
+  return {
+    ...headline,
+    sentence: `No response from ${seat.other}.`,
+    detail: `Seen from ${seat.name}: ${headline.sentence}`,
+  };
+};
+
 export const headlineOf: typeof usualHeadline = (state, outage, problems) =>
-  withFailover(usualHeadline(state, outage, problems), state);
+  fromSeat(withFailover(usualHeadline(state, outage, problems), state), state);

@@ -18,7 +18,7 @@ import { NotSimulated } from '../shell/language/errors.ts';
 
 const BASE = new URL('http://failover-lab.invalid/');
 
-const linkTo = (engine: Engine): Pick<Link, 'ask' | 'send'> => {
+const linkTo = (engine: Engine): Pick<Link, 'ask' | 'send' | 'timeline'> => {
   const { world } = engine;
   const transport = { mode: 'paused', speed: 1, reached: 0 };
   const started = new Map<JobId, Answer<'jobAction'>>();
@@ -31,6 +31,8 @@ const linkTo = (engine: Engine): Pick<Link, 'ask' | 'send'> => {
   return {
     // Name and answer belong together, which the compiler cannot follow.
     ask: async (name, args) => ({ ok: true, value: valueOf(name, args) as never }),
+    // Cmdlets ask only whether a drill is open.
+    timeline: async () => ({ ok: true, value: { exercise: null } as never }),
     send: async (name, args) => {
       const reply = engine.order(name, args);
       const { job } = (reply.ok ? reply.value : {}) as { job?: JobId };

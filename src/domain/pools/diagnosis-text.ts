@@ -55,14 +55,17 @@ export const explainPool = ({ array, lun, why, away, behind }: PoolObstacle, wor
 export const poolLine = (it: Extract<PoolFinding, { kind: 'pool' }>, words: Words) => {
   const [pool, hosts, volumes] = [[it.array], it.hosts, it.volumes].map((ids) => namesOf(ids, words));
   const [h, v] = [it.hosts.length, it.volumes.length].map((count) => verbsFor(count, {}).is);
-  const left = formatDuration(Math.max(0, (it.until ?? 0) - words.now));
+  const advice =
+    it.until === null
+      ? ''
+      : `: do not restart another server for ${formatDuration(Math.max(0, it.until - words.now))}`;
   const lines: Record<typeof it.why, [name: string, text: string]> = {
     noQuorum: [pool, 'has no quorum: its volumes are offline'],
     detached: [volumes, `${v} offline: too few copies are current`],
     suspended: [pool, `cannot repair the data of ${hosts}: the pool has no free space`],
     degraded: [volumes, `${v} degraded: copies on ${hosts} are missing`],
-    stale: [hosts, `${h} back, but with stale data: do not restart another server for ${left}`],
-    rebuilding: [pool, `is repairing the data of ${hosts}: do not restart another server for ${left}`],
+    stale: [hosts, `${h} back, but with stale data${advice}`],
+    rebuilding: [pool, `is repairing the data of ${hosts}${advice}`],
   };
   const [name, text] = lines[it.why];
   return {

@@ -1,4 +1,5 @@
 /** Sites as rooms with their hosts, and the links between them. */
+import { isSiteSilent } from '../../domain/console-status.ts';
 import type { ArrayId, HostId, SiteId, SiteLinkId } from '../../domain/ids.ts';
 import type { SiteLink } from '../../domain/records/sites.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
@@ -10,16 +11,27 @@ export type RoomLink = Part & { id: SiteLinkId; between: [SiteId, SiteId] };
 /** Returns all sites, each with those of these hosts that stand in it. */
 export const roomsOf = (tables: Tables, hosts: readonly HostId[]): Room[] =>
   [...tables.sites.values()].map(({ id, name, down, fileServers }) => ({
-    ...partOf(id, 'site', name, down ? failed('Site lost') : fine('Up')),
+    ...partOf(
+      id,
+      'site',
+      name,
+      down
+        ? failed('Site lost')
+        : isSiteSilent(tables.hosts.values(), id)
+          ? failed('Not responding')
+          : fine('Up'),
+    ),
     id,
     fileServers,
     hosts: hosts.filter((host) => tables.hosts.get(host)?.site === id),
     arrays: [...tables.arrays.values()].filter(({ site }) => site === id).map((array) => array.id),
   }));
 
-const linkCondition = ({ cut, between, mbits }: SiteLink, { sites }: Tables): Condition => {
+const linkCondition = ({ cut, between, mbits }: SiteLink, { sites, hosts }: Tables): Condition => {
   if (cut) return failed('Cut');
-  return between.some((id) => sites.get(id)?.down) ? halted('No traffic') : fine(`${mbits} Mbit/s`);
+  return between.some((id) => sites.get(id)?.down || isSiteSilent(hosts.values(), id))
+    ? halted('No traffic')
+    : fine(`${mbits} Mbit/s`);
 };
 
 export const roomLinksOf = (tables: Tables): RoomLink[] =>

@@ -1,4 +1,5 @@
 /** The color, words and bar for the state of a virtual machine. */
+import { isUnknown } from '../../domain/console-status.ts';
 import { leftText, recoveryOf } from '../recovery.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
@@ -103,7 +104,8 @@ const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
   const blocked = blockedIn(state, vm.id);
   if (!blocked || !isTrouble(blocked)) return null;
   const label = blockerLabel(blocked.blocker, state.diagnosis);
-  if (label === null) return plain('error', 'Down');
+  const power = state.tables.hosts.get(whereIs(vm, state.tables))?.power;
+  if (label === null) return plain('error', power && isUnknown(power) ? 'No response' : 'Down');
   const inside = activityText(activityOf(vm, state.tables, state.at));
   const isInside = label === 'Hung' || label === 'App down';
   const status = isActive(vm.phase) ? vmStatus(vm.phase) : 'Down';
@@ -111,7 +113,7 @@ const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
     ? inside
     : `${status}, ${label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase())}`;
   // On a dead host, what would stop it elsewhere is not yet the reason.
-  const isDead = state.tables.hosts.get(whereIs(vm, state.tables))?.power.kind === 'off';
+  const isDead = power?.kind === 'off';
   if (isDead && (blocked.blocker.kind === 'clusterStopped' || blocked.blocker.kind === 'obstacle'))
     return plain('error', 'Down', text);
   // It is red either way, because its users wait.

@@ -14,7 +14,8 @@ const useDowntime = ({ carried: { vm, order }, to }: MoveProps) => {
   const fresh = useDatacenter(({ versions }) =>
     [versions.faults, versions.nodes, versions.migrations].join(),
   );
-  const forecast = useMigrationForecasts([plan], fresh)(plan);
+  const isVeiled = useDatacenter(({ veiled }) => veiled);
+  const forecast = useMigrationForecasts(isVeiled ? [] : [plan], fresh)(plan);
   if (!forecast) return null;
   const [{ downtime, why }, ...along] = forecast.machines;
   const length = downtime && formatDuration(downtime.ms);

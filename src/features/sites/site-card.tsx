@@ -15,8 +15,8 @@ export function SiteCard({ site }: { site: SiteRow }) {
     <section className={site.down ? 'sites-card sites-lost' : 'sites-card'}>
       <header>
         <h3>{site.name}</h3>
-        {site.down ? (
-          <StatusBadge status="error" text="Lost" />
+        {site.down || site.isSilent ? (
+          <StatusBadge status="error" text={site.down ? 'Lost' : 'Not responding'} />
         ) : (
           <span className="ui-muted">{machinesText(site)}</span>
         )}

@@ -1,4 +1,5 @@
 /** What stands in each site, and how it is. */
+import { isSiteSilent } from '../../domain/console-status.ts';
 import type { ArrayId, SiteId } from '../../domain/ids.ts';
 import type { Site } from '../../domain/records/sites.ts';
 import { siteOfShare } from '../../domain/sites/share-site.ts';
@@ -12,6 +13,8 @@ import type { Status } from '../../ui/status-badge.tsx';
 export type SitePart = { id: string; name: string; status: Status; text: string };
 
 export type SiteRow = Site & {
+  /** In a drill, which does not tell whether it is lost. */
+  isSilent: boolean;
   hosts: SitePart[];
   arrays: SitePart[];
   servers: SitePart[];
@@ -46,7 +49,7 @@ const arraysOf = ({ tables }: DatacenterState, site: SiteId): SitePart[] => {
     });
 };
 
-const serversOf = ({ tables }: DatacenterState, site: Site): SitePart[] => [
+const serversOf = ({ tables }: DatacenterState, site: Site, isSilent: boolean): SitePart[] => [
   ...[...tables.servers.values()]
     .filter((server) => server.site === site.id)
     .map(({ id, name, roles, stopped }): SitePart => {
@@ -54,7 +57,7 @@ const serversOf = ({ tables }: DatacenterState, site: Site): SitePart[] => [
         .map((role) => ROLES[role])
         .join(', ')
         .replace(/^d/, 'D');
-      return stopped.length > 0
+      return isSilent || stopped.length > 0
         ? { id, name, status: 'error', text: 'Not responding' }
         : { id, name, status: 'ok', text };
     }),
@@ -64,8 +67,8 @@ const serversOf = ({ tables }: DatacenterState, site: Site): SitePart[] => [
           {
             id,
             name: share.name,
-            status: share.up ? 'ok' : 'error',
-            text: share.up ? `Witness of ${name}` : 'Not responding',
+            status: share.up && !isSilent ? 'ok' : 'error',
+            text: share.up && !isSilent ? `Witness of ${name}` : 'Not responding',
           },
         ]
       : [],
@@ -79,11 +82,13 @@ export const siteRowsIn = (state: DatacenterState): SiteRow[] => {
       .flatMap((host) => (host.site === site.id ? host.vms : []))
       .flatMap((id) => vms.get(id) ?? [])
       .filter(({ phase }) => isActive(phase));
+    const isSilent = isSiteSilent(hosts.values(), site.id);
     return {
       ...site,
+      isSilent,
       hosts: hostsOf(state, site.id),
       arrays: arraysOf(state, site.id),
-      servers: serversOf(state, site),
+      servers: serversOf(state, site, isSilent),
       running: here.length,
       available: here.filter((vm) => isServing(vm) && !isFrozenIn(state, vm.id)).length,
       sources: [...arrays.values()].flatMap(({ id, site: of, replication }) =>

@@ -34,7 +34,8 @@ import { versionOf } from '../../store/vm-obstacles.ts';
 type VmOverviewProps = Pick<ViewProps, 'goTo'> & { vm: Vm };
 
 function Heartbeat({ vm }: { vm: Vm }) {
-  const beat = heartbeatText(vm);
+  const isSilent = useDatacenter((state) => vmRowIn(state, vm.id)?.status === 'Host Not Responding');
+  const beat = isSilent ? 'Unknown: its host is not responding' : heartbeatText(vm);
   const text = `${beat}${vm.checkHeartbeat && vm.group !== null ? '; monitored by the cluster' : ''}`;
   return beat === NO_CONTACT ? <StatusBadge status="warning" text={text} /> : text;
 }

@@ -137,9 +137,9 @@ export class Connection {
   }
 
   /** Takes a step of the open drill. */
-  async request(body: BodyInput<'orderExercise'>): Promise<void> {
-    await this.#call('orderExercise', { body }).catch(rethrow);
+  async request(body: BodyInput<'orderExercise'>): Promise<AnswerOf<'orderExercise'>> {
     this.refresh();
+    return this.#call('orderExercise', { body }).catch(rethrow);
   }
 
   /** Starts an action and waits until its job is completed. */

@@ -24,8 +24,9 @@ const runningDrill = async (c: Connection) => {
   return exercise?.kind === 'drill' && exercise.phase === 'running' ? exercise : null;
 };
 
-async function obtained(c: Connection, of: string, place: number): Promise<boolean> {
-  await c.request({ kind: 'evidence', evidence: 'ping', of });
+async function obtained(c: Connection, of: string): Promise<boolean> {
+  const { exercise } = await c.request({ kind: 'evidence', evidence: 'ping', of });
+  const place = exercise?.kind === 'drill' ? exercise.evidence.length - 1 : 0;
   const answer = async () => (await runningDrill(c))?.evidence[place]?.answer;
   await c.until(`a reply from ${of}`, async () => (await answer()) !== null);
   return (await answer())?.responds ?? false;
@@ -40,8 +41,7 @@ async function answers({ context: c, computer }: ProgramCall, typed: string): Pr
   const name = (host ?? vm)?.name;
   if (name === undefined)
     throw new NotSimulated(`A ping of '${typed}' is not simulated. Name a host or a virtual machine.`);
-  const drill = await runningDrill(c);
-  if (drill) return obtained(c, name, drill.evidence.length);
+  if (await runningDrill(c)) return obtained(c, name);
   const origin = {
     from: hosts.find((one) => one.name === computer) ?? null,
     links: await c.list('siteLinks'),

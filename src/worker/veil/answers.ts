@@ -1,6 +1,7 @@
 /** The answers to a learner's queries. */
 import { HIDDEN } from '../../domain/hidden.ts';
 import { packed, unpacked } from '../../domain/packed.ts';
+import type { ListedOutage } from '../../domain/records/outages.ts';
 import { GUEST_MUST_RESPOND, TURNS_ON_WHILE_STOPPED } from '../../engine/manage/machines/memory.ts';
 import type { LinkError, QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
@@ -20,6 +21,13 @@ const CAUSE = { hidden: HIDDEN.cause };
 const FORECAST = { hidden: HIDDEN.forecast };
 /** The file and the journal contain the actions that inject the faults. */
 const HISTORY = { hidden: HIDDEN.history };
+
+/** That a guest has lost its memory shows only when it starts again. */
+const veiledOutage = (outage: ListedOutage): ListedOutage => ({
+  ...outage,
+  cause: HIDDEN.short,
+  ...(outage.to === null && outage.memory === 'lost' && { memory: 'unknown' }),
+});
 
 /** Whether a guest responds shows when its memory is changed, not before. */
 const asIfResponding = <L extends { ramMB?: string; dynamicMemory?: string }>(locks: L): L => {
@@ -49,7 +57,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   entities: (records, { kind }) => veiledRecords(kind, records),
   packedEntities: (items, { kind }) => packed(veiledRecords(kind, unpacked(items))),
   facts: (page) => ({ ...page, facts: veiledEvents(page.facts) }),
-  outages: (all) => ({ ...all, outages: all.outages.map((one) => ({ ...one, cause: HIDDEN.short })) }),
+  outages: (all) => ({ ...all, outages: all.outages.map(veiledOutage) }),
   incidents: (all) => all.map((one) => ({ ...one, cause: HIDDEN.short })),
   currentIncident: (one) => one && { ...one, cause: '' },
   ...SERVICE_ANSWERS,

@@ -40,8 +40,8 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   witnessFailed: () => ({ lacksDirectory: false }),
   nameFailed: () => ({ lacksDirectory: false }),
   nameOffline: 'shown',
-  // Windows shows the health of pools and volumes, and its storage jobs.
-  pool: 'shown',
+  // Windows shows the health of pools and volumes, and its storage jobs, but not when they will end.
+  pool: () => ({ until: null }),
   volumesLost: 'shown',
   storageMaintenance: 'shown',
 };

@@ -1,6 +1,7 @@
-/** Groups go back to a preferred owner that ranks better than the present one: a planned move, with its gap (R-413). */
+/** Groups go back to a preferred owner that ranks better than the present one: a planned move, with its gap, or from 2012 R2 a live migration (R-413). */
 import type { CauseId, GroupId, NodeId } from '../../domain/ids.ts';
 import { groupState } from '../../domain/records/groups.ts';
+import { can } from '../../domain/versions.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { awaitWindow, betterOwners, windowIsOpen } from './failback-window.ts';
 import { isFrozen, placeStranded } from './group.ts';
@@ -27,15 +28,30 @@ const isBusy = (world: ReadWorld, id: GroupId): boolean => {
   return resourcesOf(world, group).some(({ state }) => isPending(state));
 };
 
+type Move = (ctx: Ctx, id: GroupId, to: NodeId, cause: CauseId) => void;
+
+const usualMove: Move = (ctx, id, to, cause) => {
+  const { kind, cluster } = ctx.world.groups[id];
+  if (kind === 'vm' && can(ctx.world.clusters[cluster].os, 'migrationQueue'))
+    ctx.ask('liveFailback', { group: id, node: to }, cause);
+  else beginMove(ctx, id, to, 'failback', cause);
+};
+
 /** To `node`, or to the best one; what is busy is looked at again when it has settled. */
-export const failBack = (ctx: Ctx, id: GroupId, cause: CauseId, node: NodeId | null = null): void => {
+export const failBack = (
+  ctx: Ctx,
+  id: GroupId,
+  cause: CauseId,
+  node: NodeId | null = null,
+  move = usualMove,
+): void => {
   const { autoFailback, owner } = ctx.world.groups[id];
   if (!autoFailback || owner === null) return;
   const to = betterOwners(ctx.world, id).find((it) => node === null || it === node);
   if (to === undefined) return;
   if (!windowIsOpen(ctx.world, id)) return awaitWindow(ctx, ctx.world.groups[id], cause);
   if (isBusy(ctx.world, id)) ctx.edit('groups', id).failbackDue = true;
-  else if (mayGoBack(ctx.world, id)) return beginMove(ctx, id, to, 'failback', cause);
+  else if (mayGoBack(ctx.world, id)) return move(ctx, id, to, cause);
   awaitWindow(ctx, ctx.world.groups[id], cause);
 };
 

@@ -25,6 +25,7 @@ export type Ask =
   | 'vmTerminate'
   | 'volumeAccess'
   | 'volumeOpens'
+  | 'liveFailback'
   | 'filesFollow'
   | 'transferWaits';
 

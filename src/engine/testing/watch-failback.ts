@@ -50,6 +50,7 @@ export const watchFailback = (): Watches => {
     const wrong = [...available].flatMap((node) =>
       Object.values(world.groups)
         .filter((it) => it.work.kind === 'none' && !it.failbackDue && runs(world, it))
+        .filter((it) => !Object.values(world.vms).some((vm) => vm.group === it.id && vm.queued))
         .filter((it) => mustMove(world, it, node))
         .map((it) => `L-07 ${it.name} does not go back to ${world.nodes[node]!.name}`),
     );

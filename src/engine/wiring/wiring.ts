@@ -278,6 +278,7 @@ const base: Wiring = {
     volumeAccess: volumes,
     volumeOpens: { rule: 'hyperv.storageReturns', class: 7 },
     filesFollow: files,
+    liveFailback: { rule: 'roles.failBack', class: 8 },
     transferWaits: { rule: 'hyperv.transferWaits', class: 7 },
   },
   rules: {

@@ -7,6 +7,7 @@ import { allOf } from '../../kernel/small-tables.ts';
 import { balanceLater, balanceRules } from './balance.ts';
 import { checkIn } from './checks.ts';
 import { drainFirst, isFreeToMove } from './drain.ts';
+import { failBackLive } from './failback.ts';
 import { networkLost, networksChecked } from './network.ts';
 import { parkedChecked } from './parked.ts';
 import { enqueue, migrationEnded, queueGoesOn } from './queue.ts';
@@ -50,6 +51,7 @@ export const roleRules: Record<string, Rule> = {
   'roles.queue': queueGoesOn,
   'roles.migrationEnded': migrationEnded,
   'roles.drainFirst': drainFirst,
+  'roles.failBack': failBackLive,
   'roles.networkLost': networkLost,
   'roles.networks': networksChecked,
   'roles.parked': parkedChecked,

@@ -17,7 +17,7 @@ export const COURSE = [
   { id: 'drain-and-update', title: 'Drain and Cluster-Aware Updating', minutes: 7 },
   { id: 'reading-events', title: 'Reading events', minutes: 7 },
   { id: 'the-same-in-powershell', title: 'The same in PowerShell', minutes: 8 },
-  { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 8 },
+  { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 9 },
   { id: 'checkpoints', title: 'Checkpoints', minutes: 7 },
   { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 7 },
 ] as const;

@@ -33,7 +33,15 @@ checkClaims('forcing-quorum', [
     for (const { run } of [begin(threeVotes), cutOff])
       expect(run.facts.find(({ kind }) => kind === 'quorumLost')?.data).toMatchObject({ votes: 1, need: 2 });
   }),
-  told('reason', 'A ping without an answer cannot either.'),
+  always(
+    ['A ping without an answer cannot either.', 'It may be off, or only out of reach.'],
+    async (begin) => {
+      const ping = 'Enter-PSSession HV-B1; Test-Connection HV-A1 -Quiet';
+      expect(await begin(roomARuns).type(ping)).toContain('True');
+      expect(await begin(roomARuns).act(link('injectFault')).type(ping)).toContain('False');
+      expect(await begin(threeVotes).type(ping)).toContain('False');
+    },
+  ),
   told('advice', 'Force quorum only when you know that the other nodes are off, and only on one node.'),
   always(
     'If each room has its own copy of the storage, nothing defends it. The same machine can then run twice, and the work of one side is lost.',

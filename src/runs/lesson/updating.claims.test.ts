@@ -96,6 +96,7 @@ checkClaims('storage-spaces-direct', [
     'When the volumes are healthy again.',
     'That time is an estimate, and real ones vary widely.',
     'You update and restart one node.',
+    'Volume1 is degraded: it works, but only two copies get new writes.',
   ),
   told('definition', 'Its volume is a three-way mirror: every write goes to three nodes.'),
   on(

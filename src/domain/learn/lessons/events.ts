@@ -111,7 +111,8 @@ export const theSameInPowerShell: Lesson = {
   steps: [
     {
       ...atPrompt,
-      task: 'The prompt is on HVNODE01. Ask for the state of the nodes.',
+      task: 'Open *PowerShell* in the bottom bar, and ask for the state of the nodes.',
+      startsAt: { view: 'virtual-machines' },
       command: 'Get-ClusterNode',
       until: [...atPrompt.until, { cluster: 'HVCLUSTER01', votes: 3 }, { host: HOST, node: 'Up' }],
       result: 'All three nodes of HVCLUSTER01 are Up.',
@@ -129,7 +130,7 @@ export const theSameInPowerShell: Lesson = {
     },
     {
       ...atPrompt,
-      task: 'So much for the present. Read the past in the System log. Level 1 is Critical, and 2 is Error.',
+      task: 'So much for the present. Read the past in the System log of HVNODE01, where the prompt is. Level 1 is Critical, and 2 is Error.',
       command: eventsWith('Level = 1, 2'),
       result:
         'From the bottom: an interface of HVNODE02 failed (1127), the node was removed (1135), and after its return, the interface was still down (1127).',

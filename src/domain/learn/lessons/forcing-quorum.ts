@@ -22,7 +22,17 @@ export const forcingQuorum: Lesson = {
   },
   steps: [
     {
-      task: 'Get evidence. Select *HV-A1*, and read *Power* in its details.',
+      task: 'Get evidence. Open *PowerShell* in the bottom bar, and ping HV-A1.',
+      startsAt: { view: 'hosts', object: 'HV-B1' },
+      command: 'Test-Connection HV-A1 -Quiet',
+      solution: [],
+      until: [{ host: 'HV-A1', power: 'off' }],
+      seenAt: { view: 'prompt' },
+      watch: 'Read the answer.',
+      result: 'False: HV-A1 does not answer. It may be off, or only out of reach.',
+    },
+    {
+      task: 'You need better evidence. Select *HV-A1*, and read *Power* in its details.',
       startsAt: { view: 'hosts', object: 'HV-B1' },
       command: null,
       solution: [],
@@ -70,8 +80,9 @@ Choose *Search*, type *split HV-B1*, press Enter, and confirm.`,
       task: 'Make the mistake here, where it costs nothing: force quorum again. The menu sees both rooms and would stop you, so use the prompt.',
       startsAt: { view: 'prompt' },
       until: [{ fact: 'forcedDiskDefended' }],
+      seenAt: { view: 'events' },
       result:
-        'Now two clusters call themselves HVCLUSTER01: a *split brain*. HV-B1 tried to take the disks, and failed only because room A defended them.',
+        'Now two clusters call themselves HVCLUSTER01: a *split brain*. HV-B1 tried to take the disks, and failed only because room A defended them (event 1069).',
     },
   ],
   why: `A node cannot tell a dead room from a dead link. A ping without an answer cannot either. Force quorum only when you know that the other nodes are off, and only on one node.

@@ -121,7 +121,7 @@ export const storageSpacesDirect: Lesson = {
       ...drain,
       events: [['poolVolumeDegraded', 'Volume1']],
       result:
-        'HVNODE02 is empty, and its drives are out of use. Volume1 is *degraded*: it works, but only two copies get the writes of {available} machines.',
+        'HVNODE02 is empty, and its drives are out of use. Volume1 is *degraded*: it works, but only two copies get new writes.',
     },
     { ...restart, result: 'HVNODE02 is back, but its copy has missed every write since the drain.' },
     {

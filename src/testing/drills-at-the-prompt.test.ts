@@ -66,9 +66,7 @@ describe('the commands that a debrief shows', () => {
   it.each(TYPED_SOLUTIONS.filter(({ id }) => IS_THOROUGH || id === 'empty-a-host'))(
     'given $id, variant $variant, when those of solution $way are typed at their times, then the drill is passed',
     async ({ drill, variant, way, steps }) => {
-      const { result, run, lab } = await openDrillShell(drill, variant);
-      // The app's prompt begins on the first host, where some names belong to other cmdlets.
-      await run(`Enter-PSSession ${drill.scenario.hosts[0].name}`);
+      const { result, run, lab } = await openDrillShell(drill, variant, 'firstNode');
       for (const step of steps) {
         const [, time, command] = TYPED_STEP.exec(step)!;
         const [hours, minutes, seconds = 0] = time.split(':').map(Number);

@@ -63,11 +63,11 @@ export const openShell = (datacenter: string | Scenario | Engine = 'reference', 
 };
 
 /** Starts a drill in the real worker, behind its veil. `lab` has its API, link and clock. */
-export const openDrillShell = async (drill: Drill, turn = 0) => {
+export const openDrillShell = async (drill: Drill, turn = 0, start?: Start) => {
   const lab = await openLab();
   const { scenario, exercise } = newSitting(drill, 'id', turn);
   await lab.link.open(scenario, null, null, { exercise });
   await lab.link.timeline('exercise', { kind: 'start' });
   await lab.link.transport({ kind: 'pause' });
-  return { ...shellOver(workerLine(lab)), lab };
+  return { ...shellOver(workerLine(lab), start), lab };
 };

@@ -245,7 +245,7 @@ export const membershipFacts = {
   nodeCleared: {
     area: 'node',
     level: 'info',
-    text: '{host} has no cluster configuration any more, and can join a cluster',
+    text: 'the cluster configuration of {host} was cleared, so it can join a cluster',
     rule: 'R-307',
   },
   nodeNotEvicted: {

@@ -3,6 +3,7 @@ import { FACTS, type FactName } from '../domain/facts.ts';
 import { FAULT_KINDS } from '../domain/faults.ts';
 import { REFUSALS, type RefusalCode } from '../domain/refusals.ts';
 import { commandRules } from '../engine/wiring/commands.ts';
+import { REDESIGNS } from '../engine/testing/random-orders.ts';
 import { SOMETIMES_NAMES } from '../engine/testing/sometimes.ts';
 import type { Tally } from '../engine/testing/tally.ts';
 
@@ -29,6 +30,8 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'no-such-iso',
   'nobody-named',
   'owner-twice',
+  // No random run clears an evicted host.
+  'node-not-evicted',
   // Every host is plugged into both networks, LUNs have much space, and a cluster has few of them with letters.
   'no-such-adapter',
   'lun-has-less-free',
@@ -98,10 +101,13 @@ const NEVER_TOLD: ReadonlySet<FactName> = new Set<FactName>([
   'updateRetried',
   'vmFollowsPartner',
   'serviceDisowned',
+  'nodeCleared',
   'tipNotImplemented',
   'updateFinishesRestart',
   'volumeMaintenanceFailed',
 ]);
+
+const NEVER_GIVEN: ReadonlySet<string> = new Set([...REDESIGNS, 'clearNode']);
 
 /** Names of what was not reached. */
 export const notReached = ({ accepted, refused, facts, faults, sometimes }: Tally): string[] => {
@@ -110,7 +116,11 @@ export const notReached = ({ accepted, refused, facts, faults, sometimes }: Tall
   const missing = (what: string, all: readonly string[], reached: { has(name: string): boolean }) =>
     all.filter((name) => !reached.has(name)).map((name) => `${what} ${name}`);
   return [
-    ...missing('order', Object.keys(commandRules), accepted),
+    ...missing(
+      'order',
+      Object.keys(commandRules).filter((name) => !NEVER_GIVEN.has(name)),
+      accepted,
+    ),
     ...missing('fault', FAULT_KINDS, kinds),
     ...missing(
       'refusal',

@@ -103,7 +103,7 @@ const DETAILS = {
   },
   deleteCheckpoint: {
     summary:
-      'Remove checkpoint: its files are merged; before Windows Server 2012 R2, only while the virtual machine is off',
+      'Remove checkpoint: its files are merged; before Windows Server 2012, only while the virtual machine is off',
     body: z.strictObject({ checkpoint: checkpointName }),
   },
   addDisk: {

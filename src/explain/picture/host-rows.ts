@@ -70,8 +70,11 @@ const offLook = (host: Host, { tables }: DatacenterState, isDown: boolean): Host
     ? lookOf('failed', isDown ? 'Down, no power' : NO_POWER, NO_POWER)
     : lookOf('planned', 'Shut down');
 
-/** Returns null unless the node is intact, and only lacks quorum, a cluster network or a domain controller. */
-const haltedLook = ({ host, cluster }: Node, state: DatacenterState): HostLook | null => {
+/** Returns null unless the node is intact, and only lacks quorum, a cluster network or a domain controller, or does without quorum by force. */
+const haltedLook = ({ host, cluster, phase }: Node, state: DatacenterState): HostLook | null => {
+  const { forced, component } = state.tables.clusters.get(cluster) ?? {};
+  if (phase.kind === 'active' && phase.component === forced && forced !== component)
+    return lookOf('atRisk', 'Running by force beside the cluster', 'Forced quorum');
   const diagnosis = clusterDiagnosisIn(state, cluster);
   if (!diagnosis) return null;
   const why = diagnosis.absent.find((one) => one.host === host)?.why;

@@ -348,6 +348,15 @@ describe('what happens on the map', () => {
     expect(screen.getByText(/^No quorum: \d of 2 votes, 2 needed/)).toBeTruthy();
     expect(stage().getAllByRole('button', { name: /^VM0\d on NODE\d, Down/ })).toHaveLength(2);
   });
+
+  it('given a node that was forced beside the majority, then it is not shown as stopped', () => {
+    const { engine, runUntil } = opened({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
+    engine.order('injectFault', { fault: { kind: 'partition', host: 'host:3' } });
+    runUntil(120_000);
+    expect(engine.order('forceQuorum', { host: 'host:3' }).ok).toBe(true);
+    runUntil(240_000);
+    expect(thing(/^NODE3, Running by force/)).toBeTruthy();
+  });
 });
 
 describe('hundreds of hosts', () => {

@@ -16,14 +16,14 @@ describe('given the drill in the manual', () => {
     expect(play('--format', 'ndjson', '--seed', '7').out.map((line) => JSON.parse(line))).toMatchObject([
       { played: 'solution', variant: 0, score: 100 },
       { played: 'nothing', variant: 0, score: 0 },
-      { played: 'careless', score: 55 },
+      { played: 'careless', score: 25 },
       { played: 'careless', score: 55 },
       { played: 'mistake', passed: false, mistakes: [{ title: 'The guest was reset' }] },
     ]);
   });
 
   it.each([
-    ['repairs[0].takes=10m', 1, 'mine.json: variants[0].solution: The solution scores 70.'],
+    ['repairs[3].takes=10m', 1, 'mine.json: variants[0].solution: The solution scores 70.'],
     ['variants[0].expect=[{"vm":"SQL01","on":"NODE2"}]', 1, 'SQL01: on is NODE1, expected NODE2'],
     ['mistakes[0].example.moves=[]', 1, 'mistakes[0].example: The example gets no feedback.'],
     ['checks[0].points=10', 2, 'mine.json: checks: The points of checks and questions add up to 60.'],

@@ -234,6 +234,14 @@ it('given machines that are shut down where the solution saves them, when the wr
   );
 });
 
+it('given more downtime than the solution has, when every check allows it, then no moment has cost anything', () => {
+  const [step] = unreachable.variants[0].solution;
+  const { score, downtimeMs, parMs, costliest } = verdictOn(unreachable, [
+    { ...step, at: step.at + 5 * SECOND },
+  ]);
+  expect([score, downtimeMs - parMs, costliest]).toEqual([100, 5 * SECOND, null]);
+});
+
 it('given actions with values, a refused one and a repair, then the verdict tells them in the order of time', () => {
   const { steps } = verdictOn(
     unreachable,

@@ -64,7 +64,7 @@ const passingCareless = ({ variant, careless }: Trial): ScenarioProblem[] =>
     .map(({ way, verdict }) => ({
       field: `variants[${variant}]`,
       reason: `${way} scores ${verdict.score}, and ${PASSING_SCORE} points pass.`,
-      next: 'Offer more useless repairs or wrong answers, or give more points to what needs understanding.',
+      next: 'List more useless repairs before the right one, offer more wrong answers, or give questions more points.',
     }));
 
 const unprovenDangers = ({ mistakes }: Drill): ScenarioProblem[] =>

@@ -6,6 +6,7 @@ import { changed, type Change } from '../../scenario/testing/small-file.ts';
 import { attemptOf, createJudge, judge } from './judge.ts';
 import { prove } from './prove.ts';
 import { readDrill } from './read.ts';
+import type { DrillFile } from './schema.ts';
 import { drillFrom, firstEdition, firstEditionJson } from './testing/drills.ts';
 
 const ROOM = 'the-other-room-is-silent';
@@ -132,4 +133,19 @@ it('given feedback that names machines, when one is reset and one saved, then it
 
 it('given the earlier editions, then each has the identity under which results ask for it', () => {
   for (const { id, identity } of EARLIER_DRILLS) expect(firstEdition(id).identity).toBe(identity);
+});
+
+it('given the right repair in second place, when a learner tries each in turn, then they stop after it, and the proof fails', () => {
+  const { repairs, variants } = firstEditionJson('sql-is-unreachable') as DrillFile;
+  const right = repairs!.filter(({ id }) => id === 'service');
+  const others = repairs!.filter(({ id }) => id !== 'service');
+  const drill = second(
+    'sql-is-unreachable',
+    ['repairs', others.toSpliced(1, 0, ...right)],
+    ['variants', [{ ...variants[1], answers: [] }]],
+    ['mistakes', []],
+    ['questions', []],
+    ['checks', [{ kind: 'goal', points: 100, text: 'Up', conditions: [{ all: true, unavailable: 0 }] }]],
+  );
+  expect(prove(drill).untrue.map(({ reason }) => reason)).toContain('Requesting each repair in turn scores 85, and 70 points pass.');
 });

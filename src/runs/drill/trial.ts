@@ -28,22 +28,26 @@ const requestsOf = ({ repairs, scenario }: Drill) =>
     )
     .slice(0, MOST_TRIED);
 
-/** From the top of the list, each when the one before has ended. */
-const repairsInTurn = (drill: Drill): Move[] => {
+/** From the top of the list, each when the one before has ended, as far as the last one that helps. */
+const repairsInTurn = (drill: Drill, variant: number): Move[] => {
   const { takeoverMs, scenario } = drill;
   let free = takeoverMs;
-  return requestsOf(drill)
+  const moves = requestsOf(drill)
     .map(({ id, takes }) => ({ at: (free += takes) - takes, repair: id }))
     .filter(({ at }) => at < scenario.untilMs);
+  const { repaired } = playMoves(drill, variant, moves, []).run;
+  return moves.slice(0, moves.findLastIndex((_, place) => repaired.get(place)) + 1 || undefined);
 };
 
-const carelessWays = (drill: Drill): { way: string; moves: Move[] }[] => {
+const carelessWays = (drill: Drill, variant: number): { way: string; moves: Move[] }[] => {
   const { questions, takeoverMs } = drill;
   const repairs = requestsOf(drill);
   const atOnce = repairs.map(({ id }) => ({ at: takeoverMs, repair: id }));
   return [
     ...(questions.length > 0 ? [{ way: 'Choosing each first answer', moves: [] }] : []),
-    ...(repairs.length > 0 ? [{ way: 'Requesting each repair in turn', moves: repairsInTurn(drill) }] : []),
+    ...(repairs.length > 0
+      ? [{ way: 'Requesting each repair in turn', moves: repairsInTurn(drill, variant) }]
+      : []),
     ...(repairs.length > 1 ? [{ way: 'Requesting all repairs at once', moves: atOnce }] : []),
   ];
 };
@@ -51,7 +55,7 @@ const carelessWays = (drill: Drill): { way: string; moves: Move[] }[] => {
 /** A careless learner takes the answers that stand first in the first attempt that has this variant. */
 const carelessIn = (drill: Drill, variant: number): Trial['careless'] => {
   const answers = drill.questions.map((question) => answersInOrder(question, variant)[0].answer);
-  return carelessWays(drill).map(({ way, moves }) => ({
+  return carelessWays(drill, variant).map(({ way, moves }) => ({
     way,
     verdict: verdictOf(drill, playMoves(drill, variant, moves, answers)),
   }));

@@ -116,11 +116,8 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   const questions = drill.questions.map((one, i) =>
     questionPart(one, attempt.answers[i] ?? null, variant.answers[i]),
   );
-  const mistakes = feedbackOf(
-    drill,
-    played,
-    checks.every(({ share }) => share === 1),
-  );
+  const meetsAll = checks.every(({ share }) => share === 1);
+  const mistakes = feedbackOf(drill, played, meetsAll);
   const earned = rowsOf([...questions, ...checks], chargedIn(drill, run, Math.max(0, attempt.hints)));
   const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
   const score = scoreOf(rows);
@@ -133,7 +130,8 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     rows,
     mistakes,
     ...(remaining.length > 0 && { remaining }),
-    costliest: costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
+    // Downtime that every check allows has cost nothing.
+    costliest: meetsAll ? null : costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
     downtimeMs: totalOf(run, 'downtime'),
     parMs: totalOf(solution, 'downtime'),
     ...(stillDown > 0 && { stillDown }),

@@ -13,6 +13,8 @@ import { namedOrder } from '../drill/named-order.ts';
 /** All begin with the same time, which therefore tells nothing. */
 const USUAL_MS = MINUTE;
 const MOST_USELESS = 6;
+/** So many stand at the top of the list, so that a learner who guesses from there does not pass. */
+const USELESS_FIRST = 3;
 
 /** For each kind of object: its table, and faults that any such object can have. */
 const ALIKE = {
@@ -65,10 +67,6 @@ export const repairsFor = (world: World, healed: Fault[], hidden: Fault[]): Offe
   const sorted = [...real.values(), ...useless.slice(0, MOST_USELESS)]
     .map((repair) => ({ ...repair, isOn: healed.length > 0 }))
     .toSorted((a, b) => (a.text < b.text ? -1 : 1));
-  // Otherwise a learner who guesses from the top could score 100.
-  const first = Math.max(
-    0,
-    sorted.findIndex(({ id }) => !real.has(id)),
-  );
-  return [...sorted.slice(first), ...sorted.slice(0, first)];
+  const first = sorted.filter(({ id }) => !real.has(id)).slice(0, USELESS_FIRST);
+  return [...new Set([...first, ...sorted])];
 };

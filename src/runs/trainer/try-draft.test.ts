@@ -69,18 +69,13 @@ describe('given a drill with the default checks, in which a host lost its virtua
   };
   const needed = drillFrom(tryDraft(draft).file).variants[0].solution;
 
-  it('when repairs are guessed from the top until one helps, then each useless one costs points', () => {
-    const ids = recording.repairs.map(({ id }) => id);
-    const guessed = ids.slice(
-      0,
-      ids.findIndex((id) => needed.some((move) => 'repair' in move && move.repair === id)) + 1,
-    );
-    const { score } = verdictOn(
-      draft,
-      guessed.map((repair, place) => ({ at: (1 + place) * MINUTE, repair })),
-    );
-    expect(guessed.length).toBeGreaterThan(1);
-    expect(score).toBeLessThanOrEqual(100 - 15 * (guessed.length - 1));
+  it('when repairs are guessed from the top until one helps, then that fails', () => {
+    const [{ way, verdict }] = tryDraft(draft).scores!.careless;
+    expect([way, verdict.passed, verdict.repairs.at(-1)!.outcome]).toEqual([
+      'Requesting each repair in turn',
+      false,
+      'helped',
+    ]);
   });
 
   it('when the host is evacuated instead, then that passes, and the fault is named', () => {

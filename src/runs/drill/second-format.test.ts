@@ -147,5 +147,7 @@ it('given the right repair in second place, when a learner tries each in turn, t
     ['questions', []],
     ['checks', [{ kind: 'goal', points: 100, text: 'Up', conditions: [{ all: true, unavailable: 0 }] }]],
   );
-  expect(prove(drill).untrue.map(({ reason }) => reason)).toContain('Requesting each repair in turn scores 85, and 70 points pass.');
+  expect(prove(drill).untrue.map(({ reason }) => reason)).toContain(
+    'Requesting each repair in turn scores 85, and 70 points pass.',
+  );
 });

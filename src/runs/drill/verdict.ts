@@ -56,7 +56,7 @@ const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =
   });
 
 /** The mistakes that a run shows, the most important one first. */
-export const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
+const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
   mistakes.filter(
     (one) => (one.variants?.includes(attempt.variant) ?? true) && run.standing(one).share === 1,
   );

@@ -18,7 +18,8 @@ const limitOf = ({ field, value }: Figure): string => {
 const conditionsOf = ({ conditions, figure }: ProposedCheck): object[] =>
   figure ? conditions.map((one) => ({ ...one, [figure.field]: limitOf(figure) })) : conditions;
 
-export const composeDrill = (draft: RecordedDraft): object => {
+/** `useless` are the positions of requests for repairs that the solution leaves out. */
+export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = []): object => {
   const { recording, story, task, debrief, questions } = draft;
   const { scenario, takeoverMs } = recording;
   const title = cleanLine(draft.title);
@@ -28,6 +29,9 @@ export const composeDrill = (draft: RecordedDraft): object => {
     timedMoves(recording, recorded)
       .moves.filter(({ at }) => at <= untilMs)
       .map((move) => ('do' in move ? orderIn(move) : { ...move, at: formatDuration(move.at) }));
+  const solution = written(recording.moves);
+  const requests = solution.filter((move) => !('do' in move));
+  const isNeeded = (_: unknown, place: number) => !useless.includes(requests.indexOf(solution[place]));
   return {
     format: DRILL_FORMAT,
     title,
@@ -65,10 +69,10 @@ export const composeDrill = (draft: RecordedDraft): object => {
     variants: [
       {
         answers: questions.map(({ right }) => right),
-        solution: written(recording.moves),
-        steps: timedMoves(recording, recording.moves).steps.map(
-          ({ at, text }) => `${timeText(scenario.startsAt, at)}: ${text}.`,
-        ),
+        solution: solution.filter(isNeeded),
+        steps: timedMoves(recording, recording.moves)
+          .steps.filter(isNeeded)
+          .map(({ at, text }) => `${timeText(scenario.startsAt, at)}: ${text}.`),
       },
     ],
     debrief: debrief.trim(),

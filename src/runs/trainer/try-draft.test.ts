@@ -13,7 +13,11 @@ import { record, type History } from './record.ts';
 import { tryDraft } from './try-draft.ts';
 
 const NO_GOAL = 'The drill has nothing to reach. Tick a goal, or add a question.';
-const SEEDS = Array.from({ length: sampleSize(14, 300) }, (_, place) => `draft-${place}`);
+/** In this history, one repair ends two faults. */
+const TWO_FAULTS = 'draft-74';
+const SEEDS = [
+  ...new Set([TWO_FAULTS, ...Array.from({ length: sampleSize(13, 300) }, (_, place) => `draft-${place}`)]),
+];
 
 it.each(SEEDS)(
   'given the random history %s, when the trainer takes over before its last action and heals everything, then the solution scores 100 and doing nothing 0',

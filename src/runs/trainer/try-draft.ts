@@ -3,6 +3,7 @@ import type { Verdict } from '../../domain/learn/attempt.ts';
 import type { Draft, DraftProblem, DraftStep, RecordedDraft, TriedDraft } from '../../domain/learn/draft.ts';
 import { FULL_SCORE, PASSING_SCORE, type Drill } from '../../domain/learn/drill.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
+import { playSolution } from '../drill/play.ts';
 import { prove } from '../drill/prove.ts';
 import { readDrill } from '../drill/read.ts';
 import { composeDrill } from './compose.ts';
@@ -59,24 +60,15 @@ const ofScores = ({ solution, idle }: NonNullable<TriedDraft['scores']>): DraftP
       `Doing nothing scores ${idle.score}, and ${PASSING_SCORE} points pass. Give more points to goals that need an action.`,
   ]);
 
-const ofDeductions = ({ repairs, mistakes }: Verdict): DraftProblem[] => [
-  ...problemsIn(
-    'solve',
-    repairs.map(
-      ({ text, outcome }) =>
-        outcome === 'useless' &&
-        `Your solution requests "${text}", but that fault is gone by then. Solve it without this repair.`,
-    ),
-  ),
-  ...problemsIn(
+const ofDangers = ({ mistakes }: Verdict): DraftProblem[] =>
+  problemsIn(
     'try',
     mistakes.map(
       ({ title, dangerous }) =>
         dangerous === true &&
         `Your solution makes the dangerous mistake "${title}". Change when it is shown.`,
     ),
-  ),
-];
+  );
 
 const ofMistakes = ({ mistakes }: Drill, verdicts: NonNullable<TriedDraft['scores']>['mistakes']) =>
   problemsIn(
@@ -99,10 +91,21 @@ const withStandIns = (draft: RecordedDraft): RecordedDraft => ({
   })),
 });
 
+/** Heal everything also heals faults that end with another one. Requesting their repairs would cost the solution points. */
+const fileOf = (draft: RecordedDraft): object => {
+  const file = composeDrill(draft);
+  const read = readDrill(file);
+  if (!read.ok) return file;
+  const useless = [...playSolution(read.drill, 0).run.repaired].flatMap(([place, helped]) =>
+    helped ? [] : place,
+  );
+  return composeDrill(draft, useless);
+};
+
 export const tryDraft = (draft: RecordedDraft): TriedDraft => {
   const missing = missingIn(draft);
   if (missing.length > 0) return { problems: missing, scores: null, file: null };
-  const file = composeDrill(withStandIns(draft));
+  const file = fileOf(withStandIns(draft));
   const read = readDrill(file);
   if (!read.ok) return { problems: read.problems.map(ofFile), scores: null, file: null };
   const { trials, examples } = prove(read.drill);
@@ -114,7 +117,7 @@ export const tryDraft = (draft: RecordedDraft): TriedDraft => {
   );
   const problems = [
     ...ofScores(scores),
-    ...ofDeductions(solution),
+    ...ofDangers(solution),
     ...problemsIn('try', unwritten),
     ...ofMistakes(read.drill, scores.mistakes),
   ];

@@ -104,11 +104,19 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           Play the solution
         </Button>
       </div>
-      {otherWays.map((way, index) => (
-        <Section key={index} title="Another way that passes">
-          <Prose text={way.join('\n\n')} />
+      {otherWays.length > 0 && (
+        <Section title={otherWays.length > 1 ? 'Other ways that pass' : 'Another way that passes'}>
+          <ul className="drill-rows">
+            {otherWays.map((way, index) => (
+              <li key={index}>
+                <div>
+                  <Prose text={way.join('\n\n')} />
+                </div>
+              </li>
+            ))}
+          </ul>
         </Section>
-      ))}
+      )}
     </>
   );
   return (

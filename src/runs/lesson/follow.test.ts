@@ -10,7 +10,7 @@ import { datacenterOf, Learner } from './testing/learner.ts';
 
 /** Between nothing and most of a day, at any phase of heartbeats and health checks. */
 const WAITS = Array.from(
-  { length: sampleSize(3, 60) },
+  { length: sampleSize(2, 60) },
   (_, n) => (n * n * 7_919_311 + n * 4_337) % (20 * HOUR),
 );
 

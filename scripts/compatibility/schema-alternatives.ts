@@ -124,9 +124,12 @@ export const splitVariants = (
   alternatives: readonly Alternative[],
   others: readonly Alternative[],
 ): readonly Alternative[] => {
-  // Beside its actions, a drill has moves that no fixed value tells apart.
+  // Beside its actions, a drill has requests for repairs and evidence, which their fields tell apart.
+  const hasActions = alternatives.some(({ properties = {} }) => 'do' in properties);
   const isVariant = ({ type, properties = {} }: Alternative) =>
-    type === 'object' && Object.values(properties).some((property) => listedValues(property));
+    type === 'object' &&
+    (!hasActions || 'do' in properties) &&
+    Object.values(properties).some((property) => listedValues(property));
   const objects = [...alternatives, ...others].filter(isVariant);
   const field = Object.keys(objects[0]?.properties ?? {}).find((name) =>
     objects.every(({ properties }) => listedValues(properties?.[name])),

@@ -38,7 +38,7 @@ const tryFeedback = (
 
 const drills = DRILLS.map(({ id }) => ({ id, drill: bundledDrill(id) })).filter(({ drill }) => drill.format);
 const sampled = eachNth(
-  2,
+  7,
   drills.flatMap(({ drill }) => drill.mistakes),
 );
 

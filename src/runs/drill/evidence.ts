@@ -5,6 +5,7 @@ import type { Inquiry, ShownEvidence } from '../../domain/learn/evidence.ts';
 import type { Seat } from '../../domain/learn/seat.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Host } from '../../domain/records/hardware.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -12,20 +13,28 @@ import { formatQuantity } from '../../format/format.ts';
 
 export type Answered = NonNullable<ShownEvidence['answer']>;
 
+/** The names of the hosts at the seat, and beyond it. A host that the learner adds is on neither side. */
+export type Sides = { here: readonly string[]; there: readonly string[] };
+
 /** `news` is what the author adds to the call. */
-type Asker = { seat?: Seat | undefined; news?: string | undefined };
+type Asker = { sides?: Sides | undefined; news?: string | undefined };
 
-const hostsAt = (world: World, seat: Seat | undefined, isHere: boolean): Host[] =>
-  Object.values(world.hosts).filter(({ name }) => seat?.hosts.includes(name) === isHere);
+export const sidesOf = ({ hosts }: Scenario, seat: Seat): Sides => ({
+  here: seat.hosts,
+  there: hosts.map(({ name }) => name).filter((name) => !seat.hosts.includes(name)),
+});
 
-const originIn = (world: World, seat: Seat | undefined): Origin => ({
-  from: hostsAt(world, seat, true).at(0) ?? null,
+const hostsNamed = (world: World, names: readonly string[] = []): Host[] =>
+  Object.values(world.hosts).filter(({ name }) => names.includes(name));
+
+const originIn = (world: World, sides: Sides | undefined): Origin => ({
+  from: hostsNamed(world, sides?.here).at(0) ?? null,
   links: Object.values(world.siteLinks),
 });
 
 /** Whether a host beyond the seat answers. */
-export const hasContact = (world: World, seat: Seat): boolean =>
-  hostsAt(world, seat, false).some((host) => hostAnswers(originIn(world, seat), host));
+export const hasContact = (world: World, sides: Sides): boolean =>
+  hostsNamed(world, sides.there).some((host) => hostAnswers(originIn(world, sides), host));
 
 const hasPower = ({ faults }: World, { id, site }: Host): boolean =>
   !Object.values(faults).some(({ fault }) => takesPower(fault, id, site));
@@ -53,8 +62,8 @@ const controller = (world: World, origin: Origin, name: string): Answered => {
     : { responds: false, text: `No answer. Either ${name} has no power, or its controller is out of reach.` };
 };
 
-const call = (world: World, { seat, news }: Asker): Answered => {
-  const hosts = hostsAt(world, seat, false);
+const call = (world: World, { sides, news }: Asker): Answered => {
+  const hosts = hostsNamed(world, sides?.there);
   const states = Map.groupBy(hosts, (host) =>
     host.power.kind !== 'off' ? 'running' : hasPower(world, host) ? 'turned off' : 'without power',
   );
@@ -71,4 +80,4 @@ const call = (world: World, { seat, news }: Asker): Answered => {
 export const answerTo = (world: World, { evidence, of = '' }: Inquiry, asker: Asker): Answered =>
   evidence === 'call'
     ? call(world, asker)
-    : { ping, controller }[evidence](world, originIn(world, asker.seat), of);
+    : { ping, controller }[evidence](world, originIn(world, asker.sides), of);

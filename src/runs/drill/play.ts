@@ -6,6 +6,7 @@ import type { Inquiry } from '../../domain/learn/evidence.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { sidesOf } from './evidence.ts';
 import { openRun, type Deeds, type Run, type Setting } from './run.ts';
 
 export const settingOf = (drill: Drill, variant: number): Setting => {
@@ -14,7 +15,11 @@ export const settingOf = (drill: Drill, variant: number): Setting => {
     scenario: scenarioOf(drill, variant),
     takeoverMs,
     repairOf: (request) => repairIn(drill, request)!,
-    from: seat && { seat, seen: seenScenario(drill, seat), news: variants[variant].news },
+    from: seat && {
+      sides: sidesOf(drill.scenario, seat),
+      seen: seenScenario(drill, seat),
+      news: variants[variant].news,
+    },
   };
 };
 

@@ -5,7 +5,6 @@
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
-import type { Seat } from '../../domain/learn/seat.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
@@ -15,7 +14,7 @@ import { ordersOf } from '../../engine/random-faults.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
 import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
 import { createPlayer, type Step } from '../play/player.ts';
-import { answerTo, type Answered } from './evidence.ts';
+import { answerTo, type Answered, type Sides } from './evidence.ts';
 import { namedOrder } from './named-order.ts';
 import { silenceBeside } from './silence.ts';
 import { deciding, lookAt, standingOf, type Look, type Standing } from './standing.ts';
@@ -26,7 +25,7 @@ export type Setting = {
   /** Without it, no repair is carried out. */
   repairOf?: (request: string) => Repair;
   /** `seen` is the datacenter that the console shows while the seat is cut off. */
-  from?: { seat: Seat; seen: Scenario; news: string | undefined } | undefined;
+  from?: { sides: Sides; seen: Scenario; news: string | undefined } | undefined;
 };
 
 /** An action has ids if a learner took it, and names if an author wrote it. */
@@ -68,7 +67,7 @@ export const openRun = (
   const taken: TakenAction[] = [];
   const repaired = new Map<number, boolean>();
   const answers = new Map<number, Answered>();
-  const silence = from && silenceBeside(engine, from.seen, from.seat);
+  const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
   const decided = new Map<Criterion, Look | undefined>();
   let tally = newTally(world);
@@ -130,7 +129,7 @@ export const openRun = (
     return stepAt(inquiry.at + EVIDENCE_TAKES[inquiry.evidence], () => {
       answers.set(
         place,
-        answerTo(world, inquiry, { seat: from?.seat, news: isCutOff ? from?.news : undefined }),
+        answerTo(world, inquiry, { sides: from?.sides, news: isCutOff ? from?.news : undefined }),
       );
       countUp(tally.obtained, inquiry.evidence);
     });

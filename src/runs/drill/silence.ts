@@ -1,5 +1,4 @@
 /** Plays what the console of a learner who is cut off shows, beside what really happens. See `domain/learn/seat.ts`. */
-import type { Seat } from '../../domain/learn/seat.ts';
 import { same } from '../../domain/same.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -8,7 +7,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { createPlayer } from '../play/player.ts';
-import { hasContact } from './evidence.ts';
+import { hasContact, type Sides } from './evidence.ts';
 
 export type Silence = {
   /** What the console shows. */
@@ -19,7 +18,7 @@ export type Silence = {
   isBroken: () => boolean;
 };
 
-export const silenceBeside = (real: Engine, scenario: Scenario, seat: Seat): Silence => {
+export const silenceBeside = (real: Engine, scenario: Scenario, sides: Sides): Silence => {
   const seen = createEngine(scenario);
   const orders = ordersOf(scenario).toSorted((a, b) => a.at - b.at);
   const player = createPlayer(
@@ -27,7 +26,7 @@ export const silenceBeside = (real: Engine, scenario: Scenario, seat: Seat): Sil
     orders.map((order) => ({ at: order.at, take: () => void giveOrder(seen, order) })),
   );
   const machinesIn = (world: World) =>
-    seat.hosts.map((name) => world.hosts[named(world, 'hosts', name)?.id ?? '']?.vms.toSorted());
+    sides.here.map((name) => world.hosts[named(world, 'hosts', name)?.id ?? '']?.vms.toSorted());
   return {
     seen,
     both: {
@@ -41,6 +40,6 @@ export const silenceBeside = (real: Engine, scenario: Scenario, seat: Seat): Sil
         player.runUntil(at);
       },
     },
-    isBroken: () => hasContact(real.world, seat) || !same(machinesIn(real.world), machinesIn(seen.world)),
+    isBroken: () => hasContact(real.world, sides) || !same(machinesIn(real.world), machinesIn(seen.world)),
   };
 };

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../domain/units.ts';
+import { runOf } from '../../runs/drill/play.ts';
 import { bundledDrill } from '../../runs/drill/testing/drills.ts';
 import { applyFrames, createDatacenterStore } from '../../store/datacenter-store.ts';
 import { openExamRoom } from './testing/exam-room.ts';
@@ -108,6 +109,16 @@ describe('given a learner in room B, and a silent room A', () => {
     });
     await room.panel({ kind: 'retry', at: drill.takeoverMs + SECOND });
     expect(await room.seesRoomA()).toBe(false);
+  });
+
+  it('when a host is added, then its reply does not end the silence', () => {
+    const run = runOf(drill, NO_LINK);
+    const added = { at: drill.takeoverMs, do: 'addHost', name: 'NEW' } as const;
+    run.catchUp({ actions: [added], repairs: [] }, drill.takeoverMs + 10 * MINUTE);
+    expect([Object.values(run.world.hosts).at(-1), run.isCutOff]).toMatchObject([
+      { name: 'NEW', power: { kind: 'on' } },
+      true,
+    ]);
   });
 
   it('when the time runs out, then the debrief shows what really happened', async () => {

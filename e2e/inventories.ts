@@ -26,3 +26,25 @@ export const VINFO = [
 
 /** A plain list that the assessment can read, too. */
 export const MEASURED = 'Server\tCPUs\tRAM\tAvg CPU\nA\t2\t400\t5\nB\t2\t400\t7';
+
+/** Four sheets of RVTools: admission control is off, esx2 has one storage path left, and esx3 has none. */
+export const WEAK = {
+  vInfo: [
+    'VM,Powerstate,CPUs,Memory,Path,Cluster,Host',
+    'sql01,poweredOn,8,65536,[san1] sql01/sql01.vmx,Prod,esx1',
+    'web01,poweredOn,2,65536,[san1] web01/web01.vmx,Prod,esx2',
+  ],
+  vHost: [
+    'Host,Cluster,# Cores,# Memory',
+    'esx1,Prod,24,131072',
+    'esx2,Prod,24,131072',
+    'esx3,Prod,24,131072',
+  ],
+  vCluster: ['Name,HA enabled,AdmissionControlEnabled', 'Prod,True,False'],
+  vMultiPath: [
+    'Host,Datastore,Path 1,Path 1 state,Path 2,Path 2 state',
+    'esx1,san1,vmhba2,active,vmhba3,active',
+    'esx2,san1,vmhba2,active,vmhba3,dead',
+    'esx3,san1,vmhba2,dead,vmhba3,dead',
+  ],
+};

@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { MEASURED, send, VINFO } from '../inventories.ts';
+import { MEASURED, send, VINFO, WEAK } from '../inventories.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
@@ -19,9 +19,29 @@ const walk =
     await look(`${prefix}-list`);
   };
 
+const verdict =
+  (prefix: string) =>
+  async ({ page, lab, look }: Tour) => {
+    await lab.find('Import');
+    await page.getByText('No export at hand?').waitFor();
+    for (const [name, rows] of Object.entries(WEAK)) {
+      await send(page, 'drop', rows.join('\n'));
+      await page.getByText(`RVTools ${name}`).waitFor();
+    }
+    await page.getByRole('button', { name: 'Import and find weak points' }).click();
+    await page.getByText(/failures played\.$/).waitFor();
+    await look(`${prefix}-verdict`);
+    await page
+      .getByRole('heading', { name: 'Questions that your files leave open' })
+      .scrollIntoViewIfNeeded();
+    await look(`${prefix}-verdict-questions`);
+  };
+
 tour('import: start and review', walk('import'));
+tour('import: the verdict', verdict('import'));
 
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
   tour('phone: import', walk('phone-import'));
+  tour('phone: the verdict of an import', verdict('phone-import'));
 });

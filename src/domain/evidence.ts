@@ -8,7 +8,7 @@ export const EVIDENCE_TOPICS = [
   'other-platform',
   'ha-off',
   'admission-off',
-  /** `count` nodes are left to vote. */
+  /** `count` nodes are left to vote; none if the witness has the only vote. */
   'witness-failed',
   /** `hosts` have a dead storage path, and `count` that work. */
   'dead-path',
@@ -26,7 +26,7 @@ export const EVIDENCE_TOPICS = [
   'no-switch',
   /** `vms` have an ISO file of their host mounted. */
   'local-iso',
-  /** `vms` run on `volume`, which is not accessible. */
+  /** `vms` run on `volume`, which is not accessible. `hosts` could own them otherwise. */
   'volume-down',
   /** `vms` run in reality, but start turned off. All that run need `neededMB`, and the hosts have `hasMB`. */
   'no-room',
@@ -41,6 +41,22 @@ export const EVIDENCE_TOPICS = [
   /** The storage has a copy, or the hosts are in several sites. An import simulates neither. */
   'mirrored',
   'several-sites',
+  /** `hosts` have no working path to `volume`, or no working adapter on the virtual switch `network`, which `vms` need. */
+  'no-path',
+  'no-uplink',
+  /** The cluster network `network` is not up, and `count` others can do its work. */
+  'network-down',
+  /** `hosts` have a drive of Storage Spaces Direct that is not healthy. */
+  'drive-unhealthy',
+  /** `vms` restart with more memory than they have now. At worst all need `neededMB`, and `hasMB` are left without a host. */
+  'startup-memory',
+  /** Findings of the review with which the real cluster may be weaker than the simulated one. */
+  'values-differ',
+  'unknown-volume',
+  'rules',
+  'host-joined',
+  'hosts-started',
+  'tiny-memory',
 ] as const;
 
 export type EvidenceTopic = (typeof EVIDENCE_TOPICS)[number];

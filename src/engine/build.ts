@@ -99,7 +99,8 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
   if (scenario.baseline) world.datacenter.baseline = true;
-  if (scenario.evidence) world.datacenter.imported = openTopics(scenario);
+  if (scenario.evidence)
+    world.datacenter.imported = [...openTopics(scenario), ...brokenParts(scenario, names)];
   if (scenario.customers) world.customers = scenario.customers;
   yield;
   startSeries(world);
@@ -117,6 +118,19 @@ export const buildWorld = (scenario: Scenario, seed: string): World => atOnce(bu
 /** The topics of the evidence of an import, and of its assumptions that nobody has answered. Only validation reads them. */
 const openTopics = ({ assumptions = [], evidence = [] }: Scenario): string[] => [
   ...new Set([...assumptions.filter(({ answered }) => !answered), ...evidence].map(({ topic }) => topic)),
+];
+
+/** For validation, too: each topic with the cluster or a host that it is about, such as `dead-path host:2`. */
+const brokenParts = ({ evidence = [] }: Scenario, names: Names): string[] => [
+  ...new Set(
+    evidence.flatMap(({ topic, cluster = '', hosts = [], count }) =>
+      [names.cluster.get(cluster), ...hosts.map((name) => names.host.get(name))].flatMap((id) =>
+        id
+          ? `${topic === 'dead-path' && count !== 1 ? (count ? 'spare-path' : 'no-path') : topic} ${id}`
+          : [],
+      ),
+    ),
+  ),
 ];
 
 const startSeries = (world: World): void => {

@@ -13,7 +13,7 @@ import { originOf, originText } from '../domain/weak-points/origins.ts';
 import { questionsOf } from '../domain/weak-points/questions.ts';
 import { scriptOf } from '../domain/weak-points/script.ts';
 import { caseTitle, cellText, KIND_LABELS, whyText } from '../domain/weak-points/text.ts';
-import { verdictsOf, verdictText } from '../domain/weak-points/verdicts.ts';
+import { changedText, verdictsOf, verdictText } from '../domain/weak-points/verdicts.ts';
 import {
   mendOf,
   otherWeaknesses,
@@ -56,6 +56,7 @@ const headLines = (analysis: Analysis): string[] => {
       verdictText(it),
       it.ifAssumed && `  As simulated, with our assumptions: ${it.ifAssumed}`,
     ]),
+    changedText(analysis),
     restOfHeadline(analysis),
   ];
 };

@@ -108,7 +108,16 @@ export type Trial = { repairs: boolean; changes: Change[]; fixes?: Fix[] };
 export type Origin = 'files' | 'answers' | 'assumed';
 
 /** The assumptions of an import, and its evidence as far as that still holds. */
-export type Imported = { assumptions: Assumption[]; evidence: Evidence[] };
+export type Imported = {
+  assumptions: Assumption[];
+  evidence: Evidence[];
+  /** The nodes that take no virtual machines: they are in maintenance if they are on, and otherwise down. */
+  idle: { cluster: string; host: string; isOn: boolean }[];
+  /** All else has the names of today. A script for the real cluster needs those of the files. */
+  renamed: { name: string; inFiles: string }[];
+  /** Something was done in the simulation since the import, so a result need not hold for the real cluster. */
+  isChanged: boolean;
+};
 
 export type Remedy = {
   /** The smallest trial with which nothing stayed down in any case of the weak point; null if there is none. */

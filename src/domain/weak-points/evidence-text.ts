@@ -17,8 +17,15 @@ type Words = ReturnType<typeof wordsOf>;
 /** `shows` is a whole sentence. `mend` completes "With …". */
 type Text = { shows: (words: Words) => string; mend?: (words: Words) => string };
 
-const pathsLeft = (count = 0) =>
-  count === 0 ? 'no working path' : count === 1 ? 'one path left' : `${count} paths left`;
+const pathsText = (count = 0) =>
+  count === 0
+    ? 'no working storage path'
+    : `a dead storage path, and ${count === 1 ? 'one path' : `${count} paths`} left`;
+
+const WITHOUT_WITNESS: Partial<Record<number, string>> = {
+  0: ', and no node has a vote',
+  2: ', so losing the node with the vote stops the cluster',
+};
 
 const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
   'ha-off': {
@@ -30,13 +37,11 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     mend: ({ cluster }) => `admission control turned on in ${cluster}`,
   },
   'witness-failed': {
-    shows: ({ count }) =>
-      `The witness has failed${count === 2 ? ', so losing the node with the vote stops the cluster' : ''}.`,
+    shows: ({ count = 1 }) => `The witness has failed${WITHOUT_WITNESS[count] ?? ''}.`,
     mend: ({ cluster }) => `the witness of ${cluster} online again`,
   },
   'dead-path': {
-    shows: (it) =>
-      `${it.hosts} ${it.ofHosts('has', 'have')} a dead storage path, and ${pathsLeft(it.count)}.`,
+    shows: (it) => `${it.hosts} ${it.ofHosts('has', 'have')} ${pathsText(it.count)}.`,
     mend: ({ hosts }) => `the dead storage path of ${hosts} repaired`,
   },
   'one-path': {
@@ -47,6 +52,23 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     shows: (it) =>
       `${it.hosts} ${it.ofHosts('has', 'have')} ${it.count ? 'only one' : 'no'} working adapter on the virtual switch ${it.network}.`,
     mend: ({ hosts, network }) => `two working adapters on ${network} of ${hosts}`,
+  },
+  'no-path': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('is', 'are')} on ${it.volume}, to which ${it.hosts} ${it.ofHosts('has', 'have')} no working path.`,
+    mend: ({ hosts, volume }) => `the paths from ${hosts} to ${volume} repaired`,
+  },
+  'no-uplink': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('needs', 'need')} the virtual switch ${it.network}, which has no working adapter on ${it.hosts}.`,
+    mend: ({ hosts, network }) => `two working adapters on ${network} of ${hosts}`,
+  },
+  'network-down': {
+    shows: ({ network }) => `The cluster network ${network} is not up.`,
+    mend: ({ network }) => `the cluster network ${network} up again`,
+  },
+  'drive-unhealthy': {
+    shows: (it) => `${it.hosts} ${it.ofHosts('has', 'have')} a drive that is not healthy.`,
   },
   'local-disk': {
     shows: (it) =>

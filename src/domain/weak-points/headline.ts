@@ -5,7 +5,7 @@ import { sentences } from '../diagnosis/wording.ts';
 import { isSingle, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
 import { originOf } from './origins.ts';
 import { anyOf, machinesCount } from './text.ts';
-import { verdictsOf, verdictText } from './verdicts.ts';
+import { changedText, verdictsOf, verdictText } from './verdicts.ts';
 
 const leavesAnyDown = ({ verdict }: Cell): boolean => verdict === 'down' || verdict === 'unprotected';
 
@@ -84,7 +84,8 @@ export const restOfHeadline = (analysis: Analysis): string =>
 /** "Survives any one host. Does not survive the loss of the LAN switch." */
 export const headlineOf = (analysis: Analysis): string => {
   const verdicts = verdictsOf(analysis);
-  if (verdicts.length > 0) return sentences(...verdicts.map(verdictText), restOfHeadline(analysis));
+  if (verdicts.length > 0)
+    return sentences(...verdicts.map(verdictText), changedText(analysis), restOfHeadline(analysis));
   if (analysis.machines === 0)
     return sentences('No virtual machine is available, so none can go down.', alreadyText(analysis));
   return sentences(

@@ -66,12 +66,25 @@ const CERTAIN: ReadonlySet<EvidenceTopic> = new Set([
   'dead-path',
   'one-path',
   'one-uplink',
+  'no-path',
+  'no-uplink',
+  'volume-down',
 ]);
 
 const isCertain = ({ kind, causes = [] }: Reason): boolean =>
   kind === 'votes'
     ? causes.includes('witness-failed')
     : kind !== 'memory' && causes.some((it) => CERTAIN.has(it));
+
+/** The node that is left if all others of its cluster are down or in maintenance, and the files lack none. */
+export const lastNodeOf = (survey: Survey, cluster: string | null): string | undefined => {
+  const idle = new Set(survey.imported?.idle.flatMap((it) => (it.cluster === cluster ? it.host : [])));
+  if (idle.size === 0 || evidenceOf(survey, cluster, 'missing-hosts').length > 0) return undefined;
+  const able = survey.cases.filter(
+    (it) => it.kind === 'host' && it.cluster === cluster && !idle.has(it.subject),
+  );
+  return able.length === 1 ? able[0].subject : undefined;
+};
 
 /** `reasons`: why machines stay down in the case. */
 export const originOf = (survey: Survey, one: Case, reasons: readonly Reason[]): Origin => {
@@ -80,19 +93,26 @@ export const originOf = (survey: Survey, one: Case, reasons: readonly Reason[]):
       topic === 'drives' && answered && reasons.some((it) => it.vms.some((vm) => vms?.includes(vm))),
   );
   if (reasons.length > 0 && reasons.every(isCertain)) return isOnDrive ? 'answers' : 'files';
+  if (one.kind === 'host' && lastNodeOf(survey, one.cluster) === one.subject) return 'files';
   const deciding = decidingIn(survey, one);
   if (deciding.some(({ answered }) => !answered)) return 'assumed';
   return deciding.length > 0 ? 'answers' : 'files';
 };
 
-export const ORIGIN_LABELS: Record<Origin, string> = {
+const ORIGIN_LABELS: Record<Origin, string> = {
   files: 'From your files',
   answers: 'From your files and answers',
   assumed: 'If our assumption holds',
 };
 
+/** What the files show for certain stays theirs, whatever was done since. */
+export const originLabel = ({ imported }: Survey, origin: Origin, reasons: readonly Reason[]): string =>
+  imported?.isChanged && origin !== 'assumed' && !(reasons.length > 0 && reasons.every(isCertain))
+    ? 'After your changes in the simulation'
+    : ORIGIN_LABELS[origin];
+
 /** A weak point is found in the play, which for a cluster of another platform is its move to Hyper-V. */
-export const originText = (survey: Survey, { origin = 'files', worst }: WeakPoint): string => {
+export const originText = (survey: Survey, { origin = 'files', worst, reasons }: WeakPoint): string => {
   const isMoved = evidenceOf(survey, survey.cases[worst].cluster, 'vmware', 'other-platform').length > 0;
-  return `${ORIGIN_LABELS[origin]}${isMoved ? ', played on Hyper-V' : ''}`;
+  return `${originLabel(survey, origin, reasons)}${isMoved ? ', played on Hyper-V' : ''}`;
 };

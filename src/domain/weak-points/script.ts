@@ -67,11 +67,15 @@ const ofChange = ({ kind, name }: Change): string[] => {
 export const scriptOf = ({ changes, fixes = [] }: Trial, survey: Survey, cluster: string | null): string => {
   const today = evidenceOf(survey, cluster, 'vmware', 'other-platform').at(0)?.topic;
   if (!survey.imported || today === 'other-platform') return '';
-  const mends = fixes.flatMap((fix) => (fix.kind === 'mend' ? fix.evidence : []));
+  const inFiles = new Map(survey.imported.renamed.map((it) => [it.name, it.inFiles]));
+  const real = (name = '') => inFiles.get(name) ?? name;
+  const mends = fixes.flatMap((fix) =>
+    fix.kind === 'mend' ? { ...fix.evidence, vms: fix.evidence.vms?.map(real) } : [],
+  );
   const lines =
     today === 'vmware'
       ? mends.flatMap(inPowerCli)
-      : [...mends.flatMap(inHyperV), ...changes.flatMap(ofChange)];
+      : [...mends.flatMap(inHyperV), ...changes.flatMap((it) => ofChange({ ...it, name: real(it.name) }))];
   return lines.length === 0
     ? ''
     : [

@@ -3,14 +3,14 @@
  * user's answers, so it is the same whatever is assumed. What the play shows beyond that is kept apart, in `ifAssumed`.
  */
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
-import type { Assumption } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import type { Evidence, EvidenceTopic } from '../evidence.ts';
+import type { Evidence } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import { playedOf, staysDown, type Analysis, type Reason } from './analysis.ts';
 import { evidenceText, someText } from './evidence-text.ts';
-import { concerns, decidingIn, evidenceOf } from './origins.ts';
-import { doubtText, hintText, proposalText } from './questions.ts';
+import { assumed, blindSpots, isTooKind, doubtsOf, gapOf, gapsText, type Gap, type Scope } from './gaps.ts';
+import { evidenceOf, lastNodeOf } from './origins.ts';
+import { proposalText } from './questions.ts';
 import { anyOf, machinesCount, stayDownText } from './text.ts';
 
 export type ClusterVerdict = {
@@ -27,15 +27,7 @@ export type ClusterVerdict = {
 };
 
 type Said = Pick<ClusterVerdict, 'survives' | 'text'>;
-type Scope = {
-  analysis: Analysis;
-  cluster: string | null;
-  shown: (...topics: EvidenceTopic[]) => Evidence[];
-};
-/** Why the files cannot tell, and what to export. */
-type Gap = { lacks: string; next: string };
-
-const PINS = ['local-disk', 'reach', 'no-switch', 'local-iso'] as const;
+const PINS = ['local-disk', 'reach', 'no-switch', 'local-iso', 'no-path', 'no-uplink'] as const;
 
 const pinsOf = ({ shown }: Scope): Evidence[] => shown(...PINS).filter(({ host }) => host !== undefined);
 
@@ -62,14 +54,22 @@ const lackText = (reasons: readonly Reason[], all: number): string =>
     ? 'the files have no other host that is running'
     : listed([...new Set(reasons.map(({ kind, label }) => LACKING[kind] ?? label.toLowerCase()))]);
 
+/** The last node that takes machines, if its loss leaves any down. No size or vote can change that. */
+const lastNodeLost = (scope: Scope): string | undefined => {
+  const last = lastNodeOf(scope.analysis, scope.cluster);
+  return hostCases(scope).played.find(({ subject, cell }) => subject === last && cell.verdict === 'down')
+    ?.subject;
+};
+
 /** The failures that no evidence explains by itself. */
 const unexplained = (scope: Scope) => {
-  const pinned = new Set(pinsOf(scope).flatMap(({ vms = [] }) => vms));
+  const pinned = new Set([...pinsOf(scope), ...scope.shown('volume-down')].flatMap(({ vms = [] }) => vms));
+  const last = lastNodeLost(scope);
   const isOwn = ({ isHighlyAvailable, kind, causes, vms }: Reason) =>
     isHighlyAvailable &&
     (kind === 'votes' ? !causes?.includes('witness-failed') : vms.some((vm) => !pinned.has(vm)));
   return hostCases(scope).played.flatMap(({ subject, cell }) =>
-    cell.reasons.some(isOwn) ? { subject, reasons: cell.reasons.filter(isOwn) } : [],
+    subject !== last && cell.reasons.some(isOwn) ? { subject, reasons: cell.reasons.filter(isOwn) } : [],
   );
 };
 
@@ -113,80 +113,61 @@ const asPlayed = (scope: Scope): Said | null => {
     : { survives: null, text: 'No virtual machine is running.' };
 };
 
-/** What the files show without any play. */
+const stopsCluster = ({ count }: Evidence): boolean => count === 0 || count === 2;
+
+/** What holds whatever is assumed. */
 const asShown = (scope: Scope): Said[] => {
   const pins = pinsOf(scope);
   const loss = lossText([...new Set(pins.map(({ host }) => host!))], hostCases(scope).all);
-  const witness = scope.shown('witness-failed').filter(({ count }) => count === 2);
+  const witness = scope.shown('witness-failed').filter(stopsCluster);
+  const [last, volumes] = [lastNodeLost(scope), scope.shown('volume-down')];
   return [
+    ...(last ? [`Does not survive the loss of ${last}, the only node that can take machines.`] : []),
+    ...(volumes.length > 0 ? [`Does not survive the loss of a host. ${someText(volumes)}`] : []),
     ...witness.map((it) => `Does not survive the loss of a host. ${evidenceText(it)}`),
     ...(pins.length > 0 ? [`Does not survive the loss of ${loss}. ${someText(pins)}`] : []),
   ].map((text) => ({ survives: false, text }));
 };
 
-const gapOf = (assumption: Assumption): Gap => ({
-  lacks: doubtText(assumption),
-  next: assumption.topic === 'drives' ? 'The collector script can tell.' : hintText(assumption),
-});
+const WARNINGS = [
+  'dead-path',
+  'one-path',
+  'one-uplink',
+  'network-down',
+  'drive-unhealthy',
+  'local-only',
+] as const;
 
-const assumed = ({ analysis, cluster }: Scope, ...topics: Assumption['topic'][]): Assumption[] =>
-  analysis.imported!.assumptions.filter(
-    (it) => topics.includes(it.topic) && !it.answered && concerns(it, cluster),
+const idleText = ({ analysis, cluster }: Scope): string[] =>
+  [true, false].map((isOn) => {
+    const hosts = analysis.imported!.idle.filter((it) => it.cluster === cluster && it.isOn === isOn);
+    const state = `${hosts.length === 1 ? 'is' : 'are'} ${isOn ? 'in maintenance' : 'down'}`;
+    return hosts.length > 0 ? `${listed(hosts.map(({ host }) => host))} ${state}.` : '';
+  });
+
+/** What keeps machines off some hosts, but not off all, is named if it is a fault, or if the play stumbles over it. */
+const warningsOf = (scope: Scope, first: readonly Evidence[], last: readonly Evidence[] = []): string[] => {
+  const causes = new Set(
+    unexplained(scope).flatMap(({ reasons }) => reasons.flatMap((it) => it.causes ?? [])),
   );
-
-/** With these, the real result can only be worse than the play. */
-const blindSpots = (scope: Scope): Gap[] => [
-  ...assumed(scope, 'missing-machines').map(({ count }) => ({
-    lacks: `the hosts run ${count === undefined ? 'more machines' : formatQuantity(count, 'machine') + ' more'} than the files list`,
-    next: 'Import again with all rows of vInfo.',
-  })),
-  ...scope.shown('incomplete').map(() => ({
-    lacks: 'a part of the files is missing or could not be read',
-    next: 'The review of the import names it.',
-  })),
-  ...scope.shown('not-kept').map(() => ({
-    lacks: 'the version that imported the files did not keep what they show, such as VMware HA that is off',
-    next: 'Import the files again.',
-  })),
-  ...assumed(scope, 'resiliency', 'pool-drives').map(gapOf),
-  ...assumed(scope, 'vsan', 's2d').map(({ topic }) => ({
-    lacks: `${topic === 'vsan' ? 'vSAN' : 'Storage Spaces Direct'} is not simulated for ${topic === 'vsan' ? 'an import' : 'this cluster'}, and loses drives with each host`,
-    next: `Check how many failures ${topic === 'vsan' ? 'its storage policies tolerate' : 'each volume tolerates, and that all nodes and drives are healthy'}.`,
-  })),
-];
-
-/** With these, the real result can be better, too. */
-const doubtsOf = (scope: Scope): Gap[] => [
-  ...decidingIn(scope.analysis, { kind: 'host', cluster: scope.cluster, hosts: [] }).flatMap((it) =>
-    it.answered ? [] : gapOf(it),
-  ),
-  ...scope.shown('missing-hosts').map(({ count = 0 }) => ({
-    lacks: `the cluster counts ${formatQuantity(count, 'host')} more than the files list`,
-    next: 'Import again with all rows of vHost and vInfo.',
-  })),
-];
-
-const gapsText = (lead: string, gaps: readonly Gap[]): string =>
-  gaps.length === 0
-    ? ''
-    : sentences(
-        `${lead}: ${[...new Set(gaps.map(({ lacks }) => lacks))].join('; ')}.`,
-        ...new Set(gaps.map(({ next }) => next)),
-      );
-
-const WARNINGS = ['dead-path', 'one-path', 'one-uplink', 'volume-down', 'local-only'] as const;
+  const bars = scope
+    .shown(...PINS)
+    .filter(
+      ({ host, topic }) => !host && (causes.has(topic) || topic === 'no-path' || topic === 'no-uplink'),
+    );
+  const all = new Set([...first, ...bars, ...scope.shown(...WARNINGS), ...last]);
+  return [...idleText(scope), ...Array.from(Map.groupBy(all, ({ topic }) => topic).values(), someText)];
+};
 
 /** `told` comes first, and `gaps` turn a survival into "cannot tell". */
-const combined = (told: readonly Said[], gaps: readonly Gap[], warnings: readonly Evidence[]): Said => {
+const combined = (told: readonly Said[], gaps: readonly Gap[], warnings: readonly string[]): Said => {
   const lost = told.filter(({ survives }) => survives === false);
   const lead = lost.length > 0 ? lost : gaps.length > 0 ? [] : told;
   const text = sentences(
     ...lead.map((it) => it.text),
-    gapsText(
-      lost.length > 0 ? 'Cannot tell the rest' : 'Cannot tell whether it survives the loss of a host',
-      gaps,
-    ),
-    ...Array.from(Map.groupBy(warnings, ({ topic }) => topic).values(), someText),
+    lost.length === 0 && gapsText('Cannot tell whether it survives the loss of a host', gaps),
+    ...warnings,
+    lost.length > 0 && gapsText('Cannot tell the rest', gaps),
   );
   return { survives: lead.at(0)?.survives ?? null, text };
 };
@@ -205,16 +186,19 @@ const onHyperV = (scope: Scope, isSecond = false): Answer => {
     ...noRoom,
     ...present(played && (noRoom.length === 0 || played.survives === false) && played),
   ];
-  const warnings = [
-    ...scope.shown('witness-failed').filter(({ count }) => count !== 2),
-    ...scope.shown(...WARNINGS),
-  ];
+  const warnings = warningsOf(
+    scope,
+    scope.shown('witness-failed').filter((it) => !stopsCluster(it)),
+  );
   const told =
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
-  const said = combined(told, gaps, warnings);
+  const said = combined(told, lastNodeLost(scope) ? [] : gaps, warnings);
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
-  const unsaid = outcome.filter(({ text }) => !said.text.includes(text)).map(({ text }) => text);
+  const isRefuted = said.survives === false || isTooKind(scope);
+  const unsaid = outcome.flatMap(({ survives, text }) =>
+    said.text.includes(text) || (survives && isRefuted) ? [] : text,
+  );
   return { ...said, ifAssumed: proposal ? proposalText(proposal) : sentences(...unsaid) };
 };
 
@@ -223,6 +207,13 @@ const OVERCOMMITS: Gap = {
     'the machines have more memory than the other hosts can take, and VMware overcommits memory, which is not simulated',
   next: 'Compare their active and reserved memory with what is left.',
 };
+
+const NOT_OF_VMWARE: Gap = {
+  lacks: 'the play on Hyper-V fails for a reason that VMware does not have, and VMware HA is not played',
+  next: '',
+};
+
+const isOfMemory = (kind: string): boolean => kind === 'memory' || kind === 'parked';
 
 /** VMware HA is not played. If the configured memory fits on the other hosts of a Hyper-V cluster, it fits there, too. */
 const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): Answer => {
@@ -233,9 +224,10 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
   });
   const kinds = new Set(unexplained(scope).flatMap(({ reasons }) => reasons.map(({ kind }) => kind)));
   const doubts = doubtsOf(scope);
-  const isShort = all > 1 && neededMB > hasMB && doubts.length === 0;
-  const isUnsure =
-    all > 1 && (scope.shown('no-room').length > 0 || [...kinds].some((kind) => kind !== 'idle'));
+  const isLast = lastNodeLost(scope) !== undefined;
+  const isShort = all > 1 && !isLast && neededMB > hasMB && doubts.length === 0;
+  const lacksRoom = scope.shown('no-room').length > 0 || [...kinds].some(isOfMemory);
+  const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
     ...scope.shown('ha-off').map((it) => no(evidenceText(it))),
     isShort && {
@@ -248,14 +240,14 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
   const gaps = [
     ...assumed(scope, 'ha').map(gapOf),
     ...doubts,
-    ...present(doubts.length === 0 && isUnsure && !isShort && OVERCOMMITS),
+    ...present(doubts.length === 0 && isUnsure && !isShort && (lacksRoom ? OVERCOMMITS : NOT_OF_VMWARE)),
     ...blindSpots(scope),
   ];
   const isos = scope.shown('local-iso').filter(({ host }) => host === undefined);
-  const said = combined(told, gaps, [...scope.shown('admission-off', ...WARNINGS), ...isos]);
+  const said = combined(told, isLast ? [] : gaps, warningsOf(scope, scope.shown('admission-off'), isos));
   const played =
     said.survives === null && !isUnsure && assumed(scope, 'hosts').length === 0 ? asPlayed(scope) : null;
-  return { ...said, ifAssumed: played?.survives ? played.text : '' };
+  return { ...said, ifAssumed: played?.survives && !isTooKind(scope) ? played.text : '' };
 };
 
 const ofStandAlone = (scope: Scope): Said => {
@@ -290,9 +282,16 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
       ...onHyperV(scope, today.topic === 'vmware'),
     } as const;
     if (today.topic !== 'vmware') return [moved];
-    return [{ ...asIs, title: `${cluster} as it is, on VMware`, ...onVmware(scope, today) }, moved];
+    const title = `${cluster}${analysis.imported!.isChanged ? '' : ' as it is,'} on VMware`;
+    return [{ ...asIs, title, ...onVmware(scope, today) }, moved];
   });
 };
+
+/** The verdicts then are not about the real cluster. */
+export const changedText = ({ imported }: Analysis): string =>
+  imported?.isChanged
+    ? 'This follows from what was done in the simulation since the import, not from your files alone.'
+    : '';
 
 export const verdictText = ({ title, text }: ClusterVerdict): string => (title ? `${title}: ${text}` : text);
 
@@ -311,11 +310,12 @@ export const verdictsSummary = (analysis: Analysis, verdicts: readonly ClusterVe
   return sentences(
     no.length > 0 && `${listed(no)} ${no.length === 1 ? 'does' : 'do'} not survive the loss of a host.`,
     open.length > 0 &&
-      `The files cannot tell whether ${listed(open)} ${open.length === 1 ? 'survives' : 'survive'} the loss of a host.`,
+      `${analysis.imported!.isChanged ? 'Cannot' : 'The files cannot'} tell whether ${listed(open)} ${open.length === 1 ? 'survives' : 'survive'} the loss of a host.`,
     yes.length > 0 && `${listed(yes)} ${yes.length === 1 ? 'survives' : 'survive'} the loss of a host.`,
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
     no.length === 0 &&
       analysis.imported!.evidence.some((it) => evidenceText(it) !== '') &&
       'The files show a weakness.',
+    changedText(analysis),
   );
 };

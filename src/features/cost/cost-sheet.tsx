@@ -27,12 +27,12 @@ export function CostSheet({ plan, progress, inputs, children }: CostSheetProps) 
             unless you change them. A host is one computer that runs many servers. In a cluster, hosts stand
             in for each other.
           </p>
+          <ImportedCosts />
           <h3>{plan.verdict}</h3>
           <p>{plan.breakEven}</p>
           <div className="cost-progress" aria-live="off">
             {progress}
           </div>
-          <ImportedCosts />
         </header>
         {inputs}
         <BreakEvenChart plan={plan} />

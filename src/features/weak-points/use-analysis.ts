@@ -6,6 +6,7 @@ import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import type { Fact } from '../../domain/facts.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
+import { sumOf } from '../../format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
 
@@ -37,9 +38,23 @@ const runOf = (store: DatacenterStore): StoreApi<Run | null> =>
     )
     .get(store)!;
 
+/** The number of faults that an import gave the datacenter at its start. */
+const foundIn = (analysis: Analysis | undefined): number =>
+  sumOf(analysis?.imported?.evidence ?? [], ({ topic, count, hosts = [] }) =>
+    topic === 'witness-failed' ? 1 : topic === 'dead-path' && count === 1 ? hosts.length : 0,
+  );
+
+/** An analysis already includes those faults, which come before any action, and all that follows from them. */
+const withoutFound = (facts: readonly Fact[], found: number): Fact[] => {
+  const first = facts.filter(({ kind, at }) => kind === 'faultInjected' && at === 0).slice(0, found);
+  const known = new Set<Fact['cause']>(first.map(({ id }) => id));
+  for (const { id, cause } of facts) if (known.has(cause)) known.add(id);
+  return facts.filter(({ id }) => !known.has(id));
+};
+
 /** Every action and every change of a state is an event, so the last event stands for the state. */
-const stateOf = ({ facts = [] }: { facts?: readonly Fact[] }): string => {
-  const last = facts.at(-1);
+const stateOf = ({ facts = [] }: { facts?: readonly Fact[] }, found: number): string => {
+  const last = (found > 0 ? withoutFound(facts, found) : facts).at(-1);
   return JSON.stringify([last?.id, last?.at, last?.kind, last?.ids]);
 };
 
@@ -82,10 +97,11 @@ export const useAnalysis = (find: FindWeakPoints) => {
   const { transporter, view } = useClient();
   const datacenter = useDatacenter((state) => state.datacenter?.run);
   const isVeiled = useDatacenter(({ veiled }) => veiled);
-  const state = useDatacenter(stateOf);
   const startsUnasked = useDatacenter(isSmall);
   const last = useValueOf(runOf(store));
   const run = !isVeiled && last?.datacenter === datacenter ? last : null;
+  const found = foundIn(run?.result?.analysis);
+  const state = useDatacenter((now) => stateOf(now, found));
 
   const fetchJob = async (): Promise<WeakPointsJob> => {
     const saved = await call(transporter, 'savedDatacenter', { query: { state: 'with' }, view });
@@ -104,7 +120,7 @@ export const useAnalysis = (find: FindWeakPoints) => {
     isBegun: run !== null,
     isRunning: isMissing || Boolean(run?.running),
     // By the state that was sent, because the window may have been a few frames behind it.
-    isOutdated: Boolean(run?.result && stateOf(run.result.job.saved.state as object) !== state),
+    isOutdated: Boolean(run?.result && stateOf(run.result.job.saved.state as object, found) !== state),
     result: run?.result ?? null,
     error: run?.error ?? null,
     start,

@@ -111,6 +111,25 @@ it('given a run that continues in another view, when it is canceled, then its ce
   expect(document.activeElement).toBe(screen.getByRole('heading', { name: /^The loss of 1 of 3\shosts/ }));
 });
 
+it('given a dead path that an import found, when it begins after the analysis, then only a further fault outdates that', async () => {
+  const evidence = [{ topic: 'dead-path' as const, cluster: 'CLUSTER1', hosts: ['NODE1'], count: 1 }];
+  const { showView, engine, show } = opened(async () => ({
+    ...ANALYSIS,
+    imported: { ...ANALYSIS.imported!, evidence },
+  }));
+  showView();
+  await screen.findByText(/failures played/);
+  expect(
+    engine.order('injectFault', { fault: { kind: 'storagePathLoss', host: 'host:1', path: 'active' } }).ok,
+  ).toBe(true);
+  engine.runUntil(60_000);
+  show();
+  expect(screen.queryByText(/no longer in the state/)).toBeNull();
+  kill(engine, 'NODE2');
+  show();
+  screen.getByText(/no longer in the state/);
+});
+
 it('given a drill with hidden faults, then nothing is played until it is finished; an error then says why', async () => {
   const { showView, show } = opened(() => Promise.reject(new Error('The worker ran out of memory.')));
   show({ veiled: true });

@@ -1,5 +1,5 @@
 /** Changes the design of an imported datacenter: ends what its evidence is about, adds memory, or takes an answer. */
-import type { Assumption, AssumptionTopic } from '../../domain/assumptions.ts';
+import type { About, Assumption, AssumptionTopic } from '../../domain/assumptions.ts';
 import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { NotApplicable } from '../../domain/runs/comparison.ts';
@@ -15,7 +15,11 @@ import { assumptionsOf, evidenceIn, isFaultOf } from './imported.ts';
 
 type Design = Scenario & { assumptions: Assumption[]; evidence: Evidence[] };
 
-const isSame = (a: object, b: object): boolean => JSON.stringify(a) === JSON.stringify(b);
+/** An import joins entries that differ only in their machines, so these are left out: they may have new names by now. */
+const keyOf = (one: About): string => JSON.stringify({ ...one, vms: undefined });
+
+const ownOf = <T extends About>(all: readonly T[], wanted: T): T[] =>
+  all.filter((it) => keyOf(it) === keyOf(wanted));
 
 const among = <T extends { name: string }>(all: readonly T[], names: readonly string[] = []): T[] => {
   const wanted = new Set(names);
@@ -82,13 +86,32 @@ const MENDS: Partial<Record<EvidenceTopic, (design: Design, evidence: Evidence) 
   reach: freeOwners,
   'no-switch': freeOwners,
   'local-iso': freeOwners,
+  'no-path': freeOwners,
+  'no-uplink': freeOwners,
+  'volume-down': freeOwners,
   'local-only': shareMachines,
   'one-path': addPorts('storage'),
   'one-uplink': addPorts('guest'),
 };
 
+const DEAD_LINKS: Partial<Record<EvidenceTopic, EvidenceTopic>> = {
+  'no-path': 'dead-path',
+  'no-uplink': 'one-uplink',
+};
+
+/** One repair of a link ends all that the files show about it: for the machines of each other host, and for its own. */
+const isOfSameLink = (
+  mended: Evidence,
+  { topic, cluster, volume, network, count, hosts = [] }: Evidence,
+): boolean =>
+  mended.topic in DEAD_LINKS &&
+  (topic === mended.topic ? volume === mended.volume : topic === DEAD_LINKS[mended.topic] && count === 0) &&
+  cluster === mended.cluster &&
+  network === mended.network &&
+  hosts.every((name) => mended.hosts?.includes(name));
+
 const mend = (design: Design, evidence: Evidence): void => {
-  design.evidence = design.evidence.filter((it) => !isSame(it, evidence));
+  design.evidence = design.evidence.filter((it) => it !== evidence);
   design.orders = design.orders.filter((order) => !isFaultOf(evidence, order));
   MENDS[evidence.topic]?.(design, evidence);
 };
@@ -186,12 +209,16 @@ const IF_NO: Partial<Record<AssumptionTopic, (design: Design, assumption: Assump
 };
 
 const takeFix = (design: Design, fix: Fix): string | void => {
-  if (fix.kind === 'mend') return mend(design, fix.evidence);
+  if (fix.kind === 'mend') {
+    const alike = design.evidence.filter((it) => isOfSameLink(fix.evidence, it));
+    for (const it of new Set([...ownOf(design.evidence, fix.evidence), ...alike])) mend(design, it);
+    return;
+  }
   if (fix.kind === 'memory') return addMemory(design, fix.cluster, fix.gigabytes);
-  design.assumptions = design.assumptions.map((it) =>
-    isSame(it, fix.assumption) ? { ...it, answered: true } : it,
-  );
-  if (!fix.isYes) IF_NO[fix.assumption.topic]?.(design, fix.assumption);
+  for (const it of ownOf(design.assumptions, fix.assumption)) {
+    it.answered = true;
+    if (!fix.isYes) IF_NO[it.topic]?.(design, it);
+  }
 };
 
 /** Returns the datacenter file with the fixes and changes of a trial, and with its timed actions. */

@@ -1,5 +1,5 @@
 /** What an import adds to an analysis: its evidence as far as that still holds, and the causes behind the engine's reasons. */
-import type { Assumption } from '../../domain/assumptions.ts';
+import type { About, Assumption } from '../../domain/assumptions.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
@@ -8,8 +8,12 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { Case, Imported, Reason } from '../../domain/weak-points/analysis.ts';
 import { someText } from '../../domain/weak-points/evidence-text.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { ordersOf } from '../../engine/random-faults.ts';
+import { sumOf } from '../../format/numbers.ts';
+import type { SavedAction } from '../../protocol/saved.ts';
+import { namesToday, renamedIn } from './renamed.ts';
 
-export type Origins = Pick<Scenario, 'assumptions' | 'evidence'>;
+export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> & Partial<Pick<Scenario, 'vms'>>;
 
 const WITNESS_FAULTS: readonly string[] = ['witnessDiskFail', 'witnessShareDown', 'cloudKeyChanged'];
 
@@ -22,6 +26,19 @@ export const isFaultOf = ({ topic, cluster, hosts = [] }: Evidence, order: Scena
 
 export const foundFaults = ({ orders, evidence = [] }: Scenario): ScenarioOrder[] =>
   orders.filter((order) => evidence.some((it) => isFaultOf(it, order)));
+
+/** Actions that change no failover. */
+const OF_NO_FAILOVER = /^(add|change|remove)Service$|^changeCustomers$|^configureMoney$|HostGroup$/;
+
+/** Whether the datacenter got more than the faults that the import found, new names, and figures of the business. */
+export const isChangedBy = (actions: readonly SavedAction[], scenario: Scenario): boolean => {
+  const orders = ordersOf(scenario);
+  return actions.some(({ name, args, order }) => {
+    if (order !== undefined) return !scenario.evidence?.some((it) => isFaultOf(it, orders[order]));
+    if (name === 'configureVm') return Object.keys(args).some((key) => key !== 'vm' && key !== 'name');
+    return !OF_NO_FAILOVER.test(name);
+  });
+};
 
 /** By then the cluster has noticed the faults that an import found, and adjusted its votes, as the real one has long since. */
 export const noticedAt = ({ evidence = [] }: Origins): SimMs =>
@@ -61,11 +78,60 @@ export const assumptionsOf = ({ assumptions = [], evidence }: Origins): Assumpti
 export const evidenceIn = ({ assumptions = [], evidence }: Origins): Evidence[] =>
   evidence ?? (assumptions.some(({ topic }) => topic === 'boot-times') ? [{ topic: 'not-kept' }] : []);
 
-export const importedIn = (world: World, origins: Origins): Imported | undefined =>
-  (origins.assumptions ?? origins.evidence) && {
-    assumptions: assumptionsOf(origins),
-    evidence: evidenceIn(origins).filter(holdingIn(world)),
+const nodesIn = ({ nodes, hosts, clusters }: World) =>
+  Object.values(nodes).map(({ host, paused, cluster }) => {
+    const { name, ramMB, power } = hosts[host];
+    return { cluster: clusters[cluster].name, host: name, isOn: power.kind === 'on', paused, ramMB };
+  });
+
+/**
+ * The memory that a loss leaves follows the nodes of today. The files do not tell how much of the memory in use belongs to
+ * each machine, so that figure is dropped once fewer machines run.
+ */
+const memoryTodayIn = (world: World, designed: Scenario['vms']) => {
+  const able = Map.groupBy(
+    nodesIn(world).filter(({ isOn, paused }) => isOn && !paused),
+    ({ cluster }) => cluster,
+  );
+  const stoppedIn = new Set(
+    designed.flatMap(({ state, on }, i) => {
+      const id = `vm:${i + 1}`;
+      const isStopped = state === 'running' && !(Object.hasOwn(world.vms, id) && isServing(world.vms[id]));
+      return isStopped ? on : [];
+    }),
+  );
+  const emptier = new Set(
+    nodesIn(world).flatMap(({ host, cluster }) => (stoppedIn.has(host) ? cluster : [])),
+  );
+  return (evidence: Evidence): Evidence => {
+    const { topic, cluster = '', hasMB } = evidence;
+    if ((topic !== 'vmware' && topic !== 'startup-memory') || hasMB === undefined) return evidence;
+    if (topic === 'vmware' && emptier.has(cluster)) return { topic, cluster };
+    const sizes = (able.get(cluster) ?? []).map(({ ramMB }) => ramMB);
+    return { ...evidence, hasMB: sumOf(sizes, (it) => it) - Math.max(0, ...sizes) };
   };
+};
+
+export const importedIn = (world: World, origins: Origins, isChanged = false): Imported | undefined => {
+  if (!(origins.assumptions ?? origins.evidence)) return undefined;
+  const { vms: designed = [] } = origins;
+  const today = namesToday(world, designed);
+  const named = <T extends About>(it: T): T =>
+    it.vms
+      ? { ...it, vms: it.vms.flatMap((name) => (today.has(name) ? (today.get(name) ?? []) : name)) }
+      : it;
+  return {
+    assumptions: assumptionsOf(origins)
+      .map(named)
+      .filter(({ vms }) => vms?.length !== 0),
+    evidence: evidenceIn(origins).map(named).filter(holdingIn(world)).map(memoryTodayIn(world, designed)),
+    idle: nodesIn(world).flatMap(({ cluster, host, isOn, paused }) =>
+      isOn && !paused ? [] : { cluster, host, isOn },
+    ),
+    renamed: renamedIn(today),
+    isChanged,
+  };
+};
 
 const OF_MACHINES: ReadonlySet<EvidenceTopic> = new Set([
   'local-disk',
@@ -73,6 +139,9 @@ const OF_MACHINES: ReadonlySet<EvidenceTopic> = new Set([
   'reach',
   'no-switch',
   'local-iso',
+  'no-path',
+  'no-uplink',
+  'volume-down',
 ]);
 const OF_PARTS: Partial<Record<Case['kind'], readonly EvidenceTopic[]>> = {
   path: ['dead-path', 'one-path'],

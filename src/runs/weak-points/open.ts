@@ -5,7 +5,7 @@ import { copy } from '../../engine/kernel/copy.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import type { History } from '../what-if/history.ts';
-import { foundFaults } from './imported.ts';
+import { foundFaults, isChangedBy } from './imported.ts';
 import { Testbed } from './testbed.ts';
 import { Variants } from './variants.ts';
 
@@ -17,8 +17,9 @@ export const openForCases = ({ datacenter, state, actions, at, shown }: WeakPoin
   // Until its clock runs, a datacenter has not taken the timed actions of its first instant.
   if (at === 0 && Object.keys(engine.world.faults).length === 0 && actions.length === 0)
     for (const order of foundFaults(scenario)) giveOrder(engine, order);
-  const testbed = new Testbed(engine.world, { origins: scenario });
   // The simulation has accepted these actions.
   const history = { scenario, actions: actions as History['actions'], at, shown };
+  const isChanged = isChangedBy(history.actions, scenario);
+  const testbed = new Testbed(engine.world, { origins: scenario, isChanged });
   return { testbed, variants: new Variants(history) };
 };

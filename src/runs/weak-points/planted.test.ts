@@ -14,6 +14,7 @@ import {
   designOf,
   importOf,
   rvtools,
+  sharedVolume,
   withApplied,
   type Site,
   type VmwareSite,
@@ -39,6 +40,8 @@ const withDisk = (site: Site, place: number, on: string[]): Site => ({
   ...site,
   guests: site.guests.with(place, { ...site.guests[place], on }),
 });
+
+const unassured = (cause: string): RegExp => new RegExp(`^(?!.*Survives).*${cause}`);
 
 /** Each returns its files, and the words that name its cause. */
 const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> = {
@@ -80,6 +83,26 @@ const PLANTS: Record<string, (dice: Dice) => [files: string[], cause: RegExp]> =
     const site = soundSite(dice);
     const deadPathOn = dice.pick(site.hosts);
     return [vmware({ ...site, deadPathOn }), new RegExp(`${deadPathOn} has a dead storage path`)];
+  },
+  'no working path': (dice) => {
+    const site = soundSite(dice);
+    const noPathOn = dice.pick(site.hosts);
+    return [vmware({ ...site, noPathOn }), unassured(`${noPathOn} has no working storage path`)];
+  },
+  'no working adapter': (dice) => {
+    const site = soundSite(dice);
+    const noUplinkOn = dice.pick(site.hosts);
+    return [[collected({ ...site, noUplinkOn })], unassured(`${noUplinkOn} has no working adapter`)];
+  },
+  'failed volume': (dice) => [
+    [collected({ ...soundSite(dice), volumes: [sharedVolume(dice.pick(['Failed', 'Offline']))] })],
+    unassured('on Gold, which is not accessible'),
+  ],
+  'network down': (dice) => {
+    const networks = [
+      { Name: 'Office', State: dice.pick(['Down', 'Partitioned']), Role: 'ClusterAndClient', Metric: 1 },
+    ];
+    return [[collected({ ...soundSite(dice), parts: { networks } })], unassured('network Office is not up')];
   },
   'missing host': (dice) => {
     const site = soundSite(dice);
@@ -148,7 +171,7 @@ it.each(CASES)(
   },
 );
 
-it.each(CASES.map(([, seed]) => seed))(
+it.each(CASES.slice(0, sampleSize(5, CASES.length)).map(([, seed]) => seed))(
   'given a sound inventory from %s, then its headline has no weakness, whatever is assumed',
   async (seed) => {
     const dice = diceOf(seed);

@@ -52,7 +52,7 @@ const notPlayed = (at: SimMs, remark: string): Cell => ({
   caveats: [],
 });
 
-type Options = { chance?: Chance | undefined; origins?: Origins };
+type Options = { chance?: Chance | undefined; origins?: Origins; isChanged?: boolean };
 
 const REDIRECTED =
   'Hyper-V then redirects the I/O of shared volumes through another node. On VMware, the machines lose their disks.';
@@ -75,7 +75,7 @@ export class Testbed {
     // No rule reads past outages, and each case would copy them.
     this.world = { ...world, outages: { ...world.outages, past: [] } };
     this.#options = options;
-    this.imported = importedIn(this.world, origins);
+    this.imported = importedIn(this.world, origins, options.isChanged);
     this.#untouched = new Branch(this.world, chance);
   }
 

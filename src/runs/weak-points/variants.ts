@@ -1,7 +1,7 @@
 /** The analyzed datacenter as it would be with a trial: its history is run again with the changes, as in Compare. */
 import type { NotApplicable } from '../../domain/runs/comparison.ts';
 import { MINUTE } from '../../domain/units.ts';
-import type { Trial } from '../../domain/weak-points/analysis.ts';
+import type { Imported, Trial } from '../../domain/weak-points/analysis.ts';
 import { engineOn, type Engine } from '../../engine/wiring/core.ts';
 import { copy } from '../../engine/kernel/copy.ts';
 import type { Chance } from '../../engine/kernel/kernel.ts';
@@ -12,6 +12,7 @@ import { wiring } from '../../engine/wiring/wiring.ts';
 import { plansOf, type History, type Plans, type Redesigned } from '../what-if/history.ts';
 import { Replay, type Plan } from '../what-if/replay.ts';
 import { revised } from './fixes.ts';
+import { namesToday, renamedIn, withNamesOfFile } from './renamed.ts';
 import { Testbed } from './testbed.ts';
 
 /** A repair can need another one first, as a paused node needs its host. Together they outlast the hourly retry. */
@@ -37,6 +38,7 @@ export class Variants {
   readonly #history: History;
 
   #plans: Plans | undefined;
+  #renamed: Imported['renamed'] = [];
 
   constructor(history: History) {
     this.#history = history;
@@ -62,12 +64,15 @@ export class Variants {
   /** The history in the changed design, without the repairs. */
   planWith(trial: Trial): Redesigned | NotApplicable {
     if (!this.isRepeatable) return { reason: NOT_REPEATABLE };
-    const scenario = revised(this.#history.scenario, trial);
+    const scenario = revised(this.#history.scenario, withNamesOfFile(trial, this.#renamed));
     return 'reason' in scenario ? scenario : this.#ranOriginal().redesigned(scenario);
   }
 
   #ranOriginal(): Plans {
-    if (this.#plans === undefined) this.#run((this.#plans = plansOf(this.#history)).original);
+    if (this.#plans === undefined) {
+      this.#plans = plansOf(this.#history);
+      this.#renamed = renamedIn(namesToday(this.#run(this.#plans.original), this.#history.scenario.vms));
+    }
     return this.#plans;
   }
 

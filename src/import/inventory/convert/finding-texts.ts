@@ -35,6 +35,10 @@ export const FINDING_TEXTS = {
   'witness-failed': text('doubt', '# [witness is|witnesses are] not online, and [starts|start] failed.'),
   'few-paths': text('doubt', '# [host has|hosts have] a dead storage path, or only one path.'),
   'one-uplink': text('doubt', '# virtual [switch has|switches have] at most one adapter with a link.'),
+  'no-link': text(
+    'doubt',
+    '# [volume or virtual switch has|volumes or virtual switches have] no working link on a host. Virtual machines that need [it|them] cannot fail over to that host.',
+  ),
   'local-disk': text(
     'doubt',
     `${VMS} [has|have] a file on storage that only one host reaches, and cannot fail over.`,
@@ -104,6 +108,10 @@ export const FINDING_TEXTS = {
   pool: text(
     'changed',
     '# [cluster keeps its|clusters keep their] data on drives inside the hosts, in a form that is not simulated. The volumes never fail, and no loss of an array is played.',
+  ),
+  'drive-unhealthy': text(
+    'doubt',
+    '# [node has|nodes have] a drive that is not healthy, so the pool is not simulated. Replace the drive, then run the collector again.',
   ),
   'pool-assumed': text(
     'doubt',

@@ -1,14 +1,16 @@
 /** Records what is assumed of each cluster, and what its files show that the design of the datacenter cannot hold. */
 import type { AssumptionTopic } from '../../../domain/assumptions.ts';
 import { sumOf } from '../../../format/numbers.ts';
-import type { Inventory, InventoryFinding, InventoryHost, InventoryMachine } from '../inventory.ts';
+import type { Inventory, InventoryHost, InventoryMachine } from '../inventory.ts';
 import { isLocal } from './bars.ts';
+import { showDoubts } from './doubts.ts';
 import { knownOs, platformOf } from './groups.ts';
 import type { Links } from './links.ts';
 import type { Context } from './machines.ts';
 import { labelOf, mostOf } from './notes.ts';
 import type { Part } from './parts.ts';
 import type { Host } from './placement.ts';
+import { allowedFor } from './vms.ts';
 
 const runningIn = ({ placed }: Part) => placed.filter(({ machine }) => machine.state === 'running');
 
@@ -78,7 +80,8 @@ const showPlatform = (part: Part, { notes, settings }: Context): void => {
 
 const showFiles = (part: Part, context: Context): void => {
   const [{ name: cluster, group }, { notes, volumes }] = [part, context];
-  for (const { machine, on } of runningIn(part)) {
+  for (const placed of runningIn(part)) {
+    const { machine, on } = placed;
     const [{ given, isClustered }, vms] = [machine, [machine.name]];
     const local = given.volumes.find((name) => isLocal(name, context));
     if (local !== undefined && !isClustered)
@@ -91,7 +94,8 @@ const showFiles = (part: Part, context: Context): void => {
         { cluster, volume: labelOf(name), vms },
       ];
       if (kind === 'drive' && isClustered) notes.assume('drives', about, ['drives']);
-      if (accessible === false) notes.show({ topic: 'volume-down', ...about });
+      if (accessible === false)
+        notes.show({ topic: 'volume-down', ...about, hosts: allowedFor(placed, part).map((it) => it.name) });
     }
   }
 };
@@ -128,14 +132,20 @@ export const recordCluster = (part: Part, context: Context): void => {
 
 /** Returns the faults with which the hosts of a part start. */
 export const recordLinks = (part: Part, links: ReadonlyMap<Host, Links>, { notes }: Context): object[] =>
-  [...links].flatMap(([{ name: host, isOn }, { paths, uplinks }]) => {
+  [...links].flatMap(([{ name: host, isOn, given }, { paths, uplinks }]) => {
     if (!isOn || !part.isCluster) return [];
+    // The review also names the links that only keep machines away, or that none needs.
+    for (const { volume, working, dead } of given?.paths ?? [])
+      if (working === 0 && dead > 0) notes.find('no-link', `${host} to ${volume}`);
+    for (const it of given?.switches ?? [])
+      if (it.uplinks === 0) notes.find('no-link', `${it.name} of ${host}`);
     const about = { cluster: part.name, hosts: [host] };
     if (uplinks && uplinks.count < 2) {
       notes.show({ topic: 'one-uplink', ...about, network: labelOf(uplinks.name), count: uplinks.count });
       notes.find('one-uplink', `${uplinks.name} of ${host}`);
     }
-    if (paths === null) notes.assume('paths', { cluster: part.name }, ['paths']);
+    if (paths === null && !given?.paths.some(({ dead }) => dead > 0))
+      notes.assume('paths', { cluster: part.name }, ['paths']);
     if (paths === null || paths === 'none' || (paths.dead === 0 && paths.working > 1)) return [];
     notes.show({ topic: paths.dead > 0 ? 'dead-path' : 'one-path', ...about, count: paths.working });
     notes.find('few-paths', `${host}: ${paths.working} of ${paths.working + paths.dead} working`);
@@ -144,6 +154,7 @@ export const recordLinks = (part: Part, links: ReadonlyMap<Host, Links>, { notes
 
 const WITNESS_FAULTS: Partial<Record<string, string>> = {
   NDM: 'witnessDiskFail',
+  DO: 'witnessDiskFail',
   NFSM: 'witnessShareDown',
   NCM: 'cloudKeyChanged',
 };
@@ -156,7 +167,8 @@ export const recordWitness = (
 ): object[] => {
   const fault = WITNESS_FAULTS[quorumModel];
   if (group.cluster?.witnessWorks !== false || fault === undefined) return [];
-  const count = hosts.filter(({ isOn, given }) => isOn && given?.hasVote !== false).length;
+  const voters = hosts.filter(({ isOn, given }) => isOn && given?.hasVote !== false);
+  const count = quorumModel === 'DO' ? 0 : voters.length;
   notes.show({ topic: 'witness-failed', cluster, count });
   notes.find('witness-failed', cluster);
   return [{ fault, cluster }];
@@ -168,8 +180,6 @@ const recordArrays = (hasArrays: boolean, { notes, settings }: Context): void =>
   notes.assume('array', {}, ['one-array']);
   if (settings.oneArray === 'no') notes.show({ topic: 'mirrored' });
 };
-
-const GAPS = new Set(['row-unreadable', 'no-answer', 'too-large', 'group-unmatched']);
 
 export const recordDatacenter = (
   parts: readonly Part[],
@@ -187,9 +197,5 @@ export const recordDatacenter = (
   if (sites.size > 1 || settings.oneSite === 'no') notes.show({ topic: 'several-sites' });
   const hasDisks = inventory.files.some(({ forms }) => forms.some(({ title }) => title.endsWith('vDisk')));
   if (!hasDisks && parts.some(({ group }) => platformOf(group) === 'vmware')) notes.assume('disks');
-  // The collector asks every node, so its machines can really be all on one.
-  const isCollected = inventory.files.every(({ savedAs }) => /collector/i.test(savedAs));
-  const isGap = ({ code }: InventoryFinding) => GAPS.has(code) || (code === 'one-host-only' && !isCollected);
-  if (inventory.files.some(({ problem }) => problem) || inventory.findings.some(isGap))
-    notes.show({ topic: 'incomplete' });
+  showDoubts(parts, inventory, context);
 };

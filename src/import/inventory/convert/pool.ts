@@ -21,7 +21,7 @@ export const poolOf = ({ group }: Part, volume: InventoryVolume | undefined): Po
 /** Returns the name of the array that stands for a pool. */
 export const addPool = (
   kind: PoolKind,
-  { name: cluster }: Part,
+  { name: cluster, hosts }: Part,
   take: (title: string) => string,
   { notes }: Context,
 ): string => {
@@ -29,5 +29,8 @@ export const addPool = (
   notes.find('pool', `${cluster}: ${TITLES[kind]}`);
   notes.assume(kind, { cluster });
   notes.show({ topic: 'pool', cluster, array });
+  const ill = hosts.filter(({ given }) => given?.drives.some(({ isHealthy }) => isHealthy === false));
+  for (const { name } of ill) notes.show({ topic: 'drive-unhealthy', cluster, hosts: [name] });
+  for (const { name } of ill) notes.find('drive-unhealthy', name);
   return array;
 };

@@ -23,16 +23,23 @@ const classesOf = (
   return kept;
 };
 
-const ownersOf = ({ machine, on }: Placed, { hosts, name: cluster }: Part, { notes }: Context) => {
-  const { preferredOwners, possibleOwners } = machine.given;
-  const allowed = hosts.filter(
+/** The nodes that its settings allow. */
+export const allowedFor = ({ machine, on }: Placed, { hosts }: Part): Host[] => {
+  const { possibleOwners } = machine.given;
+  return hosts.filter(
     (host) => host === on || possibleOwners.length === 0 || possibleOwners.includes(host.given?.name ?? ''),
   );
+};
+
+const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
+  const [{ machine, on }, { hosts, name: cluster }] = [placed, part];
+  const [{ preferredOwners }, allowed] = [machine.given, allowedFor(placed, part)];
   const barred = new Set<Host>();
   for (const { cause, excludes } of machine.bars) {
     const lacking = allowed.filter((host) => host !== on && excludes(host.given));
     for (const host of lacking) barred.add(host);
-    if (lacking.length === 0 || machine.state !== 'running') continue;
+    // A volume that is down is recorded once for the machines of all hosts.
+    if (lacking.length === 0 || machine.state !== 'running' || cause.topic === 'volume-down') continue;
     const only = lacking.length === allowed.length - 1 && { host: on.name };
     notes.show({ ...cause, cluster, ...only, hosts: lacking.map(({ name }) => name), vms: [machine.name] });
   }

@@ -30,6 +30,8 @@ export type VmwareSite = Site & {
   /** The hosts that reach each datastore. All reach `gold`. */
   stores?: Record<string, string[]>;
   deadPathOn?: string;
+  /** Both of its paths are dead. */
+  noPathOn?: string;
 };
 
 export const rvtools = (site: VmwareSite) => {
@@ -82,9 +84,9 @@ export const rvtools = (site: VmwareSite) => {
         host,
         'gold',
         'vmhba2:C0:T0:L0',
-        'active',
+        host === site.noPathOn ? 'dead' : 'active',
         'vmhba3:C0:T0:L0',
-        host === site.deadPathOn ? 'dead' : 'standby',
+        host === site.deadPathOn || host === site.noPathOn ? 'dead' : 'standby',
       ]),
     ),
   };
@@ -92,7 +94,23 @@ export const rvtools = (site: VmwareSite) => {
 
 const SHARED = String.raw`C:\ClusterStorage\Gold`;
 
-type HyperVSite = Site & { witness?: string; settings?: object; volumes?: object[]; drives?: object[] };
+type HyperVSite = Site & {
+  witness?: string;
+  settings?: object;
+  volumes?: object[];
+  drives?: object[];
+  /** Its virtual switch has no adapter with a link. */
+  noUplinkOn?: string;
+  /** Parts of the file that replace the usual ones. */
+  parts?: object;
+};
+
+export const sharedVolume = (State: string) => ({
+  Name: 'Disk 1',
+  State,
+  FriendlyVolumeName: SHARED,
+  Size: 2 ** 42,
+});
 
 /** The file of the collector script. */
 export const collected = ({
@@ -103,6 +121,8 @@ export const collected = ({
   settings,
   volumes,
   drives,
+  noUplinkOn,
+  parts,
 }: HyperVSite): string =>
   JSON.stringify({
     format: 'failover-lab-inventory/1',
@@ -113,6 +133,14 @@ export const collected = ({
     networks: [{ Name: 'Office', State: 'Up', Role: 'ClusterAndClient', Metric: 1 }],
     volumes,
     drives,
+    switches:
+      noUplinkOn &&
+      hosts.map((ComputerName) => ({
+        Name: 'Guests',
+        ComputerName,
+        SwitchType: 'External',
+        AdaptersUp: ComputerName === noUplinkOn ? 0 : 2,
+      })),
     machines: guests.map(({ name, host, size, on = [] }) => ({
       Name: name,
       ComputerName: host,
@@ -120,7 +148,9 @@ export const collected = ({
       IsClustered: true,
       MemoryAssigned: size * 2 ** 30,
       HardDrives: [SHARED, ...on].map((folder) => `${folder}\\${name}.vhdx`),
+      ...(noUplinkOn && { SwitchNames: ['Guests'] }),
     })),
+    ...parts,
   });
 
 export const designOf = async (files: readonly BlobPart[], answers: ImportChoices['answers'] = {}) => {

@@ -8,7 +8,7 @@ import type { Findings } from '../findings.ts';
 import { CUT } from '../values.ts';
 import type { Merging } from './hosts.ts';
 
-const USUAL_MEMORY_MB = { least: 32, below: 2 * 1_024 * 1_024 };
+export const USUAL_MEMORY_MB = { least: 32, below: 2 * 1_024 * 1_024 };
 
 export const checkMachines = (machines: readonly MachineFact[], { hosts, findings }: Merging): void => {
   for (const same of Map.groupBy(machines, ({ name }) => nameKey(name)).values())

@@ -1,0 +1,139 @@
+/** Takes the findings of a review to the verdict, where the real cluster may be weaker for them than the simulated one. */
+import type { EvidenceTopic } from '../../../domain/evidence.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import type { FindingCode as ReadCode } from '../forms/findings.ts';
+import { USUAL_MEMORY_MB } from '../forms/merge/checks.ts';
+import type { Inventory, InventoryFinding, InventoryNetwork } from '../inventory.ts';
+import type { Context } from './machines.ts';
+import { labelOf, mostOf } from './notes.ts';
+import type { Part } from './parts.ts';
+import { isRunning, type Placed } from './placement.ts';
+
+/**
+ * Every finding of reading has a row, so that a new one needs a decision. `recorded`: the conversion makes an assumption or
+ * evidence of the same facts. `harmless`: it can only make the play harder, or is about nothing that fails over.
+ */
+const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
+  'row-unreadable': 'incomplete',
+  'no-answer': 'incomplete',
+  'too-large': 'incomplete',
+  'group-unmatched': 'incomplete',
+  'one-host-only': 'incomplete',
+  'cell-unreadable': 'incomplete',
+  cut: 'incomplete',
+  'values-differ': 'values-differ',
+  'unknown-volume': 'unknown-volume',
+  rule: 'rules',
+  'host-joined': 'host-joined',
+  'missing-machines': 'recorded',
+  'missing-hosts': 'recorded',
+  'unknown-host': 'recorded',
+  'unlisted-host': 'recorded',
+  'host-down': 'recorded',
+  'volume-inaccessible': 'recorded',
+  'odd-memory': 'recorded',
+  'no-memory': 'recorded',
+  'only-role': 'recorded',
+  'unread-column': 'recorded',
+  'duplicate-name': 'harmless',
+  'duplicate-host': 'harmless',
+  'other-cluster': 'harmless',
+  'host-as-machine': 'harmless',
+  'table-not-read': 'harmless',
+  'stray-line': 'harmless',
+  'other-role': 'harmless',
+  template: 'harmless',
+  placeholder: 'harmless',
+  'other-row': 'harmless',
+  'same-file': 'harmless',
+  'device-unmatched': 'harmless',
+  'other-resource': 'harmless',
+  'not-needed': 'harmless',
+  // The guess takes the unit that gives usual sizes, and the review lets the user correct it.
+  'unit-guessed': 'harmless',
+  rounded: 'harmless',
+  unnamed: 'harmless',
+  numbered: 'harmless',
+  'host-table': 'harmless',
+  'listed-twice': 'harmless',
+  'more-sheets': 'harmless',
+  'nearest-version': 'harmless',
+};
+
+const bears = ({ code, details }: InventoryFinding, { files }: Inventory): boolean => {
+  // The collector asks every node, so its machines can really be all on one.
+  if (code === 'one-host-only') return !files.every(({ savedAs }) => /collector/i.test(savedAs));
+  // A missing size or power state is assumed openly. A node, path or witness without a state would pass for a sound one.
+  return (
+    code !== 'cell-unreadable' ||
+    details.some((it) => /is not a state of a (node|host|path|resource)/.test(it))
+  );
+};
+
+/** The clusters whose objects the lines of a finding name. All, if that cannot be told. */
+const concernedBy = ({ count, details }: InventoryFinding, clusters: readonly Part[]): readonly Part[] => {
+  const text = details.join('\n');
+  const named = clusters.filter(({ group: { hosts, machines } }) =>
+    [...hosts.map(({ name }) => name), ...machines.flatMap(({ name, volumes }) => [name, ...volumes])].some(
+      (name) => text.includes(name),
+    ),
+  );
+  return named.length > 0 && count <= details.length ? named : clusters;
+};
+
+/** A network that the cluster does not use may carry its storage, so no other is known to stand in for it. */
+const standsIn = ({ up, role }: InventoryNetwork, lost: InventoryNetwork): boolean =>
+  up !== false && role !== 'none' && lost.role !== 'none' && (lost.role === 'cluster' || role !== 'cluster');
+
+const showNetworks = ({ name: cluster, group }: Part, { networks }: Inventory, { notes }: Context): void => {
+  const own = networks.filter((it) => it.cluster === group.cluster?.name);
+  for (const lost of own.filter(({ up }) => up === false)) {
+    const count = own.filter((it) => standsIn(it, lost)).length;
+    notes.show({ topic: 'network-down', cluster, network: labelOf(lost.name), count });
+  }
+};
+
+const restartMB = ({ machine: { given, presentMB } }: Placed): number =>
+  Math.max(presentMB, given.dynamicMemory?.startupMB ?? 0);
+
+/** The play restarts a machine with the memory that it has now. Each further host may keep a gap too small for one. */
+const showStartup = ({ name: cluster, hosts, placed }: Part, { notes }: Context): void => {
+  const running = placed.filter(isRunning);
+  const vms = running.flatMap((it) => (restartMB(it) > it.machine.presentMB ? it.machine.name : []));
+  if (vms.length === 0) return;
+  const sizes = hosts.flatMap(({ isOn, isPaused, ramMB }) => (isOn && !isPaused ? ramMB : []));
+  const takenMB = (it: Placed) => vmMemoryMB(restartMB(it));
+  const neededMB =
+    sumOf(running, takenMB) +
+    Math.max(0, sizes.length - 2) * mostOf(running, takenMB) +
+    Math.max(0, sizes.length - 1) * HOST_RESERVE_MB;
+  const hasMB = sumOf(sizes, (it) => it) - mostOf(sizes, (it) => it);
+  notes.show({ topic: 'startup-memory', cluster, vms, neededMB: Math.ceil(neededMB), hasMB });
+};
+
+const showChanges = ({ name: cluster, group, hosts, placed }: Part, { notes }: Context): void => {
+  for (const { name, given, isOn } of hosts)
+    if (isOn && given?.state === 'down') notes.show({ topic: 'hosts-started', cluster, hosts: [name] });
+  for (const { machine } of placed.filter(isRunning))
+    if ((machine.given.memoryMB ?? Infinity) < USUAL_MEMORY_MB.least)
+      notes.show({ topic: 'tiny-memory', cluster, vms: [machine.name] });
+  if ((group.cluster?.hostCount || Infinity) < group.hosts.length)
+    notes.show({ topic: 'values-differ', cluster });
+};
+
+export const showDoubts = (parts: readonly Part[], inventory: Inventory, context: Context): void => {
+  const [clusters, { notes }] = [parts.filter(({ isCluster }) => isCluster), context];
+  if (inventory.files.some(({ problem }) => problem)) notes.show({ topic: 'incomplete' });
+  for (const finding of inventory.findings.filter((it) => bears(it, inventory))) {
+    const topic = BEARING[finding.code as ReadCode];
+    if (topic === 'incomplete') notes.show({ topic });
+    else if (topic !== 'recorded' && topic !== 'harmless')
+      for (const { name } of concernedBy(finding, clusters)) notes.show({ topic, cluster: name });
+  }
+  for (const part of clusters) {
+    showNetworks(part, inventory, context);
+    showStartup(part, context);
+    showChanges(part, context);
+  }
+};

@@ -26,6 +26,7 @@ export const FIRST_EDITION: Edition = {
       conditions: [{ used: 'healFault', times: `${MOST_REPAIRS}..6` }],
     },
   ],
+  isTooEasy: () => false,
   signOf: (fault) =>
     fault.kind === 'nodePowerLoss'
       ? 'A host without power is Not Responding, and its details show that it is off.'

@@ -4,7 +4,7 @@ import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
 import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
-import { requestFor } from '../../../domain/learn/repairs.ts';
+import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
@@ -49,6 +49,8 @@ export type Edition = {
   technician: string;
   points: [number, number];
   moreChecks: DrillFile['checks'];
+  /** Such a night is dropped. */
+  isTooEasy: (scenario: Scenario, night: Night) => boolean;
   signOf: (fault: NightFault) => string;
   repairsOf: (night: Night) => Repair[];
   requestOf: (night: Night, fault: NightFault) => { id: string; text: string };
@@ -57,11 +59,20 @@ export type Edition = {
 const objectOf = (world: World, fault: NightFault): string =>
   nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0]));
 
-const PRESENT_EDITION: Edition = {
+/** Two useless repairs still pass, so the third guess from the top must be wrong, too. */
+const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
+  WORK.flatMap(({ fault, of }) => objectsIn(scenario, of).map((name) => requestFor(fault, name)))
+    .slice(0, 3)
+    .some((request) =>
+      faults.some(({ fault }) => request === requestFor(fault.kind, objectOf(world, fault))),
+    );
+
+export const PRESENT_EDITION: Edition = {
   format: DRILL_FORMAT,
   technician: 'A technician can make repairs, but you must name the work and its object.',
   points: [55, 45],
   moreChecks: [],
+  isTooEasy: isGuessed,
   signOf,
   repairsOf: () =>
     WORK.map(({ fault, text, of }) => ({
@@ -166,12 +177,7 @@ const debriefOf = ({ world, faults }: Night, edition: Edition): string =>
     'The par is the downtime of the recovery plan, with the same repair times. The plan prefers repairs, so you can beat it where a migration is faster.',
   ].join('\n\n');
 
-export const fileOf = (
-  scenario: Scenario,
-  number: number,
-  night: Night,
-  edition = PRESENT_EDITION,
-): DrillFile => ({
+export const fileOf = (scenario: Scenario, number: number, night: Night, edition: Edition): DrillFile => ({
   format: edition.format,
   title: `${NIGHT_TITLE} ${number}`,
   level: 2,

@@ -13,7 +13,7 @@ import { ofAll } from '../../conditions/readings.ts';
 import { newTally } from '../../conditions/tally.ts';
 import type { DrillFile } from '../schema.ts';
 import { drawFaults, type Draw } from './draw.ts';
-import { fileOf, type Edition, type Night } from './night-file.ts';
+import { fileOf, PRESENT_EDITION, type Night } from './night-file.ts';
 import { playPar } from './par.ts';
 
 export type DrawnNight = { ok: true; file: DrillFile } | { ok: false; reason: string; next: string };
@@ -74,7 +74,7 @@ const runningIn = (calm: Engine): Vm[] => {
 };
 
 /** The timed actions and random faults of the datacenter are left out. */
-export const nightFile = (datacenter: Scenario, number: number, edition?: Edition): DrawnNight => {
+export const nightFile = (datacenter: Scenario, number: number, edition = PRESENT_EDITION): DrawnNight => {
   const scenario: Scenario = {
     ...datacenter,
     startsAt: `${datacenter.startsAt.slice(0, 10)}T02:00:00`,
@@ -96,7 +96,8 @@ export const nightFile = (datacenter: Scenario, number: number, edition?: Editio
   const roll = () => keyed(String(number), 'onCall', '', rolls++);
   for (let draw = 0; draw < DRAWS; draw += 1) {
     const night = tryNight(calm, running, drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS));
-    if (night) return { ok: true, file: fileOf(scenario, number, night, edition) };
+    if (night && !edition.isTooEasy(scenario, night))
+      return { ok: true, file: fileOf(scenario, number, night, edition) };
   }
   return {
     ok: false,

@@ -48,14 +48,15 @@ const TROUBLES = {
 
 export type NightFault = Extract<Fault, { kind: keyof typeof TROUBLES }>;
 
-/** The work of a technician. It is the same in every night, and the learner names its object. */
+/** The work of a technician. It is the same in every night, and the learner names its object. The work on a
+ * virtual machine must not come first: the smallest nights have no other, and those that the first entries solve are dropped. */
 export const WORK: { fault: NightFault['kind']; text: string; of: RepairObject }[] = [
-  { fault: 'appCrash', text: 'Restart the application in', of: 'vm' },
   { fault: 'nodePowerLoss', text: 'Restore power to', of: 'host' },
   { fault: 'virtualNetworkMissing', text: 'Create the virtual network on', of: 'host' },
   { fault: 'nicFailure', text: 'Replace the adapters for guests in', of: 'host' },
   { fault: 'networkDown', text: 'Repair the switch of', of: 'network' },
   { fault: 'hostStorageLoss', text: 'Reconnect the storage paths of', of: 'host' },
+  { fault: 'appCrash', text: 'Restart the application in', of: 'vm' },
   { fault: 'lunFill', text: 'Delete the files that fill', of: 'lun' },
   { fault: 'lunLost', text: 'Present a lost LUN again:', of: 'lun' },
   { fault: 'arrayDown', text: 'Turn on the array', of: 'array' },

@@ -53,6 +53,8 @@ export const ASSUMPTION_TOPICS = [
   'resiliency',
   /** The drives of a pool are healthy and, if none are listed, alike in each node. */
   'pool-drives',
+  /** `volume`, and `count` datastores in all, are shared, although only the machines of one host use each. */
+  'shared',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -50,6 +50,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
   'unlisted-hosts': { concerns: needsRoom, assumed: 'the memory of hosts that are not listed' },
   resiliency: { concerns: ofPools, assumed: 'the resiliency of volumes' },
   'pool-drives': { concerns: ofPools, assumed: 'the drives of the pool' },
+  shared: { concerns: losesHosts, assumed: 'which datastores are shared' },
   'missing-machines': {
     concerns: needsRoom,
     says: 'The hosts run more virtual machines than the inventory lists, so the real result may be worse.',

@@ -85,7 +85,7 @@ export const blindSpots = (scope: Scope): Gap[] => [
     next: IN_REVIEW,
   })),
   ...deadParts(scope).map(() => ({ lacks: 'the files show a fault that is not simulated', next: '' })),
-  ...assumed(scope, 'resiliency', 'pool-drives').map(gapOf),
+  ...assumed(scope, 'resiliency', 'pool-drives', 'shared').map(gapOf),
   ...assumed(scope, 'vsan', 's2d').map(({ topic }) => ({
     lacks: `${topic === 'vsan' ? 'vSAN' : 'Storage Spaces Direct'} is not simulated for ${topic === 'vsan' ? 'an import' : 'this cluster'}, and loses drives with each host`,
     next: `Check how many failures ${topic === 'vsan' ? 'its storage policies tolerate' : 'each volume tolerates, and that all nodes and drives are healthy'}.`,

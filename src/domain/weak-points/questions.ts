@@ -26,6 +26,9 @@ const sizeOf = ({ hasMB }: Assumption): string =>
 const hostsOf = (it: Assumption): string =>
   `${it.count === undefined ? 'hosts' : formatQuantity(it.count, 'host')} of ${sizeOf(it)}`;
 
+const datastoresOf = ({ volume = 'a datastore', count = 1 }: Assumption): string =>
+  count > 1 ? `${volume} and ${formatQuantity(count - 1, 'more datastore')}` : volume;
+
 const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
   hosts: {
     asks: (it) => `Will ${it.cluster ?? 'the cluster'} have ${hostsOf(it)}?`,
@@ -93,6 +96,11 @@ const ASKING: Partial<Record<AssumptionTopic, Asking>> = {
     lacks: () => 'the files do not say whether VMware HA is on',
     hint: () => 'Add the sheet vCluster.',
     takesNo: true,
+  },
+  shared: {
+    asks: (it) => `Do all hosts of ${it.cluster ?? 'the cluster'} reach ${datastoresOf(it)}?`,
+    lacks: (it) => `${datastoresOf(it)} may be local to one host`,
+    hint: () => 'Add the sheet vDatastore, with its column Hosts.',
   },
   disks: {
     asks: () => 'Are all disks of each virtual machine on the datastore of its configuration?',

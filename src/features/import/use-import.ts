@@ -48,7 +48,10 @@ export const useImport = (ask: Ask, given: readonly File[], first?: ImportAnswer
     choose: (choices: ImportChoices) => setAsked({ sources, choices }),
     /** If nothing could be read so far, the new files are another try and replace the others. */
     add: (...files: File[]) =>
-      setSources([...(sources.every(isUnread) ? [] : sources), ...files.map(sourceOf)]),
+      setAsked(({ sources: before, choices }) => ({
+        sources: [...(before.every(isUnread) ? [] : before), ...files.map(sourceOf)],
+        choices,
+      })),
   };
 };
 

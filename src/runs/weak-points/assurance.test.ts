@@ -273,3 +273,11 @@ it('given Cost of an import, then it names arrays only if there are any', async 
     );
   expect([await withPool(0), await withPool(1)]).toEqual([true, false]);
 });
+
+it('given no list of datastores, then one that only the machines of one host use may be local', async () => {
+  const without = (site: VmwareSite) => textsOf(Object.values({ ...rvtools(site), vDatastore: [] }).flat());
+  const guests = [MAIL, SHOP, { name: 'wiki', host: 'elm', size: 2, on: ['tin'] }];
+  for (const text of await without({ ...TRIO, guests }))
+    expect(text).toMatch(/^Cannot tell.*tin may be local/);
+  expect(await without(TRIO)).toEqual([SURVIVES, SURVIVES]);
+});

@@ -60,12 +60,28 @@ const memoryInUse = (hosts: readonly Host[]) => {
   };
 };
 
-const showPlatform = (part: Part, { notes, settings }: Context): void => {
+/** Without its list of hosts, only machines on two hosts show that a datastore is shared. */
+const assumeShared = (part: Part, context: Context): void => {
+  const uses = runningIn(part).flatMap(({ machine, on }) =>
+    machine.isClustered ? machine.given.volumes.map((name) => ({ name, on })) : [],
+  );
+  const unsure = [...Map.groupBy(uses, ({ name }) => name)].flatMap(([name, all]) => {
+    const { kind = null, hosts = [] } = context.volumes.get(name) ?? {};
+    const isKnown = hosts.length > 0 || (kind !== null && kind !== 'vmfs') || isLocal(name, context);
+    return isKnown || all.some(({ on }) => on !== all[0].on) ? [] : name;
+  });
+  if (unsure.length > 0 && part.hosts.length > 1)
+    context.notes.assume('shared', { cluster: part.name, volume: labelOf(unsure[0]), count: unsure.length });
+};
+
+const showPlatform = (part: Part, context: Context): void => {
+  const { notes, settings } = context;
   const { name: cluster, group, hosts, placed } = part;
   const platform = platformOf(group);
   if (platform === null) notes.show({ topic: 'other-platform', cluster });
   if (platform !== 'vmware') return;
   notes.show({ topic: 'vmware', cluster, ...memoryInUse(hosts) });
+  assumeShared(part, context);
   const known = group.cluster?.haEnabled ?? null;
   if (known === null) notes.assume('ha', { cluster }, ['ha']);
   if (known ?? settings.ha !== 'no') {

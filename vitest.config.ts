@@ -38,8 +38,7 @@ export default defineConfig({
           ...sharedProcess,
           name: 'node',
           setupFiles: ['scripts/unit/each-file.ts'],
-          include: ['{src,mocks,scripts,bench}/**/*.test.ts'],
-          exclude: ['**/node_modules/**', 'src/ui/**'],
+          include: ['{src,mocks,scripts,bench}/**/*.test.ts', '!src/ui/**'],
         },
       },
       {

@@ -47,15 +47,47 @@ export const BUILD: Step = {
 
 export const vitest = (...args: string[]): string[] => [tool('vitest', 'vitest.mjs'), ...args];
 
-export const UNIT_TESTS: Step = {
-  name: 'unit and property tests',
-  budget: 200,
-  args: vitest('run', '--reporter=default', '--reporter=json', `--outputFile.json=${reportOf('unit')}`),
+/** Tests that go through every fault, form, export or sentence of the console. They take a third of the time of all. */
+const SWEEPS = [
+  'src/app/exports.test.tsx',
+  'src/app/list-input.test.tsx',
+  'src/app/search.test.tsx',
+  'src/features/commands/every-form.test.tsx',
+  'src/features/stage/sentences.test.tsx',
+  'src/testing/drawn-faults.test.tsx',
+  'src/testing/drawn-questions.test.tsx',
+  'src/testing/hidden-faults.test.ts',
+  'src/testing/one-amount.test.tsx',
+  'src/testing/one-incident.test.tsx',
+  'src/testing/planted-bugs.test.ts',
+  'src/testing/planted-modules.test.ts',
+  'src/testing/switched-off.test.ts',
+];
+
+const unitTests = (name: string, budget: number, suite: string, files: readonly string[]): Step => ({
+  name,
+  budget,
+  args: vitest(
+    'run',
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${reportOf(suite)}`,
+    ...files,
+  ),
   count: (): Count => {
-    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport('unit');
+    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport(suite);
     return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests + numTodoTests };
   },
-};
+});
+
+export const UNIT_TESTS = unitTests(
+  'unit and property tests',
+  200,
+  'unit',
+  SWEEPS.map((file) => `--exclude=${file}`),
+);
+
+export const SWEEP_TESTS = unitTests('sweeps', 120, 'sweeps', SWEEPS);
 
 export const swarm = (runs: number, full: number, budget: number): Step => ({
   name: 'swarm',

@@ -55,7 +55,8 @@ const DOCUMENTED: Record<WindowsEvent['log'], Partial<Record<Level, readonly num
     info: [1007, 1061, 1062, 1063, 1125, 1128, 1680, 1682, 6005, 6006, 7036],
   },
   'FailoverClustering/Operational': { info: [1153, 1154, 1200, 1201, 1203, 1204] },
-  'StorageSpaces-Driver/Operational': { error: [203, 310, 312], warning: [205, 304], info: [305] },
+  // No source gives the level of 103.
+  'StorageSpaces-Driver/Operational': { error: [203, 310, 311, 312], warning: [103, 205, 304], info: [305] },
   'Hyper-V-High-Availability': {
     error: [21102, 21104, 21106, 21107, 21108, 21109, 21111, 21125, 21128, 21131, 21502],
     warning: [21117, 21130],

@@ -121,7 +121,7 @@ export const poolFacts = {
   },
   poolRepairsFromStale: {
     area: 'disk',
-    level: 'warning',
+    level: 'error',
     text: '{lun} is being repaired from stale copies: recent writes may be lost',
     event: { id: 311, log: 'StorageSpaces-Driver/Operational' },
     rule: 'R-1503',

@@ -89,7 +89,7 @@ export const clusterRefusals = {
     title: 'The host is still joined to a cluster',
     reason:
       '{host} could not be reached when {cluster} evicted it, so it still has the configuration of that cluster.',
-    next: 'Clear the cluster configuration of {host} (Clear-ClusterNode), then try again.',
+    next: 'Use Clear cluster configuration on {host}, or Clear-ClusterNode, then try again.',
   },
   'node-not-evicted': {
     title: 'Still a cluster node',

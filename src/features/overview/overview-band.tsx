@@ -20,7 +20,8 @@ import { useProblems } from './problems.ts';
 
 /** The node for a first failover. The first node owns the witness, whose takeover would be a second story. */
 export const firstVictim = stableValue((state: DatacenterState): Pick<Host, 'id' | 'name'> | undefined => {
-  if (!isUntouched(state)) return undefined;
+  // A lesson or a drill has its own task.
+  if (!isUntouched(state) || state.exercise) return undefined;
   const nodes = [...state.tables.hosts.values()].filter(({ node, vms }) => node !== null && vms.length > 0);
   const host = nodes.at(1) ?? nodes.at(0);
   return host && { id: host.id, name: host.name };

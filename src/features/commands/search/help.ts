@@ -133,7 +133,11 @@ export const helpFor = (query: string, facts: readonly Fact[], doors: HelpDoors)
   if (words.length === 0) return { results: [], isAsked: false };
   const topics = topicsOf(doors);
   const exact = ranked(topics, words, false);
-  const results = exact.length > 0 ? exact : ranked(topics, words, true);
+  // A title can consist of little more than the words of a question.
+  const isTitle = ({ title }: Result) => Number(splitWords(title).join() === all.join());
+  const results = (exact.length > 0 ? exact : ranked(topics, words, true)).toSorted(
+    (a, b) => isTitle(b) - isTitle(a),
+  );
   const isAsked = words.length < all.length || words.some((word) => KINDS.has(word));
   return { results: isAsked ? results : results.slice(0, MOST), isAsked };
 };

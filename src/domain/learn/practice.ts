@@ -23,7 +23,14 @@ export type Outcome = (typeof OUTCOMES)[number];
 /** One way in which a case went, with what the cluster logged about its votes after each step. */
 export type PlayedCase = {
   start: { total: number; need: number };
-  steps: { at: SimMs; hosts: string[]; events: { at: SimMs; text: string }[]; runs: boolean }[];
+  steps: {
+    at: SimMs;
+    hosts: string[];
+    events: { at: SimMs; text: string }[];
+    /** Whether the witness has a vote that the count leaves out, because its owner was lost and the nodes suffice. */
+    isWitnessLeftOut: boolean;
+    runs: boolean;
+  }[];
 };
 
 /** `shown` is played in the console. `otherwise` hits other nodes, and is given if it ends differently. */

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { HIGHEST_LEVEL, OUTCOMES, type Case, type Outcome } from '../../domain/learn/practice.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
+import { victimsOf } from './case-file.ts';
 import { drawCase } from './draw-case.ts';
+import { playCase } from './play-case.ts';
 
 /** The answer by pencil, from Microsoft's rules and without the engine. */
 const byPencil = ({ os, nodes, witness, steps }: Case): Outcome => {
@@ -53,4 +55,13 @@ it('given many cases, then no answer is right in most of them', () => {
 
 it('given the same level and number, then the case is the same', () => {
   expect(drawCase({ level: 1, number: 7 })).toEqual(drawCase({ level: 1, number: 7 }));
+});
+
+it('given that the owner of the witness is lost, then a count without the witness is marked', () => {
+  const one: Case = { os: '2025', nodes: 8, witness: 'disk', steps: [{ kind: 'powerLoss', count: 2 }] };
+  const told = (['first', 'last'] as const).map((end) => playCase(one, victimsOf(one, end)).steps[0]);
+  expect(told.map(({ events, isWitnessLeftOut }) => [events[0].text, isWitnessLeftOut])).toEqual([
+    ['quorum was kept: 6 of 9 votes, 5 needed', true],
+    ['quorum was kept: 7 of 9 votes, 5 needed', false],
+  ]);
 });

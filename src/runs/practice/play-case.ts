@@ -1,26 +1,40 @@
 /** Plays a case. Every answer and every figure of the practice comes from here. */
-import type { FactName } from '../../domain/facts.ts';
+import type { Fact, FactName } from '../../domain/facts.ts';
 import type { Case, PlayedCase } from '../../domain/learn/practice.ts';
 import { factText } from '../../domain/outages/fact-text.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { votesOf } from '../../engine/cluster/quorum.ts';
+import { witnessHolder } from '../../engine/cluster/witness.ts';
 import { runOf } from '../lesson/run.ts';
 import { scenarioOfCase, timeOfStep } from './case-file.ts';
 
-const ABOUT_VOTES = new Set<FactName>(['quorumKept', 'quorumLost', 'votesChanged']);
+const COUNTS = new Set<FactName>(['quorumKept', 'quorumLost']);
+const SIDES = ['on one side, ', 'on the other side, '];
 
 export const playCase = (one: Case, victims: string[][]): PlayedCase => {
   const { engine, player, facts } = runOf({ scenario: scenarioOfCase(one, victims), actions: [] });
-  const cluster = () => Object.values(engine.world.clusters)[0];
-  const { total, need } = votesOf(engine.world, cluster().id, [], false);
+  const { world } = engine;
+  const { id } = Object.values(world.clusters)[0];
+  const { total, need } = votesOf(world, id, [], false);
   const steps = victims.map((hosts, step) => {
+    const { kind } = one.steps[step];
+    const holder = witnessHolder(world, id);
+    const losesOwner =
+      kind === 'powerLoss' &&
+      holder !== null &&
+      hosts.includes(world.nodes[holder].name) &&
+      votesOf(world, id, [], true).votes > 0;
     player.runUntil(timeOfStep(step + 1) - 1);
-    const events = facts
-      .splice(0)
-      .filter(({ kind }) => ABOUT_VOTES.has(kind))
-      .map((fact) => ({ at: fact.at, text: factText(fact, nameIn(engine.world)) }))
+    const logged = facts.splice(0);
+    const counts = logged.filter((fact) => COUNTS.has(fact.kind));
+    const sideOf = (fact: Fact) => (kind === 'split' && SIDES[counts.indexOf(fact)]) || '';
+    const events = logged
+      .filter((fact) => COUNTS.has(fact.kind) || fact.kind === 'votesChanged')
+      .map((fact) => ({ at: fact.at, text: sideOf(fact) + factText(fact, nameIn(world)) }))
       .filter(({ text }, place, all) => all.findIndex((other) => other.text === text) === place);
-    return { at: timeOfStep(step), hosts, events, runs: cluster().component !== null };
+    const runs = world.clusters[id].component !== null;
+    const isWitnessLeftOut = losesOwner && runs && !logged.some((fact) => fact.kind === 'arbitrationWon');
+    return { at: timeOfStep(step), hosts, events, isWitnessLeftOut, runs };
   });
   return { start: { total, need }, steps };
 };

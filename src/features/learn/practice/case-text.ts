@@ -1,5 +1,6 @@
 /** A case of the quorum practice in words. */
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { sentences } from '../../../domain/diagnosis/wording.ts';
 import type { Case, CaseStep, Outcome, Witness } from '../../../domain/learn/practice.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions.ts';
@@ -31,11 +32,20 @@ export const stepText = ({ kind, count }: CaseStep, hosts?: readonly string[]): 
     witness: 'The witness fails.',
     shutDown: `${who} is shut down cleanly.`,
     powerLoss: isOne ? `${who} loses power.` : `${who} lose power at the same moment.`,
-    split: `The network splits: ${hosts ? who : who.toLowerCase()} ${isOne ? 'is' : 'are'} on one side, and the others on the other.`,
+    split: `The network splits, and separates ${hosts ? who : who.toLowerCase()} from the others.`,
   }[kind];
 };
 
-export const ruleText = ({ os }: Case): string =>
-  can(os, 'dynamicQuorum')
-    ? 'More than half of the votes must be left. After each loss that it survives, the cluster counts again and keeps the total odd: with an even number of nodes the witness votes, or else one node does not. A node that shuts down hands its vote over first.'
-    : `More than half of the votes must be left. In ${OS_NAMES[os]} the total never changes: it includes the witness, and nodes that are off.`;
+/** The rules that decide this case. */
+export const ruleText = ({ os, steps }: Case): string => {
+  const has = (kind: CaseStep['kind']) => steps.some((step) => step.kind === kind);
+  if (!can(os, 'dynamicQuorum'))
+    return `More than half of the votes must be left. In ${OS_NAMES[os]} the total never changes: whatever has failed or is off still counts in it.`;
+  return sentences(
+    'More than half of the votes must be left.',
+    'The total is odd: with an even number of nodes, a working witness votes, or else one node does not.',
+    steps.length > 1 &&
+      'After each loss that it survives, the cluster counts again, so the last count decides.',
+    has('shutDown') && 'A node that shuts down hands its vote over first.',
+  );
+};

@@ -33,7 +33,8 @@ export type PracticePanelProps = {
 
 function Prediction({ drawn, onGuess }: Pick<PracticePanelProps, 'drawn' | 'onGuess'>) {
   const { steps, witness } = drawn;
-  const reachesWitness = steps.at(-1)!.kind === 'split' && witness !== 'none';
+  const reachesWitness =
+    steps.at(-1)!.kind === 'split' && witness !== 'none' && steps.every(({ kind }) => kind !== 'witness');
   return (
     <Stage title="Predict">
       <p>
@@ -67,7 +68,7 @@ function Course({ one, played, until }: CourseProps) {
   return (
     <ol className="practice-steps">
       {played.steps.map(
-        ({ at, hosts, events }, place) =>
+        ({ at, hosts, events, isWitnessLeftOut }, place) =>
           at <= until && (
             <li key={at}>
               {stepText(one.steps[place], hosts)}
@@ -78,6 +79,12 @@ function Course({ one, played, until }: CourseProps) {
                       {event.text}.
                     </p>
                   ),
+              )}
+              {isWitnessLeftOut && events[0].at <= until && (
+                <p className="ui-muted">
+                  The count leaves out the witness: its owner was lost, and the nodes had enough votes without
+                  it.
+                </p>
               )}
             </li>
           ),

@@ -350,7 +350,7 @@ export const createSession = ({
         `This datacenter has reached the limit of ${MOST_COMMANDS.toLocaleString('en')} actions.`,
       );
     if (undone.has(gestureIn(key) ?? '')) return UNDONE;
-    const no = run.proctor?.refusesAction(name);
+    const no = run.proctor?.refusesAction(name, args);
     if (no) return no;
     const at = run.engine.world.now;
     let reply: Reply<CommandName>;

@@ -96,14 +96,16 @@ const verdict = z.object({
     .optional()
     .meta({ description: 'Virtual machines that are still down at the end, if any' }),
   parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
-  repairs: z.array(z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late']) })),
+  repairs: z.array(
+    z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late', 'overtaken']) }),
+  ),
   steps: z.array(
     z.object({
       at: time('When the learner did it'),
       kind: z.enum(['action', 'repair', 'evidence']),
       text: z.string(),
       details: z.string().optional(),
-      outcome: z.enum(['refused', 'helped', 'useless', 'late']).optional(),
+      outcome: z.enum(['refused', 'helped', 'useless', 'late', 'overtaken', 'failed']).optional(),
     }),
   ),
   solution: z.array(z.string()),
@@ -156,7 +158,7 @@ const drill = z.object({
       text: z.string(),
       takes: time('How long it takes'),
       endsAt: time('When its latest request ends').nullable(),
-      outcome: z.enum(['helped', 'useless']).nullable(),
+      outcome: z.enum(['helped', 'useless', 'overtaken']).nullable(),
     }),
   ),
   work: z

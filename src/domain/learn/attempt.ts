@@ -51,18 +51,23 @@ export type VerdictRow = {
   reason: string;
 };
 
+/** `overtaken`: the fault was there at the request, but had ended before the repair did. */
+export type RepairOutcome = 'helped' | 'overtaken' | 'useless' | 'late';
+
 /** Something that the learner did. `details` are the values of an action. */
 export type TakenStep = {
   at: SimMs;
   kind: 'action' | 'repair' | 'evidence';
   text: string;
   details?: string;
-  outcome?: 'refused' | 'helped' | 'useless' | 'late';
+  outcome?: 'refused' | 'failed' | RepairOutcome;
 };
 
 export const STEP_OUTCOMES: Record<NonNullable<TakenStep['outcome']>, string> = {
   refused: 'Refused',
+  failed: 'The job failed',
   helped: 'A fault was repaired',
+  overtaken: 'The right repair, but the fault had ended by then',
   useless: 'Nothing was wrong there',
   late: 'Not done before the drill ended',
 };
@@ -92,14 +97,14 @@ export type Verdict = {
   /** The hidden faults that are still in effect at the end, as sentences, if any. */
   remaining?: string[];
   costliest: CostliestMoment | null;
-  /** Of all virtual machines together since the takeover, and the same for the solution. */
+  /** Of all virtual machines together since the takeover, and the same for the solution. The second format leaves out those that the solution leaves down. */
   downtimeMs: SimMs;
   parMs: SimMs;
   /** Virtual machines that are still down at the end, if any. Their downtime only measures the drill, so texts count them. */
   stillDown?: number;
   parStillDown?: number;
   /** The requested repairs, and whether each healed a fault. */
-  repairs: { text: string; outcome: 'helped' | 'useless' | 'late' }[];
+  repairs: { text: string; outcome: RepairOutcome }[];
   steps: TakenStep[];
   /** The solution in words. */
   solution: string[];

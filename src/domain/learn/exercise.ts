@@ -46,7 +46,7 @@ export type ShownRepair = {
   text: string;
   takes: SimMs;
   endsAt: SimMs | null;
-  outcome: 'helped' | 'useless' | null;
+  outcome: 'helped' | 'overtaken' | 'useless' | null;
 };
 
 export type Debrief = { verdict: Verdict; attempt: Attempt; text: string };

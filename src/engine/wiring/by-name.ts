@@ -63,16 +63,21 @@ const faultOf = ({ world }: Orderable, order: FaultOrder): Fault =>
     ),
   }) as Fault;
 
-const healed = (engine: Orderable, order: FaultOrder): Outcome => {
+/** Returns the fault that an order names, if it is in effect. */
+export const activeFaultOf = (engine: Orderable, order: FaultOrder) => {
   const wanted = faultOf(engine, order);
-  const active = Object.values(engine.world.faults).find(({ fault }) => sameFault(fault, wanted));
+  return Object.values(engine.world.faults).find(({ fault }) => sameFault(fault, wanted));
+};
+
+const healed = (engine: Orderable, order: FaultOrder): Outcome => {
+  const active = activeFaultOf(engine, order);
   return active
     ? engine.order('healFault', { fault: active.id })
     : {
         ok: false,
         because: 'unknown-fault',
         field: 'fault',
-        facts: { id: `${order.fault} on ${faultSubject(wanted, nameIn(engine.world))}` },
+        facts: { id: `${order.fault} on ${faultSubject(faultOf(engine, order), nameIn(engine.world))}` },
       };
 };
 

@@ -18,8 +18,21 @@ export const totalOf = ({ world, tally }: Run, field: 'downtime' | 'longest' | '
 export const machineWith = ({ world, tally }: Run, longest: SimMs): string | undefined =>
   Object.values(world.vms).find((vm) => sumsOf(world, tally, [vm]).longest === longest)?.name;
 
-export const stillDownIn = ({ world }: Run): number =>
-  Object.values(world.vms).filter(({ outage }) => outage !== null).length;
+/** The ids of the virtual machines that are still down. */
+export const leftDownIn = ({ world }: Run): string[] =>
+  Object.values(world.vms).flatMap(({ id, outage }) => (outage === null ? [] : id));
+
+export const stillDownIn = (run: Run): number => leftDownIn(run).length;
+
+/** Of all virtual machines together, except those with these ids. */
+export const downtimeBesides = (run: Run, excused: readonly string[]) => {
+  const { world, tally } = run;
+  const others = Object.values(world.vms).filter(({ id }) => excused.includes(id));
+  return {
+    ms: totalOf(run, 'downtime') - sumsOf(world, tally, others).downtime,
+    stillDown: leftDownIn(run).filter((id) => !excused.includes(id)).length,
+  };
+};
 
 /** An outage that has not ended has no duration. */
 const lengthText = (ms: SimMs, isStillDown: boolean): string =>

@@ -208,7 +208,7 @@ it('given a fault after the takeover, when another precaution than that of the s
 });
 
 it.each([
-  ['site-a-is-silent', 'DNS was forgotten', /"Fail over site: Site A" with other values.*update dns no/],
+  ['site-a-is-silent', 'DNS was forgotten', /"Fail over site: Site A" with other values.*update DNS: no/],
   [
     'build-a-cluster',
     'The cluster had no witness',

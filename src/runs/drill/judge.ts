@@ -42,7 +42,7 @@ const liveScoreOf = (drill: Drill, run: Run, charged: Charged): LiveScore => {
     })),
   ].map((part) => ({ ...part, text: '', reason: '' }));
   return {
-    score: scoreOf(rowsOf(parts, charged)),
+    score: scoreOf(rowsOf(drill, parts, charged)),
     checks: standings.map(({ check, standing }) => ({
       kind: check.kind,
       points: check.points,
@@ -95,7 +95,7 @@ export const createJudge = (drill: Drill): Judge => {
       const run = real(attempt, now);
       // The checks must not know more than the console does.
       const shown = run.isCutOff ? seen(attempt, now) : run;
-      return liveScoreOf(drill, shown, chargedIn(drill, run, attempt.hints));
+      return liveScoreOf(drill, shown, chargedIn(drill, { attempt, run }));
     },
   };
 };

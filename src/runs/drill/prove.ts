@@ -64,7 +64,7 @@ const passingCareless = ({ variant, careless }: Trial): ScenarioProblem[] =>
     .map(({ way, verdict }) => ({
       field: `variants[${variant}]`,
       reason: `${way} scores ${verdict.score}, and ${PASSING_SCORE} points pass.`,
-      next: 'List more useless repairs before the right one, offer more wrong answers, or give questions more points.',
+      next: 'List more useless repairs of the same object before the right one, offer more wrong answers, or give questions and limits more points.',
     }));
 
 const unprovenDangers = ({ mistakes }: Drill): ScenarioProblem[] =>

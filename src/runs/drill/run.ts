@@ -3,13 +3,14 @@
  * action was refused.
  */
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
-import { repairOrder, type Criterion, type Repair } from '../../domain/learn/drill.ts';
+import type { JobId } from '../../domain/ids.ts';
+import { repairOrder, type Criterion, type HealOrder, type Repair } from '../../domain/learn/drill.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { giveOrder } from '../../engine/wiring/by-name.ts';
+import { activeFaultOf, giveOrder } from '../../engine/wiring/by-name.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
 import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
@@ -43,10 +44,14 @@ export type Run = {
   readonly taken: readonly TakenAction[];
   /** Whether a repair healed a fault, by the position of its request. It is missing until the repair ends. */
   readonly repaired: ReadonlyMap<number, boolean>;
+  /** The positions of the actions in the tally whose job has failed. */
+  readonly failed: ReadonlySet<number>;
   /** The answers that have arrived, by the position of their request. */
   readonly answers: ReadonlyMap<number, Answered>;
   /** Until the silence around the seat is broken, or a repair helps. */
   readonly isCutOff: boolean;
+  /** Whether the fault of a repair was there at its request, or is there now while the repair is under way. */
+  hadFault(place: number): boolean;
   /** Plays up to and including `now`. From one call to the next, deeds may only be appended. */
   catchUp(deeds: Deeds, now: SimMs): void;
   /** For one of the criteria that the run was opened with. */
@@ -66,6 +71,9 @@ export const openRun = (
   const { world } = engine;
   const taken: TakenAction[] = [];
   const repaired = new Map<number, boolean>();
+  const requested = new Map<number, { order: HealOrder; wasThere: boolean }>();
+  const jobs = new Map<number, JobId>();
+  const failed = new Set<number>();
   const answers = new Map<number, Answered>();
   const silence = from && silenceBeside(engine, from.seen, from.sides);
   let isCutOff = silence !== undefined;
@@ -80,6 +88,12 @@ export const openRun = (
   const look = () => {
     takeIn(tally, engine);
     if (!hasBegun) return;
+    // The world forgets old jobs.
+    for (const [place, id] of jobs) {
+      const state = world.jobs[id]?.state;
+      if (state === 'failed') failed.add(place);
+      if (state !== 'running') jobs.delete(place);
+    }
     isCutOff &&= !silence!.isBroken() && ![...repaired.values()].includes(true);
     for (const one of criteria)
       decided.set(
@@ -104,7 +118,10 @@ export const openRun = (
     // What the console refuses does not reach the other side, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
-    noteOrder(tally, order, tally.orders.size, give(recording, action));
+    const outcome = give(recording, action);
+    const job = (outcome as { value?: { job?: JobId } }).value?.job;
+    if (job) jobs.set(tally.orders.size, job);
+    noteOrder(tally, order, tally.orders.size, outcome);
   };
 
   const stepAt = (at: SimMs, take: () => unknown): Step => ({
@@ -120,7 +137,10 @@ export const openRun = (
     if (!repairOf) return [];
     const order = repairOrder(repairOf(repair), at);
     return [
-      stepAt(at, () => noteOrder(tally, order, tally.orders.size, { ok: true })),
+      stepAt(at, () => {
+        requested.set(place, { order, wasThere: activeFaultOf(engine, order) !== undefined });
+        noteOrder(tally, order, tally.orders.size, { ok: true });
+      }),
       stepAt(order.at, () => repaired.set(place, giveOrder(engine, order).ok)),
     ];
   };
@@ -153,6 +173,12 @@ export const openRun = (
     },
     taken,
     repaired,
+    failed,
+    hadFault: (place) => {
+      const request = requested.get(place);
+      if (!request) return false;
+      return request.wasThere || (!repaired.has(place) && activeFaultOf(engine, request.order) !== undefined);
+    },
     answers,
     get isCutOff() {
       return isCutOff;

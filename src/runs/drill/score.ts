@@ -1,6 +1,6 @@
 /** The points of a drill. */
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import { DANGEROUS_SCORE, HINT_PRICE, USELESS_REPAIR_PRICE } from '../../domain/learn/drill.ts';
+import { DANGEROUS_SCORE, HINT_PRICE, USELESS_REPAIR_PRICE, type Drill } from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 
@@ -24,11 +24,16 @@ const deductionsOf = (charged: Charged): VerdictRow[] =>
     reason: `Each ${name} costs ${price} points.`,
   }));
 
-/** Doing nothing breaks no limit, so limits count only as far as the goals and questions are met. */
-export const rowsOf = (parts: readonly Part[], charged: Charged): VerdictRow[] => {
-  const goals = parts.filter(({ kind }) => kind !== 'limit');
+/** Doing nothing breaks no limit, so limits count only as far as the goals are met. The first format counts questions as goals. */
+export const rowsOf = ({ format }: Drill, parts: readonly Part[], charged: Charged): VerdictRow[] => {
+  const has = (wanted: Part['kind']) => parts.some(({ kind }) => kind === wanted);
+  const withQuestions = has('question') && !(format && has('goal'));
+  const goals = parts.filter(({ kind }) => kind === 'goal' || (withQuestions && kind === 'question'));
+  const deed = [has('goal') && 'reached the goals', withQuestions && 'answered the questions correctly']
+    .filter(Boolean)
+    .join(' and ');
   const reached = sum(goals.map(({ of, share }) => of * share)) / sum(goals.map(({ of }) => of));
-  const scaled = `A limit counts only as far as you reached the goals: ${formatPercent(reached)}.`;
+  const scaled = `A limit counts only as far as you ${deed}: ${formatPercent(reached)}.`;
   let exact = 0;
   const rows = parts.map(({ share, ...row }): VerdictRow => {
     const isScaled = row.kind === 'limit' && share > 0 && reached < 1;

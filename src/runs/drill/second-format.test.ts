@@ -7,7 +7,7 @@ import { attemptOf, createJudge, judge } from './judge.ts';
 import { prove } from './prove.ts';
 import { readDrill } from './read.ts';
 import type { DrillFile } from './schema.ts';
-import { drillFrom, firstEdition, firstEditionJson } from './testing/drills.ts';
+import { bundledDrill, drillFrom, firstEdition, firstEditionJson } from './testing/drills.ts';
 
 const ROOM = 'the-other-room-is-silent';
 const [POWER, LINK] = [0, 1];
@@ -26,7 +26,7 @@ describe('given a room that is silent', () => {
     expect(verdictOn(firstEdition(ROOM), LINK, [repair], [1, 0])).toMatchObject({ score: 83, passed: true });
     const drill = second(ROOM, [`${forcing}.dangerous`, [LINK]]);
     const { score, passed, mistakes, rows } = verdictOn(drill, LINK, [repair], [1, 0]);
-    expect([score, passed, rows.at(-1)]).toMatchObject([40, false, { kind: 'danger', points: -43 }]);
+    expect([score, passed, rows.at(-1)]).toMatchObject([40, false, { kind: 'danger', points: -45 }]);
     expect(mistakes).toEqual([
       {
         title: 'You answered "Force quorum on one node"',
@@ -94,7 +94,7 @@ describe('given a room that is silent', () => {
   it.each<[Change[], string]>([
     [
       [['variants[0].alternatives', [{ solution: [{ at: '4m', do: 'forceQuorum', host: 'HVNODE04' }] }]]],
-      'The alternative scores 67.',
+      'The alternative scores 65.',
     ],
     [
       [
@@ -129,6 +129,33 @@ it('given feedback that names machines, when one is reset and one saved, then it
     { at: MINUTE, do: 'saveVm', vm: 'VM-SQL01' },
   ]);
   expect(mistakes[0].feedback).toBe('VM-WEB02; VM-SQL01');
+});
+
+it('given the right answer and no work, then limits count by the goals alone, and the first format says that it counts questions', () => {
+  const { score, rows } = verdictOn(bundledDrill('patch-four-servers'), 0, []);
+  expect([score, rows.at(-1)!.reason]).toEqual([20, expect.stringMatching(/you reached the goals: 0\s?%/)]);
+  expect(
+    verdictOn(firstEdition('sql-is-unreachable'), 0, []).rows.map(({ reason }) => reason),
+  ).toContainEqual(expect.stringContaining('reached the goals and answered the questions correctly'));
+});
+
+it('given a machine that the solution leaves off, then the downtime and the par leave it out', () => {
+  const drill = bundledDrill('patch-night');
+  const { stillDown, parStillDown, parMs } = verdictOn(drill, 0, drill.variants[0].solution);
+  expect([stillDown, parStillDown, parMs < MINUTE]).toEqual([undefined, undefined, true]);
+});
+
+it('given actions with amounts and a move that fails, then the steps have units, and the move is marked', () => {
+  const { steps } = verdictOn(bundledDrill('sql-is-unreachable'), 0, [
+    { at: 4 * MINUTE, do: 'extendLun', lun: 'CSV1', sizeMB: 2_097_152 },
+    { at: 5 * MINUTE, do: 'liveMigrate', vm: 'VM-EX01', to: 'HVNODE01' },
+    { at: 5 * MINUTE + 1, do: 'stopClusterService', host: 'HVNODE01' },
+  ]);
+  expect(steps.map(({ details, outcome }) => [details, outcome])).toEqual([
+    ['size 2 TB', undefined],
+    ['to HVNODE01', 'failed'],
+    [undefined, undefined],
+  ]);
 });
 
 it('given the earlier editions, then each has the identity under which results ask for it', () => {

@@ -5,10 +5,12 @@ import type { TakenStep, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { inquiryText } from '../../domain/learn/evidence.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { formatDuration, formatMB, formatPercent } from '../../format/format.ts';
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
 
-/** Returns "drive letter" for `driveLetter`, and "ram MB" for `ramMB`. */
+/** Returns "drive letter" for `driveLetter`. */
 const spelled = (name: string): string =>
   name.replaceAll(
     /(?<=[a-z])[A-Z]+/g,
@@ -21,10 +23,45 @@ const valueText = (value: unknown): string => {
   return typeof value === 'object' && value !== null ? fieldsText(value) : String(value);
 };
 
+/** Values whose names in a file say too little. */
+const PHRASES: Partial<Record<string, string>> = {
+  'updates next': 'updates as far as the next restart',
+  'updates all': 'all updates',
+  'afterward spread': 'afterward, the last node gets its virtual machines back',
+  'afterward return': 'afterward, all virtual machines move back',
+  'afterward stay': 'afterward, no virtual machine moves back',
+};
+
+const LABELS: Partial<Record<string, string>> = {
+  ram: 'memory',
+  vcpus: 'processors',
+  lun: 'LUN',
+  newLun: 'new LUN',
+  updateDns: 'update DNS',
+};
+
+const UNITS: [suffix: string, text: (amount: number) => string][] = [
+  ['MB', formatMB],
+  ['Ms', formatDuration],
+  ['Seconds', (amount) => formatDuration(amount * SECOND)],
+  ['Minutes', (amount) => formatDuration(amount * MINUTE)],
+  ['Percent', (amount) => formatPercent(amount / 100)],
+];
+
+const labelOf = (name: string): string => LABELS[name] ?? spelled(name);
+
+const fieldText = (name: string, value: unknown): string => {
+  const unit = UNITS.find(([suffix]) => name.endsWith(suffix));
+  if (unit && typeof value === 'number')
+    return `${labelOf(name.slice(0, -unit[0].length))} ${unit[1](value)}`;
+  const text = valueText(value);
+  return PHRASES[`${name} ${text}`] ?? `${labelOf(name)}${typeof value === 'boolean' ? ':' : ''} ${text}`;
+};
+
 const fieldsText = (fields: object): string =>
   Object.entries(fields)
     .filter(([, value]) => value !== null && value !== undefined)
-    .map(([name, value]) => `${spelled(name)} ${valueText(value)}`)
+    .map(([name, value]) => fieldText(name, value))
     .join('; ');
 
 /** The text is that of the action's event in the log. */
@@ -61,13 +98,14 @@ export const stepsTaken = (
       ...(details && { details }),
     };
   });
-  const actions = [...run.tally.orders.values()]
-    .filter(({ order }) => order.do !== 'healFault')
-    .map(({ order, refused }): TakenStep => ({
+  const actions = [...run.tally.orders]
+    .filter(([, { order }]) => order.do !== 'healFault')
+    .map(([place, { order, refused }]): TakenStep => ({
       at: order.at,
       kind: 'action',
       ...wordsOf(order),
       ...(refused !== null && { outcome: 'refused' }),
+      ...(run.failed.has(place) && { outcome: 'failed' }),
     }));
   return [...evidence, ...requests, ...actions].toSorted((a, b) => a.at - b.at);
 };

@@ -1,7 +1,8 @@
 /** Tries a drill out, as its author should: in each variant, the ways that must pass and those that must fail. */
+import { faultFields, isTarget } from '../../domain/faults.ts';
 import { answersInOrder } from '../../domain/learn/answer-order.ts';
 import type { Verdict } from '../../domain/learn/attempt.ts';
-import type { Drill, Move } from '../../domain/learn/drill.ts';
+import type { Drill, Move, Repair } from '../../domain/learn/drill.ts';
 import { objectsIn, requestFor } from '../../domain/learn/repairs.ts';
 import { playMoves, playSolution } from './play.ts';
 import { verdictOf } from './verdict.ts';
@@ -39,6 +40,33 @@ const repairsInTurn = (drill: Drill, variant: number): Move[] => {
   return moves.slice(0, moves.findLastIndex((_, place) => repaired.get(place)) + 1 || undefined);
 };
 
+const objectsOf = ({ heals }: Repair): unknown[] =>
+  faultFields(heals.fault).flatMap(([name, field]) => (isTarget(field) ? Reflect.get(heals, name) : []));
+
+/** A list shows which repairs name the object that is in trouble, and a guesser skips the others. */
+const repairsOfTroubled = (drill: Drill, variant: number): Move[] => {
+  const listed = drill.repairs.filter(({ of }) => !of);
+  const { solution } = drill.variants[variant];
+  const troubled = new Set(
+    listed
+      .filter(({ id }) => solution.some((move) => 'repair' in move && move.repair === id))
+      .flatMap(objectsOf),
+  );
+  const tried = listed.filter((one) => objectsOf(one).some((name) => troubled.has(name)));
+  // With one kind of repair, finding the object is the task.
+  const isGuess = new Set(tried.map(({ heals }) => heals.fault)).size > 1 && tried.length < listed.length;
+  return isGuess ? tried.map(({ id }) => ({ at: drill.takeoverMs, repair: id })) : [];
+};
+
+/** It is no guess if the solution resets as many. */
+const resetsOfAll = ({ scenario, variants, takeoverMs }: Drill, variant: number): Move[] => {
+  const needed = variants[variant].solution.filter((move) => 'do' in move && move.do === 'resetVm').length;
+  const vms = scenario.vms.slice(0, MOST_TRIED);
+  return vms.length > Math.max(1, needed)
+    ? vms.map(({ name }) => ({ at: takeoverMs, do: 'resetVm', vm: name }))
+    : [];
+};
+
 const carelessWays = (drill: Drill, variant: number): { way: string; moves: Move[] }[] => {
   const { questions, takeoverMs } = drill;
   const repairs = requestsOf(drill);
@@ -49,6 +77,13 @@ const carelessWays = (drill: Drill, variant: number): { way: string; moves: Move
       ? [{ way: 'Requesting each repair in turn', moves: repairsInTurn(drill, variant) }]
       : []),
     ...(repairs.length > 1 ? [{ way: 'Requesting all repairs at once', moves: atOnce }] : []),
+    ...[
+      { way: 'Requesting all repairs of the affected object', moves: repairsOfTroubled(drill, variant) },
+      {
+        way: 'Resetting every virtual machine',
+        moves: repairs.length > 0 ? resetsOfAll(drill, variant) : [],
+      },
+    ].filter(({ moves }) => moves.length > 0),
   ];
 };
 

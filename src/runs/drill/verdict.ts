@@ -2,16 +2,23 @@
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { Attempt, Verdict } from '../../domain/learn/attempt.ts';
-import { PASSING_SCORE, type Check, type Drill, type Question } from '../../domain/learn/drill.ts';
+import {
+  FULL_SCORE,
+  PASSING_SCORE,
+  type Check,
+  type Drill,
+  type Question,
+} from '../../domain/learn/drill.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factOf } from '../../engine/kernel/history.ts';
 import { costliestOf } from './costliest.ts';
-import { filled, stillDownIn, totalOf } from './figures.ts';
+import { downtimeBesides, filled, leftDownIn } from './figures.ts';
 import { deedsOf, playSolution, type Played } from './play.ts';
 import { progressOf } from './progress.ts';
+import { endOfRepair } from './repair-outcome.ts';
 import type { Run } from './run.ts';
 import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
 import { stepsTaken } from './steps-taken.ts';
@@ -49,11 +56,10 @@ const questionPart = (question: Question, given: number | null, right: number): 
 });
 
 const repairsOf = (drill: Drill, { attempt, run }: Played): Verdict['repairs'] =>
-  deedsOf(drill, attempt).repairs.map(({ repair }, place) => {
-    const helped = run.repaired.get(place);
-    const outcome = helped === undefined ? 'late' : helped ? 'helped' : 'useless';
-    return { text: repairIn(drill, repair)!.text, outcome };
-  });
+  deedsOf(drill, attempt).repairs.map(({ repair }, place) => ({
+    text: repairIn(drill, repair)!.text,
+    outcome: endOfRepair(drill, run, place) ?? 'late',
+  }));
 
 /** The mistakes that a run shows, the most important one first. */
 const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mistakes'] =>
@@ -61,9 +67,9 @@ const mistakesIn = ({ mistakes }: Drill, { attempt, run }: Played): Drill['mista
     (one) => (one.variants?.includes(attempt.variant) ?? true) && run.standing(one).share === 1,
   );
 
-export const chargedIn = ({ format }: Drill, { repaired }: Run, hints: number): Charged => ({
-  hints,
-  repairs: format ? [...repaired.values()].filter((helped) => !helped).length : 0,
+export const chargedIn = (drill: Drill, played: Played): Charged => ({
+  hints: Math.max(0, played.attempt.hints),
+  repairs: drill.format ? repairsOf(drill, played).filter(({ outcome }) => outcome === 'useless').length : 0,
 });
 
 const dangerousAnswers = ({ questions }: Drill, { answers, variant }: Attempt): Verdict['mistakes'] =>
@@ -118,11 +124,13 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
   );
   const meetsAll = checks.every(({ share }) => share === 1);
   const mistakes = feedbackOf(drill, played, meetsAll);
-  const earned = rowsOf([...questions, ...checks], chargedIn(drill, run, Math.max(0, attempt.hints)));
+  const earned = rowsOf(drill, [...questions, ...checks], chargedIn(drill, played));
   const rows = mistakes.some(({ dangerous }) => dangerous) ? capped(earned) : earned;
   const score = scoreOf(rows);
   const remaining = remainingIn(run);
-  const [stillDown, parStillDown] = [stillDownIn(run), stillDownIn(solution)];
+  // What the solution leaves down may stay down.
+  const excused = drill.format ? leftDownIn(solution) : [];
+  const [own, par] = [run, solution].map((one) => downtimeBesides(one, excused));
   return {
     score,
     passed: score >= PASSING_SCORE,
@@ -131,11 +139,14 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     mistakes,
     ...(remaining.length > 0 && { remaining }),
     // Downtime that every check allows has cost nothing.
-    costliest: meetsAll ? null : costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
-    downtimeMs: totalOf(run, 'downtime'),
-    parMs: totalOf(solution, 'downtime'),
-    ...(stillDown > 0 && { stillDown }),
-    ...(parStillDown > 0 && { parStillDown }),
+    costliest:
+      meetsAll || score === FULL_SCORE
+        ? null
+        : costliestOf({ run, steps }, { run: solution, steps: stepsOf(model) }),
+    downtimeMs: own.ms,
+    parMs: par.ms,
+    ...(own.stillDown > 0 && { stillDown: own.stillDown }),
+    ...(par.stillDown > 0 && { parStillDown: par.stillDown }),
     repairs: repairsOf(drill, played),
     steps,
     solution: variant.steps,

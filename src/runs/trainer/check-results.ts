@@ -71,7 +71,7 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
   const impossible = impossibleIn(drill, attempt, misfit);
   if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);
-  const { score, passed, mistakes } = verdict;
+  const { score, passed, mistakes, rows } = verdict;
   const isSame = score === result.score;
   return {
     outcome: isSame ? 'verified' : 'failed',
@@ -80,7 +80,10 @@ const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => 
       score,
       passed,
       timeMs: attempt.finishedAt! - drill.takeoverMs,
-      mistakes: mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
+      mistakes: [
+        ...mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
+        ...rows.filter(({ kind }) => kind === 'repairs').map(({ text }) => text),
+      ],
       done: doneIn(drill, attempt, verdict),
     },
     trace: traceOf(drill, result),

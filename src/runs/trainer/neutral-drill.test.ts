@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { newAttempt } from '../../domain/learn/attempt.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { IS_THOROUGH } from '../../testing/sample-size.ts';
-import { judge } from '../drill/judge.ts';
+import { attemptOf, judge } from '../drill/judge.ts';
 import { prove } from '../drill/prove.ts';
 import { drillFrom, drillJson } from '../drill/testing/drills.ts';
 import { checkResults } from './check-results.ts';
@@ -19,6 +19,26 @@ it.each(IS_THOROUGH ? DRILLS : DRILLS.filter(({ id }) => id === 'site-a-is-silen
     expect(prove(drillFrom(file)).untrue).toEqual([]);
   },
 );
+
+it('given a learner who passes with a useless repair, then the mistakes of the result name it', async () => {
+  const file = drillJson('sql-is-unreachable');
+  const drill = drillFrom(file);
+  const { identity, title, scenario, takeoverMs, variants } = drill;
+  const moves = [{ at: takeoverMs, repair: 'space:CSV1' }, ...variants[0].solution];
+  const attempt = attemptOf(drill, 0, moves, variants[0].answers);
+  const savedAt = '2026-01-01T00:00:00Z';
+  const result = writeResult({
+    learner: 'Kim',
+    savedAt,
+    drill: { identity, title },
+    score: 85,
+    attempt,
+    scenario,
+  });
+  expect(await checkResults([result], [file])).toMatchObject([
+    { outcome: 'verified', played: { mistakes: ['1 useless repair'] } },
+  ]);
+});
 
 it('given a trainer who has only the drill with real names, then a result with neutral ones is verified', async () => {
   const plain = drillJson(DRILLS[0].id) as { datacenter: object };

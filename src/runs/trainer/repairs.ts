@@ -13,15 +13,15 @@ import { namedOrder } from '../drill/named-order.ts';
 /** All begin with the same time, which therefore tells nothing. */
 const USUAL_MS = MINUTE;
 const MOST_USELESS = 6;
-/** So many stand at the top of the list, so that a learner who guesses from there does not pass. */
+/** So many stand at the top of the list, so that a learner who guesses from there does not pass. Those of the same object are preferred. */
 const USELESS_FIRST = 3;
 
 /** For each kind of object: its table, and faults that any such object can have. */
 const ALIKE = {
-  host: ['hosts', ['nodePowerLoss', 'hostStorageLoss', 'virtualNetworkMissing']],
-  vm: ['vms', ['appCrash', 'vmConfigCorrupt']],
+  host: ['hosts', ['nodePowerLoss', 'hostStorageLoss', 'virtualNetworkMissing', 'vmmsStop']],
+  vm: ['vms', ['appCrash', 'vmConfigCorrupt', 'savedStateCorrupt', 'resourceHang']],
   lun: ['luns', ['lunLost', 'lunFill']],
-  array: ['arrays', ['arrayDown']],
+  array: ['arrays', ['arrayDown', 'controllerFailover', 'diskFailure', 'prUnsupported']],
   network: ['networks', ['networkDown']],
   cluster: ['clusters', ['duplicateIP', 'computerObjectDeleted']],
   server: ['servers', []],
@@ -53,7 +53,7 @@ const lookAlikes = (world: World, fault: Fault): Fault[] => {
       return { kind, ...Object.fromEntries(fields) } as Fault;
     });
   if (other === undefined) return usualOn(own);
-  return [...(fitsAnyObject ? [{ ...fault, [name]: other }] : []), ...usualOn(own), ...usualOn(other)];
+  return [...usualOn(own), ...(fitsAnyObject ? [{ ...fault, [name]: other }] : []), ...usualOn(other)];
 };
 
 /** If the solution needs no repair, none is ticked. */
@@ -67,6 +67,6 @@ export const repairsFor = (world: World, healed: Fault[], hidden: Fault[]): Offe
   const sorted = [...real.values(), ...useless.slice(0, MOST_USELESS)]
     .map((repair) => ({ ...repair, isOn: healed.length > 0 }))
     .toSorted((a, b) => (a.text < b.text ? -1 : 1));
-  const first = sorted.filter(({ id }) => !real.has(id)).slice(0, USELESS_FIRST);
+  const first = sorted.filter(({ id }) => useless.slice(0, USELESS_FIRST).some((one) => one.id === id));
   return [...new Set([...first, ...sorted])];
 };

@@ -82,6 +82,19 @@ describe('given a drill with the default checks, in which a host lost its virtua
     ]);
   });
 
+  it('when only the repairs of that host are guessed, then that fails, and the editor warns once too few are offered', () => {
+    const guessed = (repairs: typeof recording.repairs) =>
+      tryDraft({ ...draft, recording: { ...recording, repairs } }).scores!.careless.find(({ way }) =>
+        way.includes('affected object'),
+      )!.verdict;
+    const all = guessed(recording.repairs);
+    expect([all.passed, all.repairs.map(({ text }) => text.includes('HVNODE03'))]).toEqual([
+      false,
+      [true, true, true, true],
+    ]);
+    expect(guessed(recording.repairs.slice(1))).toMatchObject({ score: 70, passed: true });
+  });
+
   it('when the host is evacuated instead, then that passes, and the fault is named', () => {
     expect(verdictOn(draft, [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }])).toMatchObject({
       passed: true,

@@ -23,7 +23,7 @@ import type { Accepted } from '../script.ts';
 import type { Session } from '../session.ts';
 import { VEIL } from '../veil/veil.ts';
 import type { Veil } from '../veiled-port.ts';
-import { actionRefusal, clockRefusal, HISTORY_REFUSALS, PAUSED } from './rules.ts';
+import { actionRefusal, clockRefusal, HISTORY_REFUSALS, PAUSED, renameRefusal } from './rules.ts';
 import { revealed } from './scene.ts';
 import { shownDrill } from './shown.ts';
 import { withDrill } from './steps.ts';
@@ -61,7 +61,9 @@ export const proctorOf = (
   return {
     engine: withDrill(engine, first, { ...stage, record, entries, sitting }),
     shown: () => shownDrill(sitting(), world.now, judge),
-    refusesAction: (name: CommandName) => actionRefusal(sitting(), world.now, name),
+    refusesAction: (name: CommandName, args: object) =>
+      actionRefusal(sitting(), world.now, name) ??
+      renameRefusal(sitting(), world, { at: world.now, name, args }),
     refusesClock: (order: TransportOrder) => clockRefusal(sitting(), world.now, order),
     refusesHistory: (name: TimelineOrder) => HISTORY_REFUSALS[name],
     /** The entries that may be marked on the time strip. */

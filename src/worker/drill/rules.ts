@@ -1,11 +1,14 @@
 /** What a learner can do in each phase of a drill. */
-import { forbiddenBy, type Fixed } from '../../domain/learn/drill.ts';
+import type { TakenAction } from '../../domain/learn/attempt.ts';
+import { forbiddenBy, scenarioOf, type Move, type Fixed } from '../../domain/learn/drill.ts';
 import type { DrillPhase, Sitting } from '../../domain/learn/exercise.ts';
 import type { SimMs } from '../../domain/units.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { TransportOrder } from '../../protocol/frames.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 import type { TimelineOrder } from '../../protocol/timeline.ts';
+import { namedOrder } from '../../runs/drill/named-order.ts';
 
 export const PAUSED = { mode: 'paused', speed: 1 } as const;
 
@@ -71,6 +74,32 @@ export const stepRefusal = (sitting: Sitting, now: SimMs): LinkError | null => {
 export const actionRefusal = (sitting: Sitting, now: SimMs, name: CommandName): LinkError | null => {
   const fixed = forbiddenBy(name);
   return fixed ? NO_CHANGE[fixed] : stepRefusal(sitting, now);
+};
+
+/** Returns the present name of the object to which a move gives another one. */
+const renamedBy = (move: Move): string | undefined => {
+  if (!('do' in move)) return undefined;
+  if (move.do === 'renameHostGroup') return move.hostGroup;
+  return move.do === 'configureVm' && (move.name ?? move.vm) !== move.vm ? move.vm : undefined;
+};
+
+/** Checks, repairs and hidden actions find their objects by name. What the learner made, or a solution renames, is free. */
+export const renameRefusal = ({ drill }: Sitting, world: World, action: TakenAction): LinkError | null => {
+  if (!drill.format || !['configureVm', 'renameHostGroup'].includes(action.name)) return null;
+  const name = renamedBy(namedOrder(world, action));
+  const { scenario, variants } = drill;
+  const isHidden = variants.some((_, variant) =>
+    scenarioOf(drill, variant).orders.some((order) => Object.values(order).includes(name)),
+  );
+  const isGiven = isHidden || scenario.vms.some((vm) => vm.name === name);
+  const isAsked = variants.some(({ solution }) => solution.some((move) => renamedBy(move) === name));
+  return name !== undefined && isGiven && !isAsked
+    ? refusal(
+        `${name} cannot be renamed during this drill, because the drill finds it by its name.`,
+        'Keep the name, or leave the drill.',
+        'name',
+      )
+    : null;
 };
 
 export const clockRefusal = (sitting: Sitting, now: SimMs, { kind }: TransportOrder): LinkError | null => {

@@ -14,6 +14,7 @@ import { repairIn } from '../../domain/learn/repairs.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { judge, type Judge } from '../../runs/drill/judge.ts';
 import { deedsOf } from '../../runs/drill/play.ts';
+import { endOfRepair } from '../../runs/drill/repair-outcome.ts';
 import type { Run } from '../../runs/drill/run.ts';
 import { phaseOf } from './rules.ts';
 import { playedIn } from './steps.ts';
@@ -26,15 +27,14 @@ const questionsOf = ({ drill, turn, attempt }: Sitting): ShownDrill['questions']
     chosen: attempt.answers[place] ?? null,
   }));
 
-const repairsOf = (sitting: Sitting, now: SimMs, { repaired }: Run): ShownRepair[] => {
+const repairsOf = (sitting: Sitting, now: SimMs, run: Run): ShownRepair[] => {
   const { drill } = sitting;
   const requests = deedsOf(drill, playedIn(sitting)).repairs.filter(({ at }) => at <= now);
   const listed = drill.repairs.flatMap(({ id, of }) => (of ? [] : id));
   return [...new Set([...listed, ...requests.map(({ repair }) => repair)])].map((id) => {
     const { text, takes } = repairIn(drill, id)!;
     const place = requests.findLastIndex(({ repair }) => repair === id);
-    const helped = repaired.get(place);
-    const outcome = helped === undefined ? null : helped ? 'helped' : 'useless';
+    const outcome = place < 0 ? null : endOfRepair(drill, run, place);
     return { id, text, takes, endsAt: place < 0 ? null : requests[place].at + takes, outcome };
   });
 };

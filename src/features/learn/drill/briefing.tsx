@@ -72,7 +72,9 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
           <li>
             {PASSING_SCORE} of {FULL_SCORE} points pass.
             {drill.hintsLeft > 0 && ` A hint costs ${HINT_PRICE}.`}
-            {drill.format && drill.repairs.length > 0 && ` A useless repair costs ${USELESS_REPAIR_PRICE}.`}
+            {drill.format &&
+              drill.repairs.length + drill.work.length > 0 &&
+              ` A useless repair costs ${USELESS_REPAIR_PRICE}.`}
             {drill.format && ' A dangerous answer or action fails the drill.'}
           </li>
         </ul>

@@ -13,7 +13,7 @@ import { Figure, PageTop, Section } from './section.tsx';
 import { StepsTaken } from './steps-taken.tsx';
 
 const downtimeText = (ms: number, stillDown?: number): string =>
-  stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? 'None' : formatDuration(ms);
+  stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? '0 s' : formatDuration(ms);
 
 const recordText = ({ isRetry, learner }: ShownDrill): string => {
   if (learner !== undefined) return `In this debrief, “you” is ${learner}.`;
@@ -48,8 +48,9 @@ function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill }) {
             <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>
           </dl>
           <p className="drill-detail">
-            All virtual machines together, since you took over. The par is that of the model solution, which
-            is not always the fastest way.
+            All virtual machines together, since you took over
+            {drill.format && ', except any that the solution leaves off'}. The par is that of the model
+            solution, which is not always the fastest way.
           </p>
         </>
       )}

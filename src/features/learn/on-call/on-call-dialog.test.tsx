@@ -35,6 +35,7 @@ describe('given the dialog On call', () => {
     cleanup();
     show();
     expect(screen.getByLabelText('Night')).toHaveProperty('value', '42');
+    expect(screen.getByLabelText('Datacenter')).toHaveProperty('value', 'Sample');
   });
 
   it.each(['', '0', '1.5', '1000000', 'one'])(
@@ -58,6 +59,7 @@ describe('given the dialog On call', () => {
 
   it('when the night changes, then the link to the one before is gone', () => {
     show();
+    enter('Datacenter', 'Mine');
     enter('Night', '5');
     press('Send to a class…');
     screen.getByText('Link to 5 in Mine');

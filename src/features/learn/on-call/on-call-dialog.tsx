@@ -10,7 +10,7 @@ import './on-call.css';
 export type NightChoice = { datacenter: string; night: number };
 
 type OnCallDialogProps = {
-  /** The first one is chosen at first. */
+  /** That of the last night is chosen at first, or else the first one. */
   datacenters: readonly { id: string; name: string }[];
   begin: OpenOther<NightChoice>;
   /** The means to send a night. */
@@ -19,6 +19,7 @@ type OnCallDialogProps = {
 };
 
 const LAST_NIGHT = 'failover-lab.last-night';
+const LAST_DATACENTER = 'failover-lab.last-night-datacenter';
 const MOST_NIGHTS = 999_999;
 
 const nightIn = (text: string): number | null => (/^0*[1-9]\d{0,5}$/.test(text.trim()) ? Number(text) : null);
@@ -28,12 +29,15 @@ const nextNight = (): number =>
 
 export function OnCallDialog({ datacenters, begin, share, onClose }: OnCallDialogProps) {
   const form = useId();
-  const [datacenter, setDatacenter] = useState(datacenters[0].id);
+  const [datacenter, setDatacenter] = useState(
+    () => (datacenters.find(({ id }) => id === readStored(LAST_DATACENTER)) ?? datacenters[0]).id,
+  );
   const [typed, setTyped] = useState(() => String(nextNight()));
   const [asked, setAsked] = useState<'begin' | 'share' | null>(null);
   const night = nightIn(typed);
   const { start, problem, isLost, isPending } = useOpening(begin, () => {
     writeStored(LAST_NIGHT, night);
+    writeStored(LAST_DATACENTER, datacenter);
     onClose();
   });
   const submit = () => {

@@ -53,7 +53,10 @@ function Outcome({ tried: { scores, problems } }: { tried: TriedDraft }) {
         </ul>
       )}
       {scores?.careless.some(({ verdict }) => verdict.passed) && (
-        <p>A learner can pass by guessing. Offer more useless repairs or wrong answers.</p>
+        <p>
+          A learner can pass by guessing. Offer more useless repairs for the same object, add a question, or
+          give the limits more points.
+        </p>
       )}
       {problems.length === 0 && <p>The drill is ready.</p>}
       {problems.map(({ step, text }) => (

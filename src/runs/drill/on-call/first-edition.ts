@@ -18,7 +18,7 @@ export const FIRST_EDITION: Edition = {
   format: FIRST_DRILL_FORMAT,
   technician: 'A technician can make repairs, but you must say which.',
   points: [35, 33],
-  moreChecks: [
+  moreChecks: () => [
     {
       kind: 'limit',
       points: 32,

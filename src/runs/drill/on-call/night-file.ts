@@ -27,6 +27,9 @@ export type Night = {
   /** At the takeover. `keptDown` others are down in the morning even without a fault. */
   down: Vm[];
   keptDown: number;
+  /** Those that no fault reaches, and whose memory the par keeps. The others may lose theirs `mayLose` times. */
+  healthy: Vm[];
+  mayLose: number;
   par: Par;
   parMs: SimMs;
 };
@@ -48,7 +51,7 @@ export type Edition = {
   format: DrillFile['format'];
   technician: string;
   points: [number, number];
-  moreChecks: DrillFile['checks'];
+  moreChecks: (night: Night) => DrillFile['checks'];
   /** Such a night is dropped. */
   isTooEasy: (scenario: Scenario, night: Night) => boolean;
   signOf: (fault: NightFault) => string;
@@ -70,8 +73,19 @@ const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
 export const PRESENT_EDITION: Edition = {
   format: DRILL_FORMAT,
   technician: 'A technician can make repairs, but you must name the work and its object.',
-  points: [55, 45],
-  moreChecks: [],
+  points: [20, 45],
+  // Restarting everything cures a guest without finding it, so this limit alone decides between passing and failing.
+  moreChecks: ({ healthy, mayLose }) => [
+    {
+      kind: 'limit',
+      points: 35,
+      text: 'No healthy virtual machine is restarted or loses its memory',
+      conditions: [
+        ...healthy.slice(0, MOST_NAMED).map(({ name }) => ({ vm: name, lostMemory: 0 })),
+        { all: true, lostMemory: `<=${mayLose}` },
+      ],
+    },
+  ],
   isTooEasy: isGuessed,
   signOf,
   repairsOf: () =>
@@ -118,7 +132,8 @@ const variantOf = (night: Night, edition: Edition): Variant => {
 };
 
 /** The texts name neither the par nor the number of faults, which would point to the cause. */
-const checksOf = ({ down, keptDown, parMs }: Night, { points, moreChecks }: Edition): DrillFile['checks'] => {
+const checksOf = (night: Night, { points, moreChecks }: Edition): DrillFile['checks'] => {
+  const { down, keptDown, parMs } = night;
   // A person needs some time for each action, and the plan does not.
   const fullMs = Math.ceil((1.25 * parMs + down.length * 2 * MINUTE) / SECOND) * SECOND;
   return [
@@ -137,7 +152,7 @@ const checksOf = ({ down, keptDown, parMs }: Night, { points, moreChecks }: Edit
       text: 'Downtime stays close to that of the recovery plan',
       conditions: [{ all: true, downtime: `${formatDuration(fullMs)}..${formatDuration(3 * fullMs)}` }],
     },
-    ...moreChecks,
+    ...moreChecks(night),
   ];
 };
 

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { newAttempt } from '../../../domain/learn/attempt.ts';
-import type { Drill } from '../../../domain/learn/drill.ts';
+import type { Drill, Move } from '../../../domain/learn/drill.ts';
 import { objectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
+import { SECOND } from '../../../domain/units.ts';
 import { randomScenario } from '../../../engine/testing/random-scenario.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
@@ -52,6 +53,38 @@ const SOLVABLE = {
 const RANDOM = numbers(sampleSize(6, 200))
   .map((number) => ({ number, datacenter: randomScenario(`on-call/${number}`) }))
   .filter(({ datacenter }) => datacenter.vms.some(({ state }) => state === 'running'));
+
+describe('given a night in which the application on VM-DC01 has crashed', () => {
+  const drill = nightIn(
+    DATACENTERS.find(({ name }) => name === 'Three nodes with dynamic quorum')!,
+    1,
+  );
+  const { takeoverMs: at, scenario } = drill;
+  const verdictOn = (...moves: Move[]) => judge(drill, attemptOf(drill, 0, moves, []));
+  const reset = (vm: string): Move => ({ at: at + 20 * SECOND, do: 'resetVm', vm });
+
+  it('when its repair is requested, and a reset comes first, then the request was right and costs nothing', () => {
+    expect(verdictOn({ at, repair: 'appCrash:VM-DC01' }, reset('VM-DC01'))).toMatchObject({
+      score: 100,
+      repairs: [{ outcome: 'overtaken' }],
+    });
+  });
+
+  it('when repairs do not end before the drill, then only the useless one costs points, and only at the end', () => {
+    const late = scenario.untilMs - 2 * SECOND;
+    const useless = { at: late, repair: requestFor('nodePowerLoss', scenario.hosts[0].name) };
+    const attempt = attemptOf(drill, 0, [reset('VM-DC01'), useless], []);
+    expect([createJudge(drill).live(attempt, late + SECOND).score, judge(drill, attempt).score]).toEqual([
+      100, 85,
+    ]);
+    expect(verdictOn({ at: late, repair: 'appCrash:VM-DC01' }).repairs).toMatchObject([{ outcome: 'late' }]);
+  });
+
+  it('when every virtual machine is reset, then that fails', () => {
+    const { passed, rows } = verdictOn(...scenario.vms.map(({ name }) => reset(name)));
+    expect([passed, rows[0].points, rows[2].points]).toEqual([false, 20, 0]);
+  });
+});
 
 describe('given a night on call', () => {
   it.each(numbers(sampleSize(16, 200)))(
@@ -105,7 +138,7 @@ describe('given a night on call', () => {
         judge(drill, attemptOf(drill, 0, [...guesses, ...solution], [])),
         ...tryOut(drill)[0].careless.map(({ verdict }) => verdict),
       ];
-      expect(verdicts.map(({ passed }) => passed)).toEqual([false, false, false]);
+      expect(verdicts.filter(({ passed }) => passed)).toEqual([]);
     },
   );
 

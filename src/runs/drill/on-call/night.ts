@@ -9,6 +9,7 @@ import { factOf } from '../../../engine/kernel/history.ts';
 import { keyed } from '../../../engine/kernel/random.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
+import { sum } from '../../../format/numbers.ts';
 import { ofAll } from '../../conditions/readings.ts';
 import { newTally } from '../../conditions/tally.ts';
 import type { DrillFile } from '../schema.ts';
@@ -32,6 +33,14 @@ const downtimeIn = (world: World): SimMs => Number(ofAll(world, newTally(world))
 
 const downAmong = (world: World, running: readonly Vm[]): Vm[] =>
   running.filter(({ id }) => !isServing(world.vms[id]));
+
+const outagesOf = (world: World, { id }: Vm) =>
+  [world.vms[id].outage ?? [], ...world.vms[id].pastOutages]
+    .flat()
+    .filter(({ to }) => to === null || to > TAKEOVER_MS);
+
+const lossesOf = (world: World, vm: Vm): number =>
+  outagesOf(world, vm).filter(({ memory }) => memory === 'lost').length;
 
 /** Returns the faults that could be injected: one may rule out the next. */
 const inject = (engine: Engine, faults: Draw['faults']): Night['faults'] =>
@@ -63,7 +72,21 @@ const tryNight = (calm: Engine, running: readonly Vm[], { possible, faults: draw
   if (par === null || par.actions.length > MOST_ACTIONS || downAmong(world, running).length > 0) return null;
   const keptDown = Object.keys(world.vms).length - running.length;
   const parMs = downtimeIn(world) - before;
-  return { world: calm.world, takeoverMs: TAKEOVER_MS, possible, faults, down, keptDown, par, parMs };
+  const healthy = running.filter((vm) => outagesOf(idle.world, vm).length + lossesOf(world, vm) === 0);
+  const mayLose =
+    Object.keys(world.vms).length - healthy.length + sum(running.map((vm) => lossesOf(world, vm)));
+  return {
+    world: calm.world,
+    healthy,
+    mayLose,
+    takeoverMs: TAKEOVER_MS,
+    possible,
+    faults,
+    down,
+    keptDown,
+    par,
+    parMs,
+  };
 };
 
 /** A virtual machine that goes down during the night by itself, as on a LUN that fills up, is not the learner's task. */

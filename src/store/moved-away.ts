@@ -41,13 +41,18 @@ const migratedAway = (host: HostId, tables: Tables): VmId[] => {
 type State = Pick<DatacenterState, 'tables' | 'facts'>;
 
 /**
- * The machines that went down on a host, or that the cluster moved because its node left, and that no administrator has
- * moved since. No record says where a machine was before, so this is read from the events.
+ * The machines that went down on a host, or that the cluster moved because its node left or shut down, and that no
+ * administrator has moved since. No record says where a machine was before, so this is read from the events.
  */
 const drivenAway = (host: HostId, { tables, facts }: State): VmId[] => {
   const leftAt = new Map<VmId, SimMs>();
   const leaving = new Map<FactId, HostId | undefined>();
+  let isDrained = false;
   for (const { id, kind, ids, cause, at } of facts) {
+    if (kind === 'nodeDrainsFirst' && ids.host === host) isDrained = true;
+    if (kind === 'nodeJoined' && ids.node === tables.hosts.get(host)?.node) isDrained = false;
+    if (kind === 'liveMigrationStarted' && isDrained && tables.migrations.get(ids.migration!)?.from === host)
+      leftAt.set(ids.vm!, at);
     if (kind === 'nodeLeaving') leaving.set(id, ids.host);
     if (kind === 'vmDied' && ids.host === host) leftAt.set(ids.vm!, at);
     if (kind !== 'groupMoving') continue;

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
+import type { ClusterOs } from '../../domain/cluster-os.ts';
 import { accepted, kill } from '../../engine/testing/run.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { movedAway } from '../../store/moved-away.ts';
 
 /** Four nodes; vm:2 and vm:6 run on host:2. */
-const opened = () => {
-  const { engine, store, runUntil } = openConsole({ nodes: 4, vmsPerNode: 2 });
+const opened = (os: ClusterOs = '2008') => {
+  const { engine, store, runUntil } = openConsole({ nodes: 4, vmsPerNode: 2, os });
   const awayLater = () => {
     runUntil(engine.world.now + 600_000);
     return movedAway('host:2', store.getState());
@@ -41,3 +42,18 @@ it('given a machine that was migrated for no such reason, or the failure of anot
   kill(engine, 'NODE3');
   expect(awayLater()).toEqual([]);
 });
+
+it.each(['shutDownHost', 'restartHost'] as const)(
+  'given that %s drained the host, then its machines are away until an administrator moves them',
+  (command) => {
+    const { engine, awayLater } = opened('2025');
+    accepted(engine, command, { host: 'host:2' });
+    awayLater();
+    if (command === 'shutDownHost') accepted(engine, 'startHost', { host: 'host:2' });
+    expect(awayLater()).toEqual(['vm:2', 'vm:6']);
+    accepted(engine, 'liveMigrate', { vm: 'vm:2', to: 'host:2' });
+    expect(awayLater()).toEqual(['vm:6']);
+    accepted(engine, 'liveMigrate', { vm: 'vm:2', to: 'host:1' });
+    expect(awayLater()).toEqual(['vm:6']);
+  },
+);

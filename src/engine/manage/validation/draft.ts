@@ -59,8 +59,6 @@ export const validateDraft = (
       inPool: null,
     });
   const { nodes, model: quorumModel, share } = plan;
-  for (const host of nodes.map((it) => draft.hosts[it]))
-    if (host.os !== null && host.os !== os) host.otherOs = !host.otherOs;
   const id = buildCluster(draft, {
     ...usualSettings(os),
     name: DRAFT_NAME,

@@ -10,7 +10,18 @@ import { neededBy, offeredIn } from '../updates/wsus.ts';
 import { wired } from './network.ts';
 import { clusterLoad } from './load.ts';
 import { vmsOf } from './machines.ts';
-import { failed, names, note, notApplicable, seen, verb, warning, type Host, type Look } from './site.ts';
+import {
+  failed,
+  names,
+  osOf,
+  note,
+  notApplicable,
+  seen,
+  verb,
+  warning,
+  type Host,
+  type Look,
+} from './site.ts';
 
 export const nodeCount: Look = (site) => {
   const { cluster } = site;
@@ -33,21 +44,21 @@ export const nodeCount: Look = (site) => {
   ]);
 };
 
-export const edition: Look = ({ cluster, hosts }) => {
-  const small = hosts.filter((host) => !canCluster(host.edition, cluster.os));
+export const edition: Look = (site) => {
+  const { cluster, hosts } = site;
+  const versionOf = (host: Host) => (site.isDraft ? osOf(host, site) : cluster.os);
+  const small = hosts.filter((host) => !canCluster(host.edition, versionOf(host)));
   return seen(
     can(cluster.os, 'equalEditions')
       ? `Every edition of ${OS_NAMES[cluster.os]} for Hyper-V hosts includes failover clustering.`
       : 'All nodes run the Enterprise or Datacenter edition.',
-    small.length === 0
-      ? []
-      : [
-          failed(
-            small,
-            `${names(small)} ${verb(small, 'runs', 'run')} the Standard edition of ${OS_NAMES[cluster.os]}, which does not include failover clustering.`,
-            'Install the Enterprise or Datacenter edition.',
-          ),
-        ],
+    [...Map.groupBy(small, versionOf)].map(([os, some]) =>
+      failed(
+        some,
+        `${names(some)} ${verb(some, 'runs', 'run')} the Standard edition of ${OS_NAMES[os]}, which does not include failover clustering.`,
+        'Install the Enterprise or Datacenter edition.',
+      ),
+    ),
   );
 };
 

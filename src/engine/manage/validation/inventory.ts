@@ -4,8 +4,7 @@ import { editionIn } from '../../../domain/limits.ts';
 import { fabricText } from '../../../domain/storage/fabric-names.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { counted } from '../../../domain/text/listed.ts';
-import { otherOs } from '../../cluster/start-failure.ts';
-import { names, seen, type Host, type Look, type Looks, type Site } from './site.ts';
+import { names, osOf, seen, type Host, type Look, type Looks, type Site } from './site.ts';
 
 /** Makes a test that returns one value if all nodes have the same, or else the value of each node. */
 export const listOf =
@@ -15,9 +14,6 @@ export const listOf =
     if (same.length === 1) return seen(`All nodes: ${same[0][0]}.`);
     return seen(`The nodes differ. ${same.map(([value, hosts]) => `${names(hosts)}: ${value}.`).join(' ')}`);
   };
-
-const osOf = (host: Host, { world, cluster }: Site): string =>
-  host.otherOs ? otherOs(world, cluster.id) : OS_NAMES[cluster.os];
 
 export const inventory: Looks<'Inventory'> = {
   'List Host Bus Adapters': listOf((host) => {
@@ -29,7 +25,7 @@ export const inventory: Looks<'Inventory'> = {
   ),
   'List Operating System Information': listOf(
     (host, site) =>
-      `${osOf(host, site)} ${host.otherOs ? host.edition : editionIn(host.edition, site.cluster.os)}, ${host.install === 'Core' ? 'Server Core' : 'full'} installation`,
+      `${OS_NAMES[osOf(host, site)]} ${host.otherOs ? host.edition : editionIn(host.edition, osOf(host, site))}, ${host.install === 'Core' ? 'Server Core' : 'full'} installation`,
   ),
   'List Software Updates': listOf(({ otherUpdates, processorUpdate, updateLevel }) =>
     [

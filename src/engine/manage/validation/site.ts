@@ -1,4 +1,5 @@
 /** The input and output of a validation test. */
+import { hostOs, type ClusterOs } from '../../../domain/cluster-os.ts';
 import type { AnyId, ClusterId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { LookedAt, ValidationCategory, ValidationFinding } from '../../../domain/validation.ts';
@@ -27,6 +28,10 @@ export const siteOf = (world: ReadWorld, id: ClusterId): Site => {
   const hosts = cluster.nodes.map((node) => world.hosts[world.nodes[node].host]);
   return { world, cluster, hosts: hosts.filter(({ power }) => power.kind === 'on') };
 };
+
+/** The version that a host runs. In a draft, that is still its own, whatever the other hosts run. */
+export const osOf = (host: Host, { cluster, isDraft }: Site): ClusterOs =>
+  hostOs(host, isDraft ? { os: host.os ?? cluster.os } : cluster);
 
 /** For a search of the whole datacenter, which many tests need: it is made once for a report. */
 export const onceForSite = <T>(search: (site: Site) => T[]): ((site: Site) => T[]) => {

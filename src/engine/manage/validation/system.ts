@@ -1,8 +1,18 @@
 /** The category System Configuration: whether nodes match each other and run the services that a cluster needs. */
-import { OS_NAMES } from '../../../domain/cluster-os.ts';
+import { OS_KEYS, OS_NAMES, type ClusterOs } from '../../../domain/cluster-os.ts';
 import { nameObstacle } from '../../cluster/address.ts';
-import { otherOs } from '../../cluster/start-failure.ts';
-import { failed, names, seen, verb, warning, type Host, type Look, type Looks, type Site } from './site.ts';
+import {
+  failed,
+  names,
+  osOf,
+  seen,
+  verb,
+  warning,
+  type Host,
+  type Look,
+  type Looks,
+  type Site,
+} from './site.ts';
 
 const directory: Look = ({ world, cluster, isDraft }) => {
   const obstacle = nameObstacle(world, cluster.id);
@@ -25,20 +35,26 @@ const directory: Look = ({ world, cluster, isDraft }) => {
   ]);
 };
 
-const versions: Look = ({ world, cluster, hosts }) => {
-  const others = hosts.filter((host) => host.otherOs);
-  return seen(
-    `All nodes run ${OS_NAMES[cluster.os]}.`,
-    others.length === 0
-      ? []
-      : [
-          failed(
-            others,
-            `${names(others)} ${verb(others, 'runs', 'run')} ${otherOs(world, cluster.id)} and cannot join the cluster, because the other nodes run ${OS_NAMES[cluster.os]}.`,
-            `Install ${OS_NAMES[cluster.os]} on ${names(others)}.`,
-          ),
-        ],
-  );
+/** A cluster has its version. Hosts that are no cluster yet are held to the newest of theirs, so that none is downgraded. */
+const versions: Look = (site) => {
+  const byOs = Map.groupBy(site.hosts, (host) => osOf(host, site));
+  const isOpen = site.isDraft && byOs.size > 1;
+  const wanted = isOpen ? OS_KEYS.findLast((os) => byOs.has(os))! : site.cluster.os;
+  const running = (hosts: Host[], os: ClusterOs) =>
+    `${names(hosts)} ${verb(hosts, 'runs', 'run')} ${OS_NAMES[os]}`;
+  const finding = ([os, hosts]: [ClusterOs, Host[]]) =>
+    isOpen
+      ? failed(
+          hosts,
+          `${running(hosts, os)}, but ${running(byOs.get(wanted)!, wanted)}. All nodes of a new cluster need the same version.`,
+          `Leave out ${names(hosts)}, or install ${OS_NAMES[wanted]} on ${verb(hosts, 'it', 'them')}.`,
+        )
+      : failed(
+          hosts,
+          `${running(hosts, os)} and cannot join the cluster, because the other nodes run ${OS_NAMES[wanted]}.`,
+          `Install ${OS_NAMES[wanted]} on ${names(hosts)}.`,
+        );
+  return seen(`All nodes run ${OS_NAMES[wanted]}.`, [...byOs].filter(([os]) => os !== wanted).map(finding));
 };
 
 /** The reason why a node cannot take over virtual machines, or null. */

@@ -96,7 +96,7 @@ const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
   const { id: host, power, node } = choices;
   if (power === 'off') return [{ kind: 'startHost', label: 'Start host', host }];
   if (node === 'Paused') return [{ kind: 'resumeNode', label: 'Resume node', host }];
-  return node === 'Up' ? [{ kind: 'evacuateNode', label: 'Evacuate node…', host }] : [];
+  return node === 'Up' ? [{ kind: 'evacuateNode', label: choices.drainLabel, host }] : [];
 };
 
 const aboutOf = (id: string, tables: Tables): string => {

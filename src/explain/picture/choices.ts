@@ -1,5 +1,6 @@
 /** What can be done with what is selected, as facts; the words and orders are made of them elsewhere. */
 import { addressWorks, guestSubnets } from '../../domain/hosts/adapters.ts';
+import { drainLabel } from '../../domain/hosts/drain-label.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { Node, NodeState } from '../../domain/records/failover-cluster.ts';
@@ -28,6 +29,8 @@ export type Choices =
       power: Host['power']['kind'];
       node: NodeState | null;
       broken: boolean;
+      /** What its version calls emptying a node. */
+      drainLabel: string;
     }
   | {
       kind: 'vm';
@@ -98,6 +101,7 @@ const hostChoices = (host: Host, tables: Tables): Choices => {
     power: host.power.kind,
     node: node ? shownState(node, tables) : null,
     broken: [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site)),
+    drainLabel: drainLabel(node && tables.clusters.get(node.cluster)?.os),
   };
 };
 

@@ -1,6 +1,7 @@
 /** The entries of a host's context menu and of its block in the actions pane. They are loaded after the grid. */
 import type { CommandName, Order } from '../../client/order.tsx';
 import { takesPower } from '../../domain/faults/power.ts';
+import { drainLabel } from '../../domain/hosts/drain-label.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -80,9 +81,9 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     run,
   });
   const form = (offer: keyof HostOffers, command: CommandName) => entry(offer, () => onCommand(command, id));
-  const drains = can(clusters.find((cluster) => cluster.id === host.cluster)?.os, 'drain');
+  const os = clusters.find((cluster) => cluster.id === host.cluster)?.os;
   const isDrained =
-    drains && [...state().tables.groups.values()].some(({ drainedFrom }) => drainedFrom === id);
+    can(os, 'drain') && [...state().tables.groups.values()].some(({ drainedFrom }) => drainedFrom === id);
   const resume = (label: string, failback: boolean): Action => ({
     ...entry('resume', () => order('resumeNode', { host: id, failback })),
     id: failback ? 'failBack' : 'resume',
@@ -116,7 +117,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   return [
     // An entry that turns into its opposite keeps its id, so that its button keeps the focus.
     host.esx ? form('credentials', 'enterCredentials') : { ...pause, id: 'pause' },
-    { ...entry('evacuate', () => onEvacuate(id)), ...(drains && { label: 'Drain roles…' }) },
+    { ...entry('evacuate', () => onEvacuate(id)), label: drainLabel(os) },
     entry('bringBack', () => onBringBack(id, away())),
     { ...maintain, id: 'maintain' },
     { id: 'power', label: 'Power', icon: 'power', items: power },

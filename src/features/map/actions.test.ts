@@ -6,7 +6,7 @@ import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
 import { pictured } from './testing/pictured.ts';
 
-const opened = (readOnly?: string, os: '2008' | '2008R2' = '2008', nodes = 4) => {
+const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', nodes = 4) => {
   const lab = pictured({ nodes, vmsPerNode: 1, os });
   const order = vi.fn<Order>(async () => true);
   const tools: Tools = {
@@ -55,6 +55,13 @@ describe('what can be done with a host', () => {
     ]);
     lab.named('host:2', 'Evacuate node…').run?.();
     expect(lab.tools.onCommand).toHaveBeenCalledWith('evacuateNode', 'host:2');
+  });
+
+  it('given Windows Server 2025, then a node is drained, as in Hosts', () => {
+    const labels = opened(undefined, '2025')
+      .actions('host:1')
+      .map(({ label }) => label);
+    expect(labels.filter((label) => /Drain|Evacuate/.test(label))).toEqual(['Drain roles…']);
   });
 
   it('given it was shut down, then it can be started', () => {

@@ -44,7 +44,7 @@ const whyNotEvacuated = (name: string, node: HostChoices['node']): string | unde
   return node === null ? `${name} is not a cluster node.` : `${name} is ${node}.`;
 };
 
-const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tools): Action[] => {
+const hostActions = ({ id, name, power, node, broken, drainLabel }: HostChoices, tools: Tools): Action[] => {
   const { order, goTo, onKill, onHeal, onResume, onCommand, readOnly } = tools;
   return [
     broken
@@ -89,7 +89,7 @@ const hostActions = ({ id, name, power, node, broken }: HostChoices, tools: Tool
     },
     {
       id: 'evacuate',
-      label: 'Evacuate node…',
+      label: drainLabel,
       icon: 'migrate',
       disabled: readOnly ?? whyNotEvacuated(name, node),
       run: () => onCommand('evacuateNode', id),

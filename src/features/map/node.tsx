@@ -33,7 +33,7 @@ const notesOf = ({ row, layout }: NodeProps, clock: ClockText): Note[] => {
   const plain = [
     heartbeats !== null && `${heartbeats.missed} of ${heartbeats.threshold} heartbeats missed`,
     left > 0 && `${formatQuantity(left, 'machine')} moved away`,
-    removedAt !== null && `Removed from the cluster at ${clock(removedAt)}`,
+    removedAt !== null && `Found unreachable at ${clock(removedAt)}`,
     row.platform !== null && row.platform,
   ];
   return [

@@ -1,0 +1,6 @@
+import type { ClusterOs } from '../cluster-os.ts';
+import { can } from '../versions.ts';
+
+/** The entry of every menu that empties a node. Its job has one name in all versions, because that name is stored. */
+export const drainLabel = (os: ClusterOs | undefined): string =>
+  can(os, 'drain') ? 'Drain roles…' : 'Evacuate node…';

@@ -50,6 +50,8 @@ export type LessonStep = {
    * the command. If `seenAt` is the prompt, only the command ends it.
    */
   solution: LessonOrder[];
+  /** What the command does first, although `solution` does not need it. */
+  preparedBy?: LessonOrder['do'][];
   /** The result is there once these conditions hold and the events have occurred. They make `result` true. */
   until: Condition[];
   events?: [kind: FactName, about: string][];

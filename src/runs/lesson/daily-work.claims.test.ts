@@ -52,12 +52,26 @@ checkClaims('maintenance-and-patching', [
         .sees({ host, power: 'off' }, { all: true, unavailable: 0, longest: '<=2s' }),
   ),
   told('advice', 'Drain it yourself anyway, so that you see whether every machine has left.'),
-  told('pointer', 'In Windows Server 2008, this console calls that Evacuate node.'),
-  on(['2012R2', '2025'], 'Since 2012 R2, it pauses the node, and moves or saves the machines.', (begin) => {
+  told(
+    'pointer',
+    'This console also calls that Evacuate node: in jobs, debriefs and Search, and in the menus of 2008 and 2008 R2.',
+  ),
+  on(
+    ['2008R2', '2025'],
+    'Since 2008 R2, it moves the machines by live migration, or saves them.',
+    (begin) => {
+      begin()
+        .act(maintain('migrate'))
+        .wait(LATER)
+        .sees({ host, machines: 0 }, { fact: 'liveMigrationCompleted', count: 4 });
+      begin().act(maintain('save')).wait(LATER).sees({ all: true, unavailable: 4 });
+    },
+  ),
+  on(['2012R2', '2025'], 'Since 2012 R2, it also pauses the node.', (begin) => {
     begin().act(maintain('migrate')).wait(LATER).sees(emptied, ALL_AVAILABLE);
     begin().act(maintain('save')).wait(LATER).sees(emptied, { all: true, unavailable: 4 });
   }),
-  on(['2008'], 'In 2008, it can only save them, so they are unavailable.', (begin) => {
+  on(['2008'], 'In 2008, it can only save the machines, so they are unavailable.', (begin) => {
     expect(() => begin().act(maintain('migrate'))).toThrow('refused');
     begin().act(maintain('save')).wait(LATER).sees({ all: true, unavailable: 4 });
   }),
@@ -201,6 +215,28 @@ checkClaims('building-a-cluster', [
       .act({ do: 'addNode', cluster: 'HVCLUSTER01', host })
       .wait(LATER)
       .sees({ host, node: 'Up' }),
+  ),
+  here(
+    'A new cluster does not protect the virtual machines that its hosts already have. From then on, it is a role of the cluster, and can fail over.',
+    (begin) => {
+      const vm = { name: 'OLD', guest: 'windows-2025', ramMB: 4_096, vcpus: 2, diskMB: 40_960 };
+      const clustered = () =>
+        begin((file) => void (file.vms = [{ ...vm, luns: ['LUN-01'], on: 'HVNODE01' }]))
+          .wait(SECOND)
+          .solve()
+          .wait(LATER);
+      const afterLoss = (learner: Learner) => learner.wait(MINUTE).act(kill('HVNODE01')).wait(LATER);
+      afterLoss(clustered()).sees({ vm: 'OLD', available: false });
+      afterLoss(clustered().act({ do: 'makeHighlyAvailable', vm: 'OLD' })).sees({
+        vm: 'OLD',
+        available: true,
+        on: 'HVNODE02',
+      });
+    },
+  ),
+  told(
+    'pointer',
+    'Open Virtual Machines, right-click each one in the list, and choose Settings, then Make highly available.',
   ),
   told('definition', 'A cluster has one witness at most.'),
   on(

@@ -1,9 +1,10 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import type { LessonOrder } from '../../domain/learn/lesson.ts';
 import { kill } from '../../domain/learn/lessons/how-to.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { always, checkClaims, here, on, shown, told } from './testing/claims.ts';
-import type { Learner } from './testing/learner.ts';
+import { Learner } from './testing/learner.ts';
 import { ALL_AVAILABLE, fault, LATER, withVm } from './testing/moves.ts';
 
 const period = (seconds: number) =>
@@ -138,6 +139,22 @@ checkClaims('quick-and-live-migration', [
     },
   ),
 ]);
+
+// One run in ten is outside of the range. The seed of the lesson must not be such a run, because every learner gets it.
+it.each(['host:1', 'host:3'] as const)(
+  'given the quick migration of the lesson to %s, then it takes as long as its dialog says',
+  (to) => {
+    const learner = new Learner('quick-and-live-migration');
+    learner.solve().next();
+    const { engine } = learner.run;
+    const { downtime } = answer(engine, 'migrationForecast', { way: 'quick', moves: [{ vm: 'vm:2', to }] })
+      .machines[0];
+    learner.act({ do: 'quickMigrate', vm: 'VM-SQL02', to: engine.world.hosts[to].name }).next();
+    const [outage] = learner.run.engine.world.vms['vm:2'].pastOutages;
+    expect(outage.to! - outage.from).toBeGreaterThanOrEqual(downtime!.leastMs);
+    expect(outage.to! - outage.from).toBeLessThanOrEqual(downtime!.mostMs);
+  },
+);
 
 const partnerHasIt = { guestCluster: 'SQLCLUSTER01', application: 'online', active: 'VM-SQL02' };
 const hang = fault('guestHang', { vm: 'VM-SQL01' });

@@ -1,5 +1,5 @@
 import { MINUTE } from '../../domain/units.ts';
-import { always, checkClaims, here, shown, told } from './testing/claims.ts';
+import { always, checkClaims, here, on, shown, told } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';
 
 const without = (host: string, learner: Learner) =>
@@ -35,13 +35,36 @@ checkClaims('what-a-cluster-is', [
         .sees({ cluster: 'HVCLUSTER01', up: false });
     },
   ),
-  always('Machines do not return to a node just because it is back.', (begin) =>
-    without('HVNODE02', begin())
-      .act({ do: 'startHost', host: 'HVNODE02' })
-      .wait(90 * MINUTE)
-      .sees({ host: 'HVNODE02', node: 'Up', machines: 0 }),
+  always(
+    'A machine does not return just because its node is back, unless you have set up failback for it.',
+    (begin) => {
+      const afterReturn = (learner: Learner) =>
+        without('HVNODE02', learner)
+          .act({ do: 'startHost', host: 'HVNODE02' })
+          .wait(90 * MINUTE);
+      afterReturn(begin()).sees({ host: 'HVNODE02', node: 'Up', machines: 0 });
+      afterReturn(
+        begin().act({
+          do: 'configureGroup',
+          group: 'VM-SQL01',
+          preferredOwners: ['HVNODE02'],
+          autoFailback: true,
+        }),
+      ).sees({ vm: 'VM-SQL01', on: 'HVNODE02' });
+    },
   ),
-  told('pointer', 'To move them, right-click the host, and choose Bring machines back.'),
+  on(
+    ['2016', '2025'],
+    'Since Windows Server 2016, the cluster also moves machines off a node that is too busy.',
+    (begin) =>
+      begin(({ clusters }) => delete clusters![0].roleSettings, 'a-new-virtual-machine')
+        .wait(120 * MINUTE)
+        .sees({ host: 'HVNODE02', machines: 1 }),
+  ),
+  told(
+    'pointer',
+    'To move machines back yourself, open Hosts, right-click the host in the list, and choose Bring machines back.',
+  ),
   here('The machines need a node that is Up to move to. The witness only votes. It runs nothing.', (begin) =>
     without('HVNODE01', without('HVNODE02', begin())).sees({ all: true, unavailable: 4 }),
   ),

@@ -39,6 +39,26 @@ describe.each(COURSE)('$title', ({ id }) => {
     }
   });
 
+  it('when only the first lines of a command have been typed, then nothing is reported as a detour', async () => {
+    const learner = new Learner(id);
+    const count = lesson.steps.findLastIndex(({ command }) => command?.includes('\n')) + 1;
+    for (const { command, solution } of lesson.steps.slice(0, count)) {
+      const lines = solution.length > 0 && command && !/^\$\w+ =/.test(command) ? command.split('\n') : [];
+      for (const line of lines) {
+        await learner.wait(SECOND).type(line);
+        expect([undefined, null]).toContain((learner.state as { tried?: string }).tried);
+      }
+      if (lines.length === 0) learner.wait(SECOND).solve();
+      learner.next();
+    }
+  });
+
+  it('when a task says to right-click, then it says where, because the tree has no menu', () => {
+    for (const { task, startsAt } of lesson.steps)
+      for (const [words] of task.matchAll(/right-click [^,]*/gi))
+        expect(words).toContain(startsAt.view === 'overview' ? 'in the picture' : 'in the list');
+  });
+
   it('when a step is started again, then it can be completed', () => {
     const start = datacenterOf(id);
     for (const [count, step] of lesson.steps.entries()) {
@@ -116,6 +136,21 @@ describe('another way to the same result', () => {
 });
 
 describe('a learner who does something else', () => {
+  it.each([
+    [30, 'done'],
+    [60, 'astray'],
+    [120, 'astray'],
+  ])('given a period of 30 seconds is asked for, when %i are set, then the step is %s', (seconds, kind) => {
+    const learner = new Learner('what-a-failover-costs');
+    learner.solve().next();
+    learner
+      .wait(SECOND)
+      .act({ do: 'configureHeartbeat', cluster: 'HVCLUSTER01', resiliencyPeriodSeconds: seconds });
+    const { state } = learner;
+    expect(state.kind === 'to-do' && state.tried === null).toBe(seconds === 30);
+    expect(learner.act(kill('HVNODE04')).wait(5 * MINUTE).state.kind).toBe(kind);
+  });
+
   it('given the wrong node was killed, then the step stays open, and Do it for me still completes it', () => {
     const learner = new Learner('what-a-failover-costs').wait(SECOND).act(kill('HVNODE04'));
     expect(learner.wait(3 * MINUTE).state).toEqual({

@@ -38,7 +38,7 @@ const resultIn = (run: LessonRun, step: Outcome, from: SimMs, to: SimMs): StepRe
 
 /** `since`: when the step began. A step without actions is about the present. */
 export const stateOf = (step: LessonStep, history: History, since: SimMs): StepState => {
-  const { now, actions } = history;
+  const { now } = history;
   const isLook = step.solution.length === 0;
   const [from, to] = isLook ? [now, now] : [since, Math.max(now, since) + HORIZON_MS];
   const result = resultIn(runOf(history), step, from, to);
@@ -47,8 +47,25 @@ export const stateOf = (step: LessonStep, history: History, since: SimMs): StepS
     return { kind: 'astray', text: astrayText(history, since, to) };
   return {
     kind: 'to-do',
-    tried: actions.some(({ at }) => at > since) ? astrayText(history, since + 1, to) : null,
+    tried: isOnTrack(step, history, since) ? null : astrayText(history, since + 1, to),
   };
+};
+
+/** Whether `given` has every value of `wanted`. A dialog also sends the fields that were left as they are. */
+const includes = (given: unknown, wanted: unknown): boolean =>
+  typeof wanted === 'object' && wanted !== null
+    ? Object.entries(wanted).every(([field, value]) => includes(Object(given)[field], value))
+    : (wanted ?? given) === given;
+
+/** Whether all that the learner has done since the step began is part of its task. */
+const isOnTrack = (step: LessonStep, history: History, since: SimMs): boolean => {
+  const own = history.actions.filter(
+    ({ at, name }) => at > since && !step.preparedBy?.some((it) => it === name),
+  );
+  if (own.length === 0) return true;
+  const actions = history.actions.filter(({ at }) => at <= since);
+  const asked = solutionOf(step, { ...history, actions, now: since });
+  return own.every(({ name, args }) => asked.some((one) => one.name === name && includes(args, one.args)));
 };
 
 /** The actions of Do it for me with the ids that they have now, without those that would be refused. */

@@ -30,7 +30,7 @@ const THREE = 'two-of-everything';
 checkClaims('why-quorum', [
   shown('One continues, and the other one stops.'),
   here(
-    'The cluster had three votes, because it had taken that of HVNODE04 away to prevent a tie. Room A had two of them, and continued. Room B had one, and stopped.',
+    'The cluster had three votes, because it had taken that of HVNODE04 away to prevent a tie. Room A (HVNODE01 and HVNODE02) had two of them, and continued. Room B (HVNODE03 and HVNODE04) had one, and stopped.',
     async (begin) => expect(await weightsIn(begin())).toBe('1110'),
   ),
   here(
@@ -167,7 +167,7 @@ checkClaims('votes-that-adapt', [
   here(
     [
       'The cluster kept quorum, and then counted again. It has three votes now, and needs two.',
-      'As after any loss, HVNODE04 is Isolated for four minutes before its machine fails over.',
+      'HVNODE04 went silent without warning, so it is Isolated for four minutes before its machine fails over.',
       'There are still three votes: two nodes, and the witness, which has its vote back.',
       'The total does not fall any further, so the last node depends on the witness.',
     ],

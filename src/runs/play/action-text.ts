@@ -26,7 +26,7 @@ export const actionText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultO
   if (entry.name === 'injectFault')
     return `${FAULT_CATALOGUE[entry.args.fault.kind].label}: ${faultSubject(entry.args.fault, nameOf)}`;
   const words = entry.name.replace(/Vm$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  const verb = VERBS[entry.name] ?? words[0].toUpperCase() + words.slice(1);
+  const verb = VERBS[entry.name] ?? words[0].toUpperCase() + words.slice(1).replace(/\blun\b/, 'LUN');
   const subject = SUBJECTS.map((field) => (entry.args as Partial<Record<string, AnyId>>)[field]).find(
     Boolean,
   );

@@ -33,7 +33,7 @@ export const checkpoints: Lesson = {
     {
       task: `Make room first.
 
-- Right-click *Volume1*, and choose *Extend*.
+- Right-click *Volume1* in the list, and choose *Extend*.
 - Enter *1024* GB, and confirm.
 
 In real life, you extend the LUN with the tools of the array, and then its partition in Windows.`,
@@ -47,7 +47,7 @@ In real life, you extend the LUN with the tools of the array, and then its parti
       result: 'Volume1 has room again, but VM-SQL01 is still paused.',
     },
     {
-      task: 'Right-click *VM-SQL01*, and choose *Resume*.',
+      task: 'Right-click *VM-SQL01* in the list, and choose *Resume*.',
       startsAt: { view: 'virtual-machines', object: VM },
       command: 'Resume-VM VM-SQL01 -ComputerName HVNODE02',
       solution: [{ do: 'resumeVm', vm: VM }],
@@ -60,7 +60,7 @@ In real life, you extend the LUN with the tools of the array, and then its parti
     {
       task: `Remove the cause.
 
-- Right-click *VM-SQL01*, and choose *Checkpoints*, then *Remove checkpoint*.
+- Right-click *VM-SQL01* in the list, and choose *Checkpoints*, then *Remove checkpoint*.
 - Confirm.`,
       startsAt: { view: 'virtual-machines', object: VM, tab: 'storage' },
       command: 'Get-VMSnapshot VM-SQL01 -ComputerName HVNODE02 | Remove-VMSnapshot',

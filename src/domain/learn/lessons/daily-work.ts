@@ -44,8 +44,8 @@ export const maintenanceAndPatching: Lesson = {
   why: `Three actions sound alike:
 
 - *Pause node* lets the machines of a node keep running, but no other machine can fail over to it.
-- *Drain roles* pauses the node and moves its machines away. In Windows Server 2008, this console calls that *Evacuate node*.
-- *Start maintenance mode* belongs to Virtual Machine Manager. Since 2012 R2, it pauses the node, and moves or saves the machines. In 2008, it can only save them, so they are unavailable.
+- *Drain roles* pauses the node and moves its machines away. This console also calls that *Evacuate node*: in jobs, debriefs and Search, and in the menus of 2008 and 2008 R2.
+- *Start maintenance mode* belongs to Virtual Machine Manager. Since 2008 R2, it moves the machines by live migration, or saves them. Since 2012 R2, it also pauses the node. In 2008, it can only save the machines, so they are unavailable.
 
 To patch a cluster, take one host at a time: drain, install, restart, check the event log, resume. Continue only when the node is Up again. A paused node keeps its vote.
 
@@ -181,7 +181,9 @@ ${howToKill('HVNODE01')}`,
 - *Failed* means that the cluster will not work as it should. Repair the cause, and validate again.
 - *Warning* means that it works, but has a weakness that you should know.
 
-A host that was left out can join later, with *Add node*. Validate again after every change of hardware.`,
+A host that was left out can join later, with *Add node*. Validate again after every change of hardware.
+
+A new cluster does not protect the virtual machines that its hosts already have. Open *Virtual Machines*, right-click each one in the list, and choose *Settings*, then *Make highly available*. From then on, it is a role of the cluster, and can fail over.`,
   check: {
     question: 'HVNODE03 is repaired, and you add it as the third node. What should you do next?',
     answers: [

@@ -33,7 +33,7 @@ export const votesThatAdapt: Lesson = {
 
 ${howToKill('HVNODE04')}`,
       result:
-        'The cluster kept quorum, and then counted again. It has three votes now, and needs two. HVNODE04 no longer counts, and the witness gave up its vote, so that the total is odd.\n\nAs after any loss, HVNODE04 is *Isolated* for four minutes before its machine fails over.',
+        'The cluster kept quorum, and then counted again. It has three votes now, and needs two. HVNODE04 no longer counts, and the witness gave up its vote, so that the total is odd.\n\nHVNODE04 went silent without warning, so it is *Isolated* for four minutes before its machine fails over.',
     },
     {
       ...lose('HVNODE03', 2, 3),

@@ -44,7 +44,7 @@ ${howToKill('HVNODE04')}`,
         { do: 'configureHeartbeat', cluster: 'HVCLUSTER01', resiliencyPeriodSeconds: 30 },
         kill('HVNODE04'),
       ],
-      until: [{ vm: 'VM-SQL02', available: true, lostMemory: '>=1', outage: '<=4m' }],
+      until: [{ vm: 'VM-SQL02', available: true, lostMemory: '>=1', outage: '<=130s' }],
       events: [['hostPowerLost', 'HVNODE04']],
       seenAt: { view: 'overview', object: 'VM-SQL02' },
       watch: 'Follow VM-SQL02 in the picture.',
@@ -53,10 +53,10 @@ ${howToKill('HVNODE04')}`,
     },
   ],
   on2008: {
-    orders: [{ at: 0, ...kill('HVNODE02') }],
-    until: [{ vm: 'VM-SQL01', available: true, lostMemory: 1, outage: '<=2m' }],
-    result: 'Windows Server 2008 never waits. VM-SQL01 is back after {outage of VM-SQL01}.',
-    outages: ['VM-SQL01'],
+    orders: [{ at: 0, ...kill('HVNODE04') }],
+    until: [{ vm: 'VM-SQL02', available: true, lostMemory: 1, outage: '<=2m' }],
+    result: 'Windows Server 2008 never waits. VM-SQL02 is back after {outage of VM-SQL02}.',
+    outages: ['VM-SQL02'],
   },
   why: `A cluster does not keep a virtual machine running. It starts the machine again on another node, and everything in its memory is lost. This is a *failover*.
 
@@ -96,7 +96,7 @@ export const quickAndLiveMigration: Lesson = {
     {
       task: `Move VM-SQL01 while its users work.
 
-- Right-click *VM-SQL01*, and choose *Migrate*, then *Live migrate*.
+- Right-click *VM-SQL01* in the list, and choose *Migrate*, then *Live migrate*.
 - Choose any other node, and confirm. The stars show how much room a node has.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL01 -Node HVNODE03 -MigrationType Live',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL01' },
@@ -111,7 +111,7 @@ export const quickAndLiveMigration: Lesson = {
     {
       task: `Move VM-SQL02, which is just as large, in the older way.
 
-- Right-click *VM-SQL02*, and choose *Migrate*, then any node.
+- Right-click *VM-SQL02* in the list, and choose *Migrate*, then any node.
 - Choose *Quick migration*, and confirm.`,
       command: 'Move-ClusterVirtualMachineRole VM-SQL02 -Node HVNODE01 -MigrationType Quick',
       startsAt: { view: 'virtual-machines', object: 'VM-SQL02' },

@@ -28,7 +28,7 @@ export const whatAClusterIs: Lesson = {
     {
       task: `Shut down HVNODE02.
 
-- Right-click *HVNODE02*, and choose *Power*, then *Shut down host*.
+- Right-click *HVNODE02* in the list, and choose *Power*, then *Shut down host*.
 - Confirm.`,
       startsAt: { view: 'hosts', object: 'HVNODE02' },
       command: 'Stop-Computer HVNODE02 -Force',
@@ -46,7 +46,7 @@ export const whatAClusterIs: Lesson = {
 HVCLUSTER01 has two of its three *votes* left: that of HVNODE01, and that of a small disk, the *witness*.`,
     },
     {
-      task: `Bring the host back. Right-click *HVNODE02*, and choose *Power*, then *Start host*.
+      task: `Bring the host back. Right-click *HVNODE02* in the list, and choose *Power*, then *Start host*.
 
 A host that is off runs no commands, so in real life you press its power button, or use its management controller.`,
       startsAt: { view: 'hosts', object: 'HVNODE02' },
@@ -65,7 +65,9 @@ A host that is off runs no commands, so in real life you press its power button,
 
 The nodes keep asking each other whether they are alive. To decide who may continue, they count votes. A cluster runs only while it has more than half of them, which is called *quorum*.
 
-Machines do not return to a node just because it is back. To move them, right-click the host, and choose *Bring machines back*.`,
+A machine does not return just because its node is back, unless you have set up *failback* for it. Since Windows Server 2016, the cluster also moves machines off a node that is too busy.
+
+To move machines back yourself, open *Hosts*, right-click the host in the list, and choose *Bring machines back*.`,
   check: {
     question: 'HVNODE02 is off again. Can you shut down HVNODE01, too, without users noticing?',
     answers: [

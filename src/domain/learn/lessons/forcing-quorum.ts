@@ -44,13 +44,13 @@ export const forcingQuorum: Lesson = {
     },
     {
       ...force,
-      task: 'Right-click *HV-B1*, choose *More actions*, then *Force quorum*, and confirm.',
+      task: 'Right-click *HV-B1* in the list, choose *More actions*, then *Force quorum*, and confirm.',
       until: [{ all: true, unavailable: 0, hostsOn: 1 }],
       events: [['clusterForced', 'HV-B1']],
       result: 'HV-B1 runs the cluster with one of three votes. All machines are available after {took}.',
     },
     {
-      task: 'The power is back in room A. Right-click *HV-A1*, and choose *Restore power*. Do the same for *HV-A2*.',
+      task: 'The power is back in room A. Right-click *HV-A1* in the list, and choose *Restore power*. Do the same for *HV-A2*.',
       startsAt: { view: 'hosts', object: 'HV-A1' },
       command: ROOM_A.map((host) => `Stop-LabFault NodePowerLoss ${host}`).join('\n'),
       solution: ROOM_A.map((host) => ({ do: 'healFault', fault: 'nodePowerLoss', host })),

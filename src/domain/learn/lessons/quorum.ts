@@ -27,7 +27,7 @@ export const whyQuorum: Lesson = {
   },
   steps: [
     {
-      task: `Break the network between the rooms.
+      task: `Break the network between room A (HVNODE01 and HVNODE02) and room B (HVNODE03 and HVNODE04).
 
 - Choose *Search*, type *split HVNODE03*, and press Enter.
 - Choose *Add*, and select *HVNODE04* in the new row, so that both are on one side. Then confirm.`,
@@ -45,14 +45,14 @@ export const whyQuorum: Lesson = {
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch: 'Each half misses the heartbeats of the other one, and then counts its own votes.',
       result:
-        'The cluster had three votes, because it had taken that of HVNODE04 away to prevent a tie. Room A had two of them, and continued. Room B had one, and stopped. After the resiliency period, room A restarted VM-FS01 and VM-WEB01.',
+        'The cluster had three votes, because it had taken that of HVNODE04 away to prevent a tie. Room A (HVNODE01 and HVNODE02) had two of them, and continued. Room B (HVNODE03 and HVNODE04) had one, and stopped. After the resiliency period, room A restarted VM-FS01 and VM-WEB01.',
     },
   ],
   whatIf: {
     question: 'What if both had continued?',
     halves: [
-      alone('Room A', 'HVNODE01', ['HVNODE03', 'HVNODE04']),
-      alone('Room B', 'HVNODE03', ['HVNODE01', 'HVNODE02']),
+      alone('Room A: HVNODE01 and HVNODE02', 'HVNODE01', ['HVNODE03', 'HVNODE04']),
+      alone('Room B: HVNODE03 and HVNODE04', 'HVNODE03', ['HVNODE01', 'HVNODE02']),
     ],
     text: 'Each room takes the other one for dead, and starts its machines. Every machine runs twice, and both copies write to the same disk.',
   },
@@ -109,6 +109,7 @@ export const theWitness: Lesson = {
       command: "Get-ClusterAvailableDisk | Add-ClusterDisk\nSet-ClusterQuorum -DiskWitness 'Disk Spare'",
       startsAt: { view: 'overview' },
       solution: [{ do: 'changeQuorum', cluster: 'HVCLUSTER01', model: 'NDM', lun: 'Spare' }],
+      preparedBy: ['presentLun'],
       until: [{ cluster: 'HVCLUSTER01', up: true, votes: 3 }],
       seenAt: { view: 'overview', object: 'HVCLUSTER01' },
       watch: 'Watch the number of votes, beside the name of the cluster.',
@@ -183,7 +184,7 @@ export const domainControllers: Lesson = {
     {
       task: `Bring the power back.
 
-- Right-click *HVNODE01*, and choose *Restore power*.
+- Right-click *HVNODE01* in the list, and choose *Restore power*.
 - Do the same for *HVNODE02*.`,
       command: 'Stop-LabFault NodePowerLoss HVNODE01\nStop-LabFault NodePowerLoss HVNODE02',
       startsAt: { view: 'hosts', object: 'HVNODE01' },

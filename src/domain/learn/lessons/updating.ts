@@ -5,7 +5,7 @@ const HOST = 'HVNODE02';
 const NOBODY_RESTARTED = { all: true, unavailable: 0, lostMemory: 0 } as const;
 
 const drain = {
-  task: `Empty HVNODE02. Right-click it, choose *Drain roles*, and confirm.`,
+  task: `Empty HVNODE02. Right-click it in the list, choose *Drain roles*, and confirm.`,
   startsAt: { view: 'hosts', object: HOST },
   command: 'Suspend-ClusterNode HVNODE02 -Drain',
   solution: [{ do: 'evacuateNode', host: HOST }],
@@ -15,7 +15,7 @@ const drain = {
 } satisfies Omit<LessonStep, 'result'>;
 
 const restart = {
-  task: 'Restart it, as an update would. Right-click *HVNODE02*, choose *Power*, then *Restart host*, and confirm.',
+  task: 'Restart it, as an update would. Right-click *HVNODE02* in the list, choose *Power*, then *Restart host*, and confirm.',
   startsAt: { view: 'hosts', object: HOST },
   command: 'Restart-Computer HVNODE02 -Force',
   solution: [{ do: 'restartHost', host: HOST }],
@@ -26,7 +26,7 @@ const restart = {
 } satisfies Omit<LessonStep, 'result'>;
 
 const resume = {
-  task: 'Put it back into service. Right-click *HVNODE02*, and choose *Resume node*, then *Fail roles back*.',
+  task: 'Put it back into service. Right-click *HVNODE02* in the list, and choose *Resume node*, then *Fail roles back*.',
   startsAt: { view: 'hosts', object: HOST },
   command: 'Resume-ClusterNode HVNODE02 -Failback Immediate',
   solution: [{ do: 'resumeNode', host: HOST, failback: true }],

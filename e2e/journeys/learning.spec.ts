@@ -81,7 +81,7 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await lab.killNode('HVNODE04');
     await see();
     await panel.getByRole('button', { name: 'And on Windows Server 2008?' }).click();
-    await expect(panel).toContainText(/VM-SQL01 is back after 1\smin/);
+    await expect(panel).toContainText(/VM-SQL02 is back after 1\smin/);
   });
 
   await test.step('a wrong answer gets its feedback, and the right one completes the lesson', async () => {

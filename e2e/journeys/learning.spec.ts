@@ -52,6 +52,8 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
   });
 
   await test.step('the wrong node leaves the step open, and it can be started again', async () => {
+    await lab.advance(1_000);
+    await expect(panel).not.toContainText('You chose');
     await lab.killNode('HVNODE04');
     await expect(panel).toContainText('You chose “Node power loss: HVNODE04”');
     const again = panel.getByRole('button', { name: /start this step again/i });
@@ -78,6 +80,8 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await page.getByLabel('Resiliency period').fill('30');
     await press('Enter');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await lab.advance(1_000);
+    await expect(panel).not.toContainText('You chose');
     await lab.killNode('HVNODE04');
     await see();
     await panel.getByRole('button', { name: 'And on Windows Server 2008?' }).click();

@@ -1,4 +1,5 @@
 /** The computers that Invoke-Command and Enter-PSSession reach. */
+import { hostAnswers } from '../../domain/hosts/ping.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
 import { isLocal } from '../language/host.ts';
 import type { Connection } from './connection.ts';
@@ -24,6 +25,13 @@ const nodeOfCluster = async (connection: Connection, isMeant: (one: { name: stri
   return (await connection.list('hosts')).find(({ node }) => node === owner);
 };
 
+/** The host that the prompt is on needs no network. */
+const responds = async (connection: Connection, host: Shown<'hosts'>): Promise<boolean> => {
+  const from = (await connection.list('hosts')).find(({ name }) => name === connection.whereabouts.name);
+  if (from?.id === host.id) return host.power.kind === 'on';
+  return hostAnswers({ from: from ?? null, links: await connection.list('siteLinks') }, host);
+};
+
 /** Returns the name of a host, guest or cluster node that responds. A name may have a domain after it. */
 export const reachComputer = async (connection: Connection, computer: string): Promise<string> => {
   const typed = computer.toLowerCase();
@@ -31,7 +39,7 @@ export const reachComputer = async (connection: Connection, computer: string): P
   const isMeant = ({ name }: { name: string }) => [typed, typed.split('.')[0]].includes(name.toLowerCase());
   const host = (await connection.list('hosts')).find(isMeant) ?? (await nodeOfCluster(connection, isMeant));
   if (host?.esx) throw unreachable(computer, 'it runs VMware ESX, not Windows');
-  if (host?.power.kind === 'on') return host.name;
+  if (host && (await responds(connection, host))) return host.name;
   const vm = host ? undefined : (await connection.list('vms')).find(isMeant);
   if (vm?.phase.kind === 'running' && vm.phase.guest.kind !== 'booting' && vm.connected) return vm.name;
   throw unreachable(computer, host || vm ? 'it does not respond' : 'no computer has this name');

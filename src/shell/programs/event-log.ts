@@ -1,5 +1,5 @@
 /** Get-WinEvent: the events of the simulation that have an ID in Windows, with the simulation's own sentences. */
-import { eventsOf, FACTS, type Fact, type WindowsEvent } from '../../domain/facts.ts';
+import { FACTS, type Fact, type WindowsEvent } from '../../domain/facts.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { eventsAbout, namer } from '../cluster/log.ts';
 import type { Connection } from '../connection/connection.ts';
@@ -11,6 +11,7 @@ import { DateTime, type Value } from '../language/values.ts';
 import { wildcard } from '../language/wildcard.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { windowsHost, type ProgramCall } from './arguments.ts';
+import { writtenBy } from './event-writers.ts';
 
 const LOGS: Record<WindowsEvent['log'], string> = {
   System: 'System',
@@ -55,34 +56,20 @@ const RECORD = objectType<Entry>({
   groupBy: 'ProviderName',
 });
 
-/** The other nodes write these about a node: its removal, isolation and quarantine, and its interfaces. */
-const OF_OTHERS = new Set([1011, 1125, 1126, 1127, 1135, 1672, 1673, 1675, 1676]);
-
-/** The simulation does not record which node wrote an event. One that names no node is in the log of every node. */
-function isWrittenBy(host: Shown<'hosts'>, { kind, ids }: Fact, { id }: WindowsEvent): boolean {
-  if (FACTS[kind].area === 'guests') return false;
-  const isOwn =
-    ids.host === undefined ? ids.node === undefined || ids.node === host.node : ids.host === host.id;
-  return OF_OTHERS.has(id) ? !isOwn || id !== 1135 : isOwn;
-}
-
 async function entriesOf(c: Connection, host: Shown<'hosts'>): Promise<Entry[]> {
   const subjects = [host.id, ...(host.cluster ? [host.cluster] : [])];
   const facts = (await Promise.all(subjects.map((id) => eventsAbout(c, id, 0)))).flat();
   const [nameOf, start] = [await namer(c), await c.date(0)];
-  return [...new Map(facts.map((fact) => [fact.id, fact])).values()]
-    .sort((a, b) => b.id - a.id)
-    .flatMap((fact) =>
-      eventsOf(fact)
-        .filter((event) => isWrittenBy(host, fact, event))
-        .map((event) => ({
-          ...event,
-          fact,
-          ms: start + fact.at,
-          message: factSentence(fact, nameOf),
-          machine: host.name,
-        })),
-    );
+  const inOrder = [...new Map(facts.map((fact) => [fact.id, fact])).values()].sort((a, b) => a.id - b.id);
+  return writtenBy(host, inOrder)
+    .sort((a, b) => b.fact.id - a.fact.id)
+    .map(({ fact, event }) => ({
+      ...event,
+      fact,
+      ms: start + fact.at,
+      message: factSentence(fact, nameOf),
+      machine: host.name,
+    }));
 }
 
 const SIMULATED: WindowsEvent[] = Object.values(FACTS).flatMap(({ event, resourceEvent: id }) => [

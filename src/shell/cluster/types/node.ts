@@ -21,6 +21,15 @@ export const stateOfNode = async (c: Connection, item: NodeItem): Promise<NodeSt
   return nodeState(node, members);
 };
 
+/** The members know nothing of a node that looks for them in vain. It is Joining only in its own eyes. */
+export const seenStateOfNode = async (c: Connection, item: NodeItem): Promise<NodeState> => {
+  const { phase, cluster } = await c.record(item);
+  const state = await stateOfNode(c, item);
+  if (state !== 'Joining' || c.whereabouts.name === item.name) return state;
+  const { members } = await c.read('clusterMembers', { params: { cluster } });
+  return members.length === 0 || (phase.kind === 'joining' && phase.contactAt !== null) ? state : 'Down';
+};
+
 const DRAINS = {
   running: 'InProgress',
   completed: 'Completed',
@@ -81,7 +90,7 @@ export const NODE = objectType<NodeItem>({
     }),
     // Windows tells isolation and quarantine only in StatusInformation.
     State: async (item, c) => {
-      const state = await stateOfNode(c, item);
+      const state = await seenStateOfNode(c, item);
       return NODE_STATE.of(state === 'Isolated' || state === 'Quarantined' ? 'Down' : state);
     },
     ...since<NodeItem>('isolation', {

@@ -6,7 +6,7 @@ import { select } from '../../cluster/select.ts';
 import { GROUPS, NETWORKS, NODES, RESOURCES_AND_VOLUMES, type Source } from '../../cluster/sources.ts';
 import { stateOfGroup } from '../../cluster/types/group.ts';
 import { stateOfNetwork } from '../../cluster/types/network.ts';
-import { stateOfNode } from '../../cluster/types/node.ts';
+import { seenStateOfNode } from '../../cluster/types/node.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Shown } from '../../connection/records.ts';
 import { tableLines, type ProgramCall } from '../arguments.ts';
@@ -27,7 +27,7 @@ export const NODE_LIST: Listing<'nodes'> = {
   row: async (c, item) => [
     item.name,
     `${(await c.record(item)).number}`.padStart(7),
-    await stateOfNode(c, item),
+    await seenStateOfNode(c, item),
   ],
 };
 

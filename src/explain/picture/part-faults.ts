@@ -7,7 +7,14 @@ import type { Tables } from '../../store/datacenter-store.ts';
 
 /** `fault` is null for one that can only be repaired here. `active`: the fault in effect that a repair ends. */
 type Breakage = { kind: FaultKind; fault: Fault | null; active: FaultId | null };
-export type PartChoices = { kind: 'part'; id: string; name: string; breakages: Breakage[] };
+export type PartChoices = {
+  kind: 'part';
+  id: string;
+  name: string;
+  breakages: Breakage[];
+  /** Only for a site: whether one of its arrays is replicated to another site. */
+  isReplicated?: boolean;
+};
 
 /** Whatever separates the nodes of a cluster, although their cables work. */
 const SPLITS: ReadonlySet<FaultKind> = new Set(['partition', 'split', 'trunkLoss', 'pairLoss']);
@@ -97,5 +104,8 @@ export const partChoicesOf = (tables: Tables, id: string): PartChoices | null =>
     fault,
     active: all.findLast((one) => isOnSame(one.fault, fault))?.id ?? null,
   }));
-  return { kind: 'part', id, name: found.name, breakages };
+  const isReplicated = [...tables.arrays.values()].some(
+    ({ site, replication }) => site === id && replication,
+  );
+  return { kind: 'part', id, name: found.name, breakages, ...(lookUp(tables.sites, id) && { isReplicated }) };
 };

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Order } from '../../client/order.tsx';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
+import { openDatacenter } from '../../explain/testing/datacenter.ts';
 import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
 import { pictured } from './testing/pictured.ts';
@@ -172,4 +173,16 @@ it('given a window that only watches, then nothing can be ordered and the reason
   const orders = [...lab.actions('host:1'), ...lab.actions('vm:1')].filter(({ id }) => id !== 'show');
   expect(orders.length).toBeGreaterThan(5);
   expect(orders.every(({ disabled }) => disabled === 'Another window has it.')).toBe(true);
+});
+
+it('given two sites, then the one whose array is replicated offers its failover, also in a drill', () => {
+  const { tools } = opened();
+  const { tables } = openDatacenter('two-sites').state();
+  const [a, b] = ['site:1', 'site:2'].map(
+    (id) => actionsOf(choicesOf(tables, id), { ...tools, veiled: true })[0],
+  );
+  expect([a.label, a.disabled]).toEqual(['Fail over site…', undefined]);
+  a.run?.();
+  expect(tools.onCommand).toHaveBeenCalledWith('failOverSite', 'site:1');
+  expect(b.disabled).toBe('No array in Site B is replicated to another site.');
 });

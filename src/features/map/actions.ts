@@ -11,8 +11,9 @@ import type { Action } from '../../ui/action.ts';
 import { placeOf } from '../../ui/place-of.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 
-export type Tools = Omit<CardTools, 'order'> & {
+export type Tools = Omit<CardTools, 'order' | 'onCommand'> & {
   order: Order;
+  onCommand: (name: 'evacuateNode' | 'failOverSite', on: string) => void;
   goTo: ViewProps['goTo'];
   onKill: (host: HostId) => void;
   onHeal: (host: HostId) => void;
@@ -151,6 +152,20 @@ const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
   });
 };
 
+const siteActions = ({ id, name, isReplicated }: PartChoices, { onCommand, readOnly }: Tools): Action[] =>
+  isReplicated === undefined
+    ? []
+    : [
+        {
+          id: 'failOver',
+          label: 'Fail over site…',
+          icon: 'migrate',
+          disabled:
+            readOnly ?? (isReplicated ? undefined : `No array in ${name} is replicated to another site.`),
+          run: () => onCommand('failOverSite', id),
+        },
+      ];
+
 export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
   switch (choices.kind) {
     case 'none':
@@ -160,7 +175,7 @@ export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
     case 'vm':
       return vmActions(choices, tools);
     case 'part':
-      return partActions(choices, tools);
+      return [...siteActions(choices, tools), ...partActions(choices, tools)];
     case 'storage':
       return [
         injectAction(choices.id, tools),

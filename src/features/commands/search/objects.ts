@@ -82,15 +82,18 @@ type Wanted = {
   /** Of each kind. */
   most: number;
   withSlips: boolean;
+  /** Only these ids; otherwise all. */
+  among?: ReadonlySet<string> | null;
 };
 
-const bestOf = (tables: Tables, kind: ObjectKind, source: string, most: number): FoundObject[] => {
+const bestOf = (tables: Tables, kind: ObjectKind, source: string, { most, among }: Wanted): FoundObject[] => {
   const isRepeated = REPEATS_NAMES.has(kind);
   const inName = new RegExp(isRepeated ? `^(?:${source})` : source, 'iu');
   const inDetail = new RegExp(`\\b(?:${source})`, 'iu');
   const detailFits = new Map<string, number>();
   const best: FoundObject[] = [];
   for (const record of recordsOf(tables, kind)) {
+    if (among && !among.has(record.id)) continue;
     const name = nameOf(record);
     const detail = detailOf(kind, record);
     if (!detailFits.has(detail)) detailFits.set(detail, inDetail.test(detail) ? BY_DETAIL : 0);
@@ -110,9 +113,10 @@ const bestOf = (tables: Tables, kind: ObjectKind, source: string, most: number):
 };
 
 /** Returns the objects of each kind that fit best, the best first. */
-export const findObjects = (tables: Tables, { text, kinds, most, withSlips }: Wanted): FoundObject[] => {
+export const findObjects = (tables: Tables, wanted: Wanted): FoundObject[] => {
+  const { text, kinds, withSlips } = wanted;
   const find = (source: string) =>
-    kinds.flatMap((kind) => bestOf(tables, kind, source, most)).toSorted((a, b) => b.score - a.score);
+    kinds.flatMap((kind) => bestOf(tables, kind, source, wanted)).toSorted((a, b) => b.score - a.score);
   const found = find(patternOf(Array.from(text)));
   const slips = withSlips && found.length === 0 ? slipsOf(text) : [];
   if (slips.length === 0) return found;

@@ -1,25 +1,27 @@
-/** Asks for the virtual machine or host of an action, because its forecast cannot be made without one. */
+/** Asks for the object of an action, because its forecast cannot be made without one. */
 import { useState } from 'react';
 import type { OrderForm } from '../../../client/order-forms.ts';
 import { useStore } from '../../../store/hooks.tsx';
 import { kindsOf } from '../grouping.ts';
+import { suitableFor } from '../suitable.ts';
 import { splitWords } from './matching.ts';
-import { findObjects, OBJECT_KINDS } from './objects.ts';
+import { ALL_KINDS, findObjects, OBJECT_KINDS } from './objects.ts';
 import { ResultList, START } from './result-list.tsx';
 import { MOST_RESULTS, objectResult } from './search.ts';
 
 export function SubjectStep({ form, onChoose }: { form: OrderForm; onChoose: (id: string) => void }) {
   const { tables } = useStore().getState();
   const [cursor, setCursor] = useState(START);
-  const kind = kindsOf(form)[0] === 'vm' ? 'vm' : 'host';
+  const kind = ALL_KINDS.find((it) => it === kindsOf(form)[0]) ?? 'host';
   const noun = OBJECT_KINDS[kind].label.toLowerCase();
   const text = splitWords(cursor.query).join('');
-  const found = findObjects(tables, { text, kinds: [kind], most: MOST_RESULTS, withSlips: true });
+  const among = suitableFor(tables, form, form.fields[0], {});
+  const found = findObjects(tables, { text, kinds: [kind], most: MOST_RESULTS, withSlips: true, among });
   const more = found.length === MOST_RESULTS ? ` The first ${MOST_RESULTS} are listed.` : '';
   return (
     <ResultList
       label={`Search for a ${noun}`}
-      advice={`This datacenter has no ${noun}${text === '' ? 's' : ' with this name'}.`}
+      advice={`This datacenter has no ${among ? 'suitable ' : ''}${noun}${text === '' ? 's' : ' with this name'}.`}
       groups={[
         {
           title: `Choose a ${noun} to see the forecast.${more}`,

@@ -13,6 +13,7 @@ import { availableIn, missingIn, neverStartedIn } from '../store/never-started.t
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { downIn, reasonsIn } from './down.ts';
 import { esxPeersOf } from './esx-kill.ts';
+import { withTwoClusters } from './forced-headline.ts';
 import { stallOf } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import { endedHeadline, outageHeadline, recap } from './outage-headline.ts';
@@ -251,4 +252,4 @@ const fromSeat = (headline: Headline, { exercise }: DatacenterState): Headline =
 };
 
 export const headlineOf: typeof usualHeadline = (state, outage, problems) =>
-  fromSeat(withFailover(usualHeadline(state, outage, problems), state), state);
+  fromSeat(withFailover(withTwoClusters(usualHeadline(state, outage, problems), state), state), state);

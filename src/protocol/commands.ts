@@ -85,6 +85,7 @@ type BasicCommands = {
       | 'vm-not-stopped'
       | 'failure-not-noticed'
       | 'vm-has-no-host'
+      | 'disks-in-other-site'
       | 'service-hung'
       | 'target-paused'
       | 'target-leaving'
@@ -348,7 +349,7 @@ type BasicCommands = {
   onlineGroup: {
     args: { group: GroupId };
     ok: { job: JobId };
-    no: GroupRefusal | 'group-is-online' | 'owner-cannot-start';
+    no: GroupRefusal | 'group-is-online' | 'owner-cannot-start' | 'disks-in-other-site';
   };
   /** Votes count by it at once; a new witness gives its vote from when it is Online. */
   changeQuorum: {

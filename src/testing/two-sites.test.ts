@@ -225,3 +225,15 @@ it('given too little memory in site B, when site A is lost, restored and failed 
   expect(lab.engine.world.sites[B].failover).toMatchObject({ workLostMs: 0, leftOff: [] });
   expect(lab.vms().filter(({ serving }) => !serving)).toEqual([]);
 });
+
+it('given a cluster that outlives a site, then a start is refused because the copy is not writable', () => {
+  const { engine, inject, after } = openDatacenter('two-sites');
+  inject({ kind: 'siteLoss', site: 'site:1' });
+  after(300_000);
+  const { id: vm, group } = Object.values(engine.world.vms).find(({ name }) => name === 'VM-SQL01')!;
+  for (const reply of [engine.order('onlineGroup', { group: group! }), engine.order('startVm', { vm })])
+    expect(reply).toMatchObject({
+      because: 'disks-in-other-site',
+      facts: { site: 'Site A', copy: 'its copy on SAN-B is not writable yet' },
+    });
+});

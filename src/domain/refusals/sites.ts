@@ -53,6 +53,11 @@ export const siteRefusals = {
     reason: '{host} cannot reach {lun}, because a host reaches only the arrays of its own site.',
     next: 'Choose a node in the same site, or fail over the whole site.',
   },
+  'disks-in-other-site': {
+    title: 'The disks are in another site',
+    reason: '{name} cannot start on {host}, because {lun} is in {site}, and {copy}.',
+    next: 'If {site} is lost, choose Fail over site for it, which makes a copy writable. Otherwise, bring a node of {site} into the cluster.',
+  },
   'site-not-replicated': {
     title: 'Nothing to fail over',
     reason: 'No array in {site} is replicated to {to}.',

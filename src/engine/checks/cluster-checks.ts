@@ -69,6 +69,19 @@ export const groupChecks = (world: ReadWorld, id: GroupId, ...more: (() => Check
     ...more,
   );
 
+/** A group that no node may have is held by one all the same (R-78), also in a site that has only a copy of its disks. */
+export const disksInSite = (world: ReadWorld, id: GroupId, name: string, field: string): Check => {
+  const host = world.hosts[world.nodes[world.groups[id].owner!].host];
+  const far = lunElsewhere(world, id, host.id);
+  if (far === null) return null;
+  const { site, replication } = world.arrays[world.luns[far].array];
+  const to = replication && !replication.skipped.includes(far) ? world.arrays[replication.to] : null;
+  const copy =
+    to?.site === host.site ? `its copy on ${to.name} is not writable yet` : 'this site has no copy';
+  const facts = { name, host: host.name, lun: world.luns[far].name, site: world.sites[site!].name, copy };
+  return refuse('disks-in-other-site', field, facts);
+};
+
 /** Whether a node may be the target of a planned move of a group. */
 export const checkTarget = (world: ReadWorld, id: GroupId, to: HostId, subject: string): Check => {
   const group = world.groups[id];

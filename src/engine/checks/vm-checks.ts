@@ -8,7 +8,7 @@ import { isPossibleOwner } from '../cluster/failover-policy.ts';
 import { resourcesOf } from '../cluster/resource.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { disksMounted } from './storage-checks.ts';
-import { checkTarget, clusterIsUp, ownerAnswers } from './cluster-checks.ts';
+import { checkTarget, clusterIsUp, disksInSite, ownerAnswers } from './cluster-checks.ts';
 import { firstOf, knownHost, refuse, type Check } from './order.ts';
 
 type Machine = ReadWorld['vms'][string];
@@ -158,8 +158,10 @@ export const ownerCanStart = (world: ReadWorld, vm: VmId): Check => {
       : refuse('vm-has-no-host', 'vm', { vm: world.vms[vm].name });
   }
   const node = group.owner === null ? null : world.nodes[group.owner];
-  if (node === null || node.phase.kind !== 'active' || !isPossibleOwner(world, group.id, node.id))
-    return refuse('vm-has-no-host', 'vm', { vm: world.vms[vm].name });
+  const { name } = world.vms[vm];
+  if (node?.phase.kind !== 'active') return refuse('vm-has-no-host', 'vm', { vm: name });
+  if (!isPossibleOwner(world, group.id, node.id))
+    return disksInSite(world, group.id, name, 'vm') ?? refuse('vm-has-no-host', 'vm', { vm: name });
   if (node.hungUntil !== null) return refuse('service-hung', 'vm', { host: node.name });
   if (node.leaving !== null) return refuse('target-leaving', 'vm', { host: node.name });
   return node.paused ? refuse('target-paused', 'vm', { host: node.name }) : null;

@@ -79,6 +79,12 @@ export const REFUSED_SITES: RefusedOrder[] = [
     'target-in-other-site to',
     given([]),
   ),
+  refused(
+    'a group with only a copy of its disks',
+    { at: '10m', do: 'onlineGroup', group: 'SQL01' },
+    'disks-in-other-site group',
+    given([LOST, { at: '3m', do: 'forceQuorum', host: 'NODE3' }]),
+  ),
   refused('the site with the copies', failOver({ site: 'B' }), 'site-not-replicated site', given([])),
   refused('a running failover', failOver(), 'site-failover-running site', given([failOver()])),
   refused(

@@ -3,7 +3,7 @@ import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.t
 import { groupState } from '../../../domain/records/groups.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import { checkTarget, groupChecks } from '../../checks/cluster-checks.ts';
+import { checkTarget, disksInSite, groupChecks } from '../../checks/cluster-checks.ts';
 import { adviseApart } from '../../cluster/advice.ts';
 import { retryNow } from '../../cluster/failure.ts';
 import { bestTarget, isPossibleOwner } from '../../cluster/failover-policy.ts';
@@ -120,7 +120,8 @@ const ownerCanStart = (world: ReadWorld, id: GroupId): Check => {
     refuse('owner-cannot-start', 'group', { group: name, host: node.name, state });
   if (node.leaving !== null) return no('stopping its cluster service');
   if (node.paused && kind !== 'core') return no('Paused');
-  return isPossibleOwner(world, id, owner!) ? null : no('not one of its possible owners');
+  if (isPossibleOwner(world, id, owner!)) return null;
+  return disksInSite(world, id, name, 'group') ?? no('not one of its possible owners');
 };
 
 export const onlineGroup: CommandRule<'onlineGroup'> = (ctx, { group: id }) => {

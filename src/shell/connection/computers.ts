@@ -33,25 +33,29 @@ const responds = async (connection: Connection, host: Shown<'hosts'>): Promise<b
 };
 
 /** Returns the name of a host, guest or cluster node that responds. A name may have a domain after it. */
-export const reachComputer = async (connection: Connection, computer: string): Promise<string> => {
+export const reachComputer = async (
+  connection: Connection,
+  computer: string,
+  isReached = responds,
+): Promise<string> => {
   const typed = computer.toLowerCase();
   if (isLocal(typed)) return ownComputer(connection);
   const isMeant = ({ name }: { name: string }) => [typed, typed.split('.')[0]].includes(name.toLowerCase());
   const host = (await connection.list('hosts')).find(isMeant) ?? (await nodeOfCluster(connection, isMeant));
   if (host?.esx) throw unreachable(computer, 'it runs VMware ESX, not Windows');
-  if (host && (await responds(connection, host))) return host.name;
+  if (host && (await isReached(connection, host))) return host.name;
   const vm = host ? undefined : (await connection.list('vms')).find(isMeant);
   if (vm?.phase.kind === 'running' && vm.phase.guest.kind !== 'booting' && vm.connected) return vm.name;
   throw unreachable(computer, host || vm ? 'it does not respond' : 'no computer has this name');
 };
 
-/** The host for a session on a computer; null for the VMM server. */
+/** The host for a session on a computer; null for the VMM server. A session also stands for its console, so it needs no network. */
 export const sessionHost = async (
   connection: Connection,
   computer: string,
 ): Promise<Shown<'hosts'> | null> => {
   if (computer.toLowerCase() === (await ownComputer(connection)).toLowerCase()) return null;
-  const name = await reachComputer(connection, computer);
+  const name = await reachComputer(connection, computer, async (_, { power }) => power.kind === 'on');
   const host = (await connection.list('hosts')).find((it) => it.name === name);
   if (host || name === (await ownComputer(connection))) return host ?? null;
   throw new NotSimulated(

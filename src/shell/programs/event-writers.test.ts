@@ -19,7 +19,7 @@ describe('given three nodes', () => {
     expect(await shell.run('Get-WinEvent -Cn HVNODE03 System')).toContain('does not respond');
     for (const host of ['HVNODE01', 'HVNODE02'])
       expect(await logOf(shell, host, '1135, 1177, 1673')).toEqual(['1135 HVNODE03', '1673 HVNODE03']);
-    shell.engine.order('healFault', { fault: 'fault:1' });
+    await shell.run('Enter-PSSession HVNODE03');
     expect(await logOf(shell, 'HVNODE03', '1135, 1177, 1673')).toEqual([
       '1135 HVNODE01',
       '1135 HVNODE02',

@@ -62,9 +62,10 @@ const WORDS: Partial<Record<string, Words>> = {
     subject === 'used healFault' ? `${formatQuantity(Number(found), 'repair')} requested${soFar}` : '',
 };
 
-/** Tells the value that is met least. If all are met, it tells the first. */
+/** Tells the value that is met least. If all are met, it tells the first, unless that would speak for other objects, too. */
 export const progressOf = (run: Run, { when }: Criterion, standing: Standing, isOver: boolean): string => {
   const { findings, share, at } = standing;
+  if (share === 1 && findings.some(({ subject }) => subject !== findings[0].subject)) return '';
   const worst = findings.find((finding) => shareOf(finding) === share);
   const isPast = typeof when === 'number' ? at === when : when === 'always' && share < 1;
   const text = worst && WORDS[worst.field]?.(worst, run, isOver || isPast ? '' : ' so far');

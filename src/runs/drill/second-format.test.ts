@@ -158,6 +158,12 @@ it('given actions with amounts and a move that fails, then the steps have units,
   ]);
 });
 
+it('given a check on several hosts, when all of them meet it, then its reason singles none out', () => {
+  const { rows } = verdictOn(bundledDrill('bring-a-host-back'), 0, [{ at: 31 * MINUTE, repair: 'power-2' }]);
+  const patched = verdictOn(bundledDrill('patch-four-servers'), 0, []).rows.at(-1)!;
+  expect([rows[2].reason, patched.reason]).toEqual(['Reached.', expect.not.stringContaining('HVNODE01')]);
+});
+
 it('given the earlier editions, then each has the identity under which results ask for it', () => {
   for (const { id, identity } of EARLIER_DRILLS) expect(firstEdition(id).identity).toBe(identity);
 });

@@ -10,6 +10,9 @@ import { useIsTouch } from '../../../ui/column.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { PageTop, Section } from './section.tsx';
 
+/** The words of the list in Learn. */
+const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
+
 function WhatCounts({ drill: { checks, questions } }: { drill: ShownDrill }) {
   const asked = {
     text: `Answer ${formatQuantity(questions.length, 'question')} in this panel`,
@@ -48,7 +51,7 @@ export function Briefing({ drill }: { drill: ShownDrill }) {
     <>
       <PageTop label="Briefing">
         <p className="ui-muted">
-          {versions} · Level {drill.level} of 3, about {drill.takes}
+          {versions} · {LEVELS[drill.level]}, about {drill.takes}
         </p>
         <Prose text={drill.story} />
       </PageTop>

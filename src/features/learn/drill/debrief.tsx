@@ -111,6 +111,7 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
             {otherWays.map((way, index) => (
               <li key={index}>
                 <div>
+                  {otherWays.length > 1 && <strong>Way {index + 1}</strong>}
                   <Prose text={way.join('\n\n')} />
                 </div>
               </li>

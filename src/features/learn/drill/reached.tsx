@@ -1,17 +1,22 @@
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 
-/** Says when the learner could finish. Hidden faults may still be to come, so it promises nothing. */
-export function Reached({ drill: { checks, questions } }: { drill: ShownDrill }) {
-  const goals = checks.filter(({ kind }) => kind === 'goal');
-  const isReached = goals.length > 0 && goals.every(({ state }) => state === 'met');
-  const next = questions.some(({ chosen }) => chosen === null)
+const nextStep = ({ checks, questions }: ShownDrill): string => {
+  if (checks.some(({ state }) => state === 'open'))
+    return 'A limit is not kept at the moment. See to it before you finish.';
+  return questions.some(({ chosen }) => chosen === null)
     ? 'Answer the questions before you finish.'
     : 'Finish if you expect no more trouble.';
+};
+
+/** Says when the learner could finish. Hidden faults may still be to come, so it promises nothing. */
+export function Reached({ drill }: { drill: ShownDrill }) {
+  const goals = drill.checks.filter(({ kind }) => kind === 'goal');
+  const isReached = goals.length > 0 && goals.every(({ state }) => state === 'met');
   return (
     <p className="drill-reached" aria-live="polite">
       {isReached && (
         <>
-          <strong>All goals are reached for now.</strong> {next}
+          <strong>All goals are reached for now.</strong> {nextStep(drill)}
         </>
       )}
     </p>

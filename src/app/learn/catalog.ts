@@ -1,5 +1,6 @@
 /** The items of all topics, in the order of the table, with what their own lists say about them. */
 import { DEFAULT_OS, OS_NAMES, type ClusterOs } from '../../domain/cluster-os.ts';
+import { LEVELS } from '../../domain/learn/drill.ts';
 import { COURSE } from '../../domain/learn/course.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { keyOf, type Item } from '../../domain/learn/item.ts';
@@ -36,8 +37,6 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'the-other-room-is-silent': ['2022'],
   'the-wrong-node-first': ['2022'],
 };
-
-const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 
 type Card = Pick<Item, 'id' | 'title' | 'level'> & { length: string };
 

@@ -16,6 +16,8 @@ export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
 /** The title of a night on call, before its number. */
 export const NIGHT_TITLE = 'On call, night';
 
+export const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
+
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;

@@ -1,5 +1,11 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
-import { FULL_SCORE, HINT_PRICE, PASSING_SCORE, USELESS_REPAIR_PRICE } from '../../../domain/learn/drill.ts';
+import {
+  FULL_SCORE,
+  HINT_PRICE,
+  PASSING_SCORE,
+  USELESS_REPAIR_PRICE,
+  LEVELS,
+} from '../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
@@ -11,7 +17,6 @@ import { Marked, Prose } from '../prose.tsx';
 import { PageTop, Section } from './section.tsx';
 
 /** The words of the list in Learn. */
-const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 
 function WhatCounts({ drill: { checks, questions } }: { drill: ShownDrill }) {
   const asked = {

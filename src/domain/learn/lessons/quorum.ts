@@ -51,8 +51,8 @@ export const whyQuorum: Lesson = {
   whatIf: {
     question: 'What if both had continued?',
     halves: [
-      alone('Room A: HVNODE01 and HVNODE02', 'HVNODE01', ['HVNODE03', 'HVNODE04']),
-      alone('Room B: HVNODE03 and HVNODE04', 'HVNODE03', ['HVNODE01', 'HVNODE02']),
+      alone('Room A (HVNODE01 and HVNODE02)', 'HVNODE01', ['HVNODE03', 'HVNODE04']),
+      alone('Room B (HVNODE03 and HVNODE04)', 'HVNODE03', ['HVNODE01', 'HVNODE02']),
     ],
     text: 'Each room takes the other one for dead, and starts its machines. Every machine runs twice, and both copies write to the same disk.',
   },

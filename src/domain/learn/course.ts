@@ -6,7 +6,7 @@ export const COURSE = [
   { id: 'the-witness', title: 'The witness', minutes: 5 },
   { id: 'one-disk-one-owner', title: 'One disk, one owner', minutes: 5 },
   { id: 'two-of-everything', title: 'Two of everything', minutes: 5 },
-  { id: 'maintenance-and-patching', title: 'Maintenance and patching', minutes: 3 },
+  { id: 'maintenance-and-patching', title: 'Maintenance and patching', minutes: 4 },
   { id: 'domain-controllers', title: 'Domain controllers', minutes: 3 },
   { id: 'guest-clusters', title: 'Clusters inside virtual machines', minutes: 4 },
   { id: 'how-many-nodes-may-fail', title: 'How many nodes may fail?', minutes: 5 },
@@ -17,7 +17,7 @@ export const COURSE = [
   { id: 'drain-and-update', title: 'Drain and Cluster-Aware Updating', minutes: 7 },
   { id: 'reading-events', title: 'Reading events', minutes: 7 },
   { id: 'the-same-in-powershell', title: 'The same in PowerShell', minutes: 8 },
-  { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 9 },
+  { id: 'forcing-quorum', title: 'Forcing quorum', minutes: 10 },
   { id: 'checkpoints', title: 'Checkpoints', minutes: 7 },
   { id: 'storage-spaces-direct', title: 'Storage Spaces Direct', minutes: 7 },
 ] as const;

@@ -28,8 +28,8 @@ const faultFieldsOf = (world: World, fault: Fault | undefined): object =>
 const fieldsOf = (world: World, name: ActionName, args: Record<string, unknown>): object => {
   if (name === 'injectFault') return faultFieldsOf(world, args.fault as Fault);
   if (name === 'healFault') return faultFieldsOf(world, world.faults[args.fault as FaultId]?.fault);
-  // A datacenter file cannot ask for an earlier way of choosing.
-  const { byFreeMemory: _, ...fields } = args;
+  // A datacenter file holds neither an earlier way of choosing nor what a dialog showed.
+  const { byFreeMemory: _, forecast: __, ...fields } = args;
   for (const field of actionOf(name).orNull ?? []) if (fields[field] === null) delete fields[field];
   for (const [field, kind] of namingFields(name)) {
     const id = fields[field];

@@ -53,6 +53,26 @@ it('given a service that the trainer changes after the takeover, then the change
   expect(recording.scenario.orders.at(-1)).toMatchObject({ at: takeover.at, do: 'changeService' });
 });
 
+it('given actions that were ordered in dialogs with a forecast, then the drill leaves the forecasts out and is valid', () => {
+  const { scenario } = firstEdition('empty-a-host');
+  const { hosts, vms } = createEngine(scenario).world;
+  const [vm] = Object.values(vms);
+  const [, second, third] = Object.values(hosts);
+  const forecast = { ms: MINUTE, leastMs: MINUTE, mostMs: MINUTE };
+  const actions: History['actions'] = [
+    { at: 0, name: 'quickMigrate', args: { vm: vm.id, to: second.id, forecast } },
+    { at: 5 * MINUTE, name: 'startMaintenanceMode', args: { host: third.id, machines: 'save', forecast } },
+  ];
+  const recording = record({ scenario, actions, at: 20 * MINUTE }, { at: 5 * MINUTE, actions: 1 });
+  const draft = { ...NEW_DRAFT, recording, title: 'Forecasts', story: 'A story.', task: 'A task.' };
+  const { problems, file } = tryDraft({ ...draft, checks: proposeChecks(draft) });
+
+  expect(recording.scenario.orders.at(-1)).toMatchObject({ do: 'quickMigrate' });
+  expect(recording.moves).toMatchObject([{ order: { do: 'startMaintenanceMode' } }]);
+  expect(problems).toEqual([]);
+  expect(JSON.stringify(file)).not.toContain('forecast');
+});
+
 describe('given a drill with the default checks, in which a host lost its virtual network', () => {
   const { scenario } = firstEdition('empty-a-host');
   const host = Object.values(createEngine(scenario).world.hosts)[2].id;

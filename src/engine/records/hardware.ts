@@ -74,6 +74,7 @@ export const newHost = (
   shutdownGraceMs: given.shutdownGraceMs,
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
   ...(given.coreSavesMemory && { coreSavesMemory: true }),
+  ...(typeof given.formerCluster === 'string' && { formerCluster: given.formerCluster }),
 });
 
 export const newHostGroup = (given: Given<HostGroup, 'id' | 'name'>): HostGroup => ({

@@ -60,9 +60,9 @@ tour('stage: requests from the audience', async ({ page, lab, look }) => {
   await expect(stage.screen.getByRole('toolbar', { name: 'Card of MD3000i' })).toBeVisible();
   await look('stage-card');
   await stage.press('Enter');
-  await expect(part(/^Storage MD3000i, .*down/)).toBeFocused();
+  await expect(part(/^Storage MD3000i, .*not responding/)).toBeFocused();
   await stage.choose('Repair everything');
-  await expect(part(/^Storage MD3000i, .*down/)).toBeHidden();
+  await expect(part(/^Storage MD3000i, .*not responding/)).toBeHidden();
 
   await lab.runFile(
     JSON.parse(readFileSync('public/stories/the-second-site/datacenter.json', 'utf8')),

@@ -7,6 +7,7 @@ import { StatusShape } from '../../ui/status-badge.tsx';
 import type { Position } from './talk.ts';
 
 const MOST_NAMED = 4;
+const MOST_NAMED_UPRIGHT = 2;
 
 export function Services({ position, hasMoney }: { position: Position | null; hasMoney: boolean }) {
   const open = useServiceTroubles(
@@ -21,6 +22,7 @@ export function Services({ position, hasMoney }: { position: Position | null; ha
   const worst = troubled.filter(({ state }) => state === troubled[0].state);
   if (worst.length === 0) return null;
   const { state } = worst[0];
+  const names = worst.map(({ name }) => name);
   const status = statusOfService(
     state,
     worst.every(({ planned }) => planned),
@@ -28,10 +30,8 @@ export function Services({ position, hasMoney }: { position: Position | null; ha
   return (
     <p className="stage-services" data-tone={status}>
       <StatusShape status={status} title={state} /> <b>{state}:</b>{' '}
-      {listed(
-        worst.map(({ name }) => name),
-        MOST_NAMED,
-      )}
+      <span className="stage-services-wide">{listed(names, MOST_NAMED)}</span>
+      <span className="stage-services-upright">{listed(names, MOST_NAMED_UPRIGHT)}</span>
     </p>
   );
 }

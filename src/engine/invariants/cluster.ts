@@ -6,7 +6,7 @@ import { policiesOf } from '../../domain/clusters/policies.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { betterOwners } from '../cluster/failback-window.ts';
 import { livingMembers } from '../cluster/component.ts';
-import { isActiveNode, isPending, isStray, isWitness, placedIn } from '../cluster/resource.ts';
+import { isActiveNode, isPending, isStray, isWitness, placedIn, vmsOf } from '../cluster/resource.ts';
 import { votesOf } from '../cluster/quorum.ts';
 import { witnessHolder } from '../cluster/witness.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -171,6 +171,8 @@ const missesItsHours = (world: World, group: World['groups'][string]): boolean =
   const { autoFailback, failbackWindow, failbackAt, failbackDue, work, stranded } = group;
   if (!autoFailback || failbackWindow === null || failbackAt !== null || failbackDue) return false;
   if (work.kind !== 'none' || stranded) return false;
+  // A live migration that waits for its turn is as good as begun.
+  if (vmsOf(world as ReadWorld, group.id).some((vm) => world.vms[vm].queued)) return false;
   // Who owns it is decided first: after its owner was lost, or while a membership waits for its decision.
   const { component } = world.clusters[group.cluster];
   if (component === null || world.components[component].phase.kind !== 'stable') return false;

@@ -63,3 +63,15 @@ it('given groups that belong together and move in opposite directions, then they
   expect(wrong).toEqual([]);
   expect(tally.facts.get('vmFollowsPartner')).toBeLessThan(30);
 });
+
+it('given a site with the writable volumes, when it is cut off from the majority, then no machine runs without its volume', () => {
+  const { wrong, tally } = randomRun('dec27-744', { heal: true });
+  expect(wrong).toEqual([]);
+  expect(sorted(tally.facts).map(([kind]) => kind)).toContain('siteFailedOver');
+});
+
+it('given two groups whose failback window opens at once, when one waits for its live migration, then no invariant is broken', () => {
+  const { wrong, tally } = randomRun('dec27-618', { heal: true });
+  expect(wrong).toEqual([]);
+  expect(tally.facts.get('failbackWindowOpened')).toBeGreaterThan(1);
+});

@@ -1,5 +1,14 @@
 /** One of the processors of a swarm: takes shares until there are no more. */
 import { parentPort } from 'node:worker_threads';
-import { runShare, type Share } from '../src/testing/swarm-share.ts';
+import { runShare, type Share, type ShareResult } from '../src/testing/swarm-share.ts';
 
-parentPort!.on('message', (share: Share) => parentPort!.postMessage(runShare(share)));
+/** The sweep reads the code of views, which the other runs need not wait for. */
+const sweepShare = async (seeds: readonly string[]): Promise<ShareResult> => {
+  await import('./load-views.ts');
+  return (await import('../src/testing/sweep/share.ts')).sweepShare(seeds);
+};
+
+parentPort!.on('message', (share: Share) => {
+  if (share.size === 'sweep') void sweepShare(share.seeds).then((result) => parentPort!.postMessage(result));
+  else parentPort!.postMessage(runShare(share));
+});

@@ -1,13 +1,12 @@
 /**
  * Random datacenters under random orders and faults, every settled instant checked. Prints the seeds first, so that
  * any run can be had again: `npm run swarm -- --runs 1 --seed <seed>`, or with `--runs 0 --pools 1`.
- * What breaks a rule is shrunk to a short case for
- * `npm run lab`. With enough runs everything that can be reached must have been reached.
+ * What breaks a rule is shrunk to a short case for `npm run lab`. With enough runs everything that can be reached must
+ * have been reached. `--sweeps` and `--sweep-minutes` add histories in which the sweep checks what the console claims.
  */
 import { parseArgs } from 'node:util';
 import { availableParallelism } from 'node:os';
 import { PHASES } from '../src/engine/testing/phases.ts';
-import type { Size } from '../src/engine/testing/random-scenario.ts';
 import { sorted, type Column } from '../src/engine/testing/tally.ts';
 import { notReached } from '../src/testing/must-reach.ts';
 import {
@@ -26,6 +25,10 @@ const { values } = parseArgs({
     full: { type: 'string', default: '0' },
     /** Runs of datacenters with Storage Spaces Direct. Default: one for every ten other runs. */
     pools: { type: 'string' },
+    /** Histories for the sweep. */
+    sweeps: { type: 'string', default: '0' },
+    /** Without `--sweeps`: sweeps new histories for so many minutes of real time. */
+    'sweep-minutes': { type: 'string', default: '0' },
     /** One run repeats exactly this seed; several number it. */
     seed: { type: 'string', default: String(Date.now()) },
     minutes: { type: 'string', default: '30' },
@@ -34,7 +37,7 @@ const { values } = parseArgs({
   },
 });
 
-const wholeNumber = (name: 'runs' | 'full' | 'pools' | 'minutes' | 'workers', least: number): number => {
+const wholeNumber = (name: Exclude<keyof typeof values, 'seed' | 'no-heal'>, least: number): number => {
   const n = Number(values[name]);
   if (Number.isInteger(n) && n >= least) return n;
   console.error(`--${name} is ${values[name]}: enter a whole number from ${least}`);
@@ -44,18 +47,25 @@ const wholeNumber = (name: 'runs' | 'full' | 'pools' | 'minutes' | 'workers', le
 const runs = wholeNumber('runs', 0);
 const full = wholeNumber('full', 0);
 const pools = values.pools === undefined ? Math.floor(runs / 10) : wholeNumber('pools', 0);
+const sweeps = wholeNumber('sweeps', 0);
+const sweepMs = sweeps === 0 ? wholeNumber('sweep-minutes', 0) * 60_000 : 0;
 const untilMs = wholeNumber('minutes', 1) * 60_000;
 const heal = !values['no-heal'];
 
 /** From so many on it is a failure when something that can happen has not. */
 const ENOUGH = 10_000;
 /** Small enough that the workers end together. */
-const SEEDS_A_SHARE = { small: 100, full: 4, pool: 100 };
+const SEEDS_A_SHARE = { small: 100, full: 4, pool: 100, sweep: 10 };
 
-const seedsOf = (count: number, size: Size): string[] =>
-  count === 1 && runs + full + pools === 1
+type Size = Share['size'];
+
+const seedsOf = (count: number, size: Size, from = 0): string[] =>
+  count === 1 && runs + full + pools + sweeps === 1
     ? [values.seed]
-    : Array.from({ length: count }, (_, i) => `${values.seed}-${size === 'small' ? '' : `${size}-`}${i}`);
+    : Array.from(
+        { length: count },
+        (_, i) => `${values.seed}-${size === 'small' ? '' : `${size}-`}${from + i}`,
+      );
 
 const shares = (count: number, size: Size): Share[] => {
   const seeds = seedsOf(count, size);
@@ -68,11 +78,24 @@ const shares = (count: number, size: Size): Share[] => {
   }));
 };
 
-/** The long ones come first. */
-const runAll = async (todo: Share[], workers: number): Promise<ShareResult> => {
+function* withTimedSweeps(todo: readonly Share[]): Generator<Share> {
+  yield* todo;
+  const until = performance.now() + sweepMs;
+  for (let from = 0; performance.now() < until; from += SEEDS_A_SHARE.sweep)
+    yield { seeds: seedsOf(SEEDS_A_SHARE.sweep, 'sweep', from), size: 'sweep' };
+}
+
+/** Failures are printed as they are found, because a swarm can take long. */
+const runAll = async (todo: Iterable<Share>, workers: number): Promise<ShareResult> => {
   const total = newResult();
-  await shareOut<Share, ShareResult>(new URL('./swarm-worker.ts', import.meta.url), todo, workers, (result) =>
-    addResult(total, result),
+  await shareOut<Share, ShareResult>(
+    new URL('./swarm-worker.ts', import.meta.url),
+    todo,
+    workers,
+    (result) => {
+      addResult(total, result);
+      result.failures.forEach(tell);
+    },
   );
   return total;
 };
@@ -103,25 +126,35 @@ const tell = ({ seed, wrong, orders, shrunk }: Failure) => {
   console.error(JSON.stringify(shrunk.file));
 };
 
+// The long ones come first.
 const all = [...shares(full, 'full'), ...shares(pools, 'pool'), ...shares(runs, 'small')];
 const first = all.flatMap(({ size, seeds }) => (size === all.at(-1)!.size ? seeds : []));
-console.log(first.length === 1 ? `seed ${first[0]}` : `seeds ${first[0]} to ${first.at(-1)}`);
+if (first.length > 0)
+  console.log(first.length === 1 ? `seed ${first[0]}` : `seeds ${first[0]} to ${first.at(-1)}`);
 if (pools > 0 && runs > 0) console.log(`and ${pools} runs with a pool, from seed ${values.seed}-pool-0`);
 if (full > 0 && runs + pools > 0) console.log(`and ${full} full-size runs, from seed ${values.seed}-full-0`);
 
+if (sweeps > 1 || sweepMs > 0)
+  console.log(
+    `sweeps from seed ${values.seed}-sweep-0; to repeat one: npm run sweep -- --sweeps 1 --seed SEED`,
+  );
+
 const began = performance.now();
-const total = await runAll(all, wholeNumber('workers', 1));
-for (const failure of total.failures) tell(failure);
-printFaults(total);
-for (const column of ['accepted', 'refused', 'facts', 'sometimes', 'excused'] as const) print(column, total);
+const total = await runAll(withTimedSweeps([...all, ...shares(sweeps, 'sweep')]), wholeNumber('workers', 1));
+if (total.runs > 0) {
+  printFaults(total);
+  for (const column of ['accepted', 'refused', 'facts', 'sometimes', 'excused'] as const)
+    print(column, total);
+}
 
 const seconds = (performance.now() - began) / 1_000;
-const missing = notReached(total.tally);
+const missing = total.runs > 0 ? notReached(total.tally) : [];
 if (missing.length > 0) console.log(`\nnot reached: ${missing.join(', ')}`);
-console.log(
-  `\n${total.runs} runs, ${(total.simulatedMs / 3_600_000).toFixed(0)} simulated hours, ${total.instants} settled instants checked in ${seconds.toFixed(1)} s: ` +
-    (total.failures.length === 0
-      ? 'no invariant broken'
-      : `${total.failures.length} runs broke an invariant`),
-);
+const checked = [
+  total.runs > 0 &&
+    `${total.runs} runs, ${(total.simulatedMs / 3_600_000).toFixed(0)} simulated hours, ${total.instants} settled instants`,
+  total.sweeps > 0 && `${total.sweeps} swept histories`,
+].filter(Boolean);
+const outcome = total.failures.length === 0 ? 'nothing is wrong' : `${total.failures.length} failed`;
+console.log(`\n${checked.join(' and ')} checked in ${seconds.toFixed(1)} s: ${outcome}`);
 process.exitCode = total.failures.length === 0 && (runs < ENOUGH || missing.length === 0) ? 0 : 1;

@@ -1,28 +1,30 @@
-/** Gives work out to worker threads, and hears what they answer, one answer for each. */
+/** Gives work out to worker threads, and hears what they answer, one answer for each. Work is taken when a thread is free. */
 import { Worker } from 'node:worker_threads';
 
 export const shareOut = async <Work, Answer>(
   file: URL,
-  todo: readonly Work[],
+  todo: Iterable<Work>,
   workers: number,
   hear: (answer: Answer, work: Work) => void,
 ): Promise<void> => {
-  const waiting = [...todo];
+  const waiting = todo[Symbol.iterator]();
   const take = () =>
     new Promise<void>((resolve, reject) => {
+      const { done, value: first } = waiting.next() as IteratorResult<Work, undefined>;
+      if (done) return resolve();
       const worker = new Worker(file);
-      let mine: Work | undefined;
+      let mine = first;
       const next = () => {
-        mine = waiting.shift();
-        if (mine === undefined) void worker.terminate().then(() => resolve());
-        else worker.postMessage(mine);
+        const work = waiting.next();
+        if (work.done) void worker.terminate().then(() => resolve());
+        else worker.postMessage((mine = work.value));
       };
       worker.on('message', (answer: Answer) => {
-        hear(answer, mine!);
+        hear(answer, mine);
         next();
       });
       worker.on('error', reject);
-      next();
+      worker.postMessage(mine);
     });
-  await Promise.all(Array.from({ length: Math.min(workers, todo.length) }, take));
+  await Promise.all(Array.from({ length: workers }, take));
 };

@@ -1,10 +1,12 @@
 /** The small datacenters that come with the product, for random histories. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Scenario } from '../domain/scenario.ts';
 import { parseScenario } from '../scenario/parse.ts';
 
+const FOLDER = new URL('../../public/datacenters/', import.meta.url);
+
 export const productDatacenter = (name: string): Scenario => {
-  const text = readFileSync(new URL(`../../public/datacenters/${name}.json`, import.meta.url), 'utf8');
+  const text = readFileSync(new URL(`${name}.json`, FOLDER), 'utf8');
   const read = parseScenario(JSON.parse(text));
   if (!read.ok) throw new Error(`${name}: ${read.problems[0].reason}`);
   return read.scenario;
@@ -13,3 +15,15 @@ export const productDatacenter = (name: string): Scenario => {
 export const PRODUCT_DATACENTERS: readonly Scenario[] = ['reference', 'two-node', 'r2-shared-volumes'].map(
   productDatacenter,
 );
+
+/** The others have 120 machines, and show nothing in a history that these do not show faster. */
+const MOST_MACHINES = 40;
+
+let small: readonly Scenario[] | undefined;
+
+/** Every small sample, so that a new one is swept without an entry here. Read on first use. */
+export const smallSamples = (): readonly Scenario[] =>
+  (small ??= readdirSync(FOLDER)
+    .toSorted()
+    .map((file) => productDatacenter(file.replace('.json', '')))
+    .filter(({ vms }) => vms.length <= MOST_MACHINES));

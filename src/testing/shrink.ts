@@ -50,27 +50,28 @@ const timed = (orders: CaseFile['orders'], gaps: readonly SimMs[]): Timed => {
 const shorter = (ms: SimMs): SimMs[] =>
   [0, ...[MINUTE, 10 * SECOND, SECOND].map((unit) => ms - (ms % unit))].filter((wait) => wait < ms);
 
+/** How a file is played, and which of the things that are wrong with it is the one to keep. */
+type Judge = { play: (file: CaseFile, heal: boolean) => Play; isSameKind: (wrong: string) => boolean };
+
 class Shrinking {
   replays = 0;
   heal = true;
   #file: CaseFile;
-  readonly #kind: string;
-  readonly #wires: Wiring | undefined;
+  readonly #judge: Judge;
 
-  constructor(file: CaseFile, kind: string, wires?: Wiring) {
+  constructor(file: CaseFile, judge: Judge) {
     this.#file = file;
-    this.#kind = kind;
-    this.#wires = wires;
+    this.#judge = judge;
   }
 
   play(file: CaseFile): Play {
     this.replays += 1;
-    return playCase(file, { heal: this.heal, wires: this.#wires });
+    return this.#judge.play(file, this.heal);
   }
 
   /** Keeps a simpler file when it breaks the same rule. */
   #keeps(file: CaseFile): boolean {
-    const fails = this.play(file).wrong?.some((text) => kindOf(text) === this.#kind) ?? false;
+    const fails = this.play(file).wrong?.some(this.#judge.isSameKind) ?? false;
     if (fails) this.#file = file;
     return fails;
   }
@@ -137,9 +138,9 @@ class Shrinking {
   }
 }
 
-/** Shrinks a case that breaks a rule; `file` is complete but for the healing in the end. */
-export const shrinkCase = (file: CaseFile, broken: string, wires?: Wiring): CounterExample => {
-  const shrinking = new Shrinking(file, kindOf(broken), wires);
+/** Shrinks a case in which the judge finds something wrong; `file` is complete but for the healing in the end. */
+export const shrinkWith = (file: CaseFile, judge: Judge): CounterExample => {
+  const shrinking = new Shrinking(file, judge);
   const withHealing = (it: CaseFile): CaseFile => ({
     ...it,
     orders: [...it.orders, ...shrinking.play(it).healing.map(writtenOrder)],
@@ -162,6 +163,13 @@ export const shrinkCase = (file: CaseFile, broken: string, wires?: Wiring): Coun
     replays: shrinking.replays,
   };
 };
+
+/** Shrinks a case that breaks a rule. */
+export const shrinkCase = (file: CaseFile, broken: string, wires?: Wiring): CounterExample =>
+  shrinkWith(file, {
+    play: (smaller, heal) => playCase(smaller, { heal, wires }),
+    isSameKind: (wrong) => kindOf(wrong) === kindOf(broken),
+  });
 
 type Of = Pick<RunOptions, 'untilMs' | 'wires' | 'size'>;
 

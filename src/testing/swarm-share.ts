@@ -5,12 +5,16 @@ import type { Size } from '../engine/testing/random-scenario.ts';
 import { addTally, newTally, type Tally } from '../engine/testing/tally.ts';
 import { shrinkRun, type CounterExample } from './shrink.ts';
 
-export type Share = { seeds: readonly string[]; size: Size; untilMs: SimMs; heal: boolean };
+type Runs = { seeds: readonly string[]; size: Size; untilMs: SimMs; heal: boolean };
+/** Short histories, in which the sweep checks what the console claims. */
+type Sweeps = { seeds: readonly string[]; size: 'sweep' };
+export type Share = Runs | Sweeps;
 
 export type Failure = { seed: string; wrong: string[]; orders: number; shrunk: CounterExample | null };
 
 export type ShareResult = {
   runs: number;
+  sweeps: number;
   instants: number;
   simulatedMs: number;
   tally: Tally;
@@ -18,17 +22,18 @@ export type ShareResult = {
 };
 
 /** Shrinking takes a hundred runs: only for the first few. */
-const SHRUNK = 3;
+export const SHRUNK = 3;
 
 export const newResult = (): ShareResult => ({
   runs: 0,
+  sweeps: 0,
   instants: 0,
   simulatedMs: 0,
   tally: newTally(),
   failures: [],
 });
 
-export const runShare = ({ seeds, size, untilMs, heal }: Share): ShareResult => {
+export const runShare = ({ seeds, size, untilMs, heal }: Runs): ShareResult => {
   const total = newResult();
   for (const seed of seeds) {
     const { instants, now, tally, wrong, journal } = randomRun(seed, { size, untilMs, heal });
@@ -45,6 +50,7 @@ export const runShare = ({ seeds, size, untilMs, heal }: Share): ShareResult => 
 
 export const addResult = (to: ShareResult, from: ShareResult): void => {
   to.runs += from.runs;
+  to.sweeps += from.sweeps;
   to.instants += from.instants;
   to.simulatedMs += from.simulatedMs;
   addTally(to.tally, from.tally);

@@ -50,11 +50,7 @@ const drawn = (engine: Engine, dice: Dice, before: readonly JournalEntry[]) => {
 
 export type History = { scenario: Scenario; journal: JournalEntry[]; engine: Engine };
 
-/** Half of the histories are played in one of `given`, the others in a random datacenter. */
-export const randomHistory = (seed: string, given: readonly Scenario[] = []): History => {
-  const dice = diceOf(`${seed}/history`);
-  const scenario =
-    given.length > 0 && dice.roll() < 0.5 ? { ...dice.pick(given), seed } : randomScenario(seed);
+export const historyIn = (scenario: Scenario, dice: Dice): History => {
   const engine = createEngine(scenario);
   engine.runUntil(0);
   const journal: JournalEntry[] = [];
@@ -67,6 +63,13 @@ export const randomHistory = (seed: string, given: readonly Scenario[] = []): Hi
   }
   engine.runUntil(engine.world.now + Math.max(waitOf(dice), waitOf(dice)));
   return { scenario, journal, engine };
+};
+
+/** Half of the histories are played in one of `given`, the others in a random datacenter. */
+export const randomHistory = (seed: string, given: readonly Scenario[] = []): History => {
+  const dice = diceOf(`${seed}/history`);
+  const isGiven = given.length > 0 && dice.roll() < 0.5;
+  return historyIn(isGiven ? { ...dice.pick(given), seed } : randomScenario(seed), dice);
 };
 
 /** The same history in another engine, which has never been copied. */

@@ -1,0 +1,33 @@
+/**
+ * All that the sweep checks. To add a kind of statement, write a function that compares it with the engine, and give it a
+ * row here. The swarm, its shrinking and `npm test` take it from this table.
+ */
+import type { Engine } from '../../engine/engine.ts';
+import { checkInvariants } from '../../engine/invariants.ts';
+import { checkDiagnosis } from '../../engine/testing/diagnosis-checks.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { checkPlan } from '../../engine/testing/plan-checks.ts';
+import type { History } from '../../engine/testing/random-history.ts';
+import { checkWarnings } from '../../engine/testing/warning-checks.ts';
+import { contradictions, saidAbout } from '../../explain/testing/said.ts';
+
+export type Check = {
+  /**
+   * `event`: after every event, for a statement that can be untrue for a short time. `action`: right after each action,
+   * and at the end. `end`: only at the end, a random instant, for a check that plays copies for long.
+   */
+  when: 'event' | 'action' | 'end';
+  /**
+   * Returns a sentence for each untrue statement, and leaves the engine as it is. The words before the first colon name
+   * the kind of mistake, which shrinking keeps. `history` ends at this instant.
+   */
+  untrue: (engine: Engine, dice: Dice, history: History) => string[];
+};
+
+export const CHECKS: Record<string, Check> = {
+  invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
+  sentences: { when: 'action', untrue: (engine) => contradictions(saidAbout(engine), engine) },
+  diagnosis: { when: 'end', untrue: checkDiagnosis },
+  warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
+  plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
+};

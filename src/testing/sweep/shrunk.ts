@@ -1,0 +1,55 @@
+/** Turns a history with an untrue statement into a short datacenter file, and sweeps such a file. */
+import { createEngine } from '../../engine/engine.ts';
+import { formatDuration } from '../../scenario/duration.ts';
+import type { History } from '../../engine/testing/random-history.ts';
+import { giveOrder } from '../../engine/wiring/by-name.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { caseOf, type CaseFile } from '../case-file.ts';
+import { shrinkWith, type CounterExample } from '../shrink.ts';
+import { CHECKS } from './checks.ts';
+import { sweep } from './sweep.ts';
+
+/** Returns null for a file that cannot be read, which shrinking often makes. */
+export const historyOf = (file: CaseFile): History | null => {
+  const read = parseScenario(file);
+  if (!read.ok) return null;
+  const { scenario } = read;
+  const engine = createEngine(scenario);
+  const journal: JournalEntry[] = [];
+  const order: typeof engine.order = (name, args) => {
+    const reply = engine.order(name, args);
+    if (reply.ok) journal.push({ at: engine.world.now, name, args } as JournalEntry);
+    return reply;
+  };
+  for (const timed of scenario.orders.toSorted((a, b) => a.at - b.at)) {
+    engine.runUntil(timed.at);
+    giveOrder({ world: engine.world, order }, timed);
+  }
+  engine.runUntil(Math.max(scenario.untilMs, engine.world.now));
+  return { scenario, journal, engine };
+};
+
+/** The time and what follows the kind of mistake differ from one smaller case to the next. */
+const kindOf = (untrue: string): string[] =>
+  untrue
+    .split(': ')
+    .slice(1, 3)
+    .map((part) => part.replaceAll(/\S*[\dA-Z]{2}\S*/g, '#'));
+
+/** Plays only the check that found the untrue statement. */
+export const shrinkHistory = (history: History, untrue: string, checks = CHECKS): CounterExample => {
+  const [name] = kindOf(untrue);
+  const own = name in checks ? { [name]: checks[name] } : checks;
+  const until = formatDuration(history.engine.world.now);
+  return shrinkWith(
+    { ...caseOf(history.scenario, history.journal), until },
+    {
+      isSameKind: (text) => kindOf(text).join() === kindOf(untrue).join(),
+      play: (file) => {
+        const played = historyOf(file);
+        return { wrong: played && sweep(played, own), now: played?.engine.world.now ?? 0, healing: [] };
+      },
+    },
+  );
+};

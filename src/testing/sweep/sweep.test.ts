@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest';
+import { smallSamples } from '../product-datacenters.ts';
+import { sampleSize } from '../sample-size.ts';
+import type { Check } from './checks.ts';
+import { sweptDatacenter, sweptHistory } from './histories.ts';
+import { historyOf, shrinkHistory } from './shrunk.ts';
+import { sweep } from './sweep.ts';
+
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => `sample-sweep-${i}`);
+
+describe('the sweep', () => {
+  it.each(seeds(sampleSize(20, 500)))(
+    'given the history %s, then all that the console claims is true',
+    (seed) => {
+      expect(sweep(sweptHistory(seed))).toEqual([]);
+    },
+  );
+
+  it('given its datacenters, then most have a cluster of 2016 or later, and each small sample is among them', () => {
+    const all = seeds(200).map(sweptDatacenter);
+    const recent = all.filter(({ clusters }) => Number(clusters.at(0)?.os) >= 2016);
+    expect(recent.length).toBeGreaterThan(all.length / 2);
+    expect(all.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(smallSamples().map(({ name }) => name)),
+    );
+  });
+});
+
+describe('given the false claim that no virtual machine is ever starting', () => {
+  const claim = (when: Check['when']): Record<string, Check> => ({
+    claim: {
+      when,
+      untrue: ({ world }) =>
+        Object.values(world.vms).flatMap(({ name, phase }) =>
+          phase.kind === 'starting' ? `it starts: ${name}` : [],
+        ),
+    },
+  });
+  const history = seeds(40)
+    .map(sweptHistory)
+    .find((it) => it.journal.length > 2 && sweep(it, claim('event')).length > 0)!;
+
+  it('when it is checked only at the end, then it is missed', () => {
+    expect(sweep(history, claim('end'))).toEqual([]);
+  });
+
+  it('when it is checked after every event, then it is found and shrunk to a file with fewer actions', () => {
+    const [untrue] = sweep(history, claim('event'));
+    const { file, commands } = shrinkHistory(history, untrue, claim('event'));
+    expect(commands).toBeLessThan(history.journal.length);
+    expect(sweep(historyOf(file)!, claim('event'))[0]).toMatch(/^\d+ ms: claim: it starts: /);
+  });
+});

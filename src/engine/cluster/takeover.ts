@@ -35,8 +35,8 @@ const welcome = (
 };
 
 /**
- * Takes over every group whose owner is no member; the order decides placement only, the takeovers run in parallel.
- * Returns the node that has, or gets, the Cluster Group.
+ * Takes over every group whose owner is no member, or all when a cluster forms; the order decides placement only, the
+ * takeovers run in parallel. Returns the node that has, or gets, the Cluster Group.
  */
 export const takeOver = (
   ctx: Ctx,
@@ -49,8 +49,9 @@ export const takeOver = (
   welcome(ctx, cluster, members, reason, cause);
   for (const id of inOrder(ctx.world, cluster)) {
     const { owner, stranded, work } = ctx.world.groups[id];
-    if (owner !== null && members.includes(owner)) continue;
-    if (reason === 'nodeLoss' && waitsForOwner(ctx, id, cause)) continue;
+    // A node that forms has just started its service: what a forced cluster left in its name is not Online there (F-40).
+    if (reason === 'nodeLoss' && owner !== null && (members.includes(owner) || waitsForOwner(ctx, id, cause)))
+      continue;
     // Its owner fell during the ownership change: the node it was on its way to may still take it.
     if (owner === null && work.kind === 'changingOwner' && members.includes(work.to)) continue;
     if (stranded) ctx.edit('groups', id).stranded = false;

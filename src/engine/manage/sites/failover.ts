@@ -7,7 +7,7 @@ import { reachesGuest } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
 import { readdress } from './addresses.ts';
-import { letGo } from './hold.ts';
+import { letGo, mustWait } from './hold.ts';
 import { STEPS } from './steps.ts';
 import { watchTruths } from './two-truths.ts';
 
@@ -45,11 +45,10 @@ const noteOutages = (world: ReadWorld, failover: SiteFailover): void => {
       failover.downSince = Math.max(earliest, Math.min(outage.from, failover.downSince ?? Infinity));
 };
 
-/** Groups that are still going offline are given back when they have arrived. */
+/** Gives every group back to the cluster as soon as it can be started, and ends with the last one. */
 const end = (ctx: Ctx, site: SiteId, failover: SiteFailover, cause: CauseId): void => {
   failover.steps = [];
-  for (const id of failover.waiting)
-    if (ctx.world.groups[id].work.kind !== 'goingOffline') letGo(ctx, failover, id, null, cause);
+  for (const id of failover.waiting) if (!mustWait(ctx.world, id)) letGo(ctx, failover, id, null, cause);
   if (failover.waiting.length > 0) return lookAfter(ctx, site, SECOND, cause);
   Object.assign(failover, { endedAt: ctx.world.now, lookAt: null, held: [] });
   watchTruths(ctx, site, cause);

@@ -45,6 +45,18 @@ export const hold = (ctx: Ctx, failover: SiteFailover, id: GroupId, cause: Cause
   return false;
 };
 
+/**
+ * Whether a group that is let go now would never be started: it is busy, or a regroup runs, and nothing looks at it
+ * afterwards. One without a cluster, or on a dead node, is started by whoever takes it over.
+ */
+export const mustWait = (world: ReadWorld, id: GroupId): boolean => {
+  const { cluster, owner, work } = world.groups[id];
+  if (work.kind === 'goingOffline') return true;
+  const isOrphan =
+    world.clusters[cluster].component === null || (owner !== null && !isActiveNode(world, owner));
+  return !isOrphan && !isFree(world, id);
+};
+
 /** Ends the hold on a group. Its resources come online again on `to`, or else wherever the cluster can put them. */
 export const letGo = (
   ctx: Ctx,

@@ -5,7 +5,7 @@
 import type { FaultId } from '../../domain/ids.ts';
 import { poolsIn } from '../hardware/pools.ts';
 import type { World } from '../kernel/world.ts';
-import { DAY, MINUTE } from '../../domain/units.ts';
+import { DAY, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { notRecovered } from './recovered.ts';
 import type { Watched } from './watched.ts';
@@ -30,6 +30,25 @@ const awaitUpdates = (run: Watched): boolean => {
     Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
   while (isBusy() && world.now < until) if (!run.reach(world.now + MINUTE)) return false;
   return true;
+};
+
+/** Longer than a shutdown, a change and a start, or a migration, take. */
+const TIP_MS = 15 * MINUTE;
+
+/**
+ * Checks that all has recovered by then. A cluster that implements tips by itself may begin one in any minute (R-393), so a
+ * job that has just begun is played to its end first. One that does not end is still reported.
+ */
+const recoversBy = (run: Watched, at: SimMs): boolean => {
+  const { world } = run.engine;
+  const hasBegunTip = () =>
+    Object.values(world.jobs).some(
+      ({ kind, state, startedAt }) =>
+        kind === 'implementTip' && state === 'running' && startedAt > at - TIP_MS,
+    );
+  if (!run.reach(at)) return false;
+  while (hasBegunTip() && world.now < at + TIP_MS) if (!run.reach(world.now + SECOND)) return false;
+  return run.note(...notRecovered(run));
 };
 
 const endMaintenance = ({ engine: { world } }: Watched, give: Give): boolean =>
@@ -90,8 +109,8 @@ export const afterHealing = (run: Watched, give: Give): boolean => {
     if (run.orders > started) healedAt = world.now;
     if (!run.reach(world.now + MINUTE)) return false;
   }
-  if (!run.reach(healedAt + RECOVERY_MS) || !run.note(...notRecovered(run))) return false;
+  if (!recoversBy(run, healedAt + RECOVERY_MS)) return false;
   const { orders } = run;
   if (!askForAll(run, give)) return false;
-  return run.orders === orders || (run.reach(world.now + RECOVERY_MS) && run.note(...notRecovered(run)));
+  return run.orders === orders || recoversBy(run, world.now + RECOVERY_MS);
 };

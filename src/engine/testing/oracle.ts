@@ -35,13 +35,24 @@ const HOUR = 3_600_000;
 const companions = (world: World, vm: Vm): Vm[] =>
   vm.group === null ? [vm] : Object.values(world.vms).filter(({ group }) => group === vm.group);
 
-/** Hosts on which its group may come Online: nodes that are not paused, of the possible owners of all of it. */
+/** With Disk Only a node must reach the quorum disk to join, and no host reaches an array in another site (R-1140). */
+export const isLockedOut = (world: World, { cluster, host }: World['nodes'][string]): boolean => {
+  const { quorumModel, witness } = world.clusters[cluster]!;
+  if (quorumModel !== 'DO') return false;
+  const { array } = world.luns[world.resources[witness!]!.lun!]!;
+  return world.arrays[array]!.site !== world.hosts[host]!.site;
+};
+
+/** Hosts on which its group may come Online: nodes that can join and are not paused, of the possible owners of all of it. */
 const places = (world: World, vm: Vm): Host[] => {
   const group = groupOf(world, vm);
   if (group === null) return [];
   const owners = resourcesOf(world, vm).map((resource) => resource.possibleOwners);
   return world.clusters[group.cluster]!.nodes.filter(
-    (id) => !world.nodes[id]!.paused && owners.every((list) => list === null || list.includes(id)),
+    (id) =>
+      !world.nodes[id]!.paused &&
+      !isLockedOut(world, world.nodes[id]!) &&
+      owners.every((list) => list === null || list.includes(id)),
   )
     .map((id) => world.hosts[world.nodes[id]!.host]!)
     .filter(({ site }) =>

@@ -2,7 +2,7 @@
 import { MINUTE } from '../../domain/units.ts';
 import { policiesOf } from '../../domain/clusters/policies.ts';
 import type { World } from '../kernel/world.ts';
-import { stillDown, type History } from './oracle.ts';
+import { isLockedOut, stillDown, type History } from './oracle.ts';
 import type { Watched } from './watched.ts';
 
 /** Nothing else can be well where no cluster is. */
@@ -47,7 +47,7 @@ const isMoving = (world: World, job: string): boolean =>
 const settled = (world: World): string[] => [
   ...Object.values(world.clusters).flatMap((it) => cluster(world, it)),
   ...Object.values(world.nodes)
-    .filter(({ phase }) => phase.kind !== 'active')
+    .filter((node) => node.phase.kind !== 'active' && !isLockedOut(world, node))
     .map(({ name, phase }) => `L-02 ${name} is still ${phase.kind}`),
   ...Object.values(world.groups).flatMap((it) => group(world, it)),
   ...Object.values(world.jobs)

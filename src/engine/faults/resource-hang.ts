@@ -15,7 +15,7 @@ const isOnline = (world: ReadWorld, id: VmId): Refusal | null => {
     : { ok: false, because: 'resource-not-online', field: 'fault.vm', facts: { resource: name, state } };
 };
 
-/** F-30: lasts until its monitor is ended for it, or the resource is Online no more. */
+/** F-30: lasts until its monitor is ended for it, or the resource is Online no more, or is removed. */
 export const resourceHang: FaultRule<'resourceHang'> = {
   check: (world, { vm }) => isOnline(world, vm),
   inject: (ctx, { vm }, cause) => hangAtNextLook(ctx, ctx.world.vms[vm].resource!, cause),

@@ -5,6 +5,7 @@ import { awaitWindow } from '../cluster/failback-window.ts';
 import { noteLeaving } from '../cluster/group.ts';
 import { detachLun } from '../cluster/presentation.ts';
 import { resourcesOf, vmsOf } from '../cluster/resource.ts';
+import { endFaults } from '../hardware/ended-faults.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { erase } from '../kernel/erase.ts';
 import { listOutage } from '../kernel/outages.ts';
@@ -21,6 +22,7 @@ export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const { world } = ctx;
   const vm = ctx.edit('vms', id);
   if (vm.group === null) return;
+  endFaults(ctx, id, ['resourceHang'], cause);
   const group = ctx.edit('groups', vm.group);
   const owned = lunsNeededBy(world, id).filter((lun) =>
     usersOf(world, lun).every((user) => user === id || world.vms[user].group === null),

@@ -31,6 +31,8 @@ const ENDS: ReadonlySet<FactName> = new Set<FactName>([
   'groupKeptOffline',
   // A change of the quorum put a disk into it.
   'diskAvailable',
+  // Whoever starts a group asks for those that it needs, too (R-1389).
+  'vmStartedForSet',
   'ordered',
 ]);
 

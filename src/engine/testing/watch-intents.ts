@@ -28,9 +28,16 @@ export const watchIntents = (world: World): Intents => {
     return one === undefined ? membersOf(group) : [one];
   };
   const clusterOf = ({ group }: Pick<Vm, 'group'>) => (group === null ? null : world.groups[group]!.cluster);
+  /** It never stopped, and the cluster that forms leaves it where it is (R-1354). */
+  const isKept = ({ phase, group }: World['vms'][string]): boolean => {
+    const { owner } = world.groups[group!]!;
+    const isSteady = phase.kind === 'running' || phase.kind === 'paused';
+    return isSteady && owner !== null && world.nodes[owner]!.host === phase.on;
+  };
   const clusterForms = (cluster: unknown) => {
     for (const vm of Object.values(world.vms))
-      if (clusterOf(vm) === cluster && !world.groups[vm.group!]!.persistent) waiting.add(vm.id);
+      if (clusterOf(vm) === cluster && !world.groups[vm.group!]!.persistent)
+        waiting[isKept(vm) ? 'delete' : 'add'](vm.id);
   };
   const starts = (vm: string | undefined, fact: number): string[] => {
     const { id, name, group } = world.vms[vm!]!;

@@ -4,6 +4,7 @@ import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { shownState } from '../../cluster/component.ts';
 import { isActiveNode } from '../../cluster/resource.ts';
+import { reaches } from '../../hardware/lun-access.ts';
 import { becomeStandalone, joinCluster } from '../../hyperv/availability.ts';
 import { companionsOf, lunsNeededBy } from '../../hyperv/own-luns.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -18,10 +19,21 @@ import { can } from '../../../domain/versions.ts';
 import { versionOf } from '../../hyperv/vm-files.ts';
 import { keepOnline } from '../moving/live.ts';
 
+/** Its own disks are mounted anew for their next owner, which takes a path: I/O that waits for one would be lost. */
+const reachesDisks = (world: ReadWorld, id: VmId): Check => {
+  const { name: vm, luns, lastHost } = world.vms[id];
+  const lun = luns
+    .map((it) => world.luns[it])
+    .find((it) => it.kind === 'plain' && !reaches(world, lastHost, it));
+  return lun
+    ? refuse('files-not-reached', 'vm', { vm, host: world.hosts[lastHost].name, lun: lun.name })
+    : null;
+};
+
 const mayChange = (world: ReadWorld, id: VmId, asked: VmId): Check => {
   const { name, phase } = world.vms[id];
   if (!isActive(phase)) return null;
-  if (can(versionOf(world, id), 'liveAvailability')) return hasStorage(world, id);
+  if (can(versionOf(world, id), 'liveAvailability')) return hasStorage(world, id) ?? reachesDisks(world, id);
   const facts = { vm: world.vms[asked].name, state: vmStatus(phase) };
   return id === asked
     ? refuse('availability-needs-stop', 'vm', facts)

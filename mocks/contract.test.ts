@@ -148,7 +148,10 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   implementTip: {
     path: '/pro-tips/implement',
     ...empty,
-    before: [['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000]],
+    before: [
+      ['POST /hosts/host:2/resume-node', {}, 0],
+      ['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000],
+    ],
   },
   dismissTip: {
     path: '/pro-tips/dismiss',

@@ -78,6 +78,11 @@ export const watchIntents = (world: World): Intents => {
               stopped[world.resources[vm.resource]!.wanted ? 'delete' : 'add'](vm.id);
         if (kind === 'vmSavedForMaintenance' || kind === 'newVmLeftOff' || kind === 'vmStaysShutDown')
           stopped.add(ids.vm!);
+        // A tip that is overtaken, or cannot start what it has shut down, leaves that to an administrator.
+        if (kind === 'tipNotImplemented') {
+          const vm = world.vms[world.jobs[ids.job!]!.tipWork!.finding.remedy!.vm];
+          if (vm?.resource && !world.resources[vm.resource]!.wanted) stopped.add(vm.id);
+        }
         // It joins its cluster Offline, unless the same job starts it.
         if (kind === 'vmMadeHighlyAvailable') {
           waiting.delete(ids.vm!);

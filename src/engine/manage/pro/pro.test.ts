@@ -58,6 +58,17 @@ describe('the reference datacenter', () => {
     },
   );
 
+  it('given a virtual machine on a paused node, then its tip does not shut it down, since it could not start again', () => {
+    const engine = referenceAt();
+    const vm = vmNamed(engine, 'VM-WEB01');
+    inject(engine, { kind: 'cpuSurge', vm });
+    accepted(engine, 'pauseNode', { host: engine.world.vms[vm].lastHost });
+    expect(after(engine, 15 * MINUTE)).toEqual([`vmCpu/${vm} Active`]);
+    expect(engine.order('implementTip', ANY)).toMatchObject({ because: 'tip-without-action' });
+    accepted(engine, 'resumeNode', { host: engine.world.vms[vm].lastHost });
+    accepted(engine, 'implementTip', ANY);
+  });
+
   it('given both domain controllers on one node, when the tip is implemented, then one moves without being saved', () => {
     const engine = referenceAt();
     const vm = vmNamed(engine, 'VM-DC02');

@@ -9,7 +9,7 @@ import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
 import { predictMigrations, travellers } from '../../hyperv/migration-forecast.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { placeVm } from '../placement/targets.ts';
-import { canShutDown } from '../../checks/vm-checks.ts';
+import { canShutDown, ownerCanStart } from '../../checks/vm-checks.ts';
 import { controllerHindrance, isController, meetsRival, movesLive } from '../updates/moves.ts';
 import type { Monitor } from './samples.ts';
 import { mostVmCpus } from '../../../domain/limits.ts';
@@ -79,7 +79,11 @@ export const migrateFirst = (monitor: Monitor, vms: readonly VmId[]): Advice => 
 
 /** Hyper-V 2008 changes processors and memory only while a virtual machine is off. */
 const whileOff = (world: ReadWorld, change: string, remedy: NonNullable<Advice['remedy']>): Advice => {
-  const { name } = world.vms[remedy.vm];
+  const { name, lastHost } = world.vms[remedy.vm];
+  if (ownerCanStart(world, remedy.vm) !== null)
+    return only(
+      `${name} could not start again on ${world.hosts[lastHost].name} now. Move it to another host, then give it ${change}.`,
+    );
   return canShutDown(world, remedy.vm) === null
     ? { advice: `Shut down ${name}, give it ${change} and start it again.`, remedy }
     : only(`VMM cannot shut down ${name}. Turn it off, then give it ${change}.`);

@@ -21,9 +21,11 @@ export const shareMarks = ({ parts, plan, rooms, votes, cluster, state: { tables
     hasVote,
   }));
   const wires = chips.flatMap((chip) =>
-    plan.rooms.map((room, i) => {
+    // The plan can have one more room, for the machines that fit nowhere.
+    rooms.map(({ kind }, i) => {
+      const room = plan.rooms[i];
       const [x, y] = [middleOf(room), chip.y + chip.h / 2];
-      const end = rooms[i].kind === 'open' ? plan.network.y + plan.network.h / 2 : room.y;
+      const end = kind === 'open' ? plan.network.y + plan.network.h / 2 : room.y;
       return wireOf([
         { x: middleOf(chip), y },
         { x, y },

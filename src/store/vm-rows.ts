@@ -89,10 +89,16 @@ const hasFailed = (vm: Vm, { resources }: Group, tables: Tables): boolean =>
     return resource?.state === 'Failed' && (resource.vm ?? vm.id) === vm.id;
   });
 
+/** The host that owns a group, or owned it last: a cluster that stops takes no machine back to where it once ran. */
+const keeperOf = (group: Group | undefined, { nodes }: Tables): HostId | undefined => {
+  const node = group?.owner ?? group?.lastOwner;
+  return node ? nodes.get(node)?.host : undefined;
+};
+
 /** The cells that can change while the records of a machine stay the same. */
 const passing = ({ vm, group, job }: Given, { tables, at }: Parts) => {
   const activity = activityOf(vm, tables, at);
-  const isLeft = isLeftBehind(vm, group?.owner ? tables.nodes.get(group.owner)?.host : undefined);
+  const isLeft = isLeftBehind(vm, keeperOf(group, tables));
   const shown = shownVmStatus(vm, group, isLeft ? tables.hosts.get(vm.lastHost) : undefined);
   const isWanted =
     shown === 'Stopped' && group !== undefined && tables.resources.get(vm.resource!)?.wanted === true;
@@ -122,7 +128,7 @@ const made = (given: Given, parts: Parts): Kept => {
     host,
     hostName: host === null ? '' : nameOf(host),
     ownerName: owner?.name ?? '',
-    place: host ?? owner?.host ?? vm.lastHost,
+    place: host ?? keeperOf(group, tables) ?? vm.lastHost,
     cluster: group?.cluster ?? null,
     activity,
     progress,

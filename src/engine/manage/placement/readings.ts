@@ -34,7 +34,9 @@ const momentOf = (world: ReadWorld): Moment =>
 const readingOf = (world: World, vm: Vm, moment: Moment, memory: MemoryState | undefined): VmReading => {
   const { id, name, ramMB, vcpus, phase } = vm;
   const group = vm.group === null ? undefined : world.groups[vm.group];
-  const owner = group?.owner ? world.nodes[group.owner].host : undefined;
+  // A cluster that stops takes no machine back to where it once ran.
+  const node = group?.owner ?? group?.lastOwner;
+  const owner = node ? world.nodes[node].host : undefined;
   const on = vmHost(phase);
   return {
     id,

@@ -103,7 +103,8 @@ const nodeLook = (host: Host, node: Node, state: DatacenterState, progress: stri
       (node.paused ? { ...lookOf('planned', shown), tone: 'paused' } : lookOf('fine', shown))
     );
   }
-  const halted = progress === '' && haltedLook(node, state);
+  const isUnderWay = hostProgress(host, node, 0) !== null;
+  const halted = !isUnderWay && haltedLook(node, state);
   if (halted) return halted;
   if (kind === 'active') return lookOf('failed', 'Down');
   if (kind === 'stopped')
@@ -112,7 +113,7 @@ const nodeLook = (host: Host, node: Node, state: DatacenterState, progress: stri
       shown === 'Down' ? 'Down, service stopped' : 'Service stopped',
       'Service stopped',
     );
-  const waits = progress === '' && !tables.clusters.get(node.cluster)?.component;
+  const waits = !isUnderWay && !tables.clusters.get(node.cluster)?.component;
   return lookOf('moving', waits ? 'Waiting for quorum' : `Joining${progress}`);
 };
 
@@ -123,12 +124,16 @@ export const hostLook = (host: Host, state: DatacenterState, now: number | null)
   const progress = percent(now === null ? null : hostProgress(host, node, now));
   const updating = updateStageOf(host, tables);
   if (updating) return { ...lookOf('planned', `${UPDATE_STAGES[updating].word}${progress}`), tone: 'busy' };
+  const shown = node && shownState(node, tables);
   if (isUnknown(host.power))
-    return lookOf('failed', node?.isolation ? 'Isolated, not responding' : 'Not responding', 'No response');
-  if (host.power.kind === 'off' && node?.isolation)
+    return lookOf(
+      'failed',
+      shown === 'Isolated' ? 'Isolated, not responding' : 'Not responding',
+      'No response',
+    );
+  if (host.power.kind === 'off' && shown === 'Isolated')
     return { ...offLook(host, state, false), text: 'Isolated, no power' };
-  if (host.power.kind === 'off')
-    return offLook(host, state, node !== undefined && shownState(node, tables) === 'Down');
+  if (host.power.kind === 'off') return offLook(host, state, shown === 'Down');
   if (host.power.kind === 'booting') return lookOf('moving', `Booting${progress}`);
   return node ? nodeLook(host, node, state, progress) : (maintenanceLook(host) ?? lookOf('fine', 'On'));
 };

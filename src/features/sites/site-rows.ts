@@ -7,7 +7,7 @@ import { isActive, isServing } from '../../domain/machines/vm-status.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import { isFrozenIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { hostRowsIn } from '../../store/host-rows.ts';
+import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 
 export type SitePart = { id: string; name: string; status: Status; text: string };
@@ -27,13 +27,20 @@ export type SiteRow = Site & {
 
 const ROLES = { directory: 'domain controller', dns: 'DNS' };
 
+/** The status of a host in maintenance mode is not refreshed, so the state of its node counts, too. */
+const toneOf = ({ status, node }: Pick<HostRow, 'status' | 'node'>): Status => {
+  if (status === 'Not Responding') return 'error';
+  const isMember = node === null || node === 'Up' || node === 'Paused';
+  return status === 'Needs Attention' || !isMember ? 'warning' : 'ok';
+};
+
 const hostsOf = (state: DatacenterState, site: SiteId): SitePart[] =>
   hostRowsIn(state)
     .filter(({ id }) => state.tables.hosts.get(id)!.site === site)
     .map(({ id, name, status, node }) => ({
       id,
       name,
-      status: status === 'Not Responding' ? 'error' : status === 'Needs Attention' ? 'warning' : 'ok',
+      status: toneOf({ status, node }),
       text: status === 'Not Responding' || node === null ? status : `Node is ${node}`,
     }));
 

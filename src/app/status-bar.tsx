@@ -1,4 +1,5 @@
 import { use, useState } from 'react';
+import { isTrouble } from '../domain/diagnosis.ts';
 import { toggleDrawer, useDrawer } from '../store/drawer.ts';
 import { useAll, useDatacenter } from '../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../store/rows.ts';
@@ -25,7 +26,9 @@ const TimeStrip = later(async () => (await import('../features/time/time-strip.t
 const machinesNote = stableValue((state): { status: Status; text: string } => {
   const count = availableIn(state);
   const text = availableText(count, ' virtual machines');
-  if (count.failed + count.frozen > 0) return { status: 'error', text };
+  // A downtime that began as planned can be stuck, too.
+  if (count.failed + count.frozen > 0 || state.diagnosis.machines.some(isTrouble))
+    return { status: 'error', text };
   // A virtual machine that was stopped on purpose needs no color.
   return { status: count.serving < count.vms && count.migrating > 0 ? 'busy' : 'ok', text };
 });

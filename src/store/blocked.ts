@@ -21,6 +21,11 @@ export const blockedIn = ({ diagnosis }: Diagnosed, vm: VmId): Blocked | undefin
 export const clusterDiagnosisIn = ({ diagnosis }: Diagnosed, id: ClusterId): ClusterDiagnosis | undefined =>
   diagnosis.clusters.find(({ cluster }) => cluster === id);
 
+const frozenOf = new WeakMap<Diagnosis, Set<VmId>>();
+
 /** Whether a virtual machine runs with its I/O paused. */
-export const isFrozenIn = ({ diagnosis }: Diagnosed, vm: VmId): boolean =>
-  diagnosis.stalled.some(({ vms }) => vms.includes(vm));
+export const isFrozenIn = ({ diagnosis }: Diagnosed, vm: VmId): boolean => {
+  if (diagnosis.stalled.length === 0) return false;
+  if (!frozenOf.has(diagnosis)) frozenOf.set(diagnosis, new Set(diagnosis.stalled.flatMap(({ vms }) => vms)));
+  return frozenOf.get(diagnosis)!.has(vm);
+};

@@ -1,14 +1,14 @@
 /** The color, words and bar for the state of a virtual machine. */
 import { isUnknown } from '../../domain/console-status.ts';
 import { leftText, recoveryOf } from '../recovery.ts';
-import { isTrouble } from '../../domain/diagnosis.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { hasColdBootMark, isActive, isServing, vmStatus } from '../../domain/machines/vm-status.ts';
+import { hasColdBootMark, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
+import { vmCondition } from '../../store/vm-condition.ts';
 import { formatMB } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { marksOn } from './marks.ts';
@@ -93,17 +93,19 @@ const textOf = (activity: Activity, word: string): string => {
   return activity.kind === 'none' || activity.kind === 'changingOwner' ? word : activityText(activity);
 };
 
+const IO_PAUSED = plain('warning', 'I/O paused', 'Running, waiting for its disk');
+
+/** The diagnosis leaves out the pause in which a volume changes its coordinator, and a drill has no diagnosis of pauses. */
 const waitsForDisk = ({ luns, lastHost }: Vm, tables: Tables): boolean =>
   luns.some((id) => {
     const lun = tables.luns.get(id);
-    return lun?.frozen || lun?.access.some(({ host, how }) => host === lastHost && how === 'waiting');
+    const access = lun?.access.find(({ host }) => host === lastHost);
+    return access ? access.how === 'waiting' : lun?.mountedOn === lastHost && lun.frozen !== null;
   });
 
-/** Returns null unless the diagnosis names something that is in the way. */
-const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
-  const blocked = blockedIn(state, vm.id);
-  if (!blocked || !isTrouble(blocked)) return null;
-  const label = blockerLabel(blocked.blocker, state.diagnosis);
+const failedLook = (vm: Vm, state: DatacenterState): Look => {
+  const { blocker } = blockedIn(state, vm.id)!;
+  const label = blockerLabel(blocker, state.diagnosis);
   const power = state.tables.hosts.get(whereIs(vm, state.tables))?.power;
   if (label === null) return plain('error', power && isUnknown(power) ? 'No response' : 'Down');
   const inside = activityText(activityOf(vm, state.tables, state.at));
@@ -114,11 +116,10 @@ const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
     : `${status}, ${label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase())}`;
   // On a dead host, what would stop it elsewhere is not yet the reason.
   const isDead = power?.kind === 'off';
-  if (isDead && (blocked.blocker.kind === 'clusterStopped' || blocked.blocker.kind === 'obstacle'))
+  if (isDead && (blocker.kind === 'clusterStopped' || blocker.kind === 'obstacle'))
     return plain('error', 'Down', text);
   // It is red either way, because its users wait.
-  const isHalted = blocked.blocker.kind === 'clusterStopped' && label !== 'No power';
-  const { blocker } = blocked;
+  const isHalted = blocker.kind === 'clusterStopped' && label !== 'No power';
   const until =
     blocker.kind === 'unmonitored' ? blocker.until : blocker.kind === 'obstacle' ? blocker.offAt : undefined;
   const waits = until === undefined ? undefined : `Waits ${leftText(until - state.at)}`;
@@ -126,14 +127,16 @@ const blockedLook = (vm: Vm, state: DatacenterState): Look | null => {
   return { ...plain('error', label, text), more, state: isHalted ? 'halted' : 'failed' };
 };
 
-const restingLook = (vm: Vm, { tables, at }: DatacenterState): Look => {
-  const { kind } = vm.phase;
+const idleLook = ({ phase }: Vm): Look => {
+  const { kind } = phase;
   if (kind === 'off') return plain('stopped', 'Stopped');
-  if (kind === 'saved' || kind === 'paused') return plain(kind, vmStatus(vm.phase));
-  if (!isServing(vm)) return plain('error', 'Down');
+  return kind === 'saved' || kind === 'paused' ? plain(kind, vmStatus(phase)) : plain('error', 'Down');
+};
+
+const availableLook = (vm: Vm, { tables, at }: DatacenterState): Look => {
   if (vm.group && tables.groups.get(vm.group)?.unmonitored?.until)
     return plain('warning', 'Unmonitored', 'Running, unmonitored');
-  if (waitsForDisk(vm, tables)) return plain('warning', 'I/O paused', 'Running, waiting for its disk');
+  if (waitsForDisk(vm, tables)) return IO_PAUSED;
   const back = vm.pastOutages.at(0)?.to ?? -Infinity;
   if (at - back < NEWS_MS)
     return {
@@ -144,23 +147,42 @@ const restingLook = (vm: Vm, { tables, at }: DatacenterState): Look => {
   return { ...plain('ok', APP_WORDS[vm.app], 'Running'), more: hasColdBootMark(vm, at) ? COLD_BOOT : size };
 };
 
-const lookOf = (vm: Vm, state: DatacenterState): Look => {
-  const blocked = blockedLook(vm, state);
-  if (blocked) return blocked;
-  const activity = activityOf(vm, state.tables, state.at);
+/** Returns null unless it is on its way back, or moves. */
+const recoveryLook = (vm: Vm, state: DatacenterState): Look | null => {
   const recovery = recoveryOf(vm, state, state.at);
-  if (recovery?.word === 'Down' && blockedIn(state, vm.id) === undefined) return plain('error', 'Down');
-  if (recovery && recovery.word !== 'Down') {
-    const { word, fraction, leftMs } = recovery;
-    const more = leftMs === null ? '' : `${leftText(leftMs)} left`;
-    return { ...plain('busy', word, textOf(activity, word)), more, fraction };
-  }
+  if (!recovery || recovery.word === 'Down') return null;
+  const { word, fraction, leftMs } = recovery;
+  const more = leftMs === null ? '' : `${leftText(leftMs)} left`;
+  return { ...plain('busy', word, textOf(activityOf(vm, state.tables, state.at), word)), more, fraction };
+};
+
+const workLook = (vm: Vm, { tables, at }: DatacenterState): Look | null => {
+  const activity = activityOf(vm, tables, at);
   const work = WORK_WORDS[activity.kind];
-  if (work && 'fraction' in activity)
-    return { ...plain('busy', work, activityText(activity)), fraction: activity.fraction };
-  const look = restingLook(vm, state);
+  return work && 'fraction' in activity
+    ? { ...plain('busy', work, activityText(activity)), fraction: activity.fraction }
+    : null;
+};
+
+const marked = (look: Look, vm: Vm, state: DatacenterState): Look => {
   const [mark] = look.tone === 'error' ? [] : marksOn(vm.id, state);
   return mark ? plain('warning', mark, `${look.text}, ${mark.toLowerCase().replace('cpu', 'CPU')}`) : look;
+};
+
+const lookOf = (vm: Vm, state: DatacenterState): Look => {
+  switch (vmCondition(vm, state)) {
+    case 'available':
+      return recoveryLook(vm, state) ?? workLook(vm, state) ?? marked(availableLook(vm, state), vm, state);
+    case 'frozen':
+      return IO_PAUSED;
+    case 'failed':
+      return failedLook(vm, state);
+    case 'recovering':
+      return recoveryLook(vm, state) ?? plain('error', 'Down');
+    case 'changing':
+    case 'stopped':
+      return recoveryLook(vm, state) ?? workLook(vm, state) ?? marked(idleLook(vm), vm, state);
+  }
 };
 
 export const tileLook = (vm: Vm, state: DatacenterState): Look => {

@@ -9,10 +9,10 @@ import type { AppKey } from '../../../domain/machines/guests.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { blockedIn, isFrozenIn } from '../../../store/blocked.ts';
+import { blockedIn } from '../../../store/blocked.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { roleText } from '../../../store/guest-role.ts';
+import { vmCondition, type VmCondition } from '../../../store/vm-condition.ts';
 import type { Status } from '../../../ui/status-badge.tsx';
 
 type Look = { state: PartState; tone: Status; word: string };
@@ -65,9 +65,17 @@ const partnerLook = (vm: Vm, cluster: GuestCluster, own: Look): Look => {
     : { state: 'failed', tone: 'error', word: 'App down' };
 };
 
-const usersOf = (vm: Vm, partners: GuestCluster | undefined, { state }: Look): Machine['users'] => {
-  if (!partners)
-    return isServing(vm) ? 'working' : state === 'planned' && vm.outage?.planned !== false ? null : 'waiting';
+const USERS: Record<VmCondition, Machine['users']> = {
+  available: 'working',
+  frozen: 'waiting',
+  failed: 'waiting',
+  recovering: 'waiting',
+  changing: 'waiting',
+  stopped: null,
+};
+
+const usersOf = (vm: Vm, partners: GuestCluster | undefined, condition: VmCondition): Machine['users'] => {
+  if (!partners || condition === 'frozen') return USERS[condition];
   const { application, lastActive, outage } = partners;
   if (vm.id !== ('on' in application ? application.on : lastActive)) return null;
   return outage === null ? 'working' : 'waiting';
@@ -104,7 +112,7 @@ export const machineOf = (
     titles: hasTwin ? [`${words[0]}, ${partners ? 'with a' : 'no'} partner`, vm.name, ...words] : words,
     left: isUnderWay ? (tile.more ?? '').replace(' left', '') : '',
     fraction: isUnderWay ? tile.fraction : undefined,
-    users: isFrozenIn(state, vm.id) ? 'waiting' : usersOf(vm, partners, look),
+    users: usersOf(vm, partners, vmCondition(vm, state)),
     transfer: transferOf(vm, state),
     misfit: blocker?.kind === 'obstacle' && blocker.obstacle.kind === 'memory' ? blocker.obstacle : null,
     isForward,

@@ -10,6 +10,7 @@ import { checkPlan } from '../../engine/testing/plan-checks.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
+import { untrueReport, untrueStates } from './states.ts';
 
 export type Check = {
   /**
@@ -26,6 +27,8 @@ export type Check = {
 
 export const CHECKS: Record<string, Check> = {
   invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
+  states: { when: 'event', untrue: untrueStates },
+  report: { when: 'end', untrue: (_engine, _dice, history) => untrueReport(history) },
   sentences: { when: 'action', untrue: (engine) => contradictions(saidAbout(engine), engine) },
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },

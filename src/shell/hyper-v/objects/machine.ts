@@ -42,6 +42,8 @@ const STATES: Record<VmPhase['kind'], Parameters<typeof VM_STATE.of>[0]> = {
   stopping: 'Stopping',
 };
 
+export const hyperVState = ({ phase, critical }: VmReading) => (critical ? 'PausedCritical' : STATES[phase]);
+
 /** The newest configuration version of each release, which its new virtual machines get. */
 const CONFIGURATIONS: Record<ClusterOs, string> = {
   '2008': '1.0',
@@ -105,7 +107,7 @@ export const hyperVMachine = (links: Links): Properties<Machine> => ({
   ...from<Machine, VmReading>(readingOf, {
     Name: ({ name }) => name,
     VMName: ({ name }) => name,
-    State: ({ phase, critical }) => VM_STATE.of(critical ? 'PausedCritical' : STATES[phase]),
+    State: (reading) => VM_STATE.of(hyperVState(reading)),
     Status: statusOf,
     ComputerName: hostNameOf,
     CPUUsage: ({ cpuPercent }) => cpuPercent,

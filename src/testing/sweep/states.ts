@@ -1,0 +1,351 @@
+/**
+ * Overview, lists, stage, report and PowerShell agree with the engine, and so with each other, on the state of each host
+ * and virtual machine. The intended differences are listed here, each with its reason.
+ */
+import type { HostReading, VmReading } from '../../domain/console-status.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
+import type { Host } from '../../domain/records/hardware.ts';
+import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
+import { isServing, vmHost } from '../../domain/machines/vm-status.ts';
+import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { blockerOf } from '../../engine/answers/diagnosis/machines.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import type { Engine } from '../../engine/engine.ts';
+import { shownSum } from '../../engine/kernel/shown-sum.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { History } from '../../engine/testing/random-history.ts';
+import { downIn } from '../../explain/down.ts';
+import { hostLook } from '../../explain/picture/host-rows.ts';
+import { marksOn } from '../../explain/picture/marks.ts';
+import { whereIs } from '../../explain/picture/moves.ts';
+import { tileLook } from '../../explain/picture/tile-look.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+import { statusLook } from '../../explain/vm-status-look.ts';
+import { siteRowsIn } from '../../features/sites/site-rows.ts';
+import { drawingOf, WIDE } from '../../features/stage/picture/drawing.ts';
+import { EVERYTHING } from '../../features/stage/picture/framing.ts';
+import { report } from '../../runs/what-if/report.ts';
+import { finished } from '../../runs/what-if/testing/histories.ts';
+import { hyperVState } from '../../shell/hyper-v/objects/machine.ts';
+import { hostRows } from '../../store/host-rows.ts';
+import type { VmCondition } from '../../store/vm-condition.ts';
+import { vmRows, type VmRow } from '../../store/vm-rows.ts';
+import { voters } from '../../store/voters.ts';
+import type { Status } from '../../ui/status-badge.tsx';
+
+const withId = <T extends { id: string }>(all: readonly T[], id: string) => all.find((one) => one.id === id);
+
+/** What each view shows of each object. The stage leaves out the hosts that it has no room for. */
+export const shownOf = (engine: Engine) => {
+  const lab = consoleOf(engine);
+  const state = lab.state();
+  const view = { camera: EVERYTHING, selected: null, newsSince: Infinity, isLive: true };
+  const { panels } = drawingOf({ state, outage: null, voters: voters(lab.store) }, view, WIDE);
+  const [onStage, servers] = [panels.flatMap((it) => it.machines), panels.flatMap((it) => it.servers)];
+  const vmReadings: VmReading[] = answer(engine, 'vmStatuses', {});
+  const hostReadings: HostReading[] = answer(engine, 'hostStatuses', {});
+  const inSites = siteRowsIn(state).flatMap(({ hosts }) => hosts);
+  const down = downIn(state);
+  const machines = vmRows(lab.store).map((row) => {
+    const vm = state.tables.vms.get(row.id)!;
+    return {
+      row,
+      list: statusLook(row, state),
+      tile: { ...tileLook(vm, state), host: whereIs(vm, state.tables), marks: marksOn(vm.id, state) },
+      isCountedDown: down.includes(vm),
+      stage: onStage.find((one) => one.vm === vm),
+      cmdlet: withId(vmReadings, vm.id)!,
+    };
+  });
+  const hosts = hostRows(lab.store).map((row) => ({
+    row,
+    // As the picture of many hosts asks for it. The stage asks with the time, as the picture of a few does.
+    picture: hostLook(state.tables.hosts.get(row.id)!, state, null),
+    stage: withId(servers, row.id),
+    site: withId(inSites, row.id),
+    cmdlet: withId(hostReadings, row.id)!,
+  }));
+  return { machines, hosts };
+};
+
+export type Shown = ReturnType<typeof shownOf>;
+type ShownVm = Shown['machines'][number];
+type ShownHost = Shown['hosts'][number];
+
+/** `statements`: whether each holds, by the name of its kind. */
+const untrue = (statements: Record<string, boolean>, sentence: () => string): string[] =>
+  Object.entries(statements).flatMap(([kind, holds]) => (holds ? [] : `${kind}: ${sentence()}`));
+
+// -------------------------------------------------------------------------------------------- virtual machines
+
+/** What a person takes from a color and a word. */
+type Impression = 'up' | 'frozen' | 'warned' | 'down' | 'moving' | 'stopped';
+
+const IMPRESSIONS: Partial<Record<Status, Impression>> = {
+  ok: 'up',
+  good: 'up',
+  running: 'up',
+  warning: 'warned',
+  error: 'down',
+  busy: 'moving',
+  stopped: 'stopped',
+  saved: 'stopped',
+  paused: 'stopped',
+};
+
+const impressionOf = (tone: Status, word: string) =>
+  word === 'I/O paused' || word === 'Frozen' ? 'frozen' : IMPRESSIONS[tone];
+
+const EXPECTED: Record<VmCondition, readonly (Impression | undefined)[]> = {
+  available: ['up'],
+  frozen: ['frozen'],
+  failed: ['down'],
+  recovering: ['moving', 'down'],
+  changing: ['moving', 'stopped'],
+  stopped: ['stopped'],
+};
+
+type Case = { vm: Vm; world: World; shown: ShownVm };
+type Difference = {
+  reason: string;
+  views: readonly ('tile' | 'list')[];
+  shows: Impression;
+  of: readonly VmCondition[];
+  when: (one: Case) => boolean;
+};
+
+const groupOf = ({ vm, world }: Case) => (vm.group === null ? undefined : world.groups[vm.group]);
+
+const VM_DIFFERENCES: readonly Difference[] = [
+  {
+    reason: 'A migration, or work on its files, is shown with its progress, whether or not the machine runs.',
+    views: ['tile', 'list'],
+    shows: 'moving',
+    of: ['available', 'stopped'],
+    when: ({ vm }) => Boolean(vm.migration ?? vm.move ?? vm.fileWork ?? vm.backupWork) || Boolean(vm.queued),
+  },
+  {
+    reason: 'The picture shows a saved machine on its way with its group. The list has its status.',
+    views: ['tile'],
+    shows: 'moving',
+    of: ['stopped'],
+    when: (one) => (groupOf(one)?.work.kind ?? 'none') !== 'none',
+  },
+  {
+    reason: 'The picture marks a fault that has not taken the machine down. VMM has no status for that.',
+    views: ['tile'],
+    shows: 'warned',
+    of: ['available', 'changing', 'stopped'],
+    when: ({ shown }) => shown.tile.marks.length > 0,
+  },
+  {
+    reason: 'The cluster calls every group of an isolated node Unmonitored, whatever its machine does.',
+    views: ['tile', 'list'],
+    shows: 'warned',
+    of: ['available', 'changing', 'stopped'],
+    when: (one) => Boolean(groupOf(one)?.unmonitored?.until),
+  },
+  {
+    reason:
+      'The list keeps the status of a failed resource or a silent host, also when nothing is in the way.',
+    views: ['list'],
+    shows: 'down',
+    of: ['changing', 'stopped'],
+    when: ({ shown: { row } }) => row.status === 'Failed' || row.status === 'Host Not Responding',
+  },
+  {
+    reason:
+      'Only the picture shows I/O that waits for a new coordinator of its volume, or for a disk to be mounted again.',
+    views: ['tile'],
+    shows: 'frozen',
+    of: ['available'],
+    when: ({ vm: { luns, lastHost }, world }) =>
+      luns.some((id) => {
+        const { access, frozen, kind } = world.luns[id];
+        const waits = access.some(({ host, how }) => host === lastHost && how === 'waiting');
+        return waits || (kind === 'plain' && frozen !== null);
+      }),
+  },
+];
+
+const conditionIn = (world: World, vm: Vm, isFrozen: boolean): VmCondition => {
+  if (isServing(vm)) return isFrozen ? 'frozen' : 'available';
+  const blocker = blockerOf(world, vm);
+  if (blocker.kind === 'stopped') return 'stopped';
+  if (isTrouble({ blocker })) return 'failed';
+  return vm.outage?.planned === false ? 'recovering' : 'changing';
+};
+
+/** The phases that a status of VMM can stand for. The other statuses are about a job or the host, and fit any phase. */
+const PHASES: Partial<Record<VmRow['status'], readonly VmPhase['kind'][]>> = {
+  Running: ['running'],
+  Stopped: ['off'],
+  Failed: ['off'],
+  'Host Not Responding': ['off'],
+  Stopping: ['stopping'],
+  Starting: ['starting'],
+  Saving: ['saving'],
+  'Saved State': ['saved'],
+  Restoring: ['restoring'],
+  Paused: ['paused'],
+  'Paused-Critical': ['paused'],
+};
+
+/** Hyper-V shows a restore as a start, and keeps Running during the pause of a live migration. */
+const HYPER_V_PHASES: Record<ReturnType<typeof hyperVState>, readonly VmPhase['kind'][]> = {
+  Running: ['running', 'switching'],
+  Off: ['off'],
+  Stopping: ['stopping'],
+  Starting: ['starting', 'restoring'],
+  Saving: ['saving'],
+  Saved: ['saved'],
+  Paused: ['paused'],
+  PausedCritical: ['paused'],
+};
+
+const ofLooks = (one: Case, condition: VmCondition) => {
+  const { tile, list } = one.shown;
+  const seen = { tile: impressionOf(tile.tone, tile.word), list: impressionOf(list.status, list.text) };
+  const isIntended = (view: keyof typeof seen) =>
+    VM_DIFFERENCES.some(
+      ({ views, shows, of, when }) =>
+        views.includes(view) && shows === seen[view] && of.includes(condition) && when(one),
+    );
+  const isRight = (view: keyof typeof seen) => EXPECTED[condition].includes(seen[view]) || isIntended(view);
+  return {
+    'tile of a machine': isRight('tile'),
+    'machine in the list': isRight('list'),
+    'tile against list': seen.tile === seen.list || isIntended('tile') || isIntended('list'),
+  };
+};
+
+/** The stage shows a member of a guest cluster by its part in that cluster, whose application the users work with. */
+const ofStage = ({ vm, shown: { stage, tile } }: Case, condition: VmCondition): Record<string, boolean> => {
+  if (!stage || vm.guestCluster !== null) return {};
+  const users = condition === 'available' ? 'working' : condition === 'stopped' ? null : 'waiting';
+  return { 'machine on the stage': stage.state === tile.state, 'users on the stage': stage.users === users };
+};
+
+const ofMachine = (one: Case, condition: VmCondition): string[] => {
+  const { vm, shown } = one;
+  const { row, tile, list, stage, cmdlet, isCountedDown } = shown;
+  const place = vmHost(vm.phase) ?? row.place;
+  const statements = {
+    ...ofLooks(one, condition),
+    ...ofStage(one, condition),
+    // One that waits for its turn in a failover is not counted.
+    'count of machines that are down':
+      condition === 'recovering' || isCountedDown === (condition === 'failed'),
+    'status of a machine': PHASES[row.status]?.includes(vm.phase.kind) ?? true,
+    // VMM calls a machine Stopped whose group has failed.
+    'machine in PowerShell':
+      cmdlet.status === (row.status === 'Failed' ? 'Stopped' : row.status) &&
+      HYPER_V_PHASES[hyperVState(cmdlet)].includes(vm.phase.kind),
+    'host of a machine': [row.place, tile.host, cmdlet.host, stage?.host ?? place].every(
+      (it) => it === place,
+    ),
+  };
+  return untrue(
+    statements,
+    () =>
+      `${vm.name} is ${condition} (${vm.phase.kind}), and shows as "${tile.word}" (${tile.tone}) on ${tile.host} in the picture, ` +
+      `"${list.text}" (${list.status}) on ${row.place} in the list, and ${cmdlet.status} on ${cmdlet.host} in PowerShell; ` +
+      `its users on the stage are ${stage?.users ?? 'not shown'}`,
+  );
+};
+
+// ------------------------------------------------------------------------------------------------------- hosts
+
+const NODE_WORD = /^(?:Up|Down|Paused|Joining|Isolated|Quarantined)\b/;
+
+const isMember = ({ node: id }: Host, { nodes, clusters, components }: World): boolean => {
+  const component = id && clusters[nodes[id].cluster].component;
+  return Boolean(id && component && components[component].members.includes(id));
+};
+
+/** It has power and, if it is a node, works in the membership that has quorum. */
+const isWorking = (host: Host, world: World): boolean => {
+  const node = host.node && world.nodes[host.node];
+  if (host.power.kind !== 'on') return false;
+  return !node || (node.phase.kind === 'active' && node.hungUntil === null && isMember(host, world));
+};
+
+const ofHostOnStage = (host: Host, { stage, picture }: ShownHost): boolean =>
+  !stage ||
+  stage.state === picture.state ||
+  // The stage has one line for the state and the warnings of a host. The picture has two.
+  (stage.state === 'atRisk' && picture.state === 'fine') ||
+  // The audience sees the machines of a node that is cut off still running, and the wall between the sides.
+  (stage.state === 'fine' && host.cuts.length > 0 && host.power.kind === 'on');
+
+const ofHost = (host: Host, world: World, shown: ShownHost): string[] => {
+  const { row, picture, stage, site, cmdlet } = shown;
+  const works = isWorking(host, world);
+  const isHeldBack = host.maintenance !== null || (host.node !== null && world.nodes[host.node].paused);
+  // A rolling update shows its stage instead, as long as all goes as planned.
+  const isUpdating = row.status === 'Updating';
+  // VMM does not refresh the status of a host in maintenance mode.
+  const isStale = isUpdating || row.status === 'In Maintenance Mode';
+  const statements = {
+    'host in the picture': isUpdating
+      ? picture.state === 'planned'
+      : (picture.state === 'fine') === (works && !isHeldBack),
+    'power in the picture':
+      isUpdating || /no power|shut down/i.test(picture.text) === (host.power.kind === 'off'),
+    'node in the picture': isUpdating || (NODE_WORD.exec(picture.text)?.[0] ?? row.node) === row.node,
+    'host in the list':
+      isStale ||
+      ((row.status === 'Not Responding') === (host.power.kind !== 'on') &&
+        (works || !row.status.startsWith('OK'))),
+    // The cluster counts a dead node as a member until the others have removed it.
+    'node in the list':
+      row.node === 'Quarantined' || (row.node === 'Up' || row.node === 'Paused') === isMember(host, world),
+    'host on the stage': ofHostOnStage(host, shown),
+    'host in its site': !site || works || site.status !== 'ok',
+    'host in PowerShell': cmdlet.status === row.status && cmdlet.node === row.node,
+  };
+  return untrue(
+    statements,
+    () =>
+      `${host.name} is ${host.power.kind} and ${works ? 'works' : 'does not work'}, and shows as "${picture.text}" (${picture.state}) in the picture, ` +
+      `${row.status}/${row.node} in the list, ${cmdlet.status}/${cmdlet.node} in PowerShell, ${stage?.state ?? 'nothing'} on the stage, ` +
+      `and ${site ? `"${site.text}" (${site.status})` : 'nothing'} in its site`,
+  );
+};
+
+/** Returns what is untrue in what the views show. A test passes a `shown` with a slip. */
+export const untrueIn = ({ machines, hosts }: Shown, world: World): string[] => {
+  const frozen = frozenIn(world);
+  return [
+    ...machines.flatMap((shown) => {
+      const vm = world.vms[shown.row.id];
+      return ofMachine({ vm, world, shown }, conditionIn(world, vm, frozen.has(vm.id)));
+    }),
+    ...hosts.flatMap((shown) => ofHost(world.hosts[shown.row.id], world, shown)),
+  ];
+};
+
+export const untrueStates = (engine: Engine): string[] => untrueIn(shownOf(engine), engine.world);
+
+/**
+ * The report plays the whole history again, so it is checked once, at the end. It lists outages, and a machine that has
+ * never been available has none.
+ */
+export const untrueReport = ({ scenario, journal, engine: { world } }: History): string[] => {
+  const history = {
+    scenario: { ...scenario, orders: [], randomFaults: [] },
+    actions: journal,
+    shown: shownSum(world),
+    at: world.now,
+  };
+  const { machines } = finished(report(history, { from: 0, to: world.now }));
+  return Object.values(world.vms).flatMap((vm) => {
+    const isStillDown = machines.some(({ name, lastBackAt }) => name === vm.name && lastBackAt === null);
+    const isDown = !isServing(vm) && (vm.outage !== null || vm.pastOutages.length > 0);
+    return untrue(
+      { 'machine in the report': isStillDown === isDown },
+      () =>
+        `${vm.name} is ${isDown ? '' : 'not '}down, and the report ${isStillDown ? 'has' : 'does not have'} it as still down`,
+    );
+  });
+};

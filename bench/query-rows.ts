@@ -1,5 +1,6 @@
 /** For how long each query holds up the simulation of 8,000 virtual machines: its longest slice, or the copy of its answer. */
 import { serialize } from 'node:v8';
+import { idsIn } from '../src/domain/offers.ts';
 import type { Sliced } from '../src/domain/slices.ts';
 import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
 import { answerInSlices, hashInSlices } from '../src/engine/answers/queries.ts';
@@ -46,6 +47,13 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   diagnosis: {},
   recoveryPlan: {},
   departures: { host, machines: 'move' },
+  verdicts: {
+    offers: (['startVm', 'shutDownVm', 'liveMigrate'] as const).map((action) => ({
+      action,
+      on: idsIn('vm:1-8000'),
+      to: [],
+    })),
+  },
   restartForecast: { host },
   actionForecast: { action: 'restartHost', host },
   moveForecast: { vm, to: 'host:40', transfer: null, lun: null, newLunMB: null },

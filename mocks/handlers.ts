@@ -1,4 +1,5 @@
 /** Handles each operation of the contract: sends a query or an action to the simulation, and converts the reply. */
+import { offerIn, shownVerdict } from '../src/api/contract/verdicts.ts';
 import { plannedAction } from '../src/api/contract/action-forecast.ts';
 import { OUTAGE_FIELDS } from '../src/api/contract/answers.ts';
 import type { CollectionKind } from '../src/api/contract/collections.ts';
@@ -231,6 +232,12 @@ const reads = {
     if (!found.ok) return linkProblem(found, view);
     const { refusal } = found.value;
     return refusal?.because.startsWith('unknown-') ? refused(refusal) : { body: found.value };
+  },
+  verdicts: async ({ link, query, view }) => {
+    const found = await link.ask('verdicts', { offers: query.offer.map((text) => offerIn(text)!) }, view);
+    if (!found.ok) return linkProblem(found, view);
+    const items = found.value.map(shownVerdict);
+    return { body: { items, total: items.length, next: null } };
   },
   power: async ({ link, view }) => {
     const found = await link.ask('power', {}, view);

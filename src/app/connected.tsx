@@ -8,6 +8,7 @@ import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { later } from '../ui/later.tsx';
 import { useNotices } from '../ui/notices.tsx';
 import { DialogPart } from '../ui/part.tsx';
+import { Checking } from './checking.tsx';
 
 export const ContinueDialog = later(
   async () => (await import('../features/time/continue-dialog.tsx')).ContinueDialog,
@@ -49,7 +50,9 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
     <ClientProvider
       client={{ transporter: api.fetch, view: { branch: 'current', asOf }, run, epoch, beforeAction, report }}
     >
-      <OrderProvider onProblem={report}>{children}</OrderProvider>
+      <OrderProvider onProblem={report}>
+        <Checking>{children}</Checking>
+      </OrderProvider>
       {waiting.length > 0 && (
         <DialogPart title="Continue from here" onClose={() => answer(false)}>
           <ContinueDialog isForAction onClose={answer} />

@@ -20,7 +20,7 @@ export function Overview(props: ViewProps & OverviewDoors & Omit<LiveMapProps, '
       {...props}
       picture={picture}
       selection={selection}
-      onMove={offerMove}
+      onMove={() => void offerMove()}
       migration={<DetailsLine selected={null} />}
       charts={
         <Part name="The charts">

@@ -1,3 +1,4 @@
+import type { Offer, Verdict } from '../domain/offers.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { ToldWarning } from '../domain/diagnosis/told-warnings.ts';
 import type { Problem } from '../domain/diagnosis/problems.ts';
@@ -180,6 +181,14 @@ type BasicQueries = {
       plan: ToldPlan;
       orders: ScenarioOrder[];
     };
+  };
+  /** Whether these actions would be accepted now. Only the worker itself sets `mask`, in a drill: what the learner sees. */
+  verdicts: {
+    args: {
+      offers: readonly Offer[];
+      mask?: <K extends Kind>(kind: K, records: readonly EntityOf<K>[]) => EntityOf<K>[];
+    };
+    answer: Verdict[];
   };
   recoveryPlan: { args: Record<string, never>; answer: ToldPlan };
   /** If the action were started now. */

@@ -130,7 +130,7 @@ export const lunAccess = (lun: Lun, tables: Tables): Access => {
   return lun.space === 'low' ? says('Low disk space', 'lunFill') : { access: '', accessSince: null };
 };
 
-export const UNUSED = 'Unused';
+const UNUSED = 'Unused';
 
 const purposeOf = (lun: Lun, guests: string | undefined): string => {
   if (guests !== undefined) return `Guest cluster ${guests}, over iSCSI`;

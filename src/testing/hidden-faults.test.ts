@@ -26,6 +26,7 @@ import { vmRowIn } from '../store/vm-rows.ts';
 import { veiledRecords } from '../worker/veil/records.ts';
 import { VEIL } from '../worker/veil/veil.ts';
 import { veiledWarnings } from '../worker/veil/warnings.ts';
+import { ALL_OFFERS } from './all-offers.ts';
 import { openVeiledLab, scenarioWith, stateOf } from './veiled-lab.ts';
 
 /** What an administrator reads in Windows and Virtual Machine Manager. */
@@ -85,6 +86,7 @@ const changedByInjecting = (kind: FaultKind): string[] => {
 };
 
 const QUERIES: Partial<Record<string, string>> = {
+  verdicts: ALL_OFFERS,
   deletion: 'vms=vm:1',
   migrationForecast: 'move=vm:1>host:2',
   clusterProposal: 'node=host:1',
@@ -283,7 +285,7 @@ describe('given an internal error in a drill', () => {
     const { scenario } = scenarioWith('guestHang');
     const reproduction = { scenario, commands: [] };
     const port = { postMessage: () => {}, onmessage: null };
-    const told = VEIL(
+    const told = VEIL.message(
       { type: 'crashed', message: 'guestHang on vm:1', at: 0, reproduction },
       port,
       undefined,

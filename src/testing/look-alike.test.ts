@@ -9,6 +9,7 @@ import { KINDS } from '../domain/records.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { bundledDrill } from '../runs/drill/testing/drills.ts';
 import { openDrillShell } from '../shell/testing/shell-lab.ts';
+import { ALL_OFFERS } from './all-offers.ts';
 import { IS_THOROUGH } from './sample-size.ts';
 
 /** `harmless` is typed at the prompt. Some of it is refused, and the refusals must be the same, too. */
@@ -43,6 +44,7 @@ const ALIKE: { id: string; harmless: string[]; tells: Omit<Inquiry, 'at'> }[] = 
 ];
 
 const QUERIES: Partial<Record<string, string>> = {
+  verdicts: ALL_OFFERS,
   deletion: 'vms=vm:2',
   clusterProposal: 'node=host:1',
   costForecast: 'ms=60000',

@@ -1,5 +1,6 @@
 import { Suspense, useId, useState, type ReactNode } from 'react';
 import { runAction, type Action } from './action.ts';
+import { useChecked } from './checked.ts';
 import { Icon } from './icons.tsx';
 import { ContextMenu, menuPointOf, type MenuPoint } from './menu.tsx';
 import './action-list.css';
@@ -53,10 +54,11 @@ export function ActionList({
 }
 
 function Entries({ actions, emptyText }: { actions: readonly Action[]; emptyText: string }) {
+  const checked = useChecked(actions);
   if (actions.length === 0) return <p className="ui-action-empty">{emptyText}</p>;
   return (
     <ul>
-      {actions.map((action, index) => (
+      {checked.map((action, index) => (
         <li key={action.id} className={action.separatorBefore && index > 0 ? 'ui-separated' : undefined}>
           <ActionButton action={action} />
         </li>

@@ -2,6 +2,17 @@ import type { ReactNode } from 'react';
 import type { ExplainedWord } from './explained.tsx';
 import type { IconName } from './icons.tsx';
 
+/** The answer to what an entry asks. `accepted` is a list of ids as text, because there may be thousands. */
+export type Verdict = {
+  /** Why it is possible for none of its objects, with the next step. */
+  reason: string | undefined;
+  refusal: { code: string; field: string; reason: string } | null;
+  accepted: string;
+  count: number;
+  targets: readonly string[];
+  unfit: string | null;
+};
+
 /** One thing a user can do. Menus, toolbars and the actions pane draw the same list of these. */
 export type Action = {
   id: string;
@@ -13,6 +24,10 @@ export type Action = {
   note?: ReactNode;
   /** Why it cannot be done now. The entry stays visible and reachable and says this. */
   disabled?: string;
+  /** Whether it can be done, as a question for the checker (`checked.ts`). A refusal disables it. */
+  asks?: string;
+  /** What else the answer changes, such as a count in the label. */
+  answered?: (verdict: Verdict) => Partial<Action>;
   danger?: boolean;
   /** What explains the label, in the actions pane. */
   word?: ExplainedWord;

@@ -29,8 +29,12 @@ export function ActionsSheet({ sections, onDetails, onClose }: ActionsSheetProps
     onClose();
     run?.();
   };
-  const entryOf = ({ items, note, ...action }: Action): Action => ({
+  const entryOf = ({ items, note, answered, ...action }: Action): Action => ({
     ...action,
+    answered: (verdict) => {
+      const { label, run } = entryOf({ items, note, ...action, ...answered?.(verdict) });
+      return { ...answered?.(verdict), label, run };
+    },
     label: [items ? `${action.label}…` : action.label, typeof note === 'string' && note]
       .filter(Boolean)
       .join(' '),

@@ -1,13 +1,14 @@
 import { Menu } from '@base-ui/react/menu';
 import { Fragment, use, useId } from 'react';
 import { runAction, type Action } from './action.ts';
+import { useChecked } from './checked.ts';
 import { useIsColumn } from './column.ts';
 import { Icon, type IconName } from './icons.tsx';
 import { InDialogContext, popupLayer } from './popup-layer.ts';
 
 /** The entries of a menu, whichever way it was opened. */
 function MenuEntries({ actions }: { actions: readonly Action[] }) {
-  return actions.map((action, index) => (
+  return useChecked(actions).map((action, index) => (
     <Fragment key={action.id}>
       {action.separatorBefore && index > 0 && <Menu.Separator className="ui-menu-separator" />}
       <Entry action={action} />

@@ -3,6 +3,7 @@
  * and the OpenAPI document is generated from it.
  */
 import { actionForecastQuery, actionForecastSchema } from './action-forecast.ts';
+import { verdicts } from './verdicts.ts';
 import { siteFailoverForecast } from './site-forecast.ts';
 import {
   departureSchema,
@@ -183,6 +184,7 @@ const reads = {
     query: actionForecastQuery,
     answer: { status: 200, schema: actionForecastSchema },
   }),
+  verdicts,
   deploymentForecast,
   power: operation({
     method: 'GET',

@@ -43,6 +43,7 @@ import { clusterUpdates, forecastUpdate } from './forecast/update.ts';
 import { tipsInSlices } from '../manage/pro/tips.ts';
 import { validate } from '../manage/validation/report.ts';
 import { loadHistory } from '../load/history.ts';
+import { verdicts } from './offers/verdicts.ts';
 import { copy } from '../kernel/copy.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
@@ -118,6 +119,7 @@ const slow = {
   cost: periodCost,
   growth: growthOutlook,
   proTips: (world) => tipsInSlices(world),
+  verdicts,
 } satisfies Partial<SlowAnswers>;
 
 type SlowAnswers = { [N in WorldQueryName]: (world: World, args: QueryArgs<N>) => Sliced<Answer<N>> };
@@ -172,9 +174,10 @@ export function* answerInSlices<N extends WorldQueryName>(
   args: QueryArgs<N>,
 ): Sliced<Answer<N>> {
   const inSlices = slowAnswers[name];
-  return inSlices
-    ? yield* onFrozen(world, (frozen) => inSlices(frozen, args))
-    : quickAnswers[name](world, args);
+  if (!inSlices) return quickAnswers[name](world, args);
+  const read = (at: World) => inSlices(at, args);
+  // See there why it needs no frozen world.
+  return yield* name === 'verdicts' ? read(world) : onFrozen(world, read);
 }
 
 /** The state hash in the same way. */

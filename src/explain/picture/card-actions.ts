@@ -1,6 +1,7 @@
 /** What the entries of a card do, on the Map and on the stage. */
 import type { Fault } from '../../domain/faults.ts';
 import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
+import { faultOfferText, offerText } from '../../domain/offers.ts';
 import type { Action } from '../../ui/action.ts';
 import { WAYS, type Card, type CardEntry, type Way } from './card.ts';
 import type { Choices } from './choices.ts';
@@ -40,26 +41,25 @@ const inSubmenus = (nodes: Action[]): Action[] => {
 
 export const migrateAction = (
   way: Way,
-  { id, obstacles, targets }: VmChoices,
+  { id, targets }: VmChoices,
   { order, readOnly }: CardTools,
 ): Action => {
-  const disabled =
-    readOnly ??
-    obstacles[way] ??
-    (targets.every((target) => target.disabled) ? 'No other node is available.' : undefined);
   const nodes = targets.map((target): Action => ({
     id: target.id,
     label: target.name,
     icon: 'host',
-    disabled: target.disabled,
+    asks: offerText(way, id, target.id),
+    // No dialog follows that could warn of it.
+    answered: ({ unfit }) => (unfit ? { disabled: `${unfit}.` } : {}),
     run: () => void order(way, { vm: id, to: target.id }),
   }));
   return {
     id: way,
     label: WAYS[way],
     icon: 'migrate',
-    disabled,
-    items: disabled === undefined ? inSubmenus(nodes) : undefined,
+    disabled: readOnly,
+    asks: offerText(way, id),
+    items: inSubmenus(nodes),
   };
 };
 
@@ -76,6 +76,7 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         icon: 'bolt',
         danger: true,
         disabled: whyNoFaults(tools),
+        asks: faultOfferText(entry.fault),
         run: () => tools.inject(entry.fault),
       };
     case 'heal':
@@ -86,13 +87,33 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
       };
     case 'startVm':
     case 'resumeVm':
-      return { icon: 'play', disabled, run: () => void order(entry.kind, { vm: entry.vm }) };
+      return {
+        icon: 'play',
+        disabled,
+        asks: offerText(entry.kind, entry.vm),
+        run: () => void order(entry.kind, { vm: entry.vm }),
+      };
     case 'startHost':
-      return { icon: 'power', disabled, run: () => void order('startHost', { host: entry.host }) };
+      return {
+        icon: 'power',
+        disabled,
+        asks: offerText(entry.kind, entry.host),
+        run: () => void order('startHost', { host: entry.host }),
+      };
     case 'resumeNode':
-      return { icon: 'play', disabled, run: () => tools.onResume(entry.host) };
+      return {
+        icon: 'play',
+        disabled,
+        asks: offerText(entry.kind, entry.host),
+        run: () => tools.onResume(entry.host),
+      };
     case 'evacuateNode':
-      return { icon: 'migrate', disabled, run: () => tools.onCommand('evacuateNode', entry.host) };
+      return {
+        icon: 'migrate',
+        disabled,
+        asks: offerText(entry.kind, entry.host),
+        run: () => tools.onCommand('evacuateNode', entry.host),
+      };
     case 'migrate':
       return choices.kind === 'vm' ? migrateAction(entry.way, choices, tools) : {};
   }

@@ -6,6 +6,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent 
 import { clamp } from '../../format/numbers.ts';
 import { ActionButton } from '../../ui/action-list.tsx';
 import type { Action } from '../../ui/action.ts';
+import { useChecked } from '../../ui/checked.ts';
 import './card-view.css';
 
 /** `at`: the pointer, where the object is too large to stand beside. */
@@ -34,6 +35,7 @@ const place = (element: HTMLElement, { id, at }: OpenCard): void => {
 };
 
 export function Card({ card, actions, onClose }: CardProps) {
+  const checked = useChecked(actions);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current!;
@@ -91,7 +93,7 @@ export function Card({ card, actions, onClose }: CardProps) {
       <p>
         <b>{card.name}</b> {card.about}
       </p>
-      {actions.map((action) => (
+      {checked.map((action) => (
         <ActionButton key={action.id} action={action} />
       ))}
     </div>

@@ -7,6 +7,8 @@ import { takesPower } from '../../domain/faults/power.ts';
 import type { FaultId, HostId, VmId } from '../../domain/ids.ts';
 import { appLabel } from '../../domain/machines/guests.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { can } from '../../domain/versions.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { VM_ORDERS } from '../../store/vm-orders.ts';
@@ -30,9 +32,18 @@ export type Card = { choices: Exclude<Choices, { kind: 'none' }>; about: string;
 /** Whoever draws a card adds the way to the details. */
 const MOST = 3;
 
-/** Live where that is possible, as the manager of R2 does it. VMware has no other way. */
-export const wayOf = ({ id, obstacles }: Extract<Choices, { kind: 'vm' }>, { vms }: Tables): Way =>
-  obstacles.liveMigrate === undefined || vms.get(id)?.esx ? 'liveMigrate' : 'quickMigrate';
+/**
+ * The kind of migration that a card names: live for a running machine with its own group, as the manager of R2 does it. VMware
+ * has no other way. The label must not wait for the engine, which says whether it is possible now.
+ */
+export const wayOf = (id: VmId, { vms, groups, clusters, resources }: Tables): Way => {
+  const { esx, phase, group: own } = vms.get(id)!;
+  const group = own && groups.get(own);
+  if (!group) return esx ? 'liveMigrate' : 'quickMigrate';
+  const isAlone = group.resources.every((one) => (resources.get(one)?.vm ?? id) === id);
+  const isLive = isAlone && phase.kind !== 'paused' && can(clusters.get(group.cluster)?.os, 'liveMigration');
+  return isLive ? 'liveMigrate' : 'quickMigrate';
+};
 
 const commonFaults = (choices: Card['choices'], tables: Tables): Fault[] => {
   if (choices.kind === 'part')
@@ -84,12 +95,18 @@ const faultsOn = (choices: Card['choices'], common: readonly Fault[], tables: Ta
   return [...new Set([...power, ...own])];
 };
 
+const WAITS_FOR: Partial<Record<Vm['phase']['kind'], 'resumeVm' | 'startVm'>> = {
+  paused: 'resumeVm',
+  off: 'startVm',
+  saved: 'startVm',
+};
+
 /** The action that an intact object most likely waits for. */
 const usualOf = (choices: Card['choices'], tables: Tables): CardEntry[] => {
   if (choices.kind === 'vm') {
-    const kind = (['resumeVm', 'startVm'] as const).find((name) => choices.obstacles[name] === undefined);
+    const kind = WAITS_FOR[tables.vms.get(choices.id)!.phase.kind];
     if (kind) return [{ kind, label: VM_ORDERS[kind].label, vm: choices.id }];
-    const way = wayOf(choices, tables);
+    const way = wayOf(choices.id, tables);
     return [{ kind: 'migrate', label: WAYS[way], way }];
   }
   if (choices.kind !== 'host') return [];

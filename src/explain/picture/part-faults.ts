@@ -12,8 +12,7 @@ export type PartChoices = {
   id: string;
   name: string;
   breakages: Breakage[];
-  /** Only for a site: whether one of its arrays is replicated to another site. */
-  isReplicated?: boolean;
+  isSite?: boolean;
 };
 
 /** Whatever separates the nodes of a cluster, although their cables work. */
@@ -104,8 +103,5 @@ export const partChoicesOf = (tables: Tables, id: string): PartChoices | null =>
     fault,
     active: all.findLast((one) => isOnSame(one.fault, fault))?.id ?? null,
   }));
-  const isReplicated = [...tables.arrays.values()].some(
-    ({ site, replication }) => site === id && replication,
-  );
-  return { kind: 'part', id, name: found.name, breakages, ...(lookUp(tables.sites, id) && { isReplicated }) };
+  return { kind: 'part', id, name: found.name, breakages, ...(lookUp(tables.sites, id) && { isSite: true }) };
 };

@@ -156,13 +156,15 @@ describe('an order', () => {
     expect(Object.values(engine.world.jobs).at(-1)).toMatchObject({ kind: 'expandDisk', state: 'running' });
   });
 
-  it('given a machine that gets a disk, then only places that are free stand there, and LUNs that go with it', () => {
-    opened({ command: 'addDisk', on: ({ engine }) => vmNamed(engine, 'VM02') });
+  it('given a machine that gets a disk, then only places that are free stand there, and LUNs that go with it', async () => {
+    const { engine, runUntil } = opened({ command: 'addDisk', on: (lab) => vmNamed(lab.engine, 'VM02') });
+    accepted(engine, 'turnOffVm', { vm: vmNamed(engine, 'VM02') });
+    runUntil(60_000);
     const among = (name: string) =>
       within(field(name))
         .getAllByRole('option')
         .map(({ textContent }) => textContent);
-    expect(among('LUN')).toEqual(['Same LUN as the system disk', 'LUN02']);
+    await waitFor(() => expect(among('LUN')).toEqual(['Same LUN as the system disk', 'LUN02']));
     expect(among('Channel').slice(0, 2)).toEqual(['Next free SCSI channel', 'SCSI 0:0']);
     expect(among('Channel').slice(-2)).toEqual(['IDE 0:1', 'IDE 1:1']);
   });
@@ -343,13 +345,14 @@ describe('settings', () => {
     expect(lab.group()).toMatchObject({ failoverPeriodMs: 7_200_000, autoStart: true });
   });
 
-  it('given groups without a virtual machine, then they are not among those that can be configured', () => {
+  it('given groups without a virtual machine, then they are not among those that can be configured', async () => {
     const lab = openedOn('VM01');
-    const names = within(field('Service or application'))
-      .getAllByRole('option')
-      .map(({ textContent }) => textContent);
-    const groups = Object.values(lab.engine.world.groups).filter(({ name }) => names.includes(name));
-    expect(groups.map(({ kind }) => kind)).toEqual(Array(8).fill('vm'));
+    const names = () =>
+      within(field('Service or application'))
+        .getAllByRole('option')
+        .map(({ textContent }) => textContent);
+    const listed = () => Object.values(lab.engine.world.groups).filter(({ name }) => names().includes(name));
+    await waitFor(() => expect(listed().map(({ kind }) => kind)).toEqual(Array(8).fill('vm')));
   });
 
   it('given nothing was changed, then it says so, and nothing is ordered', async () => {

@@ -1,23 +1,16 @@
-/** The objects that can be selected in a field, given what is selected in others: a virtual machine moves within its cluster. */
+/**
+ * The objects that can be selected in a field. The page knows which kind of object a field holds, and what belongs together,
+ * such as the nodes of one cluster. Where the choice depends on a rule, the engine is asked.
+ */
 import type { FormField } from '../../client/form-fields.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
-import { CLUSTERED_GUESTS } from '../../domain/clusters/guest-clusters.ts';
 import { diskName, freePlaces } from '../../domain/machines/disk-places.ts';
-import type {
-  ClusterId,
-  GroupId,
-  HostId,
-  JobId,
-  LibraryItemId,
-  LunId,
-  ResourceId,
-  VmId,
-} from '../../domain/ids.ts';
-import { can } from '../../domain/versions.ts';
-import { canPark } from '../../domain/hosts/power.ts';
+import type { HostId, LibraryItemId, VmId } from '../../domain/ids.ts';
+import { idsIn, offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { tableOf } from '../../store/name-of.ts';
+import type { Verdicts } from '../../ui/checked.ts';
 import { keyOf, NONE, type FormValue, type FormValues } from './start-values.ts';
 
 type Thing = { id: string; cluster?: string | null; group?: string | null };
@@ -45,78 +38,50 @@ const sameCluster: Suits = (tables, beside) => {
   return (id) => cluster === null || clusterOf(tables, id) === cluster;
 };
 
-/** LUNs that can store a disk of a virtual machine: those of its group, its own, and those that all nodes have mounted. */
-const besideIts: Suits = (tables, beside) => {
-  const vm = tables.vms.get(beside as VmId);
-  const group = vm?.group ? tables.groups.get(vm.group) : undefined;
-  const held = group?.resources.map((id) => tables.resources.get(id)?.lun) ?? [];
-  return (id) => {
-    const lun = tables.luns.get(id as LunId);
-    if (lun === undefined || lun.passThrough) return false;
-    const isShared = lun.kind !== 'plain' && group !== undefined && lun.cluster === group.cluster;
-    return isShared || held.includes(lun.id) || (vm?.luns.includes(lun.id) ?? false);
-  };
-};
-
-const isBare = (tables: Tables, id: string): boolean => clusterOf(tables, id) === null;
-const isStopped = (tables: Tables, id: string): boolean => tables.vms.get(id as VmId)?.phase.kind === 'off';
-
 const isEsxVm = (tables: Tables, id: string): boolean => Boolean(tables.vms.get(id as VmId)?.esx);
 
-const isInPool = (tables: Tables, id: string): boolean => tables.hosts.get(id as HostId)?.fabric === 'pool';
-
-const isOfVms = (tables: Tables, group: string | undefined): boolean =>
-  tables.groups.get(group as GroupId)?.kind === 'vm';
-
-/**
- * Objects that a command can change. The Cluster Group and groups of disks have settings that cannot be changed, the power
- * plan has no effect on Windows Server 2008, and only a running job can be canceled.
- */
-const CONFIGURED: Partial<Record<OrderForm['operation'], (tables: Tables, id: string) => boolean>> = {
-  configureGroup: isOfVms,
-  configureRoles: (tables, id) => can(tables.clusters.get(id as ClusterId)?.os, 'migrationQueue'),
+/** Commands whose first field holds only one sort of the objects of its kind. */
+const SORTS: Partial<Record<OrderForm['operation'], (tables: Tables, id: string) => boolean>> = {
   deployVm: (tables, id) => tables.library.get(id as LibraryItemId)?.kind === 'storedVm',
-  createTemplate: isStopped,
-  storeVm: isStopped,
-  startVolumeMaintenance: (tables, id) => tables.luns.get(id as LunId)?.kind === 'csv',
-  stopVolumeMaintenance: (tables, id) => Boolean(tables.luns.get(id as LunId)?.maintenance),
-  restoreVm: (tables, id) => Boolean(tables.vms.get(id as VmId)?.lastBackup),
-  clearNode: (tables, id) => tables.hosts.get(id as HostId)?.formerCluster !== undefined,
   vmotion: isEsxVm,
-  addDrive: isInPool,
-  startStorageMaintenance: isInPool,
-  stopStorageMaintenance: isInPool,
   convertVm: isEsxVm,
-  enterCredentials: (tables, id) => tables.hosts.get(id as HostId)?.esx?.credentials === false,
-  changePowerPlan: (tables, id) => {
-    const host = tables.hosts.get(id as HostId);
-    return host !== undefined && canPark(host, host.cluster && tables.clusters.get(host.cluster));
-  },
-  failOverSite: ({ arrays }, id) =>
-    [...arrays.values()].some(({ site, replication }) => site === id && replication),
-  createCluster: isBare,
-  createGuestCluster: ({ vms }, id) => {
-    const vm = vms.get(id as VmId);
-    return vm?.guestCluster === null && !vm.esx && vm.guest in CLUSTERED_GUESTS;
-  },
-  removeHost: isBare,
-  moveHost: isBare,
-  cancelJob: (tables, id) => tables.jobs.get(id as JobId)?.state === 'running',
-  configureResource: (tables, id) => isOfVms(tables, tables.resources.get(id as ResourceId)?.group),
+  createCluster: (tables, id) => clusterOf(tables, id) === null,
+  createGuestCluster: (tables, id) =>
+    tables.vms.get(id as VmId)?.guestCluster === null && !isEsxVm(tables, id),
 };
+
+/** Commands that apply to few objects at a time: their first field lists those for which the engine would accept them. */
+const FOR_FEW = [
+  'configureGroup',
+  'configureResource',
+  'configureRoles',
+  'createTemplate',
+  'storeVm',
+  'restoreVm',
+  'startVolumeMaintenance',
+  'stopVolumeMaintenance',
+  'clearNode',
+  'addDrive',
+  'startStorageMaintenance',
+  'stopStorageMaintenance',
+  'enterCredentials',
+  'changePowerPlan',
+  'failOverSite',
+  'removeHost',
+  'moveHost',
+  'cancelJob',
+] as const satisfies readonly OfferedAction[];
+
+/** The same for the LUN of these commands. */
+const WITH_LUN = ['addDisk', 'changeQuorum'] as const;
 
 /** Commands for which "in the same cluster" is not the right test. */
 const OTHERWISE: Partial<Record<OrderForm['operation'], Suits>> = {
   addNode: (tables) => (id) => clusterOf(tables, id) === null && !tables.hosts.get(id as HostId)?.esx,
-  changeQuorum: (tables, beside) => (id) => {
-    const lun = tables.luns.get(id as LunId);
-    if (!lun) return id.startsWith('site:') || clusterOf(tables, id) === beside;
-    const { vms, cluster } = lun;
-    return vms.length === 0 && (cluster === null || cluster === beside);
-  },
+  changeQuorum: (tables, beside) => (id) => !id.startsWith('host:') || clusterOf(tables, id) === beside,
   addHost: () => () => true,
   addHostAdapter: () => () => true,
-  addDisk: besideIts,
+  addDisk: () => () => true,
   // These lead out of a cluster.
   moveVm: () => () => true,
   restoreVm: () => () => true,
@@ -132,7 +97,7 @@ export const kindIn = ({ shape }: FormField): string | null => {
   return one.is === 'id' ? one.of : null;
 };
 
-/** The test for the objects in a field; for the first field, whether the command can change the object. */
+/** The test for the objects in a field; for the first field, whether the object is of the right sort. */
 const testFor = (
   tables: Tables,
   { fields, operation }: OrderForm,
@@ -141,25 +106,53 @@ const testFor = (
 ): ((id: string) => boolean) | undefined => {
   const first = fields.find((one) => kindIn(one) !== null);
   if (!first || first === field) {
-    const isConfigured = CONFIGURED[operation];
-    return isConfigured && ((id) => isConfigured(tables, id));
+    const isOfSort = SORTS[operation];
+    return isOfSort && ((id) => isOfSort(tables, id));
   }
   const suits = OTHERWISE[operation] ?? (NARROWED.has(kindIn(field) ?? '') ? sameCluster : undefined);
   const beside = values[keyOf(first)];
   return typeof beside === 'string' && beside !== '' ? suits?.(tables, beside) : undefined;
 };
 
-/** null: all objects of this kind, also if none is suitable, so that the refusal can explain why. */
+const idsOf = (tables: Tables, field: FormField): string[] => {
+  const table = tableOf(kindIn(field) ?? '');
+  return table ? [...(tables[table] as ReadonlyMap<string, unknown>).keys()] : [];
+};
+
+/** Returns what to ask the engine about the objects of a field, if anything. */
+export const asksFor = (
+  tables: Tables,
+  { fields, operation }: OrderForm,
+  field: FormField,
+  values: FormValues,
+): string | undefined => {
+  const first = fields.find((one) => kindIn(one) !== null);
+  const action = [...FOR_FEW, ...WITH_LUN].find((name) => name === operation);
+  const ids = action ? idsOf(tables, field) : [];
+  if (!first || !action || ids.length === 0) return undefined;
+  if (!WITH_LUN.some((name) => name === action)) return field === first ? offerText(action, ids) : undefined;
+  const beside = values[keyOf(first)];
+  return kindIn(field) === 'lun' && typeof beside === 'string' && beside !== ''
+    ? offerText(action, beside, ids)
+    : undefined;
+};
+
+/** null: all objects of this kind, until the engine has answered, and if none is suitable, so that the refusal can explain why. */
 export const suitableFor = (
   tables: Tables,
   form: OrderForm,
   field: FormField,
-  values: FormValues,
+  { values, verdicts }: { values: FormValues; verdicts: Verdicts },
 ): ReadonlySet<string> | null => {
-  const table = tableOf(kindIn(field) ?? '');
+  const verdict = verdicts.get(asksFor(tables, form, field, values) ?? '');
   const suits = testFor(tables, form, field, values);
-  if (!suits || !table) return null;
-  const suitable = [...(tables[table] as ReadonlyMap<string, unknown>).keys()].filter(suits);
+  const suitable = verdict
+    ? verdict.targets.length > 0
+      ? verdict.targets
+      : idsIn(verdict.accepted)
+    : suits
+      ? idsOf(tables, field).filter(suits)
+      : [];
   return suitable.length === 0 ? null : new Set(suitable);
 };
 

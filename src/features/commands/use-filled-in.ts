@@ -7,6 +7,7 @@ import type { Present } from '../../client/present.ts';
 import type { ApiProblem } from '../../client/problem.ts';
 import { useStore } from '../../store/hooks.tsx';
 import type { Notice } from '../../ui/notices.tsx';
+import { useVerdicts } from '../../ui/checked.ts';
 import { actionText } from './action-text.ts';
 import {
   differences,
@@ -19,7 +20,7 @@ import {
   type ReadOrder,
 } from './read-form.ts';
 import { isAsked, keyOf, type FormValue, type FormValues } from './start-values.ts';
-import { knownField, suitableFor } from './suitable.ts';
+import { asksFor, knownField, suitableFor } from './suitable.ts';
 import { toldOf } from './told.ts';
 import { useForm, useLost, type FormStart } from './use-form.ts';
 import { namesIn } from './use-options.ts';
@@ -120,6 +121,9 @@ export const useFilledIn = (given: Given) => {
     give(all.parts, another);
   };
 
+  const verdicts = useVerdicts(
+    fields.flatMap((field) => asksFor(store.getState().tables, form, field, values) ?? []),
+  );
   const told = { ...problems, ...lost };
   if (outdated && settings) told[FORM] = changedMeanwhile(form, outdated, settings);
   if (error) told[FORM] = { title: error.title, reason: error.detail, next: error.next };
@@ -129,7 +133,7 @@ export const useFilledIn = (given: Given) => {
     problems: told as FormProblems,
     refusals,
     label: Object.keys(lost).length > 0 ? form.title : actionText(store.getState().tables, form, values),
-    amongFor: (field: FormField) => suitableFor(store.getState().tables, form, field, values),
+    amongFor: (field: FormField) => suitableFor(store.getState().tables, form, field, { values, verdicts }),
     change,
     submit,
     read,

@@ -2,10 +2,11 @@
 import { useMemo, useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import type { ClusterId } from '../../domain/ids.ts';
-import { useEntity } from '../../store/hooks.tsx';
+import { offerText } from '../../domain/offers.ts';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { useChecked } from '../../ui/checked.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { PersistentGrid } from '../../ui/grid/persistent-grid.tsx';
 import { useGridMemory } from '../../ui/grid/use-grid-memory.ts';
@@ -41,39 +42,24 @@ const COLUMNS: readonly GridColumn<ServiceRow>[] = [
 
 const rowId = ({ id }: { id: string }): string => id;
 
-/** `blocked`: why nothing in the cluster can be changed now. */
-const groupActions = (
-  { id, name, kind, state }: ServiceRow,
-  blocked: string | undefined,
-  onCommand: OnCommand,
-): Action[] => {
-  const form = (
-    command: CommandName,
-    label: string,
-    icon: Action['icon'],
-    obstacle?: string | false,
-  ): Action => ({
-    id: command,
+const GROUP_ACTIONS = [
+  ['moveGroup', 'Move…', 'migrate'],
+  ['onlineGroup', 'Bring online…', 'play'],
+  ['offlineGroup', 'Take offline…', 'stop'],
+  ['configureGroup', 'Settings…', 'settings'],
+] as const;
+
+const groupActions = (group: string, readOnly: string | undefined, onCommand: OnCommand): Action[] =>
+  GROUP_ACTIONS.map(([id, label, icon]) => ({
+    id,
     label,
     icon,
-    disabled: blocked ?? (obstacle || undefined),
-    run: () => onCommand(command, id),
-  });
-  return [
-    form('moveGroup', 'Move…', 'migrate'),
-    form('onlineGroup', 'Bring online…', 'play', state === 'Online' && `${name} is already Online.`),
-    form('offlineGroup', 'Take offline…', 'stop', state === 'Offline' && `${name} is already Offline.`),
-    form(
-      'configureGroup',
-      'Settings…',
-      'settings',
-      kind !== 'vm' && `The settings of ${name} cannot be changed.`,
-    ),
-  ];
-};
+    disabled: readOnly,
+    asks: offerText(id, group),
+    run: () => onCommand(id, group),
+  }));
 
 export function ClusterServices({ id, onCommand }: { id: ClusterId; onCommand: OnCommand }) {
-  const cluster = useEntity('clusters', id);
   const readOnly = useReadOnly();
   const rows = useDerived(useMemo(() => stableRows(({ tables }) => serviceRows(tables, id)), [id]));
   const memory = useGridMemory('services', COLUMNS);
@@ -81,8 +67,9 @@ export function ClusterServices({ id, onCommand }: { id: ClusterId; onCommand: O
   const group =
     rows.find((row) => row.id === selected) ?? rows.find(({ kind }) => kind === 'vm') ?? rows.at(0);
   const selection = useOneSelected(group?.id ?? null, select);
-  if (!cluster || !group) return null;
-  const blocked = readOnly ?? (cluster.component === null ? `${cluster.name} is down.` : undefined);
+  const tools = useChecked(group ? groupActions(group.id, readOnly, onCommand) : []);
+  if (!group) return null;
+  const hasSettings = group.kind === 'vm' && tools.at(-1)?.disabled === undefined;
   return (
     <div className="hosts-services">
       <div className="hosts-services-list">
@@ -92,22 +79,17 @@ export function ClusterServices({ id, onCommand }: { id: ClusterId; onCommand: O
           rows={rows}
           getRowId={rowId}
           {...selection}
-          actionsOf={(ids) =>
-            rows.filter((row) => row.id === ids[0]).flatMap((row) => groupActions(row, blocked, onCommand))
-          }
+          actionsOf={([row]) => groupActions(row, readOnly, onCommand)}
           noun="service or application"
         />
       </div>
       <section className="hosts-stack" aria-label={group.name}>
         <div className="hosts-tools" role="group" aria-label={`Actions of ${group.name}`}>
-          {groupActions(group, blocked, onCommand).map((action) => (
+          {tools.map((action) => (
             <ToolButton key={action.id} action={action} />
           ))}
         </div>
-        <Resources
-          group={group}
-          onCommand={group.kind === 'vm' && blocked === undefined ? onCommand : null}
-        />
+        <Resources group={group} onCommand={hasSettings ? onCommand : null} />
       </section>
     </div>
   );

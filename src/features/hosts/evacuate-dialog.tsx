@@ -1,22 +1,24 @@
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
+import { offerText } from '../../domain/offers.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { can } from '../../domain/versions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
+import { useVerdict } from '../../ui/checked.ts';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { StatusBadge } from '../../ui/status-badge.tsx';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
-import { noEvacuation } from './host-offers.ts';
 import { PowerWhenEmpty } from './power.tsx';
 
 /** Pause a node and empty it: which machine goes where, and for how long it is away, before anything is done. */
 export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const order = useOrder();
   const readOnly = useReadOnly();
+  const refused = useVerdict(offerText('evacuateNode', host.id))?.reason;
   const emptying = useEmptying(host, 'move');
   const drains = can(useEntity('clusters', host.cluster)?.os, 'drain');
   const staying = useDatacenter(({ tables }) => {
@@ -42,7 +44,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <ConfirmButton disabled={readOnly ?? noEvacuation(host)} onClick={() => void start()}>
+          <ConfirmButton disabled={readOnly ?? refused} onClick={() => void start()}>
             {title}
           </ConfirmButton>
         </>

@@ -3,6 +3,7 @@ import type { CommandName, Order } from '../../client/order.tsx';
 import { takesPower } from '../../domain/faults/power.ts';
 import { drainLabel } from '../../domain/hosts/drain-label.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { faultOfferText, offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { can } from '../../domain/versions.ts';
@@ -11,7 +12,6 @@ import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
 import type { Action } from '../../ui/action.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { hostOffers, type HostOffers } from './host-offers.ts';
 
 export type Doors = Pick<ViewProps, 'goTo'> & {
   onPause: (host: HostId) => void;
@@ -34,7 +34,7 @@ type Context = {
   readOnly: string | undefined;
 };
 
-const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
+const ENTRIES = {
   pause: { label: 'Pause node…', icon: 'pause', word: 'pauseNode' },
   resume: { label: 'Resume node', icon: 'play' },
   evacuate: { label: 'Evacuate node…', icon: 'migrate', word: 'evacuateNode' },
@@ -55,6 +55,13 @@ const ENTRIES: Record<keyof HostOffers, Omit<Action, 'id'>> = {
   credentials: { label: 'Enter credentials…', icon: 'settings' },
   kill: { label: 'Kill (power loss)…', icon: 'bolt', danger: true, separatorBefore: true },
   heal: { label: 'Restore power', icon: 'heal' },
+} satisfies Record<string, Omit<Action, 'id'>>;
+type EntryName = keyof typeof ENTRIES;
+
+/** Why there is nothing to bring back: the cluster has no such action, so the dialog migrates each machine. */
+const nothingAway = ({ name, esx }: HostRow, away: number): string | undefined => {
+  if (esx) return 'Use VMotion to move virtual machines back to an ESX host.';
+  return away === 0 ? `No virtual machines have to be brought back to ${name}.` : undefined;
 };
 
 export const hostActions = (host: HostRow, context: Context): Action[] => {
@@ -66,26 +73,23 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     const vms = away();
     if ((await order(name, { host: host.id })) && vms.length > 0) onBringBack(host.id, vms);
   };
-  const offers = hostOffers(
-    host,
-    clusters.find((cluster) => cluster.id === host.cluster),
-    faults.some(({ fault }) => takesPower(fault, host.id, state().tables.hosts.get(host.id)?.site)),
-    away().length,
-    readOnly,
-  );
   const { id } = host;
-  const entry = (offer: keyof HostOffers, run: () => unknown): Action => ({
-    ...ENTRIES[offer],
-    id: offer,
-    disabled: offers[offer],
+  const entry = (name: EntryName, action: OfferedAction | null, run: () => unknown): Action => ({
+    ...ENTRIES[name],
+    id: name,
+    disabled: readOnly,
+    asks: action ? offerText(action, id) : undefined,
     run,
   });
-  const form = (offer: keyof HostOffers, command: CommandName) => entry(offer, () => onCommand(command, id));
+  const form = (name: EntryName, action: OfferedAction) => entry(name, action, () => onCommand(action, id));
+  const settings = (name: EntryName, command: CommandName) => entry(name, null, () => onCommand(command, id));
+  const gone = away();
+  const isCut = faults.some(({ fault }) => takesPower(fault, id, state().tables.hosts.get(id)?.site));
   const os = clusters.find((cluster) => cluster.id === host.cluster)?.os;
   const isDrained =
     can(os, 'drain') && [...state().tables.groups.values()].some(({ drainedFrom }) => drainedFrom === id);
   const resume = (label: string, failback: boolean): Action => ({
-    ...entry('resume', () => order('resumeNode', { host: id, failback })),
+    ...entry('resume', 'resumeNode', () => order('resumeNode', { host: id, failback })),
     id: failback ? 'failBack' : 'resume',
     label,
   });
@@ -96,20 +100,21 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
             ...ENTRIES.resume,
             items: [resume('Fail roles back', true), resume('Do not fail roles back', false)],
           }
-        : entry('resume', () => backInUse('resumeNode'))
-      : entry('pause', () => onPause(id));
+        : entry('resume', 'resumeNode', () => backInUse('resumeNode'))
+      : entry('pause', 'pauseNode', () => onPause(id));
   const maintain = host.maintenance
-    ? entry('serve', () => backInUse('stopMaintenanceMode'))
-    : entry('maintain', () => onMaintain(id));
+    ? entry('serve', 'stopMaintenanceMode', () => backInUse('stopMaintenanceMode'))
+    : entry('maintain', 'startMaintenanceMode', () => onMaintain(id));
   const clear: Action = {
     id: 'evict',
     label: 'Clear cluster configuration',
     icon: 'remove',
     disabled: readOnly,
+    asks: offerText('clearNode', id),
     run: () => void order('clearNode', { host: id }),
   };
   const power = [
-    entry('start', () => order('startHost', { host: id })),
+    entry('start', 'startHost', () => order('startHost', { host: id })),
     form('shutDown', 'shutDownHost'),
     form('restart', 'restartHost'),
     form('plan', 'changePowerPlan'),
@@ -117,8 +122,12 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   return [
     // An entry that turns into its opposite keeps its id, so that its button keeps the focus.
     host.esx ? form('credentials', 'enterCredentials') : { ...pause, id: 'pause' },
-    { ...entry('evacuate', () => onEvacuate(id)), label: drainLabel(os) },
-    entry('bringBack', () => onBringBack(id, away())),
+    { ...entry('evacuate', 'evacuateNode', () => onEvacuate(id)), label: drainLabel(os) },
+    {
+      ...entry('bringBack', null, () => onBringBack(id, away())),
+      disabled: readOnly ?? nothingAway(host, gone.length),
+      asks: offerText('quickMigrate', gone, id),
+    },
     { ...maintain, id: 'maintain' },
     { id: 'power', label: 'Power', icon: 'power', items: power },
     {
@@ -129,15 +138,16 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         state().tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
         form('adapter', 'addHostAdapter'),
-        form('reserves', 'configureHostReserves'),
-        form('placement', 'configurePlacement'),
+        settings('reserves', 'configureHostReserves'),
+        settings('placement', 'configurePlacement'),
         form('regroup', 'moveHost'),
         form('remove', 'removeHost'),
       ],
     },
-    entry('kill', () => onKill(id)),
+    { ...entry('kill', null, () => onKill(id)), asks: faultOfferText({ kind: 'nodePowerLoss', host: id }) },
     {
-      ...entry('heal', () => onHeal(id)),
+      ...entry('heal', null, () => onHeal(id)),
+      disabled: readOnly ?? (isCut ? undefined : `The power of ${host.name} has not been cut.`),
       ...(state().veiled && { disabled: 'During a drill, order a repair in its panel.' }),
     },
     {

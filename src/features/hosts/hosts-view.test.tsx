@@ -195,39 +195,44 @@ describe('actions', () => {
     const { look, host, onKill } = opened();
     look({ selected: host('NODE1') });
     expect(reasonOf('Pause node…')).toBeNull();
-    expect(reasonOf('Restore power')).toBe('NODE1 already has power.');
+    expect(reasonOf('Restore power')).toBe('The power of NODE1 has not been cut.');
     fireEvent.click(action('Kill (power loss)…'));
     expect(onKill).toHaveBeenCalledWith(host('NODE1'));
   });
 
-  it('given a dead node, then only its power can be restored', () => {
+  it('given a dead node, then only its power can be restored', async () => {
     const { look, host, killNode, runUntil, onHeal } = opened();
     killNode('NODE2');
     runUntil(20_000);
     look({ selected: host('NODE2') });
-    expect(reasonOf('Pause node…')).toBe('NODE2 is Down. Only a node that is Up can be paused.');
-    expect(reasonOf('Kill (power loss)…')).toBe('NODE2 is already powered off.');
+    await expect
+      .poll(() => reasonOf('Pause node…'))
+      .toMatch(/^NODE2 is Down\. Only a node that is Up can be paused\./);
+    expect(reasonOf('Kill (power loss)…')).toMatch(/^This fault is already active on NODE2/);
     fireEvent.click(action('Restore power'));
     expect(onHeal).toHaveBeenCalledWith(host('NODE2'));
   });
 
-  it('given a cluster with quorum, then a node can be evicted and nothing needs to be forced; without, the other way', () => {
+  it('given a cluster with quorum, then a node can be evicted and nothing needs to be forced; without, the other way', async () => {
     const { look, host, onCommand, goTo, killNode, runUntil } = opened();
     look({ selected: host('NODE1') });
     fireEvent.click(action('Validate This Cluster'));
     expect(goTo).toHaveBeenCalledWith('hosts', null, 'validation', 'cluster:1');
     fireEvent.click(action('Evict node…'));
     expect(onCommand).toHaveBeenCalledWith('evictNode', host('NODE1'));
-    expect(reasonOf('Force quorum…')).toBe('CLUSTER1 has quorum, so forcing quorum is not necessary.');
+    await expect
+      .poll(() => reasonOf('Force quorum…'))
+      .toMatch(/^The cluster service on NODE1 is already running/);
     fireEvent.click(action('Configure cluster quorum settings…'));
     expect(onCommand).toHaveBeenCalledWith('changeQuorum', 'cluster:1');
     expect(reasonOf('Add node…')).toBe('Every host is already a node of a cluster. Add a host first.');
     for (const name of ['NODE2', 'NODE3', 'NODE4']) killNode(name);
     runUntil(60_000);
+    await expect.poll(() => reasonOf('Force quorum…')).toBeNull();
     fireEvent.click(action('Force quorum…'));
     expect(onCommand).toHaveBeenCalledWith('forceQuorum', host('NODE1'));
-    expect(reasonOf('Evict node…')).toMatch(/^CLUSTER1 is down/);
-    expect(reasonOf('Configure cluster quorum settings…')).toMatch(/^CLUSTER1 is down/);
+    expect(reasonOf('Evict node…')).toMatch(/^CLUSTER1 has no quorum/);
+    expect(reasonOf('Configure cluster quorum settings…')).toMatch(/^CLUSTER1 has no quorum/);
   });
 
   it('given a window that may only watch, then every order says so', () => {
@@ -277,12 +282,13 @@ describe('actions', () => {
     ).toBeTruthy();
     fireEvent.click(dialog.getByRole('button', { name: 'Start maintenance mode on NODE2' }));
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-    expect(reasonOf('Stop maintenance mode')).toMatch(/^NODE2 is entering maintenance mode/);
+    await expect.poll(() => reasonOf('Stop maintenance mode')).toMatch(/^NODE2 is entering maintenance mode/);
     runUntil(120_000);
     expect(cells('NODE2').slice(1, 4)).toEqual(['In Maintenance Mode', 'Up', 'Completed']);
     expect(valueOf('Maintenance mode')).toMatch(
       /^Since 08:00:\d\d: no virtual machines are placed on the host$/,
     );
+    await expect.poll(() => reasonOf('Stop maintenance mode')).toBeNull();
     fireEvent.click(action('Stop maintenance mode'));
     await waitFor(() => expect(cells('NODE2')[1]).toBe('OK'));
   });
@@ -316,9 +322,9 @@ describe('actions', () => {
     await waitFor(() =>
       expect(valueOf('Parked')).toBe('None: Core Parking requires Windows Server 2008 R2 or later'),
     );
-    expect(reasonOf('Change power plan…')).toMatch(
-      /^NODE1 runs Windows Server 2008, so its power plan has no effect/,
-    );
+    await expect
+      .poll(() => reasonOf('Change power plan…'))
+      .toMatch(/^NODE1 runs Windows Server 2008, so its power plan has no effect/);
   });
 
   it('given a cluster, then what its nodes draw is one sum', async () => {
@@ -348,13 +354,15 @@ describe('actions', () => {
     ).toBeTruthy();
     fireEvent.click(dialog.getByRole('button', { name: 'Evacuate NODE2' }));
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-    expect(reasonOf('Evacuate node…')).toBe('The virtual machines of NODE2 are moving to other nodes.');
+    await expect
+      .poll(() => reasonOf('Evacuate node…'))
+      .toMatch(/^The virtual machines of NODE2 are moving to other nodes\./);
     expect(cells('NODE2')[1]).toBe('Evacuating');
     runUntil(5_000);
     expect(table('Leaving NODE2')).toEqual([['VM02', 'NODE1', 'Migrating', '5 s']]);
     runUntil(180_000);
     expect(cells('NODE2').slice(1, 6)).toEqual(['OK', 'Paused', 'Completed', 'CLUSTER1', '0']);
-    expect(reasonOf('Bring machines back…')).toBe('NODE2 is paused. Resume it first.');
+    await expect.poll(() => reasonOf('Bring machines back…')).toMatch(/^NODE2 is Paused.*[Rr]esume/);
     fireEvent.click(action('Resume node'));
     expect(await screen.findByText(`vm:2 back to ${host('NODE2')}`)).toBeTruthy();
   });
@@ -370,7 +378,7 @@ describe('actions', () => {
   it('given a host to be worked on, then it is shut down, restarted and started from its actions', async () => {
     const { look, host, onCommand, engine, runUntil } = opened({ nodes: 3, vmsPerNode: 1 });
     look({ selected: host('NODE2') });
-    expect(reasonOf('Start host')).toMatch(/^NODE2 is on/);
+    await expect.poll(() => reasonOf('Start host')).toMatch(/^NODE2 is on/);
     fireEvent.click(action('Shut down host…'));
     fireEvent.click(action('Restart host…'));
     expect(onCommand.mock.calls).toEqual([
@@ -379,6 +387,7 @@ describe('actions', () => {
     ]);
     accepted(engine, 'shutDownHost', { host: host('NODE2') });
     runUntil(300_000);
+    await expect.poll(() => reasonOf('Start host')).toBeNull();
     fireEvent.click(action('Start host'));
     await waitFor(() => expect(engine.world.hosts[host('NODE2')].power.kind).toBe('booting'));
   });
@@ -552,7 +561,7 @@ describe('the details of a cluster', () => {
     expect(table('Networks of CLUSTER1').map((row) => row[1])).toEqual(['Up', 'UpNODE2 failed']);
   });
 
-  it('given Services and Applications, then the resources of a group stand above what they depend on, with its actions', () => {
+  it('given Services and Applications, then the resources of a group stand above what they depend on, with its actions', async () => {
     const { look, onCommand } = opened();
     look({ within: 'cluster:1', tab: 'services' });
     expect(table('Resources of VM01').map((row) => row.slice(1, 3))).toEqual([
@@ -560,8 +569,10 @@ describe('the details of a cluster', () => {
       ['Online', 'Disk LUN01'],
       ['Online', 'Nothing'],
     ]);
-    expect(reasonAt(details().getByRole('button', { name: 'Bring online…' }))).toBe(
-      'VM01 is already Online.',
+    await waitFor(() =>
+      expect(reasonAt(details().getByRole('button', { name: 'Bring online…' }))).toMatch(
+        /^VM01 is already Online\./,
+      ),
     );
     fireEvent.click(details().getByRole('button', { name: 'Move…' }));
     expect(onCommand).toHaveBeenCalledWith('moveGroup', 'group:2');

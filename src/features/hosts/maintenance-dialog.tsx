@@ -4,16 +4,17 @@ import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { MaintenanceChoice } from '../../domain/hosts/maintenance.ts';
 import { can } from '../../domain/versions.ts';
+import { offerText } from '../../domain/offers.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
+import { useVerdict } from '../../ui/checked.ts';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useChoice } from '../../ui/use-choice.ts';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
 import { EvacuateDialog } from './evacuate-dialog.tsx';
-import { noEvacuation, noMaintenance } from './host-offers.ts';
 
 type MaintenanceProps = { host: HostRow; onClose: () => void };
 
@@ -30,6 +31,8 @@ export function MaintenanceDialog(props: MaintenanceProps) {
 function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacuate: () => void }) {
   const order = useOrder();
   const readOnly = useReadOnly();
+  const refused = useVerdict(offerText('startMaintenanceMode', host.id))?.reason;
+  const canEvacuate = useVerdict(offerText('evacuateNode', host.id))?.reason === undefined;
   const os = useEntity('clusters', host.cluster)?.os;
   const canMigrate = can(os, 'liveMigration');
   const [chosen, choose] = useChoice<MaintenanceChoice>(canMigrate ? 'migrate' : 'save');
@@ -55,15 +58,12 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          {!canMigrate && noEvacuation(host) === undefined && (
+          {!canMigrate && host.node !== null && canEvacuate && (
             <Button icon="migrate" onClick={onEvacuate}>
               Evacuate instead…
             </Button>
           )}
-          <ConfirmButton
-            disabled={readOnly ?? noMaintenance(host) ?? noMigration}
-            onClick={() => void start()}
-          >
+          <ConfirmButton disabled={readOnly ?? refused ?? noMigration} onClick={() => void start()}>
             Start maintenance mode on {host.name}
           </ConfirmButton>
         </>

@@ -2,15 +2,16 @@ import { useMemo } from 'react';
 import { reserveOf, type ClusterLoad } from '../../domain/clusters/reserve.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
+import { offerText } from '../../domain/offers.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
+import { useVerdict } from '../../ui/checked.ts';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
-import { noPause } from './host-offers.ts';
 import { freeForFailover, useClusterLoad, withPaused } from './reserve.ts';
 import { reserveText } from './reserve-text.ts';
 import './hosts.css';
@@ -19,6 +20,7 @@ import './hosts.css';
 export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const order = useOrder();
   const readOnly = useReadOnly();
+  const refused = useVerdict(offerText('pauseNode', host.id))?.reason;
   const load = useClusterLoad(host.cluster);
   const pause = async () => {
     if (await order('pauseNode', { host: host.id })) onClose();
@@ -34,7 +36,7 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <ConfirmButton disabled={readOnly ?? noPause(host)} onClick={() => void pause()}>
+          <ConfirmButton disabled={readOnly ?? refused} onClick={() => void pause()}>
             Pause {host.name}
           </ConfirmButton>
         </>

@@ -1,6 +1,7 @@
 /** The section of a cluster in the Actions pane. */
 
 import type { CommandName } from '../../client/order.tsx';
+import { offerText, type OfferedAction } from '../../domain/offers.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { can } from '../../domain/versions.ts';
@@ -20,19 +21,19 @@ export const useClusterSection = (
   return (id) => {
     const cluster = clusters.find((one) => one.id === id);
     if (!cluster) return [];
-    const down =
-      cluster.component === null
-        ? `${cluster.name} is down. Its configuration cannot be changed until it has quorum.`
-        : undefined;
     const nobody = hosts.some((host) => host.cluster === null && host.esx === null)
       ? undefined
       : 'Every host is already a node of a cluster. Add a host first.';
-    const form = (name: CommandName, label: string, icon: Action['icon'], obstacle?: string): Action => ({
+    const form = (name: CommandName, label: string, icon: Action['icon']): Action => ({
       id: name,
       label,
       icon,
-      disabled: readOnly ?? obstacle,
+      disabled: readOnly,
       run: () => onCommand(name, cluster.id),
+    });
+    const asking = (name: OfferedAction, label: string, icon: Action['icon']): Action => ({
+      ...form(name, label, icon),
+      asks: offerText(name, cluster.id),
     });
     return [
       {
@@ -54,14 +55,16 @@ export const useClusterSection = (
             id: 'quorum',
             label: 'Configure cluster quorum settings…',
             icon: 'cluster',
-            disabled: readOnly ?? down,
+            disabled: readOnly,
+            asks: offerText('changeQuorum', cluster.id),
             run: () => onCommand('changeQuorum', cluster.id),
           },
           {
             id: 'add-node',
             label: 'Add node…',
             icon: 'host',
-            disabled: readOnly ?? down ?? nobody,
+            disabled: readOnly ?? nobody,
+            asks: offerText('addNode', cluster.id),
             run: () => onCommand('addNode', cluster.id),
           },
           {
@@ -85,9 +88,9 @@ export const useClusterSection = (
             label: 'More cluster settings',
             icon: 'settings',
             items: [
-              form('configureHeartbeat', 'Heartbeat settings…', 'heart', down),
+              asking('configureHeartbeat', 'Heartbeat settings…', 'heart'),
               ...(can(cluster.os, 'migrationQueue')
-                ? [form('configureRoles', 'Migration and balancing…', 'migrate', down)]
+                ? [asking('configureRoles', 'Migration and balancing…', 'migrate')]
                 : []),
               form('configureClusterReserve', 'Cluster reserve…', 'settings'),
               form('moveCluster', 'Move to host group…', 'folder'),

@@ -1,6 +1,7 @@
 /** The section of a host group in the Actions pane, or of All Hosts: everything that adds something to the tree. */
 import type { CommandName } from '../../client/order.tsx';
 import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
+import { offerText } from '../../domain/offers.ts';
 import type { HostGroup } from '../../domain/records/hardware.ts';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
@@ -35,7 +36,10 @@ export const useGroupSection = (
     ...(group
       ? [
           form('renameHostGroup', 'Rename host group…', 'settings'),
-          form('deleteHostGroup', 'Delete host group…', 'remove'),
+          {
+            ...form('deleteHostGroup', 'Delete host group…', 'remove'),
+            asks: offerText('deleteHostGroup', group.id),
+          },
         ]
       : []),
   ];

@@ -5,7 +5,7 @@ import type { Action } from '../../ui/action.ts';
 import { laterValue } from '../../ui/later.tsx';
 import type { Doors } from './host-actions.ts';
 
-/** The entries depend on what the datacenter would refuse, and say why in its words: the grid does not wait for that. */
+/** The grid does not wait for the entries. */
 const [useEntries, HostActionsMissing] = laterValue(() => import('./host-actions.ts'));
 export { HostActionsMissing };
 

@@ -1,39 +1,11 @@
 /** The entries of a job's context menu and of its block in the actions pane. They are loaded after the grid. */
 import type { CommandName, Order } from '../../client/order.tsx';
+import { offerText } from '../../domain/offers.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
 import type { Action } from '../../ui/action.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { restartOf, type Restart } from './restart.ts';
-
-export { restartOf };
-
-/** Kinds of job that can be undone halfway. Whether a running one still can be canceled is decided by the datacenter. */
-const STOPPABLE: readonly JobRow['kind'][] = [
-  'liveMigrate',
-  'moveVm',
-  'vmotion',
-  'convertVm',
-  'backUpVm',
-  'restoreVm',
-  'evacuateNode',
-  'updateCluster',
-  'createCluster',
-  'startMaintenanceMode',
-  'createVm',
-  'cloneVm',
-  'deployVm',
-  'storeVm',
-  'createTemplate',
-  'convertDisk',
-  'expandDisk',
-  'addDisk',
-];
-
-const whyNotCancel = ({ state, kind }: JobRow): string | undefined => {
-  if (state !== 'running') return 'This job has finished.';
-  return STOPPABLE.includes(kind) ? undefined : 'This kind of job cannot be canceled.';
-};
+import { restartOf, whyElsewhere, type Restart } from './restart.ts';
 
 const NO_VM = 'This job does not belong to a single virtual machine.';
 
@@ -71,20 +43,20 @@ export type Doors = Pick<ViewProps, 'goTo'> & {
   onCommand: (name: CommandName, on: string | null) => void;
 };
 
-const restartAction = (restart: Restart, order: Order, { onCommand }: Doors, readOnly?: string): Action => ({
-  id: 'restart',
-  // The form asks for the target, so that the job is not sent to a node that cannot take it.
-  label:
-    restart.kind === 'elsewhere'
-      ? 'Restart with another target…'
-      : `Restart job${'command' in restart ? '…' : ''}`,
-  icon: 'refresh',
-  disabled: readOnly ?? (restart.kind === 'impossible' ? restart.why : undefined),
-  run: () => {
-    if (restart.kind === 'ready') void restart.start(order);
-    if ('command' in restart) onCommand(restart.command, restart.on);
-  },
-});
+const restartAction = (restart: Restart, order: Order, { onCommand }: Doors, readOnly?: string): Action => {
+  const entry: Action = { id: 'restart', label: 'Restart job', icon: 'refresh', disabled: readOnly };
+  if (restart.kind === 'impossible') return { ...entry, disabled: readOnly ?? restart.why };
+  const { asks } = restart;
+  const openForm = () => onCommand(restart.command, restart.on);
+  if (restart.kind === 'form') return { ...entry, label: 'Restart job…', asks, run: openForm };
+  const elsewhere = { label: 'Restart with another target…', disabled: undefined, run: openForm };
+  return {
+    ...entry,
+    asks,
+    answered: (verdict) => (whyElsewhere(verdict) ? elsewhere : {}),
+    run: () => void restart.start(order),
+  };
+};
 
 type Context = { tables: Tables; order: Order; doors: Doors; readOnly: string | undefined };
 
@@ -93,7 +65,8 @@ export const jobActions = (job: JobRow, { tables, order, doors, readOnly }: Cont
     id: 'cancel',
     label: 'Cancel job',
     icon: 'stop',
-    disabled: readOnly ?? whyNotCancel(job),
+    disabled: readOnly,
+    asks: offerText('cancelJob', job.id),
     run: () => void order('cancelJob', { job: job.id }),
   },
   restartAction(restartOf(job, tables), order, doors, readOnly),

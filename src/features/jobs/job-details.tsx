@@ -9,14 +9,15 @@ import { nextStep } from '../../explain/next-step.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import type { JobRow } from '../../store/job-rows.ts';
-import { useAll, useDatacenter, useEntity, useNameOf } from '../../store/hooks.tsx';
+import { useAll, useDatacenter, useStore, useEntity, useNameOf } from '../../store/hooks.tsx';
 import { formatDuration } from '../../format/format.ts';
+import { useVerdict } from '../../ui/checked.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyList } from '../../ui/property-list.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { useErrorText } from './error-text.ts';
 import { afterError } from './next-steps.ts';
-import { restartOf } from './restart.ts';
+import { restartOf, whyElsewhere } from './restart.ts';
 import { StepTable } from './step-table.tsx';
 import { TimeSpent } from './time-spent.tsx';
 
@@ -51,12 +52,15 @@ function JobScript({ id }: { id: JobId }) {
 }
 
 /** Whether it makes sense to restart the job now, and with which target. */
-const useRestartAdvice = (job: JobRow): string =>
-  useDatacenter(({ tables }) => {
-    const restart = restartOf(job, tables);
-    if (restart.kind === 'elsewhere') return `${restart.why} Restart the job with another target.`;
-    return restart.kind === 'impossible' ? '' : 'You can then restart the job.';
-  });
+const useRestartAdvice = (job: JobRow): string => {
+  const restart = restartOf(job, useStore().getState().tables);
+  const asks = restart.kind === 'impossible' ? undefined : restart.asks;
+  const verdict = useVerdict(asks);
+  const why = verdict && whyElsewhere(verdict);
+  if (why) return `${why} Restart the job with another target.`;
+  const isPossible = asks ? verdict && !verdict.reason : restart.kind === 'form';
+  return isPossible ? 'You can then restart the job.' : '';
+};
 
 /** The virtual machine of a job, or the first one of its group that is unavailable. */
 const subjectOf = (id: JobId, { jobs, groups, resources, vms }: Tables): Vm | undefined => {

@@ -39,7 +39,7 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
   const selection = useOneSelected(selected, onSelect);
   const jobOf = (wanted: string | null) => jobs.find(({ id }) => id === wanted);
   const job = jobOf(selected);
-  const actionsOf = useJobActions(job, { goTo, onCommand });
+  const actionsOf = useJobActions({ goTo, onCommand });
   const isTall = useMedia('(min-height: 900px)');
   const [count, setCount] = useState<number>();
   const showResult = ({ vm, host, target }: JobRow) => {

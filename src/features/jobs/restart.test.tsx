@@ -1,16 +1,25 @@
 /** Jobs that failed: each names what went wrong first, and can be restarted only where the datacenter would accept it. */
 import { cleanup } from '@testing-library/react';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { CommandArgs, CommandName } from '../../api/contract/commands.ts';
+import type { Order } from '../../client/order.tsx';
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { FactName } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { accepted } from '../../engine/testing/run.ts';
+import { answered } from '../../explain/testing/answered.ts';
 import { jobRows } from '../../store/job-rows.ts';
 import { openConsole } from '../faults/testing/console.tsx';
-import { restartOf, type Restart } from './restart.ts';
+import { jobActions } from './job-actions.ts';
 
 afterEach(cleanup);
+
+const LABELS = {
+  ready: 'Restart job',
+  impossible: 'Restart job',
+  form: 'Restart job…',
+  elsewhere: 'Restart with another target…',
+};
 
 type Command = { [N in CommandName]: [name: N, args: CommandArgs[N]] }[CommandName];
 type Row = {
@@ -24,7 +33,7 @@ type Row = {
   healed?: true;
   /** The facts that the error consists of: what ended the job, and what went wrong first. */
   error: [fact: FactName, cause: FactName | null];
-  restart: Restart['kind'];
+  restart: keyof typeof LABELS;
 };
 
 const killed = (host: 'host:1' | 'host:2'): Fault => ({ kind: 'nodePowerLoss', host });
@@ -154,7 +163,10 @@ const failed = ({ os = '2008', command: [name, args], fault, afterMs, healed }: 
   if (healed) accepted(engine, 'healFault', { fault: id! });
   runUntil(20 * MINUTE);
   const row = jobRows(store).find((one) => one.id === job)!;
-  return { engine, row, again: restartOf(row, store.getState().tables) };
+  const order: Order = async (command, given) => Boolean(accepted(engine, command, given as never));
+  const doors = { goTo: vi.fn<() => void>(), onCommand: vi.fn<(name: string, on: string | null) => void>() };
+  const actions = jobActions(row, { tables: store.getState().tables, order, doors, readOnly: undefined });
+  return { engine, row, doors, again: answered(engine, actions).find((one) => one.id === 'restart')! };
 };
 
 describe('a job that failed', () => {
@@ -164,28 +176,29 @@ describe('a job that failed', () => {
       'failed',
       ...given.error,
     ]);
-    // Only a job that can be restarted at once needs no reason.
-    const reason = expect.stringMatching(/^[A-Z].*[^ ]\.$/);
-    const form = { command: given.command[0], on: 'vm:1' };
-    const expected = {
-      ready: {},
-      forecast: {},
-      form: { ...form, on: row.id },
-      elsewhere: { ...form, why: reason },
-      impossible: { why: reason },
-    };
-    expect(again).toMatchObject({ kind: given.restart, ...expected[given.restart] });
+    expect(again.label.replace('…', '')).toBe(LABELS[given.restart].replace('…', ''));
+    expect(again.disabled ?? 'enabled').toMatch(
+      given.restart === 'impossible' ? /^[A-Z].*[^ ]\.$/ : /^enabled$/,
+    );
   });
+
+  it.each(ROWS.filter(({ restart }) => restart === 'form' || restart === 'elsewhere'))(
+    'given $given, when it is restarted, then the form of its command opens',
+    (given) => {
+      const { row, doors, again } = failed(given);
+      again.run!();
+      expect(doors.onCommand).toHaveBeenCalledWith(
+        given.command[0],
+        given.restart === 'form' ? row.id : 'vm:1',
+      );
+    },
+  );
 
   it.each(ROWS.filter(({ restart }) => restart === 'ready'))(
     'given $given, when it is restarted, then the datacenter accepts it',
-    async (given) => {
+    (given) => {
       const { engine, again } = failed(given);
-      if (again.kind !== 'ready') throw new Error('it cannot be restarted');
-      await again.start(async (command, args) => {
-        accepted(engine, command, args as never);
-        return true;
-      });
+      again.run!();
       expect(Object.keys(engine.world.jobs)).toHaveLength(2);
     },
   );

@@ -1,5 +1,6 @@
 /** The actions of the Library view. Each opens the dialog of its command. */
 import type { CommandName } from '../../client/order.tsx';
+import { offerText } from '../../domain/offers.ts';
 import type { LibraryItem } from '../../domain/records/library.ts';
 import type { Action } from '../../ui/action.ts';
 
@@ -35,7 +36,11 @@ export const itemActions = (item: LibraryItem | undefined, doors: Doors): Action
   const use = USES[item.kind];
   return [
     ...(use ? [{ ...entry(doors, item.id, ...use), icon: 'vm' as const }] : []),
-    { ...entry(doors, item.id, 'removeLibraryItem', 'Remove…'), icon: 'remove' },
+    {
+      ...entry(doors, item.id, 'removeLibraryItem', 'Remove…'),
+      icon: 'remove',
+      asks: offerText('removeLibraryItem', item.id),
+    },
   ];
 };
 

@@ -2,9 +2,10 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Order } from '../../client/order.tsx';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
+import { answered, verdictOf } from '../../explain/testing/answered.ts';
 import { openDatacenter } from '../../explain/testing/datacenter.ts';
 import { actionsOf, type Tools } from './actions.ts';
-import { carriedOf } from './carried.ts';
+import { carriedOf, narrowed } from './carried.ts';
 import { pictured } from './testing/pictured.ts';
 
 const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', nodes = 4) => {
@@ -22,9 +23,13 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', node
     readOnly,
     veiled: false,
   };
-  const actions = (id: string) => actionsOf(choicesOf(lab.state().tables, id), tools);
+  const actions = (id: string) => answered(lab.engine, actionsOf(choicesOf(lab.state().tables, id), tools));
+  const carried = (id: string) => {
+    const all = carriedOf(lab.state().tables, id);
+    return all && narrowed(all, verdictOf(lab.engine, all.asks!));
+  };
   const named = (id: string, label: string) => actions(id).find((action) => action.label === label)!;
-  return { ...lab, order, tools, actions, named };
+  return { ...lab, order, tools, actions, named, carried };
 };
 
 describe('what can be done with a host', () => {
@@ -39,8 +44,8 @@ describe('what can be done with a host', () => {
     lab.named(host, 'Restore power').run?.();
     expect(lab.tools.onHeal).toHaveBeenCalledWith(host);
     lab.after(7_000);
-    expect(lab.named(host, 'Pause node').disabled).toBe(
-      'NODE2 is Down. Only a node that is Up can be paused.',
+    expect(lab.named(host, 'Pause node').disabled).toMatch(
+      /^NODE2 is Down\. Only a node that is Up can be paused\./,
     );
   });
 
@@ -52,7 +57,7 @@ describe('what can be done with a host', () => {
     expect(['host:1', 'host:2', 'host:3'].map((host) => lab.named(host, 'Evacuate node…').disabled)).toEqual([
       undefined,
       undefined,
-      'NODE3 is Down.',
+      expect.stringMatching(/NODE3/),
     ]);
     lab.named('host:2', 'Evacuate node…').run?.();
     expect(lab.tools.onCommand).toHaveBeenCalledWith('evacuateNode', 'host:2');
@@ -67,7 +72,9 @@ describe('what can be done with a host', () => {
 
   it('given it was shut down, then it can be started', () => {
     const lab = opened();
-    expect(lab.named('host:2', 'Start host').disabled).toBe('NODE2 is already on.');
+    expect(lab.named('host:2', 'Start host').disabled).toBe(
+      'NODE2 is on. Only a host that is off can be started.',
+    );
     accepted(lab.engine, 'shutDownHost', { host: 'host:2' });
     lab.after(600_000);
     expect(lab.named('host:2', 'Start host').disabled).toBeUndefined();
@@ -84,8 +91,8 @@ describe('what can be done with a host', () => {
     expect(lab.tools.onResume).toHaveBeenCalledWith(host);
     const targets = lab.named(vmNamed(lab.engine, 'VM01'), 'Quick migrate to').items ?? [];
     expect(targets.map(({ disabled }) => disabled)).toEqual([
-      'VM01 is already on NODE1.',
-      'NODE2 is Paused.',
+      expect.stringMatching(/^VM01 .*NODE1/),
+      expect.stringMatching(/^NODE2 is paused/i),
       undefined,
       undefined,
     ]);
@@ -99,7 +106,7 @@ describe('what can be done with a virtual machine', () => {
     accepted(lab.engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host } });
     lab.after(1_000);
     expect(lab.named(vm, 'Quick migrate to').items![2].disabled).toMatch(/^NODE3 cannot reach LUN/);
-    expect(carriedOf(lab.state().tables, vm)?.targets).toEqual(['host:2', 'host:4']);
+    expect(lab.carried(vm)?.targets).toEqual(['host:2', 'host:4']);
   });
 
   it('given it runs, then it can go to every other node and not be started', () => {
@@ -118,10 +125,10 @@ describe('what can be done with a virtual machine', () => {
     const lab = opened();
     const vm = vmNamed(lab.engine, 'VM01');
     expect(lab.named(vm, 'Live migrate to').disabled).toMatch(/^CLUSTER1 /);
-    expect(carriedOf(lab.state().tables, vm)?.order).toBe('quickMigrate');
+    expect(lab.carried(vm)?.order).toBe('quickMigrate');
     const r2 = opened(undefined, '2008R2');
     expect(r2.named(vm, 'Live migrate to').items).toHaveLength(4);
-    expect(carriedOf(r2.state().tables, vm)?.order).toBe('liveMigrate');
+    expect(r2.carried(vm)?.order).toBe('liveMigrate');
   });
 
   it('given a cluster without quorum, then nothing that it would refuse is offered, and the reason is told', () => {
@@ -129,18 +136,18 @@ describe('what can be done with a virtual machine', () => {
     for (const name of ['NODE1', 'NODE2', 'NODE3']) kill(lab.engine, name);
     lab.after(60_000);
     const vm = vmNamed(lab.engine, 'VM01');
-    expect(lab.named(vm, 'Start').disabled).toMatch(/^CLUSTER1 is not running/);
-    expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/^CLUSTER1 is not running/);
+    expect(lab.named(vm, 'Start').disabled).toMatch(/^CLUSTER1 has no quorum/);
+    expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/^CLUSTER1 has no quorum/);
   });
 
   it('given a migration under way, then it can be carried nowhere', () => {
     const lab = opened();
     const vm = vmNamed(lab.engine, 'VM01');
-    expect(carriedOf(lab.state().tables, vm)?.targets).toHaveLength(3);
+    expect(lab.carried(vm)?.targets).toHaveLength(3);
     lab.migrate('VM01', 'NODE2');
     lab.after(2_000);
     expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/That operation must finish first/);
-    expect(carriedOf(lab.state().tables, vm)).toBeNull();
+    expect(lab.carried(vm)).toBeNull();
   });
 });
 
@@ -177,12 +184,13 @@ it('given a window that only watches, then nothing can be ordered and the reason
 
 it('given two sites, then the one whose array is replicated offers its failover, also in a drill', () => {
   const { tools } = opened();
-  const { tables } = openDatacenter('two-sites').state();
+  const { engine, state } = openDatacenter('two-sites');
+  const { tables } = state();
   const [a, b] = ['site:1', 'site:2'].map(
-    (id) => actionsOf(choicesOf(tables, id), { ...tools, veiled: true })[0],
+    (id) => answered(engine, actionsOf(choicesOf(tables, id), { ...tools, veiled: true }))[0],
   );
   expect([a.label, a.disabled]).toEqual(['Fail over site…', undefined]);
   a.run?.();
   expect(tools.onCommand).toHaveBeenCalledWith('failOverSite', 'site:1');
-  expect(b.disabled).toBe('No array in Site B is replicated to another site.');
+  expect(b.disabled).toMatch(/^No array in Site B is replicated to another site\./);
 });

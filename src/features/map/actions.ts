@@ -2,6 +2,7 @@
 import type { Order } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { faultOfferText, offerText } from '../../domain/offers.ts';
 import { migrateAction, whyNoFaults, type CardTools } from '../../explain/picture/card-actions.ts';
 import type { Way } from '../../explain/picture/card.ts';
 import type { Choices } from '../../explain/picture/choices.ts';
@@ -31,21 +32,7 @@ const injectAction = (id: string, { onInject, readOnly }: Tools): Action => ({
   run: () => onInject(id),
 });
 
-/** Why a node cannot be paused now. */
-const whyNotPaused = (name: string, node: HostChoices['node']): string | undefined => {
-  if (node === 'Up') return undefined;
-  if (node === null) return `${name} is not a cluster node.`;
-  return node === 'Paused'
-    ? `${name} is already paused.`
-    : `${name} is ${node}. Only a node that is Up can be paused.`;
-};
-
-const whyNotEvacuated = (name: string, node: HostChoices['node']): string | undefined => {
-  if (node === 'Up' || node === 'Paused') return undefined;
-  return node === null ? `${name} is not a cluster node.` : `${name} is ${node}.`;
-};
-
-const hostActions = ({ id, name, power, node, broken, drainLabel }: HostChoices, tools: Tools): Action[] => {
+const hostActions = ({ id, broken, drainLabel }: HostChoices, tools: Tools): Action[] => {
   const { order, goTo, onKill, onHeal, onResume, onCommand, readOnly } = tools;
   return [
     broken
@@ -61,16 +48,16 @@ const hostActions = ({ id, name, power, node, broken, drainLabel }: HostChoices,
           label: 'Kill node…',
           icon: 'bolt',
           danger: true,
-          disabled: readOnly ?? (power === 'off' ? `${name} is off.` : undefined),
+          disabled: readOnly,
+          asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
           run: () => onKill(id),
         },
     {
       id: 'start',
       label: 'Start host',
       icon: 'power',
-      disabled:
-        readOnly ??
-        (broken ? `${name} has no power.` : power === 'off' ? undefined : `${name} is already on.`),
+      disabled: readOnly,
+      asks: offerText('startHost', id),
       run: () => void order('startHost', { host: id }),
     },
     // Pause and Resume are separate entries. A single one could change its meaning just before the click.
@@ -78,21 +65,24 @@ const hostActions = ({ id, name, power, node, broken, drainLabel }: HostChoices,
       id: 'pause',
       label: 'Pause node',
       icon: 'pause',
-      disabled: readOnly ?? whyNotPaused(name, node),
+      disabled: readOnly,
+      asks: offerText('pauseNode', id),
       run: () => void order('pauseNode', { host: id }),
     },
     {
       id: 'resume',
       label: 'Resume node',
       icon: 'play',
-      disabled: readOnly ?? (node === 'Paused' ? undefined : `${name} is not paused.`),
+      disabled: readOnly,
+      asks: offerText('resumeNode', id),
       run: () => onResume(id),
     },
     {
       id: 'evacuate',
       label: drainLabel,
       icon: 'migrate',
-      disabled: readOnly ?? whyNotEvacuated(name, node),
+      disabled: readOnly,
+      asks: offerText('evacuateNode', id),
       run: () => onCommand('evacuateNode', id),
     },
     injectAction(id, tools),
@@ -112,11 +102,12 @@ const RARE = ['resetVm', 'discardSavedState'] as const;
 
 const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
   const { order, goTo, readOnly } = tools;
-  const { id, obstacles } = choices;
+  const { id } = choices;
   const actionFor = (name: Exclude<VmOrder, Way>): Action => ({
     ...VM_ORDERS[name],
     id: name,
-    disabled: readOnly ?? obstacles[name],
+    disabled: readOnly,
+    asks: offerText(name, id),
     run: () => void order(name, { vm: id }),
   });
   return [
@@ -148,20 +139,31 @@ const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
     };
     if (fault === null) return [repair];
     const run = () => tools.inject(fault);
-    return [{ id: `inject ${i}`, label: inject, icon: 'bolt', danger: true, disabled: locked, run }, repair];
+    return [
+      {
+        id: `inject ${i}`,
+        label: inject,
+        icon: 'bolt',
+        danger: true,
+        disabled: locked,
+        asks: faultOfferText(fault),
+        run,
+      },
+      repair,
+    ];
   });
 };
 
-const siteActions = ({ id, name, isReplicated }: PartChoices, { onCommand, readOnly }: Tools): Action[] =>
-  isReplicated === undefined
+const siteActions = ({ id, isSite }: PartChoices, { onCommand, readOnly }: Tools): Action[] =>
+  !isSite
     ? []
     : [
         {
           id: 'failOver',
           label: 'Fail over site…',
           icon: 'migrate',
-          disabled:
-            readOnly ?? (isReplicated ? undefined : `No array in ${name} is replicated to another site.`),
+          disabled: readOnly,
+          asks: offerText('failOverSite', id),
           run: () => onCommand('failOverSite', id),
         },
       ];

@@ -1,6 +1,7 @@
 /** A VM's tile dragged onto a host. The same is done by keyboard with the context menu. */
 import { useEffect, useEffectEvent, useRef, useState, type MouseEvent, type PointerEvent } from 'react';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { useVerdict } from '../../ui/checked.ts';
 import { scrollAtEdge } from '../../ui/edge-scroll.ts';
 import { boxOf, contains, distance, type Point } from './geometry.ts';
 import { thingOf } from './thing.tsx';
@@ -15,6 +16,8 @@ export type Carried = {
   name: string;
   order: 'liveMigrate' | 'quickMigrate';
   targets: readonly HostId[];
+  /** Asks which of the targets would be accepted. */
+  asks?: string;
 };
 export type Drag = Carried & { over: HostId | null; start: Point; byFinger: boolean };
 
@@ -76,10 +79,20 @@ const usePress = () => {
   return pressed;
 };
 
+/** Until the engine has answered, every target takes it. If none does, nothing is carried. */
+const withTargets = (lifted: Drag | null, accepted: readonly string[] | undefined): Drag | null => {
+  if (lifted === null || accepted === undefined) return lifted;
+  const targets = lifted.targets.filter((host) => accepted.includes(host));
+  const over = targets.find((host) => host === lifted.over) ?? null;
+  return targets.length === 0 ? null : { ...lifted, targets, over };
+};
+
 export const useDrag = ({ carriedOf, onDrop }: DragInput) => {
   const pressedRef = usePress();
   const endsWithClick = useRef(false);
-  const [drag, setDrag] = useState<Drag | null>(null);
+  const [lifted, setDrag] = useState<Drag | null>(null);
+  const accepted = useVerdict(lifted?.asks)?.targets;
+  const drag = withTargets(lifted, accepted);
   const end = () => {
     pressedRef.current = null;
     setDrag(null);
@@ -98,13 +111,13 @@ export const useDrag = ({ carriedOf, onDrop }: DragInput) => {
   const targetOf = (press: Press | null) => drag && press && hostAt(press.stage, drag.targets, press.at);
   const aim = (press: Press) => {
     const over = targetOf(press);
-    if (drag && over !== drag.over) setDrag({ ...drag, over });
+    if (drag && over !== drag.over) setDrag({ ...lifted!, over });
   };
   const scroll = () => {
     const press = pressedRef.current;
     if (press && scrollAtEdge(press.stage, press.start.y, press.at.y)) aim(press);
   };
-  useWhileDragging(drag !== null, scroll, end);
+  useWhileDragging(lifted !== null, scroll, end);
 
   const onPointerDown = (event: PointerEvent) => {
     const byFinger = event.pointerType === 'touch' || event.pointerType === 'pen';

@@ -4,6 +4,7 @@
  * from simulated time.
  */
 import { useMemo, useState } from 'react';
+import { useClient } from '../../client/client.tsx';
 import { useOrder } from '../../client/order.tsx';
 import { useInject } from '../../explain/first-failover.ts';
 import type { OpenCard } from '../../explain/picture/card-view.tsx';
@@ -14,6 +15,7 @@ import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/action.ts';
+import { useVerdict } from '../../ui/checked.ts';
 import { laterValue } from '../../ui/later.tsx';
 import { useContextMenu } from '../../ui/menu.tsx';
 import { Part } from '../../ui/part.tsx';
@@ -43,20 +45,24 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   const store = useStore();
   const choosing = useChoosing();
   const order = useOrder();
+  const client = useClient();
   const readOnly = useReadOnly();
   const menu = useContextMenu('Actions');
   const veiled = useDatacenter((state) => state.veiled);
   const tools: Tools = { ...doors, order, inject: useInject(order), readOnly, veiled };
-  const { choices, offer } = useDerived(
+  const { choices, movable } = useDerived(
     useMemo(
       () =>
         stableValue(({ tables }) => ({
           choices: choosing?.choicesOf(tables, selected) ?? ({ kind: 'none' } as const),
-          offer: choosing && selected !== null ? choosing.carriedOf(tables, selected) : null,
+          movable: choosing && selected !== null ? choosing.carriedOf(tables, selected) : null,
         })),
       [choosing, selected],
     ),
   );
+  // "Move here" appears with the answer, because its room may be clicked for other reasons.
+  const verdict = useVerdict(movable?.asks);
+  const offer = movable && verdict ? choosing!.narrowed(movable, verdict) : null;
   // A card keeps the entries with which it opened. Otherwise one could change its meaning just before the click.
   const [card, setCard] = useState<(OpenCard & { entries: Entries }) | null>(null);
   const [early, setEarly] = useState<{ id: string; at: Point | null } | null>(null);
@@ -127,9 +133,9 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
             details: <SelectedDetails selected={choices.id} onOpen={choices.kind === 'part' ? null : open} />,
           },
     /** Selects a virtual machine that can move, or else one whose card says why not. */
-    offerMove: () => {
+    offerMove: async () => {
       const all = [...store.getState().tables.vms.keys()];
-      const id = (offer && selected) ?? all.find((vm) => carriedOf(vm)) ?? all[0];
+      const id = (offer && selected) ?? (await choosing?.firstMovable(client, all)) ?? all[0];
       onSelect(id);
       openCard(id, null);
     },

@@ -2,6 +2,7 @@
 import { useOrder, type CommandName } from '../../client/order.tsx';
 import type { Fault } from '../../domain/faults.ts';
 import { sameFault } from '../../domain/faults.ts';
+import { faultOfferText, offerText, type OfferedAction } from '../../domain/offers.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { ActionListProps } from '../../ui/action-list.tsx';
@@ -24,6 +25,10 @@ export const useSiteSections = (
     disabled,
     run: () => onCommand(name, on),
   });
+  const asking = (name: OfferedAction, on: string, label: string, icon: Action['icon']): Action => ({
+    ...form(name, on, label, icon),
+    asks: offerText(name, on),
+  });
   if (sites.length === 0)
     return [{ title: 'Sites', actions: [form('addSite', clusters.at(0)?.id ?? null, 'Add site…', 'add')] }];
   const toggle = (id: string, fault: Fault, [inject, heal]: [string, string]): Action => {
@@ -36,6 +41,7 @@ export const useSiteSections = (
           icon: 'bolt',
           danger: true,
           disabled,
+          asks: faultOfferText(fault),
           run: () => void order('injectFault', { fault }),
         };
   };
@@ -46,12 +52,12 @@ export const useSiteSections = (
       actions: [
         form('failOverSite', id, 'Fail over site…', 'migrate'),
         ...sources.flatMap(({ array, isSuspended }) =>
-          isSuspended ? form('resyncReplication', array, 'Resynchronize…', 'array') : [],
+          isSuspended ? asking('resyncReplication', array, 'Resynchronize…', 'array') : [],
         ),
         ...sources.map(({ array }) =>
           form('configureReplication', array, 'Replication settings…', 'settings'),
         ),
-        form('updateSiteAddresses', id, 'Update addresses and DNS…', 'network'),
+        asking('updateSiteAddresses', id, 'Update addresses and DNS…', 'network'),
       ],
     }));
   return [

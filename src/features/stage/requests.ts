@@ -1,12 +1,14 @@
 /** What an audience asks to see broken, as entries of the menu. Each chooses its object, so that a clicker is enough. */
 import { useOrder } from '../../client/order.tsx';
 import type { Fault } from '../../domain/faults.ts';
+import { faultOfferText } from '../../domain/offers.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import { partsOf } from '../../explain/picture/parts.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
+import { useVerdicts } from '../../ui/checked.ts';
 import type { Entry } from './menu.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
 import type { Show } from './use-show.ts';
@@ -80,7 +82,10 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
   const order = useOrder();
   const readOnly = useReadOnly();
   const state = useDatacenter((all) => (cover === 'menu' && talk === null ? all : null));
-  if (!state || whyNoFaults({ readOnly, veiled: state.veiled }) !== undefined) return [];
+  const isOffered = state !== null && whyNoFaults({ readOnly, veiled: state.veiled }) === undefined;
+  const requests = isOffered ? requestsOf(state, selected) : [];
+  const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));
+  if (!isOffered) return [];
   const entry = (label: string, about: string, work: (() => void) | false): Entry => ({
     id: label,
     label,
@@ -95,9 +100,10 @@ export const useRequests = ({ talk, cover, selected, attempt, setRefusal }: Show
   const inject = (fault: Fault) => void order('injectFault', { fault });
   const isBroken = state.tables.faults.size > 0;
   return [
-    ...requestsOf(state, selected).map(({ label, about, faults }) =>
-      entry(label, about, faults.length > 0 && (() => faults.forEach(inject))),
-    ),
+    ...requests.map(({ label, about, faults }) => {
+      const refused = faults.map((fault) => verdicts.get(faultOfferText(fault))?.reason).find(Boolean);
+      return entry(label, refused ?? about, !refused && faults.length > 0 && (() => faults.forEach(inject)));
+    }),
     entry(
       'Repair everything',
       isBroken ? 'Repairs all that is broken.' : 'Nothing is broken.',

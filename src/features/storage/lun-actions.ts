@@ -1,7 +1,8 @@
 import type { CommandName } from '../../client/order.tsx';
 import type { ArrayId } from '../../domain/ids.ts';
+import { offerText } from '../../domain/offers.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
-import { UNUSED, type LunRow } from '../../store/lun-rows.ts';
+import type { LunRow } from '../../store/lun-rows.ts';
 import type { Action } from '../../ui/action.ts';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { POOL_ACTION_LABELS, type PoolAction } from '../../domain/pools/actions.ts';
@@ -20,11 +21,6 @@ type Doors = Pick<ViewProps, 'goTo' | 'within'> & {
   readOnly: string | undefined;
 };
 
-const noLetter = ({ kind, name }: LunRow): string | undefined =>
-  kind === 'csv'
-    ? `${name} is a Cluster Shared Volume, which has a folder instead of a drive letter.`
-    : undefined;
-
 /** A shared volume may hold hundreds, so several are listed in the details instead of the menu. */
 const showVms = ({ id, vms, vmNames }: LunRow, { goTo, onVms }: Doors): Action[] => {
   if (vms.length === 0) return [];
@@ -34,14 +30,16 @@ const showVms = ({ id, vms, vmNames }: LunRow, { goTo, onVms }: Doors): Action[]
 };
 
 const changes = (lun: LunRow, { onDialog, readOnly }: Doors): Action[] => {
-  const inUse = lun.use === UNUSED ? undefined : `${lun.name} is in use: ${lun.vmNames || lun.use}.`;
-  const opens = (kind: 'extend' | 'present' | 'delete') => ({ id: kind, run: () => onDialog({ kind, lun }) });
+  const opens = (kind: 'extend' | 'present' | 'delete') => ({
+    id: kind,
+    disabled: readOnly,
+    asks: offerText(`${kind}Lun`, lun.id),
+    run: () => onDialog({ kind, lun }),
+  });
   return [
-    { ...opens('extend'), label: 'Extend…', icon: 'lun', disabled: readOnly },
-    ...(lun.resiliency
-      ? []
-      : [{ ...opens('present'), label: 'Present…', icon: 'host', disabled: readOnly ?? inUse } as const]),
-    { ...opens('delete'), label: 'Delete…', icon: 'remove', danger: true, disabled: readOnly ?? inUse },
+    { ...opens('extend'), label: 'Extend…', icon: 'lun' },
+    ...(lun.resiliency ? [] : [{ ...opens('present'), label: 'Present…', icon: 'host' } as const]),
+    { ...opens('delete'), label: 'Delete…', icon: 'remove', danger: true },
   ];
 };
 
@@ -53,6 +51,7 @@ const maintenance = ({ id, kind, isInMaintenance }: LunRow, { onCommand, readOnl
           label: `Turn ${isInMaintenance ? 'off' : 'on'} maintenance…`,
           icon: 'settings',
           disabled: readOnly,
+          asks: offerText(isInMaintenance ? 'stopVolumeMaintenance' : 'startVolumeMaintenance', id),
           run: () => onCommand(isInMaintenance ? 'stopVolumeMaintenance' : 'startVolumeMaintenance', id),
         },
       ]
@@ -69,7 +68,8 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
       id: 'letter',
       label: 'Change drive letter…',
       icon: 'settings',
-      disabled: readOnly ?? noLetter(lun),
+      disabled: readOnly,
+      asks: offerText('changeDriveLetter', lun.id),
       run: () => onCommand('changeDriveLetter', lun.id),
     },
     ...maintenance(lun, doors),
@@ -89,7 +89,6 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
 
 const replicationActions = (
   id: ArrayId,
-  isSuspended: boolean,
   { onCommand, readOnly }: Pick<Doors, 'onCommand' | 'readOnly'>,
 ): Action[] => [
   {
@@ -103,7 +102,8 @@ const replicationActions = (
     id: 'resync',
     label: 'Resynchronize…',
     icon: 'array',
-    disabled: readOnly ?? (isSuspended ? undefined : 'The replication is not suspended.'),
+    disabled: readOnly,
+    asks: offerText('resyncReplication', id),
     run: () => onCommand('resyncReplication', id),
   },
 ];
@@ -151,9 +151,10 @@ export const arrayActions = (
     label: 'Rebalance LUNs…',
     icon: 'array',
     disabled: readOnly,
+    asks: offerText('rebalanceLuns', id),
     run: () => onCommand('rebalanceLuns', id),
   },
-  ...(replication ? replicationActions(id, replication.suspended, { onCommand, readOnly }) : []),
+  ...(replication ? replicationActions(id, { onCommand, readOnly }) : []),
   {
     id: 'inject-array',
     label: 'Inject an array fault…',

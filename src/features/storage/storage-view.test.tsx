@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { cleanup, fireEvent, screen, within, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LunId } from '../../domain/ids.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
@@ -193,18 +193,19 @@ describe('the details of an array', () => {
 });
 
 describe('actions', () => {
-  it('given a LUN, then they lead to its owner and VMs, and the context menu has the same', () => {
+  it('given a LUN, then they lead to its owner and VMs, and the context menu has the same', async () => {
     const { look, lun, goTo, onInject, engine } = opened();
     look({ selected: lun('LUN02') });
+    await waitFor(() => expect(pane().getByRole('button', { name: 'Delete…' }).title).not.toBe(''));
     const listed = within(screen.getByRole('region', { name: 'LUN02' }))
       .getAllByRole('button')
       .slice(1)
       .map((button) => button.textContent);
     expect(listed).toEqual([
       'Extend…',
-      'Present…LUN02 is in use: VM02.',
-      'Delete…LUN02 is in use: VM02.',
-      'Change drive letter…',
+      expect.stringMatching(/^Present….*LUN02.*VM02/),
+      expect.stringMatching(/^Delete….*LUN02.*VM02/),
+      expect.stringMatching(/^Change drive letter….*VM02/),
       'Inject a fault…',
       'Show NODE2',
       'Show VM02',

@@ -5,7 +5,7 @@ import { useVmProperties } from '../../client/lifecycle.ts';
 import { ViewScript } from '../../client/view-script.tsx';
 import type { VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { useDatacenter, useEntity } from '../../store/hooks.tsx';
+import { useEntity } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import type { Action } from '../../ui/action.ts';
 import { Button } from '../../ui/button.tsx';
@@ -136,8 +136,7 @@ type PagesProps = Omit<PropertiesDoors, 'onClose'> & {
 };
 
 function Pages({ page, tab, onTab, goTo, onCommand, blocked }: PagesProps) {
-  const tables = useDatacenter((state) => state.tables);
-  const { cluster, disks } = vmForms(page.vm, tables, onCommand, blocked);
+  const { cluster, disks } = vmForms(page.vm, onCommand, blocked);
   const menu = (label: string, actions: Action[]) => (
     <MenuButton label={label} icon="settings" actions={actions} />
   );

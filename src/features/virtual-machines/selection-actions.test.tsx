@@ -1,11 +1,13 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
+import { answered } from '../../explain/testing/answered.ts';
+import { LIVE } from '../../protocol/frames.ts';
 import { VM_ORDER_NAMES, VM_ORDERS } from '../../store/vm-orders.ts';
 import { runAction } from '../../ui/action.ts';
 import { allEntries, menuFaults } from '../../ui/testing/menus.ts';
 import { openConsole } from '../faults/testing/console.tsx';
-import { offersFor, selectionActions } from './selection-actions.ts';
+import { selectionActions } from './selection-actions.ts';
 import { vmForms } from './vm-forms.ts';
 
 const opened = () => {
@@ -20,15 +22,16 @@ const opened = () => {
   const door = vi.fn<(...given: unknown[]) => never>();
   const elsewhere = { goTo: door, onTab: door, onDialog: door, onInject: door, onCommand: door };
   const actionsOf = (ids: string[], isMenu = true) =>
-    selectionActions(offersFor(ids, tables()), new Set(ids), {
+    selectionActions(new Set(ids), {
       tables,
       order: door,
+      client: { transporter: console.transporter, view: LIVE },
       elsewhere,
       readOnly: undefined,
       isMenu,
     });
   const entryOf = (id: string, name: string) =>
-    allEntries(actionsOf([id])).find(({ label }) => label === name);
+    allEntries(answered(console.engine, actionsOf([id]))).find(({ label }) => label === name);
   return { ...console, tables, door, actionsOf, entryOf };
 };
 
@@ -64,12 +67,13 @@ describe('the actions of virtual machines', () => {
     );
   });
 
-  it('given a node in the Migrate menu, then it opens the dialog; the present node and a paused one are not listed', () => {
+  it('given a node in the Migrate menu, then it opens the dialog; the present node is not listed, and a paused one is disabled', () => {
     const { engine, show, entryOf, door } = opened();
     accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE2') });
     show();
-    const [first] = entryOf('vm:1', 'Migrate')!.items!;
-    first.run!();
+    const [paused, next] = entryOf('vm:1', 'Migrate')!.items!;
+    expect([paused.label, paused.disabled]).toEqual(['NODE2', expect.stringMatching(/^NODE2 is paused/i)]);
+    runAction(next);
     expect(door).toHaveBeenCalledExactlyOnceWith({
       vms: ['vm:1'],
       way: null,
@@ -89,7 +93,7 @@ describe('the actions of virtual machines', () => {
     expect(entryOf('vm:1', 'Fail over application…')).toBeUndefined();
     expect(entryOf('vm:1', 'Create guest cluster…')).toMatchObject({ disabled: undefined });
     const vm = { ...tables().vms.get('vm:1' as VmId)!, guestCluster: 'guestCluster:1' as GuestClusterId };
-    runAction(vmForms(vm, tables(), door, undefined).guestCluster);
+    runAction(vmForms(vm, door, undefined).guestCluster);
     expect(door).toHaveBeenCalledExactlyOnceWith('failOverApplication', 'vm:1');
   });
 });

@@ -1,22 +1,20 @@
 /** The actions of selected virtual machines, and what each of them does. They are loaded after the grid. */
+import type { Client } from '../../client/client.tsx';
 import type { Order } from '../../client/order.tsx';
+import { askVerdicts } from '../../client/verdicts.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { MOST_DELETED } from '../../domain/machines/vm-settings.ts';
+import { idsIn, idsText, offerText } from '../../domain/offers.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { freeMemory } from '../../store/host-memory.ts';
-import { shownState } from '../../store/node-state.ts';
 import type { VmOrder } from '../../store/vm-orders.ts';
 import type { Action } from '../../ui/action.ts';
 import type { IconName } from '../../ui/icons.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
-import { ableTo, offersFor, type Offer } from './offers.ts';
 import { ratedEntries } from './rated-targets.tsx';
 import { entryOf } from './vm-actions.ts';
 import { vmForms, type OpenForm } from './vm-forms.ts';
-
-export { offersFor };
 
 /** Orders that cost a machine its memory, or what was saved of it: several are asked about first. */
 const LOSES_MEMORY = ['turnOffVm', 'resetVm', 'discardSavedState'] as const;
@@ -40,52 +38,65 @@ type Context = {
   /** The tables at this moment: an action may run long after its entry was made. */
   tables: () => Tables;
   order: Order;
+  client: Pick<Client, 'transporter' | 'view'>;
   elsewhere: Elsewhere;
   readOnly: string | undefined;
-  /** In a context menu, Migrate lists the nodes. */
   /** The first selected machine, so that entries are made again when it changes. */
   selected?: Vm | undefined;
+  /** In a context menu, Migrate lists the nodes. */
   isMenu: boolean;
 };
 
-const carryOut = (name: VmOrder, ids: Iterable<string>, { tables, order, elsewhere }: Context): void => {
-  const { onDialog } = elsewhere;
-  if (name === 'liveMigrate' || name === 'quickMigrate')
-    return onDialog({ vms: [...ids] as VmId[], way: name === 'liveMigrate' ? 'live' : null });
-  const able = ableTo(name, ids, tables());
-  const loss = LOSES_MEMORY.find((one) => one === name);
-  if (loss && able.length > 1) return onDialog({ order: loss, vms: able });
-  // What became impossible since the entry was drawn is ordered all the same: the refusal says why.
-  for (const vm of able.length > 0 ? able : ([...ids] as VmId[])) void order(name, { vm });
+/** By number, so that the text is short however the list is sorted. */
+const textOf = (ids: Iterable<string>): string =>
+  idsText(
+    Array.from(
+      Int32Array.from(ids, (id) => Number(id.slice('vm:'.length))).sort(),
+      (number) => `vm:${number}`,
+    ),
+  );
+
+/** Asks again, because the entry may be chosen before its answer is there. */
+const ableTo = async (name: VmOrder, ids: readonly VmId[], { client }: Context): Promise<VmId[]> => {
+  const offer = offerText(name, textOf(ids));
+  const verdicts = await askVerdicts(client, [offer]).catch(() => undefined);
+  const accepted = new Set(idsIn(verdicts?.get(offer)?.accepted));
+  // If none is possible, one is started all the same: its refusal says why.
+  return accepted.size === 0 ? ids.slice(0, 1) : ids.filter((id) => accepted.has(id));
 };
 
-/** The nodes, by free memory until they are rated. Each opens the dialog, which shows the downtime before anything moves. */
+const carryOut = async (name: VmOrder, vms: VmId[], context: Context): Promise<void> => {
+  const { onDialog } = context.elsewhere;
+  if (name === 'liveMigrate' || name === 'quickMigrate')
+    return onDialog({ vms, way: name === 'liveMigrate' ? 'live' : null });
+  const able = vms.length === 1 ? vms : await ableTo(name, vms, context);
+  const loss = LOSES_MEMORY.find((one) => one === name);
+  if (loss && able.length > 1) return onDialog({ order: loss, vms: able });
+  for (const vm of able) void context.order(name, { vm });
+};
+
+/** The other nodes. Each opens the dialog, which shows the downtime before anything moves. */
 const targetsOf = (vm: Vm, vms: VmId[], tables: Tables, { onDialog }: Elsewhere): Action[] => {
   const cluster = vm.group && tables.groups.get(vm.group)?.cluster;
-  return [...tables.nodes.values()]
-    .filter((node) => node.cluster === cluster && shownState(node, tables) === 'Up')
-    .map(({ host }) => tables.hosts.get(host)!)
-    .filter(
-      (host) => host.power.kind === 'on' && !host.maintenance && vms.some((id) => !host.vms.includes(id)),
-    )
-    .map((host) => ({ host, freeMB: Math.max(0, freeMemory(host, tables)) }))
-    .toSorted((a, b) => b.freeMB - a.freeMB)
-    .map(({ host: { id, name } }) => ({
+  const ids = textOf(vms);
+  return [...tables.hosts.values()]
+    .filter((host) => cluster && host.cluster === cluster && vms.some((id) => !host.vms.includes(id)))
+    .map(({ id, name }) => ({
       id,
       label: name,
       icon: 'host',
+      asks: offerText('quickMigrate', ids, id),
       run: () => onDialog({ vms, way: null, to: id }),
     }));
 };
 
-const migrateMenu = (quick: Action, live: Action, vms: VmId[], targets: Action[]): Action => ({
-  ...quick,
-  label: quick.label.replace('…', ''),
+const migrateMenu = (menu: Action, [quick, live]: Action[], vms: VmId[], targets: Action[]): Action => ({
+  ...menu,
   ...ratedEntries({
     vms,
     targets,
     others: [
-      { ...quick, label: 'Compare nodes…', icon: 'columns' },
+      { ...quick, label: 'Compare nodes…', icon: 'columns', answered: undefined },
       { ...live, separatorBefore: true },
     ],
   }),
@@ -98,6 +109,7 @@ const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
     label,
     icon,
     disabled: readOnly,
+    asks: offerText(id, vm.id),
     run: () => void order(id, { vm: vm.id }),
   });
   return [
@@ -107,32 +119,30 @@ const repairsOf = (vm: Vm, { order, readOnly }: Context): Action[] => {
 };
 
 /** Twelve entries, which keep their places in every state. */
-export const selectionActions = (
-  offers: readonly Offer[],
-  ids: ReadonlySet<string>,
-  context: Context,
-): Action[] => {
+export const selectionActions = (ids: ReadonlySet<string>, context: Context): Action[] => {
   const { readOnly, elsewhere, isMenu } = context;
   const { goTo, onTab, onInject, onCommand, onDialog } = elsewhere;
   const tables = context.tables();
   const [first] = ids;
   const vm = context.selected?.id === first ? context.selected : tables.vms.get(first as VmId);
   if (!vm) return [];
-  const entry = (name: VmOrder): Action => {
-    const action = entryOf(offers.find(({ order }) => order === name)!);
-    return { ...action, disabled: readOnly ?? action.disabled, run: () => carryOut(name, ids, context) };
+  const vms = [...ids] as VmId[];
+  const selection = { ids: textOf(ids), of: ids.size };
+  const entry = (name: VmOrder, label?: string): Action => {
+    const action = entryOf(name, selection, label);
+    return { ...action, disabled: readOnly ?? action.disabled, run: () => void carryOut(name, vms, context) };
   };
   const several = ids.size > 1 ? 'Select only one virtual machine.' : undefined;
   const { checkpoints, memory, cluster, disks, guestCluster, copies, backup } = vmForms(
     vm,
-    tables,
     onCommand,
     readOnly ?? several,
   );
   const [pause, resume, quick, live] = (['pauseVm', 'resumeVm', 'quickMigrate', 'liveMigrate'] as const).map(
-    entry,
+    (name) => entry(name),
   );
-  const [usual, opposite] = pause.disabled && !resume.disabled ? [resume, pause] : [pause, resume];
+  // Not by the answer, which would change the entry under the pointer.
+  const [usual, opposite] = vm.phase.kind === 'paused' ? [resume, pause] : [pause, resume];
   const withFiles = (scope: 'lun' | 'host'): Action => ({
     id: `move-to-${scope}`,
     label: scope === 'lun' ? 'Move to another LUN…' : 'Move to a single host or another cluster…',
@@ -141,13 +151,19 @@ export const selectionActions = (
     run: () => onDialog({ vms: [vm.id], way: null, scope }),
   });
   const inCluster = isMenu
-    ? migrateMenu(quick, live, [...ids] as VmId[], targetsOf(vm, [...ids] as VmId[], tables, elsewhere))
+    ? migrateMenu(entry('quickMigrate', 'Migrate'), [quick, live], vms, targetsOf(vm, vms, tables, elsewhere))
     : quick;
   // Outside a cluster, a virtual machine can migrate only with its files.
   const onHyperV =
     vm.group === null && !several ? { ...withFiles('host'), id: quick.id, label: quick.label } : inCluster;
-  const isOfEsx = [...ids].every((id) => tables.vms.get(id as VmId)?.esx);
-  const vmotion: Action = { ...live, id: quick.id, label: 'Migrate with VMotion…', word: 'vmotion' };
+  const isOfEsx = vms.every((id) => tables.vms.get(id)?.esx);
+  const vmotion: Action = {
+    ...live,
+    id: quick.id,
+    label: 'Migrate with VMotion…',
+    word: 'vmotion',
+    answered: undefined,
+  };
   const migrate = isOfEsx ? vmotion : onHyperV;
   const convert: Action = {
     id: 'convertVm',
@@ -173,7 +189,7 @@ export const selectionActions = (
     disabled:
       readOnly ??
       (ids.size > MOST_DELETED ? `You can delete at most ${MOST_DELETED} at the same time.` : undefined),
-    run: () => onDialog({ vms: [...ids] as VmId[], deletes: true }),
+    run: () => onDialog({ vms, deletes: true }),
   };
   const more = [
     opposite,
@@ -184,7 +200,7 @@ export const selectionActions = (
     { id: 'backup', label: 'Backup', icon: 'camera', separatorBefore: true, items: backup } satisfies Action,
   ];
   return [
-    ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map(entry),
+    ...(['startVm', 'shutDownVm', 'turnOffVm', 'saveVm'] as const).map((name) => entry(name)),
     // One id for both, so that the button keeps the focus.
     { ...usual, id: 'pause-or-resume' },
     { ...migrate, separatorBefore: true },

@@ -114,13 +114,15 @@ describe('actions', () => {
       .filter((button) => button.getAttribute('aria-disabled') === 'true')
       .map((button) => button.textContent);
 
-  it('given a running machine, then what needs another state says so', () => {
+  it('given a running machine, then what needs another state says so', async () => {
     opened();
     click('VM01');
     expect(pane().getByRole('button', { name: 'VM01' })).toBeTruthy();
-    expect(disabled()).toEqual([
-      expect.stringMatching(/^StartVM01 is Running\. Only a stopped virtual machine can be started/),
-    ]);
+    await waitFor(() =>
+      expect(disabled()).toEqual([
+        expect.stringMatching(/^StartVM01 is Running\. Only a stopped virtual machine can be started/),
+      ]),
+    );
     expect(reasonAt(entryIn('More actions', 'Live migrate…'))).toMatch(/Live migration requires 2008 R2/);
     expect(reasonAt(entryIn('Settings', 'Add virtual hard disk…'))).toMatch(
       /^VM01 is running\. On Windows Server 2008, /,
@@ -137,20 +139,26 @@ describe('actions', () => {
     expect(reasonAt(entryIn('Checkpoints', 'Restore checkpoint…'))).toBeNull();
   });
 
-  it('given a paused machine, then starting points to resuming', () => {
+  it('given a paused machine, then starting points to resuming', async () => {
     const { engine, show, vm } = opened();
     accepted(engine, 'pauseVm', { vm: vm('VM01') });
     show();
     click('VM01');
-    expect(entry('Start').getAttribute('title')).toMatch(/^VM01 is Paused\. .* If VM01 is paused, resume it/);
+    await waitFor(() =>
+      expect(entry('Start').getAttribute('title')).toMatch(
+        /^VM01 is Paused\. .* If VM01 is paused, resume it/,
+      ),
+    );
     expect(entry('Resume').getAttribute('aria-disabled')).toBe('false');
     expect(entry('Shut down').getAttribute('title')).toMatch(/^VM01 is Paused\. This requires a running/);
   });
 
-  it('given a guest without integration components, then it can’t be shut down from outside', () => {
+  it('given a guest without integration components, then it can’t be shut down from outside', async () => {
     opened({ vm: () => ({ integrationServices: false }) });
     click('VM01');
-    expect(entry('Shut down').getAttribute('title')).toMatch(/has no integration components/);
+    await waitFor(() =>
+      expect(entry('Shut down').getAttribute('title')).toMatch(/has no integration components/),
+    );
     expect(entry('Turn off').getAttribute('aria-disabled')).toBe('false');
   });
 
@@ -163,9 +171,10 @@ describe('actions', () => {
     expect(entry('Show in Overview').getAttribute('aria-disabled')).toBe('false');
   });
 
-  it('given a context menu, then it has the entries of the pane, reasons and all', () => {
+  it('given a context menu, then it has the entries of the pane, reasons and all', async () => {
     opened();
     click('VM01');
+    await waitFor(() => expect(disabled()).toHaveLength(1));
     const inPane = within(pane().getByRole('region', { name: 'VM01' }))
       .getAllByRole('button')
       .slice(1)
@@ -224,6 +233,7 @@ describe('several selected', () => {
   ])('given %s, then it asks first, naming how many lose their memory', async (label, kind, button) => {
     const { engine } = three();
     const jobs = () => Object.values(engine.world.jobs).map((job) => job.kind);
+    await pane().findByRole('button', { name: 'Turn off 2 of 3' });
     fireEvent.click(kind === 'resetVm' ? entryIn('More actions', label) : entry(label));
     const dialog = within(await screen.findByRole('dialog', { name: button }));
     expect(dialog.getByText('VM01, VM03')).toBeTruthy();
@@ -232,10 +242,10 @@ describe('several selected', () => {
     await waitFor(() => expect(jobs()).toEqual([kind, kind]));
   });
 
-  it('given one that is off, then an entry says to how many it applies', () => {
+  it('given one that is off, then an entry says to how many it applies', async () => {
     three();
     expect(pane().getByRole('button', { name: '3 virtual machines' })).toBeTruthy();
-    expect(entry('Start 1 of 3')).toBeTruthy();
+    await waitFor(() => expect(entry('Start 1 of 3')).toBeTruthy());
     expect(entry('Shut down 2 of 3')).toBeTruthy();
     expect(entry('Migrate 2 of 3…')).toBeTruthy();
     expect(reasonAt(entryIn('More actions', 'Resume'))).toMatch(
@@ -244,9 +254,9 @@ describe('several selected', () => {
     expect(entry('Why was it down?').getAttribute('title')).toBe('Select only one virtual machine.');
   });
 
-  it('given an order, then it goes to those that it applies to, and nothing is refused', async () => {
+  it('given an order before its entry has a count, then it goes to those that it applies to, and nothing is refused', async () => {
     const { engine, problems, vm } = three();
-    fireEvent.click(entry('Pause 2 of 3'));
+    fireEvent.click(entry('Pause'));
     await waitFor(() => expect(entry('Resume 2 of 3')).toBeTruthy());
     expect(engine.world.vms[vm('VM03')].phase.kind).toBe('paused');
     expect(engine.world.vms[vm('VM02')].phase.kind).toBe('off');

@@ -6,7 +6,7 @@ import { explained } from '../../ui/explained.tsx';
 import { formatMB } from '../../format/format.ts';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { can } from '../../domain/versions.ts';
-import { versionOf } from '../../store/vm-obstacles.ts';
+import { versionOf } from '../../store/vm-version.ts';
 
 /** The tree from the first one down, each with its depth; deleted ones stand there until they are merged. */
 const inOrder = (

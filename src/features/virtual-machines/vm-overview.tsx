@@ -29,7 +29,7 @@ import { VmGuestCluster } from './vm-guest-cluster.tsx';
 import { VmMemory } from './vm-memory.tsx';
 import { VmService } from './vm-service.tsx';
 import { can } from '../../domain/versions.ts';
-import { versionOf } from '../../store/vm-obstacles.ts';
+import { versionOf } from '../../store/vm-version.ts';
 
 type VmOverviewProps = Pick<ViewProps, 'goTo'> & { vm: Vm };
 

@@ -11,6 +11,7 @@ import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
 import { untrueReport, untrueStates } from './states.ts';
+import { menus, menusAfterEvent, ofForms } from './menus.ts';
 
 export type Check = {
   /**
@@ -29,6 +30,9 @@ export const CHECKS: Record<string, Check> = {
   invariants: { when: 'event', untrue: ({ world }) => checkInvariants(world) },
   states: { when: 'event', untrue: untrueStates },
   report: { when: 'end', untrue: (_engine, _dice, history) => untrueReport(history) },
+  'menus after an event': { when: 'event', untrue: menusAfterEvent },
+  menus: { when: 'action', untrue: menus },
+  forms: { when: 'action', untrue: ofForms },
   sentences: { when: 'action', untrue: (engine) => contradictions(saidAbout(engine), engine) },
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },

@@ -7,7 +7,7 @@ import type { LinkError, QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
 import { veiledRecords } from './records.ts';
-import { hiddenError, withoutDiagnosis } from './refusals.ts';
+import { hiddenError, veiledVerdict, withoutDiagnosis } from './refusals.ts';
 import { SERVICE_ANSWERS } from './services.ts';
 
 /** `hidden` is the text of the error that replaces the answer. */
@@ -69,6 +69,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
       live: { ...live, refusal: withoutDiagnosis(live.refusal) },
       unfit: null,
     })) ?? null,
+  verdicts: (all) => all.map(veiledVerdict),
   hostStatuses: (hosts) => hosts.map((host) => ({ ...host, status: host.evident })),
   vmOptions: (options) => options && { ...options, locks: asIfResponding(options.locks) },
   // The wizards of VMM check their choices. They do not know how the job will go.

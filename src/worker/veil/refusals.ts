@@ -1,5 +1,6 @@
 /** What a learner is told instead of something that would give the cause away. */
 import { HIDDEN } from '../../domain/hidden.ts';
+import type { Verdict } from '../../domain/offers.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 
@@ -23,4 +24,10 @@ export const veiledRefusal = (refusal: Refusal): Refusal | LinkError => {
   return 'fault' in refusal.facts
     ? hiddenError(`The action failed. ${HIDDEN.cause}`)
     : withoutDiagnosis(refusal);
+};
+
+/** It was reached on the masked records. An entry whose reason is hidden even so has none, and stays enabled. */
+export const veiledVerdict = (verdict: Verdict): Verdict => {
+  const refusal = verdict.refusal && veiledRefusal(verdict.refusal);
+  return { ...verdict, refusal: refusal && 'because' in refusal ? refusal : null };
 };

@@ -4,6 +4,7 @@ import type { Port } from '../environment.ts';
 import type { Veil } from '../veiled-port.ts';
 import { veiledAnswer } from './answers.ts';
 import { veiledFrame, type Known } from './frames.ts';
+import { veiledRecords } from './records.ts';
 import { hiddenError, veiledRefusal } from './refusals.ts';
 
 /** The text of an internal error may describe anything in the datacenter. */
@@ -24,7 +25,7 @@ const veiledReply = (message: ReplyMessage, asked: QueryMessage | undefined): Fr
   return message;
 };
 
-export const VEIL: Veil = (message, to, asked) => {
+const veiledMessage: Veil['message'] = (message, to, asked) => {
   switch (message.type) {
     case 'frame':
       return { ...message, frame: veiledFrame(message.frame, knownBy(to)) };
@@ -37,4 +38,11 @@ export const VEIL: Veil = (message, to, asked) => {
     case 'ping':
       return message;
   }
+};
+
+export const VEIL: Veil = {
+  // Hiding some refusals afterward would not do: that an entry is enabled would tell, too.
+  query: (message) =>
+    message.name === 'verdicts' ? { ...message, args: { ...message.args, mask: veiledRecords } } : message,
+  message: veiledMessage,
 };

@@ -2,8 +2,9 @@
 import { useState } from 'react';
 import type { OrderForm } from '../../../client/order-forms.ts';
 import { useStore } from '../../../store/hooks.tsx';
+import { useVerdicts } from '../../../ui/checked.ts';
 import { kindsOf } from '../grouping.ts';
-import { suitableFor } from '../suitable.ts';
+import { asksFor, suitableFor } from '../suitable.ts';
 import { splitWords } from './matching.ts';
 import { ALL_KINDS, findObjects, OBJECT_KINDS } from './objects.ts';
 import { ResultList, START } from './result-list.tsx';
@@ -15,7 +16,9 @@ export function SubjectStep({ form, onChoose }: { form: OrderForm; onChoose: (id
   const kind = ALL_KINDS.find((it) => it === kindsOf(form)[0]) ?? 'host';
   const noun = OBJECT_KINDS[kind].label.toLowerCase();
   const text = splitWords(cursor.query).join('');
-  const among = suitableFor(tables, form, form.fields[0], {});
+  const asks = asksFor(tables, form, form.fields[0], {});
+  const verdicts = useVerdicts(asks ? [asks] : []);
+  const among = suitableFor(tables, form, form.fields[0], { values: {}, verdicts });
   const found = findObjects(tables, { text, kinds: [kind], most: MOST_RESULTS, withSlips: true, among });
   const more = found.length === MOST_RESULTS ? ` The first ${MOST_RESULTS} are listed.` : '';
   return (

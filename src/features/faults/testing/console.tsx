@@ -3,6 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { act, render } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
+import { Checking } from '../../../app/checking.tsx';
 import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
 import { OrderProvider } from '../../../client/order.tsx';
 import type { ApiProblem } from '../../../client/problem.ts';
@@ -86,7 +87,9 @@ export const openConsole = (given: Shape | Scenario) => {
       <DatacenterProvider store={store}>
         <QueryClientProvider client={queries}>
           <ClientProvider client={{ transporter, view: LIVE, run: 1 }}>
-            <OrderProvider onProblem={(problem) => problems.push(problem)}>{children}</OrderProvider>
+            <OrderProvider onProblem={(problem) => problems.push(problem)}>
+              <Checking>{children}</Checking>
+            </OrderProvider>
           </ClientProvider>
         </QueryClientProvider>
       </DatacenterProvider>

@@ -1,0 +1,105 @@
+/** Whether actions would be accepted: the offers as query parameters, and the answer. */
+import { ACTION_NAMES, actionOf } from '../../domain/actions.ts';
+import {
+  FORM_ACTIONS,
+  idsIn,
+  idsText,
+  MOST_OFFERS,
+  type Offer,
+  type OfferedAction,
+  type Verdict,
+} from '../../domain/offers.ts';
+import { refusalSchema } from './answers.ts';
+import { faultSchema } from './management.ts';
+import { operation } from './operation.ts';
+import { z } from './schema.ts';
+
+const MOST_PAIRS = 100_000;
+const IDS = /^[a-zA-Z]+:\d{1,9}(-\d{1,9})?$/;
+const OFFER =
+  'an action and its objects, such as "startVm vm:1-5,vm:9" or "quickMigrate vm:1 host:2", or injectFault and a fault in JSON';
+
+const isForm = (action: string): boolean => FORM_ACTIONS.some((name) => name === action);
+
+const isOffered = (action: string): action is OfferedAction =>
+  isForm(action) ||
+  ACTION_NAMES.some((name) => {
+    const { on, names, values } = actionOf(name);
+    return name === action && on !== null && !names && !values;
+  });
+
+/** Counts before the ids are listed, because a short range can stand for a billion. NaN if the text is no list of ids. */
+const countIn = (text: string): number =>
+  text.split(',').reduce((sum, ids) => {
+    const [from, to = from] = ids.split(/[:-]/).slice(1).map(Number);
+    return IDS.test(ids) && to >= from ? sum + to - from + 1 : Number.NaN;
+  }, 0);
+
+const faultIn = (json: string): Offer | null => {
+  try {
+    return { action: 'injectFault', fault: faultSchema.parse(JSON.parse(json)) };
+  } catch {
+    return null;
+  }
+};
+
+/** Returns null for a text that is no offer. */
+export const offerIn = (text: string): Offer | null => {
+  const [action, on = '', to, ...rest] = text.split(' ') as [string, string?, string?, ...string[]];
+  if (action === 'injectFault') return faultIn(text.slice(action.length));
+  const pairs = countIn(on) * (to === undefined ? 1 : countIn(to));
+  const fits = pairs <= MOST_PAIRS && rest.length === 0 && (to === undefined || isForm(action));
+  return fits && isOffered(action) ? { action, on: idsIn(on), to: idsIn(to) } : null;
+};
+
+export const shownVerdict = ({ accepted, targets, ...rest }: Verdict) => ({
+  accepted: idsText(accepted),
+  count: accepted.length,
+  targets: idsText(targets),
+  ...rest,
+});
+
+const verdictSchema = z
+  .object({
+    accepted: z
+      .string()
+      .meta({ description: 'The objects for which it would be accepted, written as in the offer' }),
+    count: z.int().meta({ description: 'Their number' }),
+    targets: z.string().meta({ description: 'The targets that would be accepted and are not unfit' }),
+    refusal: refusalSchema.nullable().meta({
+      description: 'Why it would be refused for the first of the other objects, or why the fault would be',
+    }),
+    unfit: z.string().nullable().meta({
+      description: 'Why a virtual machine would not run or not be reached on a target that would be accepted',
+    }),
+  })
+  .meta({ id: 'Verdict' });
+
+export const verdicts = operation({
+  method: 'GET',
+  path: '/verdicts',
+  tag: 'Jobs',
+  summary: 'Whether actions would be accepted now, and why not. Nothing is changed',
+  query: z.strictObject({
+    offer: z
+      .array(
+        z.string().refine((text) => offerIn(text) !== null, {
+          error: `${OFFER}; at most ${MOST_PAIRS.toLocaleString('en')} pairs of object and target`,
+        }),
+        { error: OFFER },
+      )
+      .min(1, { error: OFFER })
+      .max(MOST_OFFERS, { error: `at most ${MOST_OFFERS} offers` })
+      .meta({
+        description: `Can be repeated: ${OFFER}. Every action that takes nothing but its object can be asked about. These are refused only for a reason that holds for all values of their other fields: ${FORM_ACTIONS.join(', ')}. Unknown objects are left out`,
+      }),
+  }),
+  answer: {
+    status: 200,
+    schema: z.object({
+      items: z.array(verdictSchema).meta({ description: 'One for each offer, in their order' }),
+      total: z.int(),
+      next: z.null(),
+    }),
+  },
+});

@@ -1,0 +1,111 @@
+/**
+ * What stands in for the values of a form that has not been filled in yet: those that are most likely to be accepted. If the
+ * rule refuses the object even so, it refuses it with any values. The sweep checks that with random ones.
+ */
+import type { AnyId, HostId, LunId, VmId } from '../../../domain/ids.ts';
+import { diskName, freePlaces, placeOf } from '../../../domain/machines/disk-places.ts';
+import type { FormAction } from '../../../domain/offers.ts';
+import type { RefusalCode } from '../../../domain/refusals.ts';
+import type { Args } from '../../../protocol/commands.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { readAll } from '../../kernel/small-tables.ts';
+
+type Form<N extends FormAction> = {
+  /** `id` is the object, and `to` a target, if one is given. Each kind of action knows the kinds of the two. */
+  args: (world: ReadWorld, id: never, to: never) => Args<N>;
+  /** The targets to try if none is given. */
+  targets?: (world: ReadWorld, id: never) => readonly AnyId[];
+  /** The only refusals that hold for all values, beside those of ESX, where the others name the object, too. */
+  only?: readonly RefusalCode[];
+};
+
+/** No name that a user can enter is empty, so this one is never taken. */
+const NEW = '';
+
+/** The hosts of its cluster, or else those of its hypervisor. Its own is among them, so that there is always one. */
+const hostsBeside = ({ vms, groups, clusters, nodes, hosts }: ReadWorld, id: VmId): HostId[] => {
+  const { group, esx, lastHost } = vms[id];
+  if (group !== null) return clusters[groups[group].cluster].nodes.map((node) => nodes[node].host);
+  return esx ? readAll(hosts).flatMap((host) => (host.esx ? host.id : [])) : [lastHost];
+};
+
+const MIGRATION = { args: (_: ReadWorld, vm: VmId, to: HostId) => ({ vm, to }), targets: hostsBeside };
+
+/** A file on SCSI can be changed while the guest runs, and its place sorts last. */
+const easiestDisk = ({ vms }: ReadWorld, id: VmId) => {
+  const vm = vms[id];
+  const files = vm.disks.filter(({ type }) => type !== 'pass-through');
+  const disk = files.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1)).at(-1) ?? vm.disks[0];
+  return { vm: id, disk: diskName(vm, disk), sizeMB: disk.sizeMB, isFixed: disk.type === 'fixed' };
+};
+
+export const FORMS: { [N in FormAction]: Form<N> } = {
+  quickMigrate: MIGRATION,
+  liveMigrate: MIGRATION,
+  createCheckpoint: { args: (_, vm) => ({ vm, checkpoint: NEW, description: '' }) },
+  restoreCheckpoint: { args: (_, vm) => ({ vm, checkpoint: NEW }) },
+  deleteCheckpoint: { args: (_, vm) => ({ vm, checkpoint: NEW }) },
+  addDisk: {
+    args: ({ vms }, vm: VmId, lun: LunId | null) => {
+      const place = freePlaces(vms[vm]).at(0) ?? null;
+      return { vm, disk: NEW, type: 'dynamic', sizeMB: 1, place, lun };
+    },
+  },
+  removeDisk: { args: easiestDisk },
+  convertDisk: {
+    args: (world, id) => {
+      const { vm, disk, isFixed } = easiestDisk(world, id);
+      return { vm, disk, type: isFixed ? 'dynamic' : 'fixed' };
+    },
+  },
+  expandDisk: {
+    args: (world, id) => {
+      const { vm, disk, sizeMB } = easiestDisk(world, id);
+      return { vm, disk, sizeMB: sizeMB + 1 };
+    },
+  },
+  configureMemory: { args: (_, vm) => ({ vm }) },
+  // Its own name is taken, which ends the checks before a host and a LUN are searched for.
+  cloneVm: {
+    args: ({ vms }, vm: VmId) => {
+      const { name, lastHost: host } = vms[vm];
+      return { vm, name, host, lun: null, newLun: null, highlyAvailable: null, start: false };
+    },
+  },
+  createTemplate: { args: (_, vm) => ({ vm, name: NEW }) },
+  restoreVm: { args: (_, vm) => ({ vm, lun: null, newLunMB: null }), only: ['no-backup'] },
+  createGuestCluster: {
+    args: (_, vm) => ({ name: NEW, kind: 'file-server', members: [vm], lun: null, keepApart: false }),
+    only: [],
+  },
+  failOverApplication: { args: (_, guestCluster, to) => ({ guestCluster, to }) },
+  resumeNode: { args: (_, host) => ({ host }) },
+  startMaintenanceMode: { args: (_, host) => ({ host, machines: 'save' }) },
+  changePowerPlan: { args: (_, host) => ({ host, plan: 'balanced' }) },
+  addHostAdapter: { args: (_, host) => ({ host, network: null }) },
+  moveHost: { args: (_, host) => ({ host, to: null }) },
+  moveGroup: { args: (_, group, to) => ({ group, to }) },
+  configureGroup: { args: (_, group) => ({ group }) },
+  configureResource: { args: (_, resource) => ({ resource, policies: {} }) },
+  addNode: {
+    args: (_, cluster, host) => ({ cluster, host }),
+    targets: ({ hosts }) => readAll(hosts).flatMap(({ id, cluster }) => (cluster === null ? id : [])),
+  },
+  changeQuorum: {
+    args: (_, cluster, lun: LunId | null) => ({ cluster, model: lun ? 'NDM' : 'NM', lun, share: null }),
+  },
+  configureHeartbeat: { args: (_, cluster) => ({ cluster }) },
+  configureRoles: { args: (_, cluster) => ({ cluster }) },
+  failOverSite: {
+    args: (_, site) => ({ site, to: null, forced: true, updateDns: false }),
+    only: ['site-not-replicated'],
+  },
+  presentLun: {
+    args: (_, lun) => ({ lun, cluster: null, host: null, kind: 'plain' }),
+    only: ['lun-not-empty', 'not-for-pool'],
+  },
+  extendLun: { args: ({ luns }, lun: LunId) => ({ lun, sizeMB: luns[lun].sizeMB + 1 }) },
+  changeDriveLetter: {
+    args: ({ luns }, lun: LunId) => ({ lun, letter: luns[lun].letter === null ? 'Z' : null }),
+  },
+};

@@ -1,0 +1,42 @@
+/**
+ * Whether an action would be accepted, by its own rule. A rule checks before it changes anything (I-26), and it changes
+ * things only through its context. So the rule runs with a context that ends it at the first change.
+ */
+import type { Refusal } from '../../../domain/refusals.ts';
+import type { Args, CommandName } from '../../../protocol/commands.ts';
+import type { CommandRule } from '../../checks/order.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { commandRules } from '../../wiring/commands.ts';
+
+/** One for all calls: recording a stack would take longer than the checks. */
+const ACCEPTED = new Error('The action would be accepted.');
+
+const accept = (): never => {
+  throw ACCEPTED;
+};
+
+const CHANGES: Omit<Ctx, 'world' | 'cause'> = {
+  edit: accept,
+  add: accept,
+  remove: accept,
+  discard: accept,
+  newNumber: accept,
+  tell: accept,
+  ask: accept,
+  after: accept,
+  draw: accept,
+};
+
+export const refusalOf = <N extends CommandName>(
+  world: ReadWorld,
+  name: N,
+  args: Args<N>,
+): Refusal | null => {
+  try {
+    const reply = (commandRules[name] as CommandRule<N>)({ world, cause: 0, ...CHANGES }, args);
+    return reply.ok ? null : reply;
+  } catch (thrown) {
+    if (thrown === ACCEPTED) return null;
+    throw thrown;
+  }
+};

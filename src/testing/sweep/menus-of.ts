@@ -1,0 +1,91 @@
+/** The menus and cards of an object, made by the console's own code, with doors that only note what an entry starts. */
+import type { HostId } from '../../domain/ids.ts';
+import { cardActions } from '../../explain/picture/card-actions.ts';
+import { cardOf } from '../../explain/picture/card.ts';
+import { choicesOf } from '../../explain/picture/choices.ts';
+import { lookUp } from '../../explain/picture/topology.ts';
+import type { Opened } from '../../explain/testing/datacenter.ts';
+import { hostActions } from '../../features/hosts/host-actions.ts';
+import { jobActions } from '../../features/jobs/job-actions.ts';
+import { itemActions } from '../../features/library/library-actions.ts';
+import { actionsOf, type Tools } from '../../features/map/actions.ts';
+import { arrayActions, lunActions, poolActions } from '../../features/storage/lun-actions.ts';
+import { selectionActions } from '../../features/virtual-machines/selection-actions.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+import { jobRows } from '../../store/job-rows.ts';
+import { lunRows } from '../../store/lun-rows.ts';
+import type { Action } from '../../ui/action.ts';
+
+/** An entry sends an action, or opens a dialog for one on an object. */
+export type Started = { name: CommandName; args: object } | { name: CommandName; on: string | null };
+
+const doorsOf = (note: (started: Started) => void) => {
+  const nowhere = () => {};
+  const opens = (name: CommandName) => (on: string) => note({ name, on });
+  const inject: Tools['inject'] = (fault) => note({ name: 'injectFault', args: { fault } });
+  return {
+    order: async (name: CommandName, args: object) => (note({ name, args }), false),
+    onCommand: (name: CommandName, on: string | null) => note({ name, on }),
+    inject,
+    onKill: (host: HostId) => inject({ kind: 'nodePowerLoss', host }),
+    onPause: opens('pauseNode'),
+    onResume: (host: HostId) => note({ name: 'resumeNode', args: { host } }),
+    onEvacuate: opens('evacuateNode'),
+    onMaintain: opens('startMaintenanceMode'),
+    onDialog: (dialog: object) => {
+      const { kind, lun, vms, to } = dialog as {
+        kind?: string;
+        lun: { id: string };
+        vms?: string[];
+        to?: HostId;
+      };
+      if (kind === 'delete') note({ name: 'deleteLun', on: lun.id });
+      if (to) note({ name: 'quickMigrate', args: { vm: vms![0], to } });
+    },
+    onHeal: nowhere,
+    onBringBack: nowhere,
+    onInject: nowhere,
+    onVms: nowhere,
+    onTab: nowhere,
+    goTo: nowhere,
+    within: null,
+    readOnly: undefined,
+    veiled: false,
+  };
+};
+
+/** Call it inside `lab.atOnce`. */
+export const menusOf = (
+  lab: Opened,
+  id: string,
+  note: (started: Started) => void,
+): Record<string, Action[]> => {
+  const { tables } = lab.state();
+  const doors = doorsOf(note);
+  const { order, readOnly } = doors;
+  const its = <Row extends { id: string }>(rows: (of: Opened['store']) => readonly Row[], kind: string) =>
+    id.startsWith(`${kind}:`) ? rows(lab.store).filter((row) => row.id === id) : [];
+  const [card, array] = [cardOf(tables, id), lookUp(tables.arrays, id)];
+  const ofHosts = {
+    clusters: [...tables.clusters.values()],
+    faults: [...tables.faults.values()],
+    state: lab.state,
+  };
+  const ofVms = { tables: () => tables, client: undefined as never, elsewhere: doors, isMenu: true };
+  return {
+    Overview: actionsOf(choicesOf(tables, id), doors),
+    card: card ? cardActions(card, doors) : [],
+    Hosts: its(lab.hosts, 'host').flatMap((row) => hostActions(row, { ...ofHosts, order, doors, readOnly })),
+    'Virtual Machines': selectionActions(new Set(lookUp(tables.vms, id) && [id]), {
+      ...ofVms,
+      order,
+      readOnly,
+    }),
+    Storage: [
+      ...lunActions(its(lunRows, 'lun').at(0), doors),
+      ...(array ? (array.pool ? poolActions : arrayActions)(array, doors) : []),
+    ],
+    Library: itemActions(lookUp(tables.library, id), doors),
+    Jobs: its(jobRows, 'job').flatMap((row) => jobActions(row, { tables, order, doors, readOnly })),
+  };
+};

@@ -1,0 +1,121 @@
+/** An entry of a menu or a card is enabled exactly if the engine accepts its action. The action is really given, on a copy. */
+import { actionOf, type ActionName } from '../../domain/actions.ts';
+import { FORM_ACTIONS, offerText } from '../../domain/offers.ts';
+import type { Refusal } from '../../domain/refusals.ts';
+import { fork, type Engine } from '../../engine/engine.ts';
+import { stateHash } from '../../engine/kernel/hash.ts';
+import { factsSince } from '../../engine/kernel/history.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { ORDERS } from '../../engine/testing/random-orders.ts';
+import { answered, verdictOf } from '../../explain/testing/answered.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+import type { Action } from '../../ui/action.ts';
+import { menusOf, type Started } from './menus-of.ts';
+
+type Given = { name: ActionName; args: object };
+
+/** A refused action changes nothing, so its copy serves the next one. */
+const trying = (engine: Engine) => {
+  let copy: Engine | undefined;
+  const known = new Map<string, Refusal | null>();
+  return ({ name, args }: Given): Refusal | null => {
+    const key = JSON.stringify([name, args]);
+    if (known.has(key)) return known.get(key)!;
+    const reply = (copy ??= fork(engine)).order(name, args as never);
+    if (reply.ok) copy = undefined;
+    known.set(key, reply.ok ? null : reply);
+    return known.get(key)!;
+  };
+};
+
+/**
+ * Returns null for the intended exceptions:
+ * - A dialog that asks for values is enabled although some or all values are refused: it says why at their fields.
+ *   `ofForms` checks that it is never disabled wrongly.
+ * - A dialog that first asks for its object, such as the server of a pool, has nothing to ask about yet.
+ */
+const givenBy = (started: Started): Given | null => {
+  if ('args' in started) return started;
+  const { on, names, values } = actionOf(started.name);
+  const isWhole = !names && !values && started.on?.startsWith(`${on}:`);
+  return isWhole ? { name: started.name, args: { [on!]: started.on } } : null;
+};
+
+/** The third exception: a card moves a machine without a dialog, so it keeps it from a host on which it would be of no use. */
+const isUnfit = (engine: Engine, { name, args }: Given): boolean => {
+  const { vm, to } = args as { vm: string; to: string };
+  return (
+    (name === 'quickMigrate' || name === 'liveMigrate') &&
+    verdictOf(engine, offerText(name, vm, to)).unfit !== null
+  );
+};
+
+/** The entries of a disabled submenu cannot be chosen. */
+const leavesOf = (actions: readonly Action[], above?: string): Action[] =>
+  actions.flatMap(({ items, disabled = above, ...action }) =>
+    items ? leavesOf(items, disabled) : { ...action, disabled },
+  );
+
+const ofEntries = (engine: Engine, ids: readonly string[]): string[] => {
+  const lab = consoleOf(engine);
+  const refusalOf = trying(engine);
+  let started: Started | undefined;
+  const ofEntry = ({ label, disabled, run }: Action, where: string): string[] => {
+    started = undefined;
+    run?.();
+    const given = started && givenBy(started);
+    if (disabled !== undefined && /undefined|null|[?{}]|\b[a-zA-Z]+:\d/.test(disabled))
+      return [`a reason has a hole: "${label}" ${where}: ${disabled}`];
+    if (!given) return [];
+    const refusal = refusalOf(given);
+    if (refusal && disabled === undefined)
+      return [`enabled, but refused: "${label}" ${where}, ${refusal.because}`];
+    const isWithheld = !refusal && disabled !== undefined && !isUnfit(engine, given);
+    return isWithheld ? [`disabled, but accepted: "${label}" ${where}: ${disabled}`] : [];
+  };
+  return lab.atOnce(() =>
+    ids.flatMap((id) =>
+      Object.entries(menusOf(lab, id, (one) => (started = one))).flatMap(([view, actions]) =>
+        leavesOf(answered(engine, actions)).flatMap((entry) => ofEntry(entry, `of ${id} in ${view}`)),
+      ),
+    ),
+  );
+};
+
+const objectsOf = ({ world }: Engine): string[][] => {
+  const { hosts, vms, luns, arrays, sites, siteLinks, networks, servers, library, jobs } = world;
+  const hostParts = Object.keys(hosts).map((id) => `${id}.paths`);
+  const others = [luns, arrays, sites, siteLinks, networks, servers, library].flatMap(Object.keys);
+  return [Object.keys(hosts), Object.keys(vms), Object.keys(jobs), [...others, ...hostParts]];
+};
+
+/** One object of those that the last event names, where a short gap is most likely. */
+export const menusAfterEvent = (engine: Engine, dice: Dice): string[] => {
+  const { history, nextFact } = engine.world;
+  const { vm, host, lun, job } = factsSince(history, nextFact - 1).at(-1)?.ids ?? {};
+  const named = [vm, host, lun, job].filter((id) => id !== undefined);
+  return ofEntries(engine, [dice.pick(named.length > 0 ? named : objectsOf(engine).flat())]);
+};
+
+/** Three objects of each sort. Asking must change nothing. */
+export const menus = (engine: Engine, dice: Dice): string[] => {
+  const before = stateHash(engine.world);
+  const ids = objectsOf(engine).flatMap((all) =>
+    all.length > 3 ? [1, 2, 3].map(() => dice.pick(all)) : all,
+  );
+  const wrong = ofEntries(engine, [...new Set(ids)]);
+  return stateHash(engine.world) === before ? wrong : ['asking changed the datacenter', ...wrong];
+};
+
+/** An entry that opens a form is not disabled while the engine accepts some values. */
+export const ofForms = (engine: Engine, dice: Dice): string[] => {
+  const refusalOf = trying(engine);
+  return [...FORM_ACTIONS, ...FORM_ACTIONS].flatMap((name) => {
+    const args = ORDERS[name](engine, dice)?.args as Record<string, string> | undefined;
+    const on = args?.[actionOf(name).on ?? 'members'];
+    const reason = on && verdictOf(engine, offerText(name, on)).reason;
+    return reason && !refusalOf({ name, args })
+      ? `a form is disabled, but accepted: ${name} ${JSON.stringify(args)}: ${reason}`
+      : [];
+  });
+};

@@ -170,7 +170,7 @@ describe('a lab that can not take orders', () => {
   it.each([
     ['no-datacenter', 'Open a datacenter'],
     ['read-only', 'Use the window that runs the datacenter'],
-    ['crashed', 'Copy the reproduction'],
+    ['crashed', 'Undo the last action'],
     ['storage-failed', 'Start over'],
   ] as const)(
     'given one that says %s, when something is ordered, then it is 503 with a way out',

@@ -74,7 +74,7 @@ const OTHERS: Record<RequestProblemCode, { status: number; title: string; next: 
   crashed: {
     status: 503,
     title: 'The simulation stopped',
-    next: 'Copy the reproduction, then start the datacenter again.',
+    next: 'Undo the last action, start over, or open another datacenter.',
   },
   'storage-failed': {
     status: 503,

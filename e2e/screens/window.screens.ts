@@ -80,9 +80,18 @@ test.describe(() => {
     const read = parseScenarioText(JSON.stringify(sample('reference')));
     assert.ok(read.ok);
     const reproduction = { scenario: read.scenario, commands: [] };
-    await say({ type: 'crashed', message: 'VM-SQL01 is running on two hosts', at: 12_000, reproduction });
-    await page.getByRole('heading', { name: /^The simulation stopped/ }).waitFor();
+    const crash = {
+      type: 'crashed',
+      message: 'VM-SQL01 is running on two hosts',
+      at: 12_000,
+      reproduction,
+    } as const;
+    await say({ ...crash, before: { at: 11_000, lost: 1, canUndo: true } });
+    await page.getByText('Details and steps to reproduce').click();
     await look('window-simulation-stopped');
+    await say({ ...crash, before: null });
+    await page.getByRole('heading', { level: 1, name: /^The simulation stopped/ }).waitFor();
+    await look('window-no-datacenter');
   });
 });
 

@@ -35,7 +35,7 @@ export function App({ lab }: { lab: Lab }) {
           <NoticesProvider>
             <Connected api={lab.api}>
               <ScriptProvider value={scriptLater}>
-                <Gate>
+                <Gate files={lab.files}>
                   <VersionsContext value={lab.files}>
                     <Window apiMode={lab.api.mode} files={lab.files} />
                   </VersionsContext>

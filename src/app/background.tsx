@@ -1,5 +1,6 @@
 /** What the window does without being asked. Nobody waits for it. */
 import { useAskedForm } from '../store/asked-form.ts';
+import { useDatacenter } from '../store/hooks.tsx';
 import { useCutText } from '../ui/cut-text.ts';
 import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
@@ -17,6 +18,7 @@ import { useUnknownPlace } from './use-unknown-place.ts';
 const Answer = later(async () => (await import('./answer.tsx')).Answer);
 const ConsoleFilm = later(async () => (await import('../features/time/console-film.tsx')).ConsoleFilm);
 const Explanations = later(async () => (await import('./explanations.tsx')).Explanations);
+const Stopped = later(async () => (await import('./stopped.tsx')).Stopped);
 const FocusTip = later(async () => (await import('../ui/focus-tip.tsx')).FocusTip);
 
 type BackgroundProps = {
@@ -24,9 +26,10 @@ type BackgroundProps = {
   go: (next: Partial<Place>) => void;
   files: FilesLater;
   onOpen: (dialog: Opened) => void;
+  onSave: () => void;
 };
 
-export function Background({ place, go, files, onOpen }: BackgroundProps) {
+export function Background({ place, go, files, onOpen, onSave }: BackgroundProps) {
   // First, so that it does not end the notice that says that the datacenter was replaced.
   useTrueNotices(go);
   useReplaced(place, go);
@@ -37,8 +40,14 @@ export function Background({ place, go, files, onOpen }: BackgroundProps) {
   useTimeAway();
   useCutText();
   useWholeFigures();
+  const status = useDatacenter((state) => state.status);
   return (
     <>
+      {status.kind === 'crashed' && status.before && (
+        <Part name="The reason why the simulation stopped" look="line" loading={null}>
+          <Stopped crash={status} before={status.before} onSave={onSave} onOpen={onOpen} />
+        </Part>
+      )}
       <Part name="The answer" look="line" loading={null}>
         <Answer files={files} onOpen={onOpen} />
       </Part>

@@ -51,7 +51,7 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   const link = connectLink({ openFirst: async () => (await first).default, acted: pace.hurry });
   const files = filesLater(link, store, base);
   const { api, load } = lazily(firstPicture, async () =>
-    (await import('./start-api.ts')).startApi(link, base, files),
+    (await import('./start-api.ts')).startApi(link, { base, files, store }),
   );
   link.onStatus((status) => applyStatus(store, status));
   link.onFrame(pace.take);

@@ -1,15 +1,12 @@
-/** What is shown in place of the whole window: when the console broke, and when the simulation stopped. */
-import { useEffect, useState } from 'react';
-import { hasRealNames } from '../domain/real-names.ts';
-import type { SimMs } from '../domain/units.ts';
-import type { LinkStatus, Reproduction } from '../protocol/messages.ts';
-import { useClockText } from '../store/clock.ts';
+/** What is shown in place of the whole window: when the console broke, and when there is no datacenter to show. */
+import { useState } from 'react';
+import type { Crash } from '../protocol/messages.ts';
 import { Button } from '../ui/button.tsx';
 import { CopyReport } from '../ui/copy-report.tsx';
 import { ReloadButton } from '../ui/reload-button.tsx';
 import { errorText } from '../ui/report.ts';
-import { CopySteps } from './copy-steps.tsx';
-import { StartAgainDialog } from './start-again-dialog.tsx';
+import type { FilesLater } from './datacenters/files-later.ts';
+import { StepsToReproduce } from './steps-to-reproduce.tsx';
 
 export function BrokenConsole({ error }: { error: unknown }) {
   return (
@@ -27,39 +24,30 @@ export function BrokenConsole({ error }: { error: unknown }) {
   );
 }
 
-export function Crashed({ status }: { status: Extract<LinkStatus, { kind: 'crashed' }> }) {
-  const [isAsking, setAsking] = useState(false);
-  const clock = useClockText();
-  const { message, at, reproduction } = status;
+/** The worker is gone, or cannot build the datacenter. An error in a running one leaves the console: see `stopped.tsx`. */
+export function Crashed({ crash, files }: { crash: Crash; files: FilesLater }) {
+  const [problem, setProblem] = useState<string | null>(null);
+  const openFirst = async () => {
+    const [{ mine }, first] = await Promise.all([files(), import('virtual:first-datacenter')]);
+    const opened = await mine.open({ scenario: first.default, past: null }, true);
+    if (!opened.ok) throw new Error(opened.message);
+  };
   return (
     <main className="app-broken">
       <div role="alert">
-        <h1>The simulation stopped{at === null ? '' : ` at ${clock(at)}`} because of an internal error</h1>
+        <h1>The simulation stopped because of an internal error</h1>
         <p>It was not caused by anything you did.</p>
-        <pre>{message}</pre>
+        <pre>{problem ?? crash.message}</pre>
         <div className="app-broken-buttons">
           <ReloadButton look="primary" />
-          <Button onClick={() => setAsking(true)}>Start over…</Button>
-          {reproduction && <CopyReproduction reproduction={reproduction} at={at ?? 0} />}
+          {crash.reproduction && (
+            <Button onClick={() => void openFirst().catch(({ message }: Error) => setProblem(message))}>
+              Keep in My datacenters and open a sample
+            </Button>
+          )}
         </div>
+        <StepsToReproduce crash={crash} />
       </div>
-      {isAsking && <StartAgainDialog onClose={() => setAsking(false)} />}
     </main>
   );
-}
-
-type CopyReproductionProps = { reproduction: Reproduction; at: SimMs };
-
-/** What leads to the error, in the form of a saved datacenter: it opens anywhere, also without a browser. */
-function CopyReproduction({ reproduction: { scenario, commands }, at }: CopyReproductionProps) {
-  const [text, setText] = useState<string | null>(null);
-  useEffect(() => {
-    const past = { version: 0, build: '', exact: true, at, actions: commands, shown: '', state: null };
-    void import('../runs/files/saved-file.ts').then(
-      ({ savedFile }) => setText(JSON.stringify(savedFile(scenario, past))),
-      // What writes files is missing, too: the parts of it are better than nothing.
-      () => setText(JSON.stringify({ scenario, commands })),
-    );
-  }, [scenario, commands, at]);
-  return <CopySteps text={text} isReal={hasRealNames(scenario)} />;
 }

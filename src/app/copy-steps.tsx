@@ -1,6 +1,6 @@
 import { CopyOut } from '../ui/door/copy-out.tsx';
 
-const neutralSteps = async (text: string) =>
+export const neutralSteps = async (text: string) =>
   (await import('../runs/files/file-worker.ts')).askFiles({ type: 'steps', text });
 
 /** `text` is a saved datacenter without its state, or null while that is being written. */

@@ -16,7 +16,7 @@ import type { Findings } from '../import/assessment/question.ts';
 import { askTrainer } from '../runs/trainer/ask.ts';
 import { CopyReport } from '../ui/copy-report.tsx';
 import { EXPORTS, type ExportKind } from '../ui/door/exports.ts';
-import { Crashed } from './broken-pages.tsx';
+import { StepsToReproduce } from './steps-to-reproduce.tsx';
 import { ShareDialog } from './datacenters/share-dialog.tsx';
 import { MARK, openMarkedConsole } from './datacenters/testing/marked-console.tsx';
 import { HelpDialog } from './help-dialog.tsx';
@@ -147,12 +147,14 @@ const assessed = async () => {
   return <ServerList {...VIEW} {...CALLS} servers={assessment!.servers} isOwn={isOwn} />;
 };
 
-const crashed: Way = async () => {
-  const { scenario, past } = await lab.saved();
-  const reproduction = { scenario, commands: past.actions };
-  await show(<Crashed status={{ kind: 'crashed', message: '', at: past.at, reproduction }} />);
-  return () => press('Copy steps to reproduce');
-};
+const crashed =
+  (label: string): Way =>
+  async () => {
+    const { scenario, past } = await lab.saved();
+    const reproduction = { scenario, commands: past.actions };
+    await show(<StepsToReproduce crash={{ message: '', at: past.at, reproduction, before: null }} />);
+    return () => press(label);
+  };
 
 const finishedNight: Way = async () => {
   await lab.until(beginDrill(lab.files.exercises, night, false));
@@ -209,8 +211,9 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
   drillLink: { 'a trainer': button(() => <SendDrill file={drill} />, 'Copy link') },
   steps: {
     About: button(() => <HelpDialog open="about" apiMode={() => 'page'} onClose={nothing} />, /^Copy steps/),
-    'an internal error': crashed,
+    'an internal error': crashed('Copy steps to reproduce'),
   },
+  stepsFile: { 'an internal error': crashed('Save steps to reproduce') },
   errorReport: {
     'a broken part': button(() => <CopyReport error={new Error('Not found:\nzqxNODE1')} />, 'Copy report'),
   },

@@ -1,20 +1,21 @@
-/** Shows a message instead of the console while the datacenter starts, and after the simulation stopped. */
+/** Shows a message instead of the console while the datacenter starts, and after an error that leaves no state to show. */
 import type { ReactNode } from 'react';
 import { useDatacenter } from '../store/hooks.tsx';
 import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
 import { HoldInput } from '../ui/waiting-input.ts';
+import type { FilesLater } from './datacenters/files-later.ts';
 import './broken.css';
 
 const Crashed = later(async () => (await import('./broken-pages.tsx')).Crashed);
 
-export function Gate({ children }: { children: ReactNode }) {
+export function Gate({ files, children }: { files: FilesLater; children: ReactNode }) {
   const status = useDatacenter((state) => state.status);
   const there = useDatacenter((state) => state.datacenter !== null);
-  if (status.kind === 'crashed')
+  if (status.kind === 'crashed' && !status.before)
     return (
       <Part name="The reason why the simulation stopped">
-        <Crashed status={status} />
+        <Crashed crash={status} files={files} />
       </Part>
     );
   if (status.kind === 'read-only' && !there)

@@ -1,5 +1,5 @@
 /** The presentation, with the stories that it can show. */
-import { useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { create } from 'zustand';
 import { useClient } from '../client/client.tsx';
 import { TOPICS } from '../domain/learn/topics.ts';
@@ -9,6 +9,7 @@ import { Presentation } from '../features/stage/presentation.tsx';
 import type { PresentationProps } from '../features/stage/use-show.ts';
 import type { Library } from '../features/stage/use-story.ts';
 import { DOES_IT_PAY, STORIES } from '../runs/story/catalog.ts';
+import { useStore } from '../store/hooks.tsx';
 import { later, loadLater } from '../ui/later.tsx';
 import type { FilesLater } from './datacenters/files-later.ts';
 import type { Opened } from './dialogs.tsx';
@@ -51,6 +52,16 @@ type PresentProps = Omit<PresentationProps, 'library'> & {
 export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
   const [open, progress] = [useOpen(), useProgress()];
+  const store = useStore();
+  // The stage would cover the banner of an internal error. A story plays its own datacenter, and continues.
+  const onStopped = useEffectEvent(() => void (/[?&]story=/.test(location.hash) || props.onClose()));
+  useEffect(
+    () =>
+      store.subscribe(({ status }, before) => {
+        if (status.kind === 'crashed' && before.status.kind !== 'crashed') onStopped();
+      }),
+    [store],
+  );
   const toLearn = () => {
     props.onClose();
     onOpen({ kind: 'learn' });

@@ -1,12 +1,28 @@
 /** The management API as the console has it. */
 import { startApi as startHandlers, type Api } from '../../mocks/browser.ts';
 import type { Link } from '../link/link.ts';
+import type { DatacenterStore } from '../store/datacenter-store.ts';
 import type { FilesLater } from './datacenters/files-later.ts';
 import { persistAfterFirstAction } from './persistent-storage.ts';
 
-export const startApi = async (link: Link, base: URL, files: FilesLater): Promise<Api> => {
+const NOT_KEPT = {
+  ok: false,
+  error: 'storage-failed',
+  message: 'The history that stopped could not be kept in My datacenters, so it was not deleted.',
+  next: 'Save it to a file, then open another datacenter.',
+} as const;
+
+type Around = { base: URL; files: FilesLater; store: DatacenterStore };
+
+export const startApi = async (link: Link, { base, files, store }: Around): Promise<Api> => {
+  const startAgain: Link['startAgain'] = async () => {
+    if (store.getState().status.kind !== 'crashed') return link.startAgain();
+    return files()
+      .then(({ mine }) => mine.startAgainAndKeep())
+      .catch(() => NOT_KEPT);
+  };
   const api = await startHandlers({
-    link,
+    link: { ...link, startAgain },
     base,
     readScenario: async (file) =>
       (await import('../runs/files/file-worker.ts')).askFiles({ type: 'check', file }),

@@ -2,7 +2,7 @@ import { useClient } from '../client/client.tsx';
 import { useReplacement } from '../client/commands.ts';
 import { useBranchOrder, useGoToTime, useSwitchBranch } from '../client/timeline.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { useReadOnly } from '../store/rows.ts';
+import { useNotOwner } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
 import { useNotify } from '../ui/notices.tsx';
 import { lastChange } from './datacenters/files-later.ts';
@@ -10,7 +10,7 @@ import { lastChange } from './datacenters/files-later.ts';
 /** The ways back in time, for the bottom bar, the search and the keyboard. */
 export const useHistoryActions = () => {
   const isPast = useDatacenter(({ past }) => past !== null);
-  const readOnly = useReadOnly();
+  const readOnly = useNotOwner();
   const goToTime = useGoToTime();
   const switchTo = useSwitchBranch();
   const notify = useNotify();
@@ -19,8 +19,9 @@ export const useHistoryActions = () => {
   const { mutateAsync } = useBranchOrder('undo');
   const { mutateAsync: undoChange } = useReplacement<void, unknown>(() => lastChange.undo());
   const undo = async () => {
-    const { epoch } = store.getState();
-    if (await undoChange()) return;
+    const { epoch, status } = store.getState();
+    // An action that an internal error left out came later than any change of the design.
+    if (!(status.kind === 'crashed' && status.before?.lost) && (await undoChange())) return;
     const { text, keptAs } = await mutateAsync({});
     const action = { label: `Switch to ${keptAs.name}`, run: () => switchTo(keptAs.id) };
     // The jump ends all notices, and its frame can arrive after this answer.

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { mapViewActions } from '../features/map/view-actions.ts';
 import { toggleDrawer } from '../store/drawer.ts';
-import { useReadOnly } from '../store/rows.ts';
+import { useNotOwner } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
 import type { BarMenu } from '../ui/menu-parts.tsx';
 import { getTheme, setTheme, themes, themeTitles } from '../ui/theme.ts';
@@ -17,7 +17,7 @@ type MenuTargets = {
 
 /** The three menus. The search also finds what `use-other-actions.ts` lists. */
 export function useMenus({ onOpen, onSave, panes }: MenuTargets): BarMenu[] {
-  const readOnly = useReadOnly();
+  const readOnly = useNotOwner();
   const [theme, change] = useState(getTheme);
   const ofPicture = useStore(mapViewActions, ({ actions }) => actions);
   const file: Action[] = [

@@ -1,4 +1,4 @@
-import { useReadOnly } from '../store/rows.ts';
+import { useNotOwner } from '../store/rows.ts';
 import type { Action } from '../ui/action.ts';
 import type { ViewProps } from '../ui/view-props.ts';
 import type { Opened } from './dialogs.tsx';
@@ -13,7 +13,7 @@ export type OtherTargets = Pick<ViewProps, 'goTo'> & {
 
 /** The actions of the window that are in its bars and not in its menus, in groups for the search. */
 export const useOtherActions = ({ goTo, onOpen, onPresent }: OtherTargets): Action[] => {
-  const readOnly = useReadOnly();
+  const readOnly = useNotOwner();
   const { play, step, speed } = useClockActions();
   const { undo, back, now } = useHistoryActions();
   const views: Action[] = [

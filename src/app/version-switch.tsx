@@ -13,7 +13,7 @@ import {
 import { savesData } from '../link/saves-data.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { useDatacenter } from '../store/hooks.tsx';
-import { useReadOnly } from '../store/rows.ts';
+import { useNotOwner } from '../store/rows.ts';
 import { useNotify } from '../ui/notices.tsx';
 import './version-switch.css';
 
@@ -53,7 +53,7 @@ function Choices({ open }: { open: Version }) {
     return () => clearTimeout(timer);
   }, []);
   const offers: Offer[] = useVersionOffers(isWanted) ?? OFFERED.map((version) => ({ version }));
-  const readOnly = useReadOnly();
+  const readOnly = useNotOwner();
   const notify = useNotify();
   const openOn = useOpenOnVersion(notify);
   // The button that was pressed becomes the label of the open version, which takes over its focus.

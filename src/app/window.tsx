@@ -129,11 +129,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
     },
   };
   const [panes, setPanes] = useState<readonly Action[]>([]);
-  const menus = useMenus({
-    panes,
-    onOpen: open,
-    onSave: () => (store.getState().veiled ? open({ kind: 'save' }) : save()),
-  });
+  const onSave = () => (store.getState().veiled ? open({ kind: 'save' }) : save());
+  const menus = useMenus({ panes, onOpen: open, onSave });
   const crowded = useState(false);
   const [isFolded, toggle, isNarrow] = useFolded('navigation', crowded[0] ? 1200 : 900);
   const hasSheets = useHasSheets();
@@ -216,7 +213,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: Files
           </CrowdedContext>
           <div>
             <Part name="Background tasks" look="line" loading={null}>
-              <Background place={place} go={go} files={files} onOpen={open} />
+              <Background place={place} go={go} files={files} onOpen={open} onSave={onSave} />
             </Part>
             {isPresenting && (
               <DialogPart title="The stage" onClose={present.run}>

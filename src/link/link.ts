@@ -108,7 +108,8 @@ export const connectLink = (
     isRepeating = false;
     for (const go of held.splice(0)) go();
   };
-  const stopped = (message: string) => setStatus({ kind: 'crashed', message, at: null, reproduction: null });
+  const stopped = (message: string) =>
+    setStatus({ kind: 'crashed', message, at: 0, reproduction: null, before: null });
   const live = ({ notice }: Welcome) => setStatus({ kind: 'live', notice });
 
   const settled = () =>
@@ -170,12 +171,7 @@ export const connectLink = (
         if (from.to !== 'query') acted?.();
         return calls.settle(from);
       case 'crashed':
-        return setStatus({
-          kind: 'crashed',
-          message: from.message,
-          at: from.at,
-          reproduction: from.reproduction,
-        });
+        return setStatus({ ...from, kind: 'crashed' });
       case 'ping':
         return post({ type: 'pong' });
       case 'busy':

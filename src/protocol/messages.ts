@@ -9,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 7;
+export const PROTOCOL_VERSION = 8;
 
 /** The name of the Web Lock of each open window begins with this, in every version. */
 export const WINDOW_LOCK = 'failover-lab window ';
@@ -114,18 +114,30 @@ export type FromWorker =
   | Welcome
   | { type: 'frame'; frame: Frame }
   | ReplyMessage
-  /** An invariant is false: the simulation stopped. What is needed to run it again comes along. */
-  | { type: 'crashed'; message: string; at: SimMs; reproduction: Reproduction | null }
+  | ({ type: 'crashed' } & Crash)
   /** A large datacenter is opened: nothing is heard of the worker until that is done. */
   | { type: 'busy' }
   | { type: 'ping' };
 
 export type Reproduction = { scenario: Scenario; commands: JournalEntry[] };
 
+/** The sound state that the windows show after an internal error. `lost`: how many actions of the user came after it. */
+export type BeforeError = { at: SimMs; lost: number; canUndo: boolean };
+
+/** An internal error has stopped the simulation: a rule threw, an invariant is false, or the worker is gone. */
+export type Crash = {
+  message: string;
+  /** When the error was noticed. */
+  at: SimMs;
+  /** null in a drill, and if the worker is gone. */
+  reproduction: Reproduction | null;
+  /** null if there is no state to show. */
+  before: BeforeError | null;
+};
+
 /** How a window stands with its worker, as the link tells it and the store keeps it. */
 export type LinkStatus =
   | { kind: 'connecting' }
   | { kind: 'live'; notice: string | null }
   | { kind: 'read-only'; reason: string }
-  /** `reproduction` is null when the worker itself was lost rather than stopped by a false invariant. */
-  | { kind: 'crashed'; message: string; at: SimMs | null; reproduction: Reproduction | null };
+  | ({ kind: 'crashed' } & Crash);

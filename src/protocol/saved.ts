@@ -31,6 +31,17 @@ export type Saved = {
 /** `past` is null for the current branch, which the file itself describes. */
 export type SavedBranch = { id: string; name: string; forkedAt: SimMs; past: Saved | null };
 
+/** The steps to reproduce an error that was noticed at `at`. They have no checksum, because no user saw their end. */
+export const stepsOf = ({ commands }: { commands: JournalEntry[] }, at: SimMs): Saved => ({
+  version: 0,
+  build: '',
+  exact: true,
+  at,
+  actions: commands,
+  shown: '',
+  state: null,
+});
+
 /** Puts the state of an answer into its place. The worker sends it as text, because a copy of its records takes 0.3 s for 8,000 machines. */
 export const readState = (answer: { past: Saved; stateText?: string }): void => {
   if (answer.stateText !== undefined) answer.past.state = JSON.parse(answer.stateText) as Saved['state'];

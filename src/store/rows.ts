@@ -25,6 +25,12 @@ export const useVmRows = (test: (row: VmRow) => boolean): readonly VmRow[] =>
 export const useHostRows = (): readonly HostRow[] => useDerived(hostRows);
 export const useClusterHealth = (): readonly ClusterHealth[] => useDerived(clusterHealth);
 
-/** Why nothing can be ordered from this window; undefined where it can. */
-export const useReadOnly = (): string | undefined =>
+/** Why this window can neither open a datacenter nor change the history; undefined where it can. */
+export const useNotOwner = (): string | undefined =>
   useDatacenter(({ status }) => (status.kind === 'read-only' ? status.reason : undefined));
+
+/** Why nothing can be ordered from this window; undefined where it can. */
+export const useReadOnly = (): string | undefined => {
+  const isStopped = useDatacenter(({ status }) => status.kind === 'crashed');
+  return useNotOwner() ?? (isStopped ? 'The simulation stopped because of an internal error.' : undefined);
+};

@@ -286,7 +286,7 @@ describe('given an internal error in a drill', () => {
     const reproduction = { scenario, commands: [] };
     const port = { postMessage: () => {}, onmessage: null };
     const told = VEIL.message(
-      { type: 'crashed', message: 'guestHang on vm:1', at: 0, reproduction },
+      { type: 'crashed', message: 'guestHang on vm:1', at: 0, before: null, reproduction },
       port,
       undefined,
     );

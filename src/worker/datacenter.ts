@@ -1,9 +1,8 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
 import { hasRealNames } from '../domain/real-names.ts';
 import type { Engine } from '../engine/wiring/core.ts';
-import type { JournalEntry } from '../protocol/commands.ts';
 import type { DatacenterInfo, Transport } from '../protocol/frames.ts';
-import type { FromWorker } from '../protocol/messages.ts';
+import type { Crash } from '../protocol/messages.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import type { Tree } from '../runs/timeline/tree.ts';
 import type { Proctor } from './drill/proctor.ts';
@@ -11,7 +10,6 @@ import type { EngineParts } from './environment.ts';
 import type { ClockMark } from './journal.ts';
 import type { Planned } from './planned.ts';
 
-export type Crash = Extract<FromWorker, { type: 'crashed' }>;
 export type Tempo = Pick<Transport, 'mode' | 'speed'>;
 
 export type Datacenter = {
@@ -21,6 +19,8 @@ export type Datacenter = {
   entries: StoredEntry[];
   tree: Tree;
   crash: Crash | null;
+  /** The entries that were left out to get back before an internal error, including an action that threw. */
+  lost?: StoredEntry[];
   /** Missing if there is no engine. */
   plan?: Planned;
   proctor?: Proctor;
@@ -32,8 +32,6 @@ export const infoOf = ({ record }: Datacenter): DatacenterInfo => {
   return { name, description, startsAt, seed, timing, ...marked, run: record.run };
 };
 
-const commandsOf = ({ entries }: Datacenter): JournalEntry[] => entries.map(({ entry }) => entry);
-
 /**
  * Returns the index of the next entry. It is not the length of the list, because earlier entries may have been lost.
  */
@@ -41,19 +39,19 @@ export const nextIndex = ({ entries }: { entries: readonly StoredEntry[] }): num
   (entries.at(-1)?.index ?? -1) + 1;
 
 /** Returns the message for the windows after an internal error, with everything that is needed to reproduce the run. */
-export const crashOf = (datacenter: Datacenter, at: number, message: string): Crash => ({
-  type: 'crashed',
+export const crashOf = (
+  record: RunRecord,
+  entries: readonly StoredEntry[],
+  { at, message }: Pick<Crash, 'at' | 'message'>,
+): Crash => ({
   message,
   at,
-  reproduction: { scenario: datacenter.record.scenario, commands: commandsOf(datacenter) },
+  reproduction: { scenario: record.scenario, commands: entries.map(({ entry }) => entry) },
+  before: null,
 });
 
-/**
- * Returns null after an internal error: nothing more is stored, so a reload continues shortly before the error and
- * reproduces it.
- */
 const running = (datacenter: Datacenter | null) =>
-  datacenter?.engine && !datacenter.crash ? { ...datacenter, engine: datacenter.engine } : null;
+  datacenter?.engine ? { ...datacenter, engine: datacenter.engine } : null;
 
 export const checkpointOf = (
   parts: Pick<EngineParts, 'storedForm'>,

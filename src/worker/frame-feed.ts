@@ -59,9 +59,10 @@ type Options = {
   clock: Clock;
   windows: Pick<Windows, 'awake'>;
   source: () => FrameSource | null;
+  failed: (cause: unknown) => void;
 };
 
-export const createFrameFeed = ({ parts, clock, windows, source }: Options): FrameFeed => {
+export const createFrameFeed = ({ parts, clock, windows, source, failed }: Options): FrameFeed => {
   let seq = 0;
   let postedAt = Number.NEGATIVE_INFINITY;
   let posted: Posted | null = null;
@@ -143,7 +144,7 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
     branches: tree.branches.map(branchInfo),
   });
 
-  const send = (isUrgent: boolean) => {
+  const post = (isUrgent: boolean) => {
     const from = source();
     if (!from) return;
     const change = delta(from, isUrgent);
@@ -154,6 +155,15 @@ export const createFrameFeed = ({ parts, clock, windows, source }: Options): Fra
       window.needsFull = false;
       if (frame) window.port.postMessage({ type: 'frame', frame });
       if (frame) postedAt = clock.now();
+    }
+  };
+
+  const send = (isUrgent: boolean) => {
+    try {
+      post(isUrgent);
+    } catch (cause) {
+      // The changes were taken and not sent, so the windows would show a wrong picture from now on.
+      failed(cause);
     }
   };
 

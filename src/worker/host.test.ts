@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { EngineParts, Port } from './environment.ts';
+import type { Port } from './environment.ts';
 import type { TransportOrder } from '../protocol/frames.ts';
 import { PROTOCOL_VERSION, type FromWorker, type ToWorker } from '../protocol/messages.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
 import { settled } from './testing/hand-clock.ts';
-import { parts } from './testing/parts.ts';
 import { twoNodes } from './testing/two-nodes.ts';
 
 const SQL01 = 'vm:1';
@@ -209,6 +208,7 @@ describe('bugs', () => {
     clock.turn(5_000);
     wrong = ['SQL01 runs on two hosts'];
     clock.turn(5_000);
+    await settled();
     expect(console.last('crashed')).toMatchObject({
       message: 'SQL01 runs on two hosts',
       reproduction: { scenario: { name: 'Two nodes' }, commands: [{ name: 'pauseVm' }] },
@@ -218,41 +218,6 @@ describe('bugs', () => {
     expect(await console.startAgain()).toMatchObject({ ok: true });
     clock.turn(1_600);
     expect((await console.hash()).at).toBe(1_600);
-  });
-
-  it('given a rule that throws, when time reaches it, then everything stops there, and a reload shows it again', async () => {
-    const broken: Partial<EngineParts> = {
-      createEngine: (scenario, options) => {
-        const engine = parts.createEngine(scenario, options);
-        const runUntil = engine.runUntil.bind(engine);
-        return Object.assign(engine, {
-          runUntil: (at: number) => {
-            runUntil(at);
-            if (at >= 3_000) throw new Error('no such group');
-          },
-        });
-      },
-    };
-    const { console, clock, disk, window } = await createRunningLab({ parts: broken });
-    clock.turn(5_000);
-    expect(console.last('crashed')).toMatchObject({
-      message: 'no such group',
-      reproduction: { commands: [] },
-    });
-    expect(await console.transport({ kind: 'play' })).toMatchObject({ ok: false, error: 'crashed' });
-    const frames = console.frames().length;
-    clock.turn(5_000);
-    expect(console.frames()).toHaveLength(frames);
-    expect(window().last('crashed')).toMatchObject({ message: 'no such group' });
-
-    const next = await createLab({ disk, parts: broken });
-    const again = next.window();
-    await expect
-      .poll(() => {
-        next.clock.turn(5_000);
-        return again.last('crashed');
-      })
-      .toMatchObject({ message: 'no such group' });
   });
 });
 

@@ -21,6 +21,7 @@ import { claimOwnership } from './ownership.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import { answerQuery, takingTurns } from './query.ts';
 import { createSession } from './session.ts';
+import type { Context } from './travel/context.ts';
 import type { Travel } from './travel/travel.ts';
 import { veiledPort } from './veiled-port.ts';
 import { createWindows } from './windows.ts';
@@ -62,17 +63,20 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
   const health = createHealthCheck(clock, parts.checkInvariants);
   const gate = createFrameGate(() => feed.flush());
 
+  /** Stops the simulation if a check is due and finds a false invariant. Returns whether it continues. */
+  const examine = (): boolean => {
+    const engine = session.current()?.engine;
+    const wrong = engine ? health(engine.world) : [];
+    if (wrong.length > 0) session.fail(new Error(wrong.join('\n')));
+    return wrong.length === 0;
+  };
+
   const playback: Playback = createPlayback({
     clock,
     failed: (cause) => session.fail(cause),
     isCalm: (engine) => feed.isCalm(engine),
     afterSlice: (busyMs) => {
-      const engine = session.current()?.engine;
-      const wrong = engine ? health(engine.world) : [];
-      if (wrong.length > 0) {
-        playback.unload();
-        return session.fail(new Error(wrong.join('\n')));
-      }
+      if (!examine()) return;
       session
         .current()
         ?.proctor?.watch(playback.tempo(), playback.tempo().mode !== playback.transport().mode);
@@ -96,10 +100,6 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
       travel?.reset();
       feed.reset();
     },
-    crashed: (crash) => {
-      playback.unload();
-      windows.broadcast(crash);
-    },
     noticed: () => greetAgain(),
   });
 
@@ -107,6 +107,8 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     clock,
     recorder: session.recorder,
     checkpoint: () => {
+      // While the clock is paused, this is the only check after an action.
+      examine();
       travel?.keepPresent();
       return session.checkpoint();
     },
@@ -120,6 +122,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     parts,
     clock,
     windows: { awake: () => windows.awake().filter(({ port }) => !travel?.isInPast(port)) },
+    failed: (cause) => session.fail(cause),
     source: () => {
       const standing = session.current();
       return standing?.engine && gate.letsFrameOut()
@@ -157,7 +160,8 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
         notice: session.notice(),
       };
       window.port.postMessage(welcome);
-      if (standing?.crash) window.port.postMessage(standing.crash);
+      if (standing?.crash && !session.rewinding())
+        window.port.postMessage({ type: 'crashed', ...standing.crash });
     }
     poke();
   };
@@ -200,11 +204,14 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     },
   });
 
-  const objection = (): LinkError | null => {
+  const objection: Context['objection'] = (isOfHistory) => {
     if (!owner) return { ok: false, error: 'read-only', message: OTHER_WRITER };
     const standing = session.current();
     if (!standing) return { ok: false, error: 'no-datacenter', message: 'No datacenter is open.' };
-    return standing.crash ? { ok: false, error: 'crashed', message: standing.crash.message } : null;
+    const { crash } = standing;
+    return crash && !(isOfHistory && crash.before)
+      ? { ok: false, error: 'crashed', message: crash.message }
+      : null;
   };
 
   /** Waits until the code that answers requests is loaded. Returns an error if it cannot be loaded. */
@@ -284,13 +291,17 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     if (!owner) return { ok: false, error: 'read-only', message: OTHER_WRITER } as const;
     windows.broadcast({ type: 'busy' });
     const opened = await (message.type === 'open' ? session.open(message) : session.startAgain());
+    // Actions without a state were replayed unchecked, and steps to reproduce end in a broken one.
+    if (message.type === 'open' && message.past?.state === null) examine();
     greetAgain();
     return opened;
   };
 
   const handle = async (port: Port, message: ToWorker): Promise<void> => {
-    const reply = (answer: FromWorker) => port.postMessage(answer);
-    const held = 'call' in message && gate.heldFrame();
+    // Whoever is told of an internal error finds the state before it, and the banner.
+    const reply = (answer: FromWorker) =>
+      session.rewinding()?.then(() => port.postMessage(answer)) ?? port.postMessage(answer);
+    const held = 'call' in message && (session.rewinding() ?? gate.heldFrame());
     if (held) await held;
     switch (message.type) {
       case 'hello':

@@ -21,18 +21,25 @@ export type Planned = {
 
 type Options = {
   accepted: (entry: JournalEntry, reply: Reply<CommandName>) => void;
+  threw: (cause: unknown, entry: JournalEntry) => void;
   /** Called after the last step, or after one that was refused: the rest of the plan depended on it. */
   ended: () => void;
 };
 
-export const withPlan = (engine: Engine, { accepted, ended }: Options): Planned => {
+export const withPlan = (engine: Engine, { accepted, threw, ended }: Options): Planned => {
   const steps: (Step & { step: AnyStep })[] = [];
   const player = createPlayer(engine, steps);
   const take = ({ at, name, args }: AnyStep): void => {
-    const reply = engine.order(name, args);
     // Name and arguments came as a pair, which the compiler cannot follow.
-    if (reply.ok) accepted({ at, name, args } as JournalEntry, reply);
-    else steps.length = player.taken;
+    const entry = { at, name, args } as JournalEntry;
+    try {
+      const reply = engine.order(name, args);
+      if (reply.ok) accepted(entry, reply);
+      else steps.length = player.taken;
+    } catch (cause) {
+      threw(cause, entry);
+      throw cause;
+    }
     if (steps.length === player.taken) ended();
   };
   const { nextAt, runUntil, step } = player;

@@ -14,6 +14,9 @@ import type { EngineParts } from './environment.ts';
 import { drills, type Resumed, type Running } from './begin.ts';
 import type { Stored } from './journal.ts';
 
+// In this chunk, which the worker loads ahead: the server may be gone when an error comes.
+export { beforeError, rewound } from './rewind.ts';
+
 /** From this version on, the branches are always stored, even if there is only one. */
 const VERSION_WITH_BRANCHES = 14;
 const BRANCHES_LOST = `${DAMAGED} Any branches besides the current one were lost.`;

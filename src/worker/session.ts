@@ -7,7 +7,7 @@ import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
 import { gestureIn, keyInGesture } from '../protocol/gesture.ts';
-import type { CommandMessage, Keeping, LinkError } from '../protocol/messages.ts';
+import type { CommandMessage, Crash, Keeping, LinkError } from '../protocol/messages.ts';
 import type { Saved } from '../protocol/saved.ts';
 import type { Begun, Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { can } from '../domain/versions.ts';
@@ -19,7 +19,6 @@ import {
   infoOf,
   markOf,
   nextIndex,
-  type Crash,
   type Datacenter,
   type Tempo,
 } from './datacenter.ts';
@@ -43,6 +42,8 @@ const MOST_NOTICES = 5;
 
 type Opened = { ok: true; value: { run: number } } | LinkError;
 
+type Stop = Pick<Datacenter, 'crash' | 'lost'>;
+
 type ToOpen = { scenario: Scenario; seed: string | null; past: Saved | null } & Keeping;
 /** A change by the user that is no part of the simulated history. */
 export type Revision = { tree: Tree } | { name: string };
@@ -55,6 +56,7 @@ export type Standing = {
   entries: readonly StoredEntry[];
   tree: Tree;
   crash: Crash | null;
+  lost?: readonly StoredEntry[];
   /** Grows with every change that a user makes. */
   revision: number;
   /** The steps of a recovery plan that are still to come. */
@@ -94,6 +96,8 @@ export type Session = {
   mark: () => ClockMark | null;
   /** To be called after an internal error: the engine threw, or an invariant is broken. */
   fail: (cause: unknown) => void;
+  /** Resolves when the state before an internal error has been found and stored; null unless it is being searched. */
+  rewinding: () => Promise<void> | null;
 };
 
 type Options = {
@@ -105,8 +109,7 @@ type Options = {
   tempo: () => Tempo;
   /** Called when the engine was replaced or removed. */
   opened: (engine: Engine | null, tempo: Tempo) => void;
-  crashed: (crash: Crash) => void;
-  /** Called when the notice for the user has changed. */
+  /** Called when the notice for the user has changed, and when an internal error has begun or ended. */
   noticed: () => void;
 };
 
@@ -138,7 +141,6 @@ export const createSession = ({
   gate,
   tempo,
   opened,
-  crashed,
   noticed,
 }: Options): Session => {
   const replies = createReplies();
@@ -148,15 +150,13 @@ export const createSession = ({
   let revision = 0;
   /** Resolves when the last step of a plan that was taken is stored. Writes keep their order. */
   let lastStep = Promise.resolve();
+  let rewinding: Promise<void> | null = null;
 
   const checkpoint = () => checkpointOf(parts, current);
   const mark = () => markOf(current, tempo());
-  /**
-   * Returns everything that should be stored; null after an internal error, because the data that lead to it are
-   * already stored.
-   */
+  /** Returns everything that should be stored; null without an engine, so that what is stored stays. */
   const whole = (): Whole | null => {
-    if (!current || current.crash) return null;
+    if (!current?.engine) return null;
     const { record, entries, tree } = current;
     return { record, entries, tree, checkpoint: checkpoint(), mark: mark() };
   };
@@ -169,10 +169,34 @@ export const createSession = ({
     changed: noticed,
   });
 
-  const fail = (cause: unknown) => {
-    if (!current || current.crash) return;
-    current.crash = crashOf(current, current.engine?.world.now ?? 0, text(cause));
-    crashed(current.crash);
+  /** Drops the engine at once, so that nothing shows or stores its state. `thrown` is the action that threw. */
+  const fail = (cause: unknown, thrown?: Pick<StoredEntry, 'entry' | 'key'>) => {
+    if (!current?.engine || current.crash) return;
+    const { record, entries, tree } = current;
+    const end = { at: current.engine.world.now, entries: nextIndex(current) };
+    const all = thrown
+      ? [...entries, { ...thrown, run: record.run, index: end.entries, reply: null }]
+      : entries;
+    const crash = crashOf(record, all, { at: end.at, message: text(cause) });
+    const paused = { ...tempo(), mode: 'paused' } as const;
+    const broken = (current = { record, engine: null, entries, tree, crash });
+    opened(null, paused);
+    // For a reload that comes before the search has ended.
+    void recorder.mark({ ...end, ...paused, run: record.run, at: Math.max(0, end.at - 1) });
+    const rewind = async () => {
+      const { rewound, beforeError } = await import('./resume.ts');
+      const sound = await rewound({ parts, clock }, broken, end);
+      if (!sound || current !== broken) return;
+      const lost = all.slice(sound.entries.length);
+      await continueWith(sound, paused, { lost, crash: { ...crash, before: beforeError(sound, lost) } });
+    };
+    rewinding = rewind()
+      // Without the code for the search, the windows have no state to show, and say so.
+      .catch(() => {})
+      .then(() => {
+        rewinding = null;
+        noticed();
+      });
   };
 
   /** Adds an accepted action to the journal. */
@@ -209,7 +233,12 @@ export const createSession = ({
       },
     });
 
-  const adopt = (found: Running): Engine => {
+  const keyOfStep = () =>
+    current?.record.plannedBy
+      ? keyInGesture(String(nextIndex(current)), current.record.plannedBy.gesture)
+      : null;
+
+  const adopt = (found: Running, stop?: Stop): Engine => {
     const { record, entries, engine, tree } = found;
     for (const { key, reply } of entries) if (key !== null && reply !== null) replies.remember(key, reply);
     const proctor = drills?.proctorOf(found, {
@@ -222,23 +251,23 @@ export const createSession = ({
     const plan = withPlan(proctor?.engine ?? scripted(engine, record, keysOf(entries)), {
       accepted: (entry, reply) => {
         revision += 1;
-        if (!current) return;
-        const by = current.record.plannedBy;
-        const key = by ? keyInGesture(String(nextIndex(current)), by.gesture) : null;
-        lastStep = journalled(current, entry, key, reply);
+        if (current) lastStep = journalled(current, entry, keyOfStep(), reply);
       },
+      threw: (cause, entry) => fail(cause, { entry, key: keyOfStep() }),
       ended: () => void setRecord(() => ({ planned: [] })),
     });
     plan.set(stepsToCome(record.planned ?? [], engine.world.now, entries));
     revision += 1;
-    current = { record, engine: plan.engine, entries, tree, crash: null, plan, proctor };
+    current = { record, engine: plan.engine, entries, tree, crash: null, plan, proctor, ...stop };
     if (found.notice !== null) notices = [...notices, found.notice];
     return plan.engine;
   };
 
-  const continueWith: Session['continueWith'] = (next, itsTempo) =>
+  const continueWith = (next: Running, itsTempo: Tempo, stop?: Stop) =>
     gate.during(async () => {
-      opened(adopt(next), itsTempo);
+      const isWayOut = current?.crash && !stop;
+      opened(adopt(next, stop), itsTempo);
+      if (isWayOut) noticed();
       const all = whole();
       if (all) await recorder.replace(all);
     });
@@ -248,7 +277,11 @@ export const createSession = ({
     if (!plan || planned.length + plan.left().length === 0) return;
     plan.set(planned);
     const stored = setRecord(() => ({ planned: planned.filter(canWait), plannedBy }));
-    plan.engine.runUntil(plan.engine.world.now);
+    try {
+      plan.engine.runUntil(plan.engine.world.now);
+    } catch (cause) {
+      fail(cause);
+    }
     await Promise.all([stored, lastStep]);
   };
 
@@ -278,9 +311,8 @@ export const createSession = ({
       recorder.found(found.engine.world.now);
     }
     if (found?.kind === 'failed') {
-      const { record, entries, at, message } = found;
-      current = { record, engine: null, entries, tree: FIRST_TREE, crash: null };
-      current.crash = crashOf(current, at, message);
+      const { record, entries } = found;
+      current = { record, engine: null, entries, tree: FIRST_TREE, crash: crashOf(record, entries, found) };
     }
     const { mode, speed } = stored?.mark ?? { mode: 'playing', speed: 1 };
     opened(current?.engine ?? null, { mode: owner ? mode : 'paused', speed });
@@ -342,8 +374,8 @@ export const createSession = ({
     idempotencyKey: key,
   }: CommandMessage): Promise<Reply<CommandName> | LinkError> => {
     const run = current;
+    if (run?.crash) return linkError('crashed', run.crash.message);
     if (!run?.engine) return linkError('no-datacenter', 'No datacenter is open.');
-    if (run.crash) return linkError('crashed', run.crash.message);
     if (run.entries.length >= MOST_COMMANDS)
       return linkError(
         'storage-failed',
@@ -352,21 +384,20 @@ export const createSession = ({
     if (undone.has(gestureIn(key) ?? '')) return UNDONE;
     const no = run.proctor?.refusesAction(name, args);
     if (no) return no;
-    const at = run.engine.world.now;
+    // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
+    const entry = { at: run.engine.world.now, name, args } as JournalEntry;
     let reply: Reply<CommandName>;
     try {
       reply = run.engine.order(name, args);
     } catch (cause) {
-      fail(cause);
+      fail(cause, { entry, key });
       return linkError('crashed', text(cause));
     }
-    const noted = run.proctor?.note({ at, name, args }, reply.ok);
+    const noted = run.proctor?.note(entry, reply.ok);
     if (!reply.ok) {
       await noted;
       return reply;
     }
-    // Name and arguments came as a pair; taking them apart and together again is more than the compiler follows.
-    const entry = { at, name, args } as JournalEntry;
     revision += 1;
     // The rest of a plan was tried on a datacenter without this action.
     await gate.during(() => Promise.all([setPlan([]), journalled(run, entry, key, reply)]));
@@ -396,13 +427,15 @@ export const createSession = ({
     open: (what) => (current ? gate.during(() => begin(what)) : begin(what)),
     startAgain: async () => {
       if (!current) return linkError('no-datacenter', 'No datacenter is open.');
-      const { scenario, keptAs, exercise } = current.record;
+      const { crash, record } = current;
+      const { scenario, keptAs, exercise } = record;
       return gate.during(() =>
         begin({
           scenario,
           seed: null,
           past: null,
-          keptAs: keptAs ?? undefined,
+          // After an internal error, the entry keeps the history that stopped.
+          keptAs: (crash ? null : keptAs) ?? undefined,
           exercise,
           ...drills?.again(exercise),
         }),
@@ -427,5 +460,6 @@ export const createSession = ({
     checkpoint,
     mark,
     fail,
+    rewinding: () => rewinding,
   };
 };

@@ -11,9 +11,9 @@ import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/nam
 import { versionAtStart } from '../../domain/other-versions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
-import type { LinkError } from '../../protocol/messages.ts';
+import type { Crash, LinkError } from '../../protocol/messages.ts';
 import type { Answer } from '../../protocol/queries.ts';
-import type { Saved } from '../../protocol/saved.ts';
+import { stepsOf, type Saved } from '../../protocol/saved.ts';
 import { designSum } from '../../runs/files/designs.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
 import { createShelf, type Kept } from '../../runs/files/shelf.ts';
@@ -137,6 +137,11 @@ export class MyDatacenters {
     this.#keeping = this.#afterKeeping(async () => ({ ok: true }) as const).catch(() => {});
   }
 
+  /** Start over after an internal error. The history is kept, because the user did not choose to end it. */
+  startAgainAndKeep(): Promise<Opened> {
+    return this.#afterKeeping(() => this.#link.startAgain(), []);
+  }
+
   async duplicate({ id }: Kept): Promise<void> {
     if ((await this.#open())?.id === id)
       valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
@@ -158,7 +163,7 @@ export class MyDatacenters {
     return this.#shelf.remove(id);
   }
 
-  /** Returns null if the simulation has stopped: the list can be used all the same. */
+  /** Returns null if the worker has no state: the list can be used all the same. */
   async #open(): Promise<{ id: number | null; run: number } | null> {
     const saved = await this.#link.ask('saved', { withState: false });
     return saved.ok ? { id: keptAsIn(saved.value.open), run: saved.value.open.run } : null;
@@ -204,6 +209,8 @@ export class MyDatacenters {
   async #keep(movesTo?: string[]): Promise<Safe | null> {
     // A lesson or a drill can be begun again, and is not the user's own work.
     if (await this.isExerciseOpen()) return { id: null };
+    const { status } = this.#store.getState();
+    if (status.kind === 'crashed' && !status.before) return this.#keepSteps(status);
     // The list describes the present, which the store has only while the window shows it.
     if (this.#store.getState().past) await this.#link.timeline('look', { asOf: 'live' });
     // A browser that stores nothing can still leave a datacenter that need not be kept.
@@ -232,6 +239,19 @@ export class MyDatacenters {
     // If it stays open after all, it has this entry from now on.
     if (!own) await this.#link.timeline('label', { run, keptAs: id });
     return { id, revision };
+  }
+
+  /** The worker has no state of this datacenter, so its actions are all that can be kept. */
+  async #keepSteps({ reproduction, at }: Crash): Promise<Safe> {
+    if (!reproduction) return { id: null };
+    const { scenario } = reproduction;
+    const bytes = await askFiles({ type: 'write', scenario, past: stepsOf(reproduction, at) });
+    const about = {
+      name: scenario.name,
+      keptAt: new Date().toISOString(),
+      state: 'Stopped by an internal error',
+    };
+    return { id: await this.#shelf.add(about, bytes) };
   }
 
   async #isRepeatable(): Promise<boolean> {

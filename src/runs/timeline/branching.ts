@@ -14,7 +14,7 @@ const parked = ({ branch, entries, end, world }: Present): Branch => ({
 });
 
 /** Returns the branch without what happened after the cursor. */
-const cutAt = (branch: Branch, cursor: Cursor): Branch => {
+export const cutAt = (branch: Branch, cursor: Cursor): Branch => {
   const here = positionOf(cursor);
   const cut = {
     ...branch,

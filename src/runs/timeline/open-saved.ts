@@ -22,28 +22,38 @@ const OTHER_PAST =
 const refusedText = (count: number): string =>
   `This version of Failover Lab refused and left out ${counted(count, 'saved action')}.`;
 
+const errorText = (message: string, left: number): string =>
+  `The saved actions lead to an internal error (${message}). The datacenter opened just before it${left > 0 ? `, without ${counted(left, 'saved action')}` : ''}.`;
+
 /** A replay that only checks a history may queue this many entries, which takes one to two seconds. */
 const MOST_CHECKED_WORK = 1_000_000;
 
 export const isQuickToReplay = ({ nextSeq }: World): boolean => nextSeq <= MOST_CHECKED_WORK;
 
 /**
- * Repeats the actions from the beginning by the rules of this version, and leaves out those that these refuse. Returns
- * null if the simulation stops with an error.
+ * Repeats the actions from the beginning by the rules of this version, and leaves out those that these refuse. If the
+ * simulation stops with an error, `error` has its text and its time, and the engine must not be used.
  */
-const replayed = (parts: TimelineParts, scenario: Scenario, { actions, at }: Saved) => {
+const played = (parts: TimelineParts, scenario: Scenario, { actions, at }: Saved) => {
+  const engine = parts.createEngine(scenario);
   const accepted: SavedAction[] = [];
   const stepOf = (action: SavedAction): Step => ({
     at: action.at,
-    take: (engine) => void (engine.order(action.name, action.args).ok && accepted.push(action)),
+    take: () => void (engine.order(action.name, action.args).ok && accepted.push(action)),
   });
   try {
-    const engine = parts.createEngine(scenario);
     createPlayer(engine, actions.map(stepOf)).runUntil(at);
-    return { engine, accepted };
-  } catch {
-    return null;
+    return { engine, accepted, error: null };
+  } catch (cause) {
+    const message = cause instanceof Error ? cause.message : String(cause);
+    return { engine, accepted, error: { message, at: engine.world.now } };
   }
+};
+
+/** Returns null if the simulation stops with an error. */
+const replayed = (parts: TimelineParts, scenario: Scenario, past: Saved) => {
+  const again = played(parts, scenario, past);
+  return again.error ? null : again;
 };
 
 /** The steps to reproduce an error have no checksum, because they end where no user saw anything. */
@@ -86,10 +96,14 @@ const fromState = (opening: Opening, past: Saved): Opened | null => {
 
 /** Whichever build saved the actions, this one has now run all of them: the history is exact. */
 const fromActions = ({ parts, record }: Opening, past: Saved): Opened | null => {
-  const again = replayed(parts, record.scenario, past);
-  if (again === null) return null;
-  const { engine, accepted } = again;
+  const { engine, accepted, error } = played(parts, record.scenario, past);
   const refused = past.actions.length - accepted.length;
+  if (error) {
+    const at = Math.max(error.at - 1, accepted.at(-1)?.at ?? 0);
+    const before = replayed(parts, record.scenario, { ...past, actions: accepted, at });
+    const notice = errorText(error.message, refused);
+    return before && { engine: before.engine, entries: entriesOf(accepted, record.run), exact: true, notice };
+  }
   const notices = [
     ...(past.state === null ? [] : [REPEATED]),
     ...(refused > 0 ? [refusedText(refused)] : []),

@@ -15,7 +15,7 @@ export type InProgress = Begun & { kind: 'script' | 'plan' };
 type Last = Position & { gesture: string | null };
 
 /** Timed actions and random faults of the datacenter file would happen again at once, so Undo passes over them. */
-const ofUser = (entries: readonly StoredEntry[]) => entries.filter(({ key }) => placeIn(key) === null);
+export const ofUser = (entries: readonly StoredEntry[]) => entries.filter(({ key }) => placeIn(key) === null);
 
 /**
  * Returns the gesture that began last, with the position before it. A gesture begins with its first action, so a click

@@ -60,6 +60,10 @@ export const EXPORTS = {
     title: 'Copy steps to reproduce',
     contains: 'The text contains the whole datacenter and all actions.',
   },
+  stepsFile: {
+    title: 'Save steps to reproduce',
+    contains: 'The file contains the whole datacenter and all actions.',
+  },
   errorReport: {
     title: 'Copy report',
     contains: 'The text contains the error, the open view, and the name and description of the datacenter.',

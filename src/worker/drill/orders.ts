@@ -9,7 +9,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { isOffered } from '../../runs/drill/play.ts';
 import { Refused, valueOf, type Context } from '../travel/context.ts';
 import { IN_PHASE, PAUSED, phaseOf, refusal, stepRefusal } from './rules.ts';
-import { revealed } from './scene.ts';
+import { attemptBefore, revealed } from './scene.ts';
 import { playedIn } from './steps.ts';
 
 /** Slow enough to follow a move. The learner can skip the time between two steps. */
@@ -131,16 +131,9 @@ const ORDERS: {
           'Choose a time from the takeover until before the end.',
           'at',
         );
-      const isKept = (step: { at: SimMs }) => step.at < at;
       return reopen(asked, {
         ...asked.sitting,
-        attempt: {
-          ...attempt,
-          actions: attempt.actions.filter(isKept),
-          repairs: attempt.repairs.filter(isKept),
-          ...(attempt.evidence && { evidence: attempt.evidence.filter(isKept) }),
-          finishedAt: null,
-        },
+        attempt: attemptBefore(attempt, at),
         resumesAt: at,
         showsSolution: false,
       });
@@ -171,6 +164,8 @@ const ORDERS: {
 
 export const carryOut = (context: Context, order: DrillOrder): Promise<void> => {
   context.playback.catchUp();
+  const no = context.objection();
+  if (no) throw new Refused(no);
   const { record, engine } = context.session.current()!;
   const [sitting, { now }] = [record.exercise as Sitting, engine!.world];
   const phase = phaseOf(sitting, now);

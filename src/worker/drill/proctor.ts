@@ -29,7 +29,7 @@ import { shownDrill } from './shown.ts';
 import { withDrill } from './steps.ts';
 
 export { carryOut } from './orders.ts';
-export { catchUp, staged } from './scene.ts';
+export { catchUp, staged, takenBack } from './scene.ts';
 
 /** What Start over opens instead of a drill: a new attempt. */
 export const again = (exercise: Exercise | undefined) =>

@@ -1,6 +1,7 @@
 /** The datacenter that the console shows of a sitting: that of its variant, or the one that its seat can assume. */
+import type { Attempt } from '../../domain/learn/attempt.ts';
 import { scenarioOf } from '../../domain/learn/drill.ts';
-import type { Sitting } from '../../domain/learn/exercise.ts';
+import type { Exercise, Sitting } from '../../domain/learn/exercise.ts';
 import { seenScenario } from '../../domain/learn/seat.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createJudge } from '../../runs/drill/judge.ts';
@@ -40,6 +41,25 @@ export const catchUp = (
   withDrill(engine, sitting, { parts, record, entries, sitting: () => sitting, accepted }).runUntil(
     Math.max(engine.world.now, reachOf(sitting), until),
   );
+};
+
+/** Returns an attempt without what followed an instant, or a reload would catch up with an internal error. */
+export const takenBack = (sitting: Exercise | undefined, now: SimMs): Sitting | undefined => {
+  if (sitting?.kind !== 'drill' || sitting.showsSolution) return undefined;
+  const retry = (sitting.resumesAt ?? 0) > now && { resumesAt: now };
+  return { ...sitting, attempt: attemptBefore(sitting.attempt, now + 1), ...retry };
+};
+
+/** Returns an attempt as it was before an instant, and unfinished. */
+export const attemptBefore = (attempt: Attempt, at: SimMs): Attempt => {
+  const isKept = (step: { at: SimMs }) => step.at < at;
+  return {
+    ...attempt,
+    actions: attempt.actions.filter(isKept),
+    repairs: attempt.repairs.filter(isKept),
+    ...(attempt.evidence && { evidence: attempt.evidence.filter(isKept) }),
+    finishedAt: null,
+  };
 };
 
 const played = (parts: EngineParts, record: RunRecord, until?: SimMs): Running => {

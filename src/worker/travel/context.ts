@@ -17,8 +17,8 @@ export type Context = {
   windows: Windows;
   playback: Playback;
   feed: FrameFeed;
-  /** Why nothing can be changed now; null if it can. */
-  objection: () => LinkError | null;
+  /** Why nothing can be changed now; null if it can. After an internal error, the history still can, but not the present. */
+  objection: (isOfHistory?: boolean) => LinkError | null;
   transport: (order: TransportOrder) => Promise<Result<TransportReply>>;
 };
 

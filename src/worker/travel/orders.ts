@@ -11,7 +11,7 @@ import { thinned } from '../../runs/timeline/snapshots.ts';
 import { outagesIn } from '../../runs/timeline/stretches.ts';
 import type { Position } from '../../runs/timeline/timeline.ts';
 import { branchInfo, currentOf, withBranch, type Branch, type Tree } from '../../runs/timeline/tree.ts';
-import { lastGesture, undoingOf, undoingText, type InProgress } from '../../runs/timeline/undoing.ts';
+import { lastGesture, ofUser, undoingOf, undoingText, type InProgress } from '../../runs/timeline/undoing.ts';
 import { drills } from '../begin.ts';
 import type { Tempo } from '../datacenter.ts';
 import type { Port } from '../environment.ts';
@@ -116,7 +116,9 @@ const inProgress = (asker: Asker): InProgress[] => {
 
 const undo = async (asker: Asker): Promise<TimelineValue<'undo'>> => {
   const line = presentOf(asker);
-  const last = lastGesture(line.entries, inProgress(asker));
+  // What an internal error has left out already counts, too: the action that threw is the last one, not the one before it.
+  const lost = line.lost ?? [];
+  const last = lastGesture([...line.entries, ...ofUser(lost).slice(0, 1)], inProgress(asker));
   if (!last)
     throw refused(
       'There is no action to undo on this branch.',
@@ -127,7 +129,7 @@ const undo = async (asker: Asker): Promise<TimelineValue<'undo'>> => {
   /** Requests that arrive during the replay are still accepted, so what is lost is known only after it. */
   const treeAt = (cursor: Cursor) => {
     const present = presentOf(asker);
-    const undoing = undoingOf(present.entries, inProgress(asker), last);
+    const undoing = undoingOf([...present.entries, ...lost], inProgress(asker), last);
     for (const gesture of undoing.ended) {
       asker.session.undone.add(gesture);
       asker.scripts.delete(gesture);
@@ -135,13 +137,9 @@ const undo = async (asker: Asker): Promise<TimelineValue<'undo'>> => {
     told = undoingText(undoing, nameIn(present.world), cursor.engine.world.faults);
     return undone(present, cursor);
   };
-  const tree = await moveTo(asker, {
-    line,
-    to: { at: last.at, entries: last.entries },
-    treeAt,
-    mode: 'paused',
-  });
-  return { at: last.at, ...told, keptAs: branchInfo(tree.branches.find(({ isUndone }) => isUndone)!) };
+  const to = { at: Math.min(last.at, line.end.at), entries: Math.min(last.entries, line.end.entries) };
+  const tree = await moveTo(asker, { line, to, treeAt, mode: 'paused' });
+  return { at: to.at, ...told, keptAs: branchInfo(tree.branches.find(({ isUndone }) => isUndone)!) };
 };
 
 export const ORDERS: {
@@ -210,6 +208,8 @@ export const ORDERS: {
       by,
     );
     feed.flush();
+    const stopped = asker.objection();
+    if (stopped) throw new Refused(stopped);
     return plan;
   },
   stopPlan: async ({ session, feed }) => {

@@ -28,7 +28,7 @@ export const createTravel = (context: Context) => {
       if (name === 'look' || name === 'replay') return carryOut<TimelineOrder>(port, name, args);
       const done = changing.then(
         () =>
-          context.objection() ??
+          context.objection(name !== 'carryOutPlan') ??
           context.session.current()?.proctor?.refusesHistory(name) ??
           carryOut<TimelineOrder>(port, name, args),
       );

@@ -101,6 +101,7 @@ export class Visits {
       parts: context.parts,
       clock,
       windows: { awake: () => windows.awake().filter((window) => window.port === port) },
+      failed: () => this.leave(port),
       source: () => {
         if (this.of(port)?.cursor !== cursor) return null;
         const { info, tree, world } = presentOf(context);

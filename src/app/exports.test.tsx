@@ -202,7 +202,7 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
   },
   shellFile: {
     'Export-Csv': async () => async () =>
-      void saveFile({ path: 'C:\\zqxNODE1.csv', text: '"zqxSQL01","For zqx"' }),
+      void saveFile({ path: 'C:\\zqxNODE1.csv', text: '"zqxSQL01","For zqx","zqxSQ..."' }),
   },
   drillFile: {
     'a trainer': button(() => <SendDrill file={drill} />, 'Save to a file'),

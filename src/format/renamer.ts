@@ -56,13 +56,18 @@ const spansByWord = (names: Iterable<string>): Map<string, Span[]> => {
   return spans;
 };
 
-/** Returns a function that replaces whole names, the longest first, and never a part of a longer word. */
-export const renamer = (replacements: readonly Replacement[]): Rename => {
+/** Returns the neutral name for each spelling of each name that tells something. */
+export const spellings = (replacements: readonly Replacement[]): Map<string, string> => {
   const telling = replacements.filter(({ before }) => !isUsual(before));
-  const table = new Map([
+  return new Map([
     ...telling.flatMap(({ before, after }) => spellingsOf(before).map((it) => [plain(it), after] as const)),
     ...telling.toReversed().map(({ before, after }) => [plain(before), after] as const),
   ]);
+};
+
+/** Returns a function that replaces whole names, the longest first, and never a part of a longer word. */
+export const renamer = (replacements: readonly Replacement[]): Rename => {
+  const table = spellings(replacements);
   const spans = spansByWord(table.keys());
   return (text) => {
     const searched = plain(text);

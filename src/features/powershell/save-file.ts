@@ -1,5 +1,7 @@
 import { letOut } from '../../ui/door/let-out.ts';
+import { openSource } from '../../ui/door/open-source.ts';
 import { textParcel } from '../../ui/door/parcel.ts';
+import { outputRenamer } from './rename-output.ts';
 
 import type { File } from '../../shell/worker/messages.ts';
 
@@ -11,10 +13,15 @@ export const NOT_SAVED = 'The file was not saved. Check the connection to the we
 export const saveFile = ({ path, text }: File) => {
   const [, title, extension = 'txt'] = /^(.*?)(?:\.(csv|txt))?$/is.exec(nameOf(path))!;
   return letOut(
-    textParcel('shellFile', (rename) => ({
-      title: rename(title),
-      file: new Blob([rename(text)], { type: 'text/plain' }),
-      extension,
-    })),
+    textParcel(
+      'shellFile',
+      (rename) => ({
+        title: rename(title),
+        file: new Blob([rename(text)], { type: 'text/plain' }),
+        extension,
+      }),
+      openSource,
+      outputRenamer,
+    ),
   );
 };

@@ -41,7 +41,7 @@ export const EXPORTS = {
   shellFile: {
     title: 'Save the file of the command',
     contains:
-      'The file contains what the command wrote. A name that the command has shortened or changed cannot be replaced.',
+      'The file contains what the command wrote. A name that your script has changed, or taken apart, cannot be replaced.',
   },
   drillFile: {
     title: 'Save the drill',

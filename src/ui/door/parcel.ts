@@ -32,12 +32,13 @@ export const textParcel = (
   kind: ExportKind,
   pack: (rename: Rename, isNeutral: boolean) => Goods | Promise<Goods>,
   source = openSource,
+  renamerOf = renamer,
 ): Parcel => ({
   kind,
   isReal: source.isReal(),
   real: () => pack(unchanged, false),
   neutral: async () => {
     const { names, others } = await source.table();
-    return { ...(await pack(renamer([...names, ...others]), true)), names };
+    return { ...(await pack(renamerOf([...names, ...others]), true)), names };
   },
 });

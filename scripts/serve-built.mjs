@@ -4,7 +4,9 @@ import { serveLab } from './serve-lab.mjs';
 import { build, buildIsStale } from './toolchain.mjs';
 
 if (buildIsStale()) {
-  const code = await build();
+  console.log('Building the app (only needed after the sources changed) ...');
+  // Without the list of several hundred chunks. Warnings and errors are still shown.
+  const code = await build('--logLevel', 'warn');
   if (code !== 0) process.exit(code);
 }
 

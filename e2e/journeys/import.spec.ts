@@ -20,6 +20,13 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
     await expect(dialog.getByRole('button', { name: /^Import/ })).toBeDisabled();
   });
 
+  await test.step('after a reload during a review, the files are asked for again', async () => {
+    await page.reload();
+    await expect(lab.statusBar).toContainText('must be chosen again');
+    await lab.statusBar.getByRole('button', { name: 'Import…' }).click();
+    await dialog.getByLabel('Or paste a table').waitFor();
+  });
+
   await test.step('the unit of a plain list can be corrected, and the assessment takes it over', async () => {
     await send(page, 'paste', MEASURED);
     await expect(dialog).toContainText(/2\smachines with 800\sGB/);

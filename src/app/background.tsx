@@ -1,6 +1,8 @@
 /** What the window does without being asked. Nobody waits for it. */
+import { useLostReview } from '../features/import/lost-review.ts';
 import { useAskedForm } from '../store/asked-form.ts';
 import { useDatacenter } from '../store/hooks.tsx';
+import { useCutInput } from '../ui/cut-input.ts';
 import { useCutText } from '../ui/cut-text.ts';
 import { later } from '../ui/later.tsx';
 import { Part } from '../ui/part.tsx';
@@ -39,6 +41,8 @@ export function Background({ place, go, files, onOpen, onSave }: BackgroundProps
   useAskedForm(({ command, on }) => onOpen({ kind: 'orders', what: 'everything', command, on }));
   useTimeAway();
   useCutText();
+  useCutInput();
+  useLostReview(() => onOpen({ kind: 'import' }));
   useWholeFigures();
   const status = useDatacenter((state) => state.status);
   return (

@@ -6,6 +6,7 @@ import { SUGGESTED } from '../../import/inventory/review.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FormProblem } from '../../ui/form-row.tsx';
+import { useNoteOfReview } from './lost-review.ts';
 import { ReviewPage, type ReviewTools } from './review-page.tsx';
 import { StartPage } from './start-page.tsx';
 import { useImport, type Ask } from './use-import.ts';
@@ -39,6 +40,7 @@ export function ImportDialog({
   const opening = useOpening(openFile, onOpened);
   const page = useRef<HTMLDivElement>(null);
   useIncoming(add, sources.length > 0);
+  useNoteOfReview(sources.length > 0);
   const onAdd = () => chooseFiles(add);
   const open = () => {
     const invalid = page.current?.querySelector<HTMLElement>('input[aria-invalid=true]');

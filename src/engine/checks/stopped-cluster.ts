@@ -7,7 +7,7 @@ import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
 import { isUnfit } from '../cluster/start-failure.ts';
 import { witnessLun } from '../cluster/witness-reach.ts';
-import { arbitrationMs } from '../cluster/witness.ts';
+import { arbitrationMs, isShareClosed } from '../cluster/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -74,7 +74,8 @@ const formedAt = (world: ReadWorld, id: ClusterId, { nodes, hasWitness }: Side):
     const sofar = ready.slice(0, i + 1);
     const { votes, need } = votesOf(world, id, sofar, false);
     if (votes >= need) return readyAt(world, node);
-    const wins = hasWitness && votes + 1 >= need && witnessObstacle(world, id, sofar) === null;
+    const isOpen = !isShareClosed(world, id) && witnessObstacle(world, id, sofar) === null;
+    const wins = hasWitness && votes + 1 >= need && isOpen;
     return wins ? witnessWonAt(world, id, readyAt(world, node)) : Infinity;
   });
   return Math.min(...times) + timingOf(world).form;
@@ -146,8 +147,11 @@ const afterQuarantine = (world: ReadWorld, id: ClusterId, coming: readonly NodeI
 const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Stop => {
   const side = suffice(world, id, coming);
   // A later version misses a domain controller only for the vote of a file share witness.
-  const isMissed =
-    needsDirectory(world, id) || (side === undefined && world.clusters[id].quorumModel === 'NFSM');
+  const alone = side && votesOf(world, id, side.nodes, false);
+  const needsShare = alone
+    ? alone.votes < alone.need && isShareClosed(world, id)
+    : world.clusters[id].quorumModel === 'NFSM';
+  const isMissed = needsDirectory(world, id) || needsShare;
   const controllers = isMissed ? silentControllers(world, id, side && world.nodes[side.nodes[0]].host) : null;
   const nothing = {
     cuts: [],

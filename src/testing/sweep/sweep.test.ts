@@ -1,4 +1,6 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { CaseFile } from '../case-file.ts';
 import { smallSamples } from '../product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import type { Check } from './checks.ts';
@@ -8,7 +10,17 @@ import { sweep } from './sweep.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => `sample-sweep-${i}`);
 
+const FOUND = new URL('./found/', import.meta.url);
+
 describe('the sweep', () => {
+  it.each(readdirSync(FOUND))(
+    'given %s, which it once found, then all that the console claims is true',
+    (name) => {
+      const file = JSON.parse(readFileSync(new URL(name, FOUND), 'utf8')) as CaseFile;
+      expect(sweep(historyOf(file)!)).toEqual([]);
+    },
+  );
+
   it.each(seeds(sampleSize(20, 500)))(
     'given the history %s, then all that the console claims is true',
     (seed) => {

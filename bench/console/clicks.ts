@@ -88,14 +88,19 @@ export const clicks: Measure =
       const costs = costsIn(traceEvents);
       if (costs.length !== kinds.length)
         throw new Error(`The trace has ${costs.length} of ${kinds.length} inputs.`);
-      return KINDS.map((kind) => {
+      return KINDS.flatMap((kind) => {
         const own = costs.filter((_, i) => kinds[i] === kind);
-        const how = `median of ${own.length}; ${median(own.map(({ all }) => all)).toFixed(0)} ms until the next input`;
-        return told(
-          `${kind} at 8,000 VMs, until the paint`,
-          median(own.map(({ paint }) => paint)),
-          'ms',
-          how,
-        );
+        const row = (until: string, ms: number[]) =>
+          told(`${kind} at 8,000 VMs, until the ${until}`, median(ms), 'ms', `median of ${own.length}`);
+        return [
+          row(
+            'paint',
+            own.map(({ paint }) => paint),
+          ),
+          row(
+            'next input',
+            own.map(({ all }) => all),
+          ),
+        ];
       });
     });

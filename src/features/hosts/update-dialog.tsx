@@ -38,7 +38,6 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   const readOnly = useReadOnly();
   const store = useStore();
   const name = useNameOf()(cluster);
-  const busy = useEntity('clusters', cluster)?.updateRun ? `An update of ${name} is in progress.` : undefined;
   const isAware = can(useEntity('clusters', cluster)?.os, 'clusterAwareUpdating');
   const [updates, setUpdates] = useState(earlier?.updates ?? USUAL_UPDATE.updates);
   const [afterward, setAfterward] = useState(earlier?.afterward ?? USUAL_UPDATE.afterward);
@@ -66,7 +65,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <ConfirmButton disabled={readOnly ?? busy ?? refused} onClick={() => void start()}>
+          <ConfirmButton disabled={readOnly ?? refused} onClick={() => void start()}>
             Update {name}
           </ConfirmButton>
         </>

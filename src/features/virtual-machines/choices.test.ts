@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HostId } from '../../domain/ids.ts';
-import { bestOf, choicesOf, fits, obstacleTo, ordered, type Target } from './choices.ts';
+import { choicesOf, fits, obstacleTo, ordered, type Target } from './choices.ts';
 
 const A: HostId = 'host:1';
 const B: HostId = 'host:2';
@@ -62,12 +62,10 @@ describe('targets of several machines', () => {
     expect(ordered(both)).toEqual(['vm:1']);
   });
 
-  it('given a node with something that it is to be kept apart from, then another one is better', () => {
+  it('given a node with something that it is to be kept apart from, then that is told', () => {
     const met = { ...can(B, 1_000), rivals: ['group:7' as const] };
     const meeting = choicesOf(vms.slice(0, 1), [[met, can(C, 9_000)]], plenty);
     expect(meeting[0]).toMatchObject({ host: B, rivals: ['group:7'] });
-    expect(bestOf(meeting)?.host).toBe(C);
-    expect(bestOf(meeting.slice(0, 1))?.host).toBe(B);
   });
 
   it('given machines of different clusters, then a node of the one is refused to the other', () => {
@@ -91,27 +89,7 @@ it('given an answer for a live migration, then it is told apart: the whole time,
   expect(live).toMatchObject({ able: [{ vm: 'vm:1' }], longestMs: 21_000, gapMs: 1_000, along: [] });
 });
 
-describe('the best choice', () => {
-  const one = vms.slice(0, 1);
-  const best = (targets: Target[], free: (host: HostId) => number = plenty) =>
-    bestOf(choicesOf(one, [targets], free))?.host;
-
-  it('given different gaps, then the shortest is best', () => {
-    expect(best([can(A, 8_000), can(B, 5_000)])).toBe(B);
-  });
-
-  it('given a quicker node without the memory, then the one that has it is best', () => {
-    expect(best([can(A, 8_000), can(B, 5_000)], (host) => (host === B ? 1_000 : 30_000))).toBe(A);
-  });
-
-  it('given the same gap, then the one with more memory left is best', () => {
-    expect(best([can(A, 5_000), can(B, 5_000)], (host) => (host === B ? 9_000 : 8_000))).toBe(B);
-  });
-
-  it('given nodes that all refuse, then there is none', () => {
-    expect(best([there(A)])).toBeUndefined();
-  });
-
+describe('the memory of a choice', () => {
   it('given more machines than memory, then that is told', () => {
     const [choice] = choicesOf(vms, [[can(A, 1)], [can(A, 1)]], () => 6_200);
     expect(fits(choice!)).toBe(false);

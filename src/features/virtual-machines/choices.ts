@@ -149,22 +149,10 @@ export const ordered = ({ able }: Choice): VmId[] =>
     .filter(({ vm }, i) => !able.slice(0, i).some(({ along }) => along.some((other) => other.vm === vm)))
     .map(({ vm }) => vm);
 
-/** The cluster doesn't look at memory when it moves a group; what doesn't fit fails when it is restored. */
+/** Compares the two figures that the dialog shows. What follows from too little memory, the forecast says. */
 export const fits = ({ neededMB, freeMB }: Choice): boolean => freeMB !== null && neededMB <= freeMB;
 
-const better = (a: Choice, b: Choice): number =>
-  b.able.length - a.able.length ||
-  a.unfit.length - b.unfit.length ||
-  Number(fits(b)) - Number(fits(a)) ||
-  a.rivals.length - b.rivals.length ||
-  Number(a.rating?.stars === 0) - Number(b.rating?.stars === 0) ||
-  (b.rating?.score ?? 0) - (a.rating?.score ?? 0) ||
-  a.longestMs - b.longestMs ||
-  (b.freeMB ?? 0) - (a.freeMB ?? 0);
-
-/** Takes most of them, can run them, has the memory, keeps apart what shall be, is rated best, is quickest, has most memory left. */
-export const bestOf = (choices: readonly Choice[]): Choice | undefined =>
-  choices.filter(({ able }) => able.length > 0).toSorted(better)[0];
+export const takesAny = ({ able }: Choice): boolean => able.length > 0;
 
 /** The same reason for all of them is said once. */
 export const refusedText = ({ refused }: Choice): string => {
@@ -183,5 +171,5 @@ export const obstacleTo = (
   const choice = choices.find(({ host }) => host === chosen.id);
   if (choice && choice.able.length > 0) return null;
   const why = choice ? refusedText(choice) : `${chosen.name} is not a node of the same cluster.`;
-  return bestOf(choices) ? `${why} Choose another node.` : why;
+  return choices.some(takesAny) ? `${why} Choose another node.` : why;
 };

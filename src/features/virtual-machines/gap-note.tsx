@@ -27,7 +27,7 @@ export function GapNote({ parts, kind, forecast }: GapNoteProps) {
       {veiled && <p className="ui-muted">{HIDDEN.forecast}</p>}
       {forecast && <Outcome forecast={forecast} several={several} kind={kind} />}
       {parts.map((choice) => (
-        <Warnings key={choice.host} choice={choice} several={several} kind={kind} />
+        <Warnings key={choice.host} choice={choice} several={several} />
       ))}
     </div>
   );
@@ -108,16 +108,9 @@ const barOf = ({ saveMs, ownerMs, restoreMs }: MigrationParts, kind: Kind): Phas
         { label: 'Restore memory', ms: restoreMs },
       ];
 
-const memoryOutcome = (kind: Kind, several: boolean): string => {
-  if (kind === 'live') return 'the target node will refuse the migration';
-  return several
-    ? 'not all virtual machines can be restored there'
-    : 'the virtual machine cannot be restored there';
-};
+type WarningsProps = { choice: Choice; several: boolean };
 
-type WarningsProps = { choice: Choice; several: boolean; kind: Kind };
-
-function Warnings({ choice, several, kind }: WarningsProps) {
+function Warnings({ choice, several }: WarningsProps) {
   const nameOf = useNameOf();
   return (
     <>
@@ -163,14 +156,13 @@ function Warnings({ choice, several, kind }: WarningsProps) {
       )}
       {choice.freeMB === null && (
         <p className="vm-warning">
-          {nameOf(choice.host)} is not responding, although the cluster still shows it as Up. If you migrate
-          virtual machines to this node, they will be unavailable for longer than usual.
+          {nameOf(choice.host)} is not responding, although the cluster still shows it as Up.
         </p>
       )}
       {choice.freeMB !== null && !fits(choice) && (
         <p className="vm-warning">
           {nameOf(choice.host)} has {formatMB(choice.freeMB)} of free memory, but {formatMB(choice.neededMB)}{' '}
-          is needed: {memoryOutcome(kind, several)}.
+          is needed.
         </p>
       )}
     </>

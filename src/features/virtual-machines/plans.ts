@@ -2,7 +2,7 @@
 import { moveOf, moveText, type Move } from '../../domain/forecast.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import type { Ratings } from '../../domain/load/placement.ts';
-import { bestOf, choicesOf, ordered, type Choice } from './choices.ts';
+import { choicesOf, ordered, takesAny, type Choice } from './choices.ts';
 import type { Kind } from './phases.ts';
 
 type Given = Parameters<typeof choicesOf>;
@@ -38,6 +38,7 @@ export const plansOf = (
     ...choice,
     rating: ratings.items.find(({ host }) => host === choice.host),
   }));
+  const bestRated = ratings.items.find(({ host }) => nodes.some((it) => it.host === host && takesAny(it)));
   const moves = ratings.spread[kind];
   const spreads = new Set(moves.map(({ to }) => to)).size > 1 ? idOf(moves) : null;
   const partsOf = (plan: PlanId | null): Choice[] => {
@@ -60,7 +61,7 @@ export const plansOf = (
   return {
     nodes,
     spread: spreads,
-    proposed: spreads ?? moves.at(0)?.to ?? bestOf(nodes)?.host ?? null,
+    proposed: spreads ?? moves.at(0)?.to ?? bestRated?.host ?? null,
     partsOf,
   };
 };

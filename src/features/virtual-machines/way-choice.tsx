@@ -2,13 +2,13 @@
 import { useId } from 'react';
 import type { MigrationForecast } from '../../client/queries.ts';
 import { spanText } from '../../domain/forecast.ts';
-import { bestOf } from './choices.ts';
+import { takesAny } from './choices.ts';
 import { longest, seconds, type Kind } from './phases.ts';
 import type { Ways } from './use-choices.ts';
 
 /** null: it can be. */
 export const whyNotLive = ({ live }: Ways): string | null => {
-  if (bestOf(live.nodes)) return null;
+  if (live.nodes.some(takesAny)) return null;
   const reasons = new Set(live.nodes.flatMap(({ refused }) => refused.map(({ why }) => why)));
   return reasons.size === 1
     ? [...reasons][0]
@@ -51,7 +51,9 @@ export function WayChoice({ ways, kind, noLive, forecasts, onChoose }: WayChoice
     {
       way: 'quick',
       title: 'Quick migration',
-      text: bestOf(ways.quick.nodes) ? quickText(forecasts.quick) : 'No node is available as a target.',
+      text: ways.quick.nodes.some(takesAny)
+        ? quickText(forecasts.quick)
+        : 'No node is available as a target.',
       off: false,
     },
   ];

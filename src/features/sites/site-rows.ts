@@ -3,11 +3,11 @@ import { isSiteSilent } from '../../domain/console-status.ts';
 import type { ArrayId, SiteId } from '../../domain/ids.ts';
 import type { Site } from '../../domain/records/sites.ts';
 import { siteOfShare } from '../../domain/sites/share-site.ts';
-import { isActive, isServing } from '../../domain/machines/vm-status.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
 import { arrayHealth } from '../../store/array-health.ts';
-import { isFrozenIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
+import { vmCondition } from '../../store/vm-condition.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 
 export type SitePart = { id: string; name: string; status: Status; text: string };
@@ -97,7 +97,7 @@ export const siteRowsIn = (state: DatacenterState): SiteRow[] => {
       arrays: arraysOf(state, site.id),
       servers: serversOf(state, site, isSilent),
       running: here.length,
-      available: here.filter((vm) => isServing(vm) && !isFrozenIn(state, vm.id)).length,
+      available: here.filter((vm) => vmCondition(vm, state) === 'available').length,
       sources: [...arrays.values()].flatMap(({ id, site: of, replication }) =>
         of === site.id && replication
           ? [{ array: id, to: arrays.get(replication.to)!.site!, isSuspended: replication.suspended }]

@@ -69,6 +69,23 @@ describe('details', () => {
     });
   });
 
+  it('given a machine whose host has just lost its storage, then its status is Frozen', () => {
+    const { engine, runUntil } = opened({}, { selected: 'vm:1' });
+    accepted(engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host: 'host:1' } });
+    runUntil(1_000);
+    expect(properties()).toMatchObject({ Status: 'Frozen', Unavailable: 'frozen: its I/O is paused' });
+  });
+
+  it('given a machine that was saved as planned and then finds no node, then its status and its downtime are red', () => {
+    const { engine, runUntil } = opened({}, { selected: 'vm:1' });
+    kill(engine, 'NODE2');
+    accepted(engine, 'shutDownHost', { host: 'host:1' });
+    runUntil(120_000);
+    expect(engine.world.vms['vm:1'].outage?.planned).toBe(true);
+    for (const text of ['Saved State', 'since 08:00:00'])
+      expect(details().getByText(text).parentElement!.className).toContain('ui-status-error');
+  });
+
   it('given a machine that died, then since when, that nobody planned it, and what it cost', () => {
     const { engine, runUntil, vm } = opened();
     runUntil(60_000);

@@ -1,12 +1,12 @@
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
-import { isFrozenIn } from '../../store/blocked.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
+import { vmCondition, type VmCondition } from '../../store/vm-condition.ts';
 import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/link-button.tsx';
 import { PropertyList, type Property } from '../../ui/property-list.tsx';
-import { StatusBadge } from '../../ui/status-badge.tsx';
+import { StatusBadge, type Status } from '../../ui/status-badge.tsx';
 import type { ViewProps } from '../../ui/view-props.ts';
 import { availability } from './availability.ts';
 
@@ -15,12 +15,21 @@ const FROZEN: Property = {
   value: <StatusBadge status="warning" text="frozen: its I/O is paused" />,
 };
 
-const stateOf = (vm: Vm, clock: ClockText): Property => {
+const TONES: Record<Exclude<VmCondition, 'frozen'>, Status> = {
+  available: 'ok',
+  failed: 'error',
+  recovering: 'error',
+  changing: 'ok',
+  stopped: 'ok',
+};
+
+const stateOf = (vm: Vm, condition: VmCondition, clock: ClockText): Property => {
+  if (condition === 'frozen') return FROZEN;
   const { outage, pastOutages, phase } = vm;
   if (outage)
     return {
       name: 'Unavailable',
-      value: <StatusBadge status={outage.planned ? 'ok' : 'error'} text={`since ${clock(outage.from)}`} />,
+      value: <StatusBadge status={TONES[condition]} text={`since ${clock(outage.from)}`} />,
     };
   const since = pastOutages.at(0)?.to ?? ('guest' in phase ? phase.guest : phase).since;
   return { name: 'Available', value: isServing(vm) ? `since ${clock(since)}` : 'Not yet' };
@@ -30,14 +39,14 @@ const stateOf = (vm: Vm, clock: ClockText): Property => {
 export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
   const now = useNow();
   const clock = useClockText();
-  const isFrozen = useDatacenter((state) => isFrozenIn(state, vm.id));
+  const condition = useDatacenter((state) => vmCondition(vm, state));
   const found = isServing(vm) || vm.outage ? availability(vm, now) : null;
   const outages = formatQuantity(vm.pastOutages.length + (vm.outage ? 1 : 0), 'outage');
   return (
     <PropertyList
       title="Service"
       properties={[
-        isFrozen ? FROZEN : stateOf(vm, clock),
+        stateOf(vm, condition, clock),
         {
           name: 'Availability',
           value: found

@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { isTrouble, type Diagnosis } from '../../src/domain/diagnosis.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../src/domain/faults.ts';
 import type { Group } from '../../src/domain/records/groups.ts';
 import type { Job } from '../../src/domain/records/management.ts';
@@ -24,8 +25,9 @@ const named = (things: unknown[]) =>
 
 const capital = (word: string) => word[0].toUpperCase() + word.slice(1);
 
-/** What the released version showed, in the words of the console. */
-const expectedOf = ({ shown: { lists } }: Released) => {
+/** What the released version showed, in the words of the console. A machine that cannot start shows no progress. */
+const expectedOf = ({ shown: { lists } }: Released, { machines }: Diagnosis) => {
+  const stuck = machines.filter(isTrouble).flatMap(({ vms }) => vms);
   const nodes = named(lists['/nodes']);
   const owners = new Map((lists['/groups'] as Group[]).map(({ id, owner }) => [id, owner]));
   const ownerOf = ({ group }: Vm) => nodes.get((group && owners.get(group)) ?? '') ?? '';
@@ -33,7 +35,8 @@ const expectedOf = ({ shown: { lists } }: Released) => {
   return {
     machines: (lists['/virtual-machines'] as Vm[])
       .map((vm) => {
-        const own = changingOwner.some(({ id }) => id === vm.group) ? 'Moving disk' : vmStatus(vm.phase);
+        const isOnItsWay = changingOwner.some(({ id }) => id === vm.group) && !stuck.includes(vm.id);
+        const own = isOnItsWay ? 'Moving disk' : vmStatus(vm.phase);
         const status = vm.migration === null ? own : 'Migrating';
         return `${vm.name}, ${status}, ${ownerOf(vm)}`;
       })
@@ -81,7 +84,7 @@ for (const name of ['a-node-is-evacuated', 'live-migrations-and-redirected-io', 
     const released = readFixture(name);
     await restoreStored(page, released.database);
     const lab = await Lab.open(page);
-    await expectShown(lab, expectedOf(released));
+    await expectShown(lab, expectedOf(released, await lab.read<Diagnosis>('/diagnosis')));
     await expect(lab.statusBar.getByText(/stored|reload/i)).toBeHidden();
 
     const before = await lab.seconds();

@@ -10,12 +10,12 @@ import {
   sentences,
   verbsFor,
 } from '../domain/diagnosis/wording.ts';
+import type { FaultKind } from '../domain/faults.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import { nameOfIn } from '../store/name-of.ts';
 import { missingIn } from '../store/never-started.ts';
 import { causesSentence } from './causes-text.ts';
 import { downIn, isLasting, isStuck, reasonsIn, shownIn, stopWarning } from './down.ts';
@@ -48,6 +48,15 @@ const OUT_OF_REACH: ReadonlySet<Cause['fault']> = new Set([
   'virtualNetworkMissing',
 ]);
 
+/** The faults of a part of a virtual machine, for a sentence that has named it. */
+const OF_ITS_OWN: Partial<Record<FaultKind, string>> = {
+  vmConfigCorrupt: 'its configuration file became corrupt',
+  savedStateCorrupt: 'its saved state became corrupt',
+  resourceHang: 'its cluster resource stopped responding',
+  cpuSurge: 'its CPU load surged',
+  memorySurge: 'its memory use surged',
+};
+
 /** Those that come back by themselves while others are blocked. They have their cause unless the first line names it. */
 const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: DatacenterState): string => {
   const words = wordsOf(state);
@@ -66,10 +75,12 @@ const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: Datacent
   if (causes.some(({ fault }) => fault === 'appCrash')) return `${subject} ${v.is} coming back.`;
   if (hasTrigger || causes.length !== 1 || OUT_OF_REACH.has(causes[0].fault))
     return `${subject} ${v.is} restarting.`;
-  const [{ text, ids: of }] = causes;
-  const why =
-    of.vm === undefined ? text : text.replace(`${who} `, 'it ').replace(/^the (.+) (?:of|on) it /, 'its $1 ');
-  return `${subject} ${v.is} restarting because ${why}.`;
+  const [{ text, fault, ids: of, name, one }] = causes;
+  const isOwn = of.vm !== undefined && name === who;
+  const ofPart =
+    fault === 'vmWorkerCrash' ? `its ${vms[0].esx ? 'VMX' : 'worker'} process crashed` : OF_ITS_OWN[fault!];
+  const own = one[0] === '' ? `it${one[1]}` : ofPart;
+  return `${subject} ${v.is} restarting because ${(isOwn && own) || text}.`;
 };
 
 /** Without a trigger, the first line begins with a repair that did not suffice, or with the cluster that is down. */
@@ -94,7 +105,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     down.length === 0 ? stoppedText(state) : `${who} ${verbsFor(down.length, {}).is} unavailable.`;
   const triggers = outage ? triggersOf(outage, state) : [];
   const hasTrigger = triggers.length > 0;
-  const lead = hasTrigger ? causesSentence(triggers, nameOfIn(state.tables)) : leadOf(outage, state);
+  const lead = hasTrigger ? causesSentence(triggers) : leadOf(outage, state);
   const shown = new Set(shownIn(state.diagnosis).flatMap((it) => it.vms));
   const restarting = down.filter(({ id, phase }) => !shown.has(id) && phase.kind !== 'saving');
   const warning = stopWarning(state);

@@ -1,48 +1,37 @@
 /** Several causes in one clause or sentence. */
 import type { Cause } from '../domain/outages/causes.ts';
 import { capitalized, clauses } from '../domain/diagnosis/wording.ts';
-import type { NameOf } from '../domain/outages/fact-text.ts';
 import { listed } from '../domain/text/listed.ts';
 import { compareTexts } from '../ui/natural-order.ts';
 
-/** What a clause is about: the name in front, or else the host or virtual machine inside it. */
-const nameIn = ({ subject, text, ids }: Cause, nameOf: NameOf): string =>
-  subject ||
-  ([ids.vm, ids.host].map((id) => (id ? nameOf(id) : '')).find((it) => it && text.includes(it)) ?? '');
-
-const inPlural = (rest: string): string =>
-  rest
-    .replace(/^ was /, ' were ')
-    .replace(/^ has /, ' have ')
-    .replace(/ its (.+)/, ' their $1s');
-
-/** Returns the causes as one clause: "HVNODE01 and HVNODE02 lost power", instead of the same words twice. */
-const causesText = (causes: readonly Cause[], nameOf: NameOf): string => {
+/** Causes that differ only in their name, with these names. Each network keeps its own clause. */
+const alikeIn = (causes: readonly Cause[]): { first: Cause; names: string[] }[] => {
   // The sides of several splits cannot be told in one sentence.
   const split = causes.findLast(({ fault }) => fault === 'split');
-  const parts = causes
-    .filter((cause) => cause.fault !== 'split' || cause === split)
-    .map((cause) => {
-      const name = nameIn(cause, nameOf);
-      const at = cause.text.indexOf(name);
-      return { before: cause.text.slice(0, at), name, after: cause.text.slice(at + name.length) };
-    });
-  const alike = Map.groupBy(parts, ({ before, after }) => JSON.stringify([before, after]));
+  const told = causes.filter((cause) => cause.fault !== 'split' || cause === split);
+  const keyOf = ({ fault, text, one }: Cause) => (fault === 'networkDown' ? text : JSON.stringify(one));
+  return [...Map.groupBy(told, keyOf).values()].map((all) => ({
+    first: all[0],
+    names: [...new Set(all.map(({ name }) => name))].sort(compareTexts),
+  }));
+};
+
+/** Returns the causes as one clause: "HVNODE01 and HVNODE02 lost power", instead of the same words twice. */
+const causesText = (causes: readonly Cause[]): string => {
   let last = '';
   return clauses(
-    [...alike.values()].map((all) => {
-      const [{ before, after }] = all;
-      const names = [...new Set(all.map(({ name }) => name))].sort(compareTexts);
-      const who = `${names.length > 1 ? before.replace(/(process|application|resource)(?= o[fn] $)/, (word) => (word === 'process' ? 'processes' : `${word}s`)) : before}${listed(names)}`;
+    alikeIn(causes).map(({ first, names }) => {
+      const [before, after] = names.length > 1 ? first.several : first.one;
+      const who = before + listed(names);
       const isAgain = who !== '' && who === last;
       last = who;
-      return `${isAgain ? 'then' : who}${before === '' && names.length > 1 ? inPlural(after) : after}`;
+      return (isAgain ? 'then' : who) + after;
     }),
   );
 };
 
-export const causesSentence = (causes: readonly Cause[], nameOf: NameOf): string => {
+export const causesSentence = (causes: readonly Cause[]): string => {
   if (causes.length === 0) return '';
-  const text = causesText(causes, nameOf);
+  const text = causesText(causes);
   return `${text === causes[0].text ? causes[0].sentence : capitalized(text)}.`;
 };

@@ -124,18 +124,15 @@ const availability = (state: DatacenterState): string => {
     : `${formatCount(serving)} of ${formatQuantity(vms, 'virtual machine')} ${serving === 1 || vms === 1 ? 'is' : 'are'} available.`;
 };
 
-/** The worst problem, with all hosts that have the same one. What follows a colon in its text goes to the second line. */
+/** The worst problem, with all hosts that have the same one. Its detail goes to the second line. */
 const ofProblems = (problems: readonly Trouble[], rest: string): Headline => {
-  const [{ text, severity, reason }] = problems;
-  const [what, why] = text.split(': ');
-  const isShared = why === undefined && /^(has no power|is off|is shut down|is starting)$/.test(what);
-  const names = (isShared ? problems.filter((one) => one.text === text) : problems.slice(0, 1)).map(
-    ({ name }) => name,
-  );
+  const [{ text, gist = text, detail: why, ofSeveral, severity, reason }] = problems;
+  const alike = ofSeveral ? problems.filter((one) => one.ofSeveral === ofSeveral) : problems.slice(0, 1);
+  const names = alike.map(({ name }) => name);
   const others = problems.length - names.length;
   return {
     tone: severity === 'note' ? 'info' : 'warning',
-    sentence: `${listed(names)} ${names.length === 1 ? what : what.replace(/^has /, 'have ').replace(/^is /, 'are ')}.`,
+    sentence: `${listed(names)} ${names.length === 1 ? gist : ofSeveral}.`,
     detail: sentences(
       why && `${why[0].toUpperCase()}${why.slice(1)}.`,
       names.length === 1 && reason,

@@ -6,14 +6,15 @@ import type { HostId, NetworkId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
 import { networkPhrase } from '../domain/clusters/network-phrase.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
+import { NO_POWER, withDetail } from '../domain/diagnosis/predicate.ts';
 
 export const nodeEffects: Effects<NodeFaults> = {
-  nodePowerLoss: () => ({ severity: 'serious', text: 'has no power' }),
+  nodePowerLoss: () => ({ severity: 'serious', ...NO_POWER }),
   sitePowerLoss: (_, { tables }) => ({
     severity: 'serious',
     on: [...tables.hosts.keys()][0],
     name: 'The site',
-    text: 'has no power',
+    ...NO_POWER,
   }),
   blueScreen: null,
   clusterServiceKill: null,
@@ -35,7 +36,10 @@ const adapterText = ({ tables, nameOf }: Around, host: HostId, network: NetworkI
       text: `has lost an adapter on ${name}, but another one still works`,
     };
   return ports.some(({ purpose }) => purpose === 'guest')
-    ? { severity: 'serious', text: `has no link to ${name}: users cannot reach its virtual machines` }
+    ? {
+        severity: 'serious',
+        ...withDetail(`has no link to ${name}`, 'users cannot reach its virtual machines'),
+      }
     : { severity: 'warning', text: `has no link to ${name}` };
 };
 
@@ -51,10 +55,14 @@ export const networkEffects: Effects<NetworkFaults> = {
     const purpose = tables.networks.get(network)?.purpose;
     const name = capitalized(networkPhrase(nameOf(network)));
     if (purpose === 'guest')
-      return { severity: 'serious', name, text: 'is down: users cannot reach virtual machines through it' };
+      return {
+        severity: 'serious',
+        name,
+        ...withDetail('is down', 'users cannot reach virtual machines through it'),
+      };
     if (purpose === 'storage')
-      return { severity: 'serious', name, text: 'is down: hosts cannot reach storage through it' };
-    return { severity: 'warning', name, text: 'is down: no host has a link to it' };
+      return { severity: 'serious', name, ...withDetail('is down', 'hosts cannot reach storage through it') };
+    return { severity: 'warning', name, ...withDetail('is down', 'no host has a link to it') };
   },
   partition: ({ host }, around) => cutOff([host], around),
   split: ({ hosts }, around) => cutOff(hosts, around),

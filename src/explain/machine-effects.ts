@@ -4,6 +4,7 @@ import type { HyperVFaults } from '../domain/faults/hyperv-faults.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatMB } from '../format/format.ts';
 import type { Effects } from './trouble.ts';
+import { withDetail } from '../domain/diagnosis/predicate.ts';
 
 /** The cluster of 2008 R2 expects heartbeats from its guest. */
 const isWatched = (vm: Vm | undefined): boolean => vm?.checkHeartbeat === true && vm.silentSince !== null;
@@ -16,7 +17,7 @@ export const hyperVEffects: Effects<HyperVFaults> = {
   }),
   virtualNetworkMissing: () => ({
     severity: 'serious',
-    text: 'has no virtual network: users cannot reach its virtual machines',
+    ...withDetail('has no virtual network', 'users cannot reach its virtual machines'),
   }),
   hostMemoryPressure: ({ megabytes }) => ({
     severity: 'warning',
@@ -24,11 +25,14 @@ export const hyperVEffects: Effects<HyperVFaults> = {
   }),
   cpuMismatch: () => ({
     severity: 'warning',
-    text: 'has processors without a feature that the other hosts have: virtual machines can boot there, but saved states from other hosts cannot be restored',
+    ...withDetail(
+      'has processors without a feature that the other hosts have',
+      'virtual machines can boot there, but saved states from other hosts cannot be restored',
+    ),
   }),
   vmmsStop: () => ({
     severity: 'serious',
-    text: 'cannot manage its virtual machines: the Virtual Machine Management service is stopped',
+    ...withDetail('cannot manage its virtual machines', 'the Virtual Machine Management service is stopped'),
   }),
   vmWorkerCrash: null,
   resourceHang: () => ({ severity: 'warning', text: 'has a cluster resource that does not respond' }),
@@ -39,11 +43,9 @@ export const hyperVEffects: Effects<HyperVFaults> = {
       : null,
   guestHang: ({ vm }, { tables }) => ({
     severity: 'serious',
-    text: isWatched(tables.vms.get(vm))
-      ? 'does not respond: the cluster restarts it after a minute without a heartbeat'
-      : tables.vms.get(vm)?.group
-        ? 'does not respond, and the cluster does not notice'
-        : 'does not respond',
+    ...(isWatched(tables.vms.get(vm))
+      ? withDetail('does not respond', 'the cluster restarts it after a minute without a heartbeat')
+      : { text: `does not respond${tables.vms.get(vm)?.group ? ', and the cluster does not notice' : ''}` }),
   }),
   guestShutdown: null,
   cpuSurge: () => ({ severity: 'warning', text: 'has an unusually high CPU load' }),
@@ -54,14 +56,23 @@ export const directoryEffects: Effects<DirectoryFaults> = {
   duplicateIP: () => ({ severity: 'warning', text: 'has an IP address that another computer uses' }),
   dcDown: () => ({
     severity: 'warning',
-    text: 'no longer works as a domain controller: if no other one is available, cluster services of 2008 and 2008 R2 cannot start',
+    ...withDetail(
+      'no longer works as a domain controller',
+      'if no other one is available, cluster services of 2008 and 2008 R2 cannot start',
+    ),
   }),
   dnsDown: () => ({
     severity: 'warning',
-    text: 'no longer works as a DNS server: if no other one is available, clusters cannot register their names',
+    ...withDetail(
+      'no longer works as a DNS server',
+      'if no other one is available, clusters cannot register their names',
+    ),
   }),
   computerObjectDeleted: () => ({
     severity: 'warning',
-    text: 'has no computer object in Active Directory: its network name resource will fail the next time it is brought online',
+    ...withDetail(
+      'has no computer object in Active Directory',
+      'its network name resource will fail the next time it is brought online',
+    ),
   }),
 };

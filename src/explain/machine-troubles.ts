@@ -83,6 +83,7 @@ const ofStopped = (blocked: Blocked, { tables }: DatacenterState): Trouble[] => 
       severity: 'note',
       since: earliest(vms.map(({ phase }) => phase.since)),
       text: `${vms.length === 1 ? 'is' : 'are'} ${blocked.blocker.state}`,
+      ...(vms.length === 1 && blocked.blocker.state === 'off' && { ofSeveral: 'are off' }),
       remedy: remedyOf(
         blocked,
         vms.map(({ id }) => id),

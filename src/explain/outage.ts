@@ -127,7 +127,7 @@ const outageOf = (state: DatacenterState): Outage | null => {
     back: hit.length - open.length,
     state: isOver ? 'over' : progress,
     host,
-    cause: causesSentence(causes, nameOfIn(tables)),
+    cause: causesSentence(causes),
     quorum: isDeciding
       ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
       : decision

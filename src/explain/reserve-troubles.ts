@@ -1,4 +1,5 @@
 /** Clusters that are whole, but whose memory would not be enough after the loss of the nodes in reserve. */
+import { withDetail } from '../domain/diagnosis/predicate.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Cluster } from '../domain/records/failover-cluster.ts';
 import { MOST_LOST, reserveOf } from '../domain/clusters/reserve.ts';
@@ -17,8 +18,11 @@ const troubleOf = ({ id, name, reserveNodes }: Cluster, tables: Tables): Trouble
     breaks.nodes.length === 0
       ? 'even with all nodes'
       : `if ${listed(breaks.nodes)} ${breaks.nodes.length > 1 ? 'are' : 'is'} lost`;
-  const text = `is over-committed: ${when}, there is not enough memory for ${listed(breaks.vms)}`;
-  return [{ id: `reserve ${id}`, on: id, name, text, severity: 'warning', since: null, remedy: null }];
+  const said = withDetail(
+    'is over-committed',
+    `${when}, there is not enough memory for ${listed(breaks.vms)}`,
+  );
+  return [{ id: `reserve ${id}`, on: id, name, ...said, severity: 'warning', since: null, remedy: null }];
 };
 
 /** The answer for each cluster, and what it was made from. A record keeps its identity until it changes. */

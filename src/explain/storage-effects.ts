@@ -9,6 +9,7 @@ import { storagePaths } from '../store/storage-paths.ts';
 import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
 import type { Around, Effect, Effects } from './trouble.ts';
 import type { PoolFaults } from '../domain/faults/pool-faults.ts';
+import { withDetail } from '../domain/diagnosis/predicate.ts';
 
 const pathsText = ({ tables }: Around, host: HostId): Effect => {
   const { up, of } = storagePaths(tables.hosts.get(host));
@@ -25,7 +26,7 @@ export const spaceEffect = ({ sizeMB, usedMB, vms }: Lun, tables: Tables): Effec
     return phase?.kind === 'paused' && phase.outOfSpace;
   };
   return vms.some(isPaused)
-    ? { severity: 'serious', text: `${text}: virtual machines on it are paused` }
+    ? { severity: 'serious', ...withDetail(text, 'virtual machines on it are paused') }
     : { severity: 'warning', text };
 };
 
@@ -34,13 +35,13 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
   hostStorageLoss: () => ({ severity: 'serious', text: 'cannot reach any storage' }),
   lunPathLoss: ({ lun }, { nameOf }) => ({ severity: 'warning', text: `cannot reach ${nameOf(lun)}` }),
   lunLost: () => ({ severity: 'serious', text: 'cannot be reached from any host' }),
-  arrayDown: () => ({ severity: 'serious', text: 'is off: no host can reach its LUNs' }),
+  arrayDown: () => ({ severity: 'serious', ...withDetail('is off', 'no host can reach its LUNs') }),
   controllerFailover: ({ array, controller }, { tables }) =>
     tables.arrays.get(array)?.controllersOut.length === tables.arrays.get(array)?.controllers
-      ? { severity: 'serious', text: 'has no working controller: no host can reach its LUNs' }
+      ? { severity: 'serious', ...withDetail('has no working controller', 'no host can reach its LUNs') }
       : {
           severity: 'warning',
-          text: `has lost controller ${controller}: the other one takes over its LUNs`,
+          ...withDetail(`has lost controller ${controller}`, 'the other one takes over its LUNs'),
         },
   diskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost
@@ -48,12 +49,12 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
       : { severity: 'warning', text: 'is slower than usual while it rebuilds a failed disk' },
   secondDiskFailure: ({ array }, { tables }) =>
     tables.arrays.get(array)?.dataLost
-      ? { severity: 'serious', text: 'has lost its LUNs: two disks failed' }
+      ? { severity: 'serious', ...withDetail('has lost its LUNs', 'two disks failed') }
       : { severity: 'warning', text: 'has lost a second disk, but no data' },
   driveFailure: () => ({ severity: 'warning', text: 'has a failed drive' }),
   drivePulled: () => ({ severity: 'warning', text: 'is missing a drive' }),
   cacheDriveFailure: () => ({ severity: 'warning', text: 'has a failed cache drive' }),
-  poolFill: () => ({ severity: 'warning', text: 'is full: a failed drive cannot be repaired' }),
+  poolFill: () => ({ severity: 'warning', ...withDetail('is full', 'a failed drive cannot be repaired') }),
   cloudKeyChanged: () => ({ severity: 'warning', text: 'has an outdated key for its cloud witness' }),
   witnessShareDown: () => ({ severity: 'warning', text: 'cannot reach its file share witness' }),
   witnessSlow: ({ cluster, answerMs }, { tables }) => ({
@@ -69,6 +70,6 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
   witnessDiskFail: () => ({ severity: 'warning', text: 'has a failed witness disk' }),
   prUnsupported: () => ({
     severity: 'warning',
-    text: 'does not support persistent reservations: its disks cannot move to another node',
+    ...withDetail('does not support persistent reservations', 'its disks cannot move to another node'),
   }),
 };

@@ -3,7 +3,7 @@
  * this. A headline names causes only if each of them leads to each present reason. `agreement.test.ts` checks the texts
  * on random histories.
  */
-import { causeOf, chainOf, type Cause } from '../domain/outages/causes.ts';
+import { causeOf, reworded, chainOf, type Cause } from '../domain/outages/causes.ts';
 import { isStopped, type Absent, type Blocked, type Obstacle, type Stopped } from '../domain/diagnosis.ts';
 import type { Fact, FactName } from '../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../domain/faults.ts';
@@ -173,6 +173,5 @@ const asOutage = (cause: Cause, { faults }: Tables): Cause => {
     ({ fault }) => fault.kind === 'storagePathLoss' && fault.host === cause.ids.host,
   );
   if (cause.fault !== 'storagePathLoss' || lost.length < 2) return cause;
-  const text = `${cause.subject} lost its last storage path`;
-  return { ...cause, text, sentence: text };
+  return reworded(cause, 'lost its last storage path', 'lost their last storage paths');
 };

@@ -1,4 +1,5 @@
 /** What is wrong, or not as usual, at this moment. */
+import type { Predicate } from '../domain/diagnosis/predicate.ts';
 import type { Severity } from '../domain/diagnosis/warning-text.ts';
 import type { WarningAction } from '../domain/diagnosis/warnings.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
@@ -13,15 +14,14 @@ export type Remedy =
   | { name: 'startVm' | 'resumeVm' | 'resetVm'; vms: VmId[] }
   | WarningAction;
 
-export type Trouble = {
+export type Trouble = Predicate & {
   id: string;
   severity: Severity;
   /** null: nobody knows. */
   since: SimMs | null;
-  /** What it is about, its name, and what is wrong with it: together a sentence. */
+  /** What it is about, and its name. */
   on: AnyId;
   name: string;
-  text: string;
   /** What is in the way now, as sentences from the diagnosis. */
   reason?: string;
   remedy: Remedy | null;
@@ -30,7 +30,7 @@ export type Trouble = {
 export type Around = { tables: Tables; nameOf: NameOf; now: SimMs };
 
 /** What a fault in effect does. `on` and `name`: left out for the first thing that the fault names. */
-export type Effect = { severity: Severity; text: string; on?: AnyId; name?: string };
+export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string };
 
 /**
  * For each fault of the catalogue the effect that lasts until it is healed. null as an answer: there is nothing to see of

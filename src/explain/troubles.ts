@@ -42,8 +42,8 @@ const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | n
   const effectOf = EFFECTS[fault.kind] as ((one: Fault, within: Around) => Effect | null) | null;
   const effect = effectOf?.(fault, around);
   if (!effect) return null;
-  const { severity, text, on = namedBy(fault)[0], name = around.nameOf(on) } = effect;
-  return { id, severity, since, on, name, text, remedy: { name: 'healFault', args: { fault: id } } };
+  const { on = namedBy(fault)[0], name = around.nameOf(on) } = effect;
+  return { ...effect, id, since, on, name, remedy: { name: 'healFault', args: { fault: id } } };
 };
 
 const troublesOf = (state: DatacenterState): Trouble[] => {

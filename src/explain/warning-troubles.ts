@@ -1,6 +1,7 @@
 /** The warnings of the diagnosis as rows of the list of problems. */
 import { warningLine, warningReason } from '../domain/diagnosis/warning-text.ts';
 import { idOf, objectOf, type Warning } from '../domain/diagnosis/warnings.ts';
+import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
 import { wordsOf } from './words.ts';
@@ -23,8 +24,10 @@ export const warningTroubles = (state: DatacenterState): Trouble[] =>
     .map((warning) => {
       const words = wordsOf(state);
       const reason = warningReason(warning, words);
+      const line = warningLine(warning, words);
       return {
-        ...warningLine(warning, words),
+        ...line,
+        name: capitalized(line.name),
         id: idOf(warning),
         on: objectOf(warning),
         since: warning.since,

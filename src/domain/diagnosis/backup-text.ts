@@ -1,7 +1,7 @@
 /** What a backup can do for virtual machines whose LUN is gone (R-1125). */
 import type { Blocked } from '../diagnosis.ts';
 import { workText } from '../replication/text.ts';
-import { machinesText, sentences, verbsFor, type Words } from './wording.ts';
+import { lowered, machinesText, sentences, verbsFor, type Words } from './wording.ts';
 
 /** `repair`: the next step that brings the LUN itself back. */
 export const backupNext = ({ vms, backups }: Blocked, repair: string, words: Words): string => {
@@ -12,9 +12,8 @@ export const backupNext = ({ vms, backups }: Blocked, repair: string, words: Wor
     without.length > 0 && `${machinesText(without, words)} ${verbsFor(without.length, words).has} no backup.`;
   if (saved.size === 0) return sentences(repair, none);
   const loses = `${saved.size > 1 && backups.mostLostMs > 0 ? 'up to ' : ''}${workText(backups.mostLostMs)}`;
-  const instead = repair.replace(/^./, (letter) => letter.toLowerCase());
   return sentences(
-    `Restore ${machinesText(backups.vms, words)} from backup, which loses ${loses}, or ${instead}`,
+    `Restore ${machinesText(backups.vms, words)} from backup, which loses ${loses}, or ${lowered(repair)}`,
     none,
   );
 };

@@ -73,12 +73,12 @@ const repairText = (cuts: readonly Fault[], { nameOf }: Words): string => {
     : `Repair ${networks.length === 2 ? 'either network' : 'one of these networks'}.`;
 };
 
-const WITNESS: Record<WitnessObstacle, (v: Verbs) => string> = {
+const WITNESS: Record<WitnessObstacle, (v: Verbs, it: string) => string> = {
   shareDown: (v) => `its file server ${v.is} down`,
-  diskFailed: (v) => `it ${v.has} failed`,
+  diskFailed: (v, it) => `${it} ${v.has} failed`,
   unreachable: (v) => `no running node ${v.can} reach it`,
   noReservations: (v) => `its array ${v.does} not support persistent reservations`,
-  slow: (v) => `it ${v.does} not respond in time`,
+  slow: (v, it) => `${it} ${v.does} not respond in time`,
   newerDatabase: (v) => `a node that ${v.is} down ${v.has} a newer cluster configuration`,
   wrongKey: (v) => `the cluster ${v.does} not have the current key of its storage account`,
 };
@@ -89,7 +89,7 @@ const witnessText = ({ model, stop, total, need, sides }: Stopped, words: Words)
   if (isTie) return `There ${v.is} no witness to break the tie.`;
   return stop.witness === null
     ? ''
-    : `The ${witnessName(model)} ${v.cannot} add its vote because ${WITNESS[stop.witness](v)}.`;
+    : `The ${witnessName(model)} ${v.cannot} add its vote because ${WITNESS[stop.witness](v, 'it')}.`;
 };
 
 const neededText = ({ total, need, sides }: Stopped, words: Words): string =>
@@ -142,7 +142,7 @@ const countText = (cluster: Stopped, words: Words): string => {
   const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
   const why = absent.length > 0 ? `: ${absentText(absent, words)}` : '';
   if (model === 'DO' && stop.witness !== null)
-    return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v).replace(/^it /, 'that disk ')}.${sides.length === 0 ? ` Also, ${absentText(absent, words)}.` : ''}`;
+    return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v, 'that disk')}.${sides.length === 0 ? ` Also, ${absentText(absent, words)}.` : ''}`;
   if (sides.length === 0) return `No node of ${name} ${v.is} running${why}.`;
   return sentences(`${name} ${v.has} only ${neededText(cluster, words)}${why}.`, witnessText(cluster, words));
 };
@@ -151,7 +151,7 @@ const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
   const booting = absent.filter(({ why }) => why === 'booting');
   const more = sides.length > 0 || booting.length > 0 ? 'more node' : 'node';
-  if (sides.length === 0 && more === 'more node')
+  if (sides.length === 0 && booting.length > 0)
     return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;
   return stop.nodesShort === 1
     ? `One ${more} is enough for quorum.`

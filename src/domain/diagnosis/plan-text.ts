@@ -123,7 +123,8 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
   }
 };
 
-const textOf = (steps: readonly AnyStep[], words: Names): string => {
+/** `isAgain`: an earlier stage has the same action. */
+const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): string => {
   const [step] = steps;
   const { nameOf } = words;
   switch (step.name) {
@@ -149,7 +150,7 @@ const textOf = (steps: readonly AnyStep[], words: Names): string => {
     case 'moveGroup':
       return `Move ${namesOf(idsIn(steps, 'group'), words)} to ${nameOf(step.args.to)}`;
     default:
-      return `${ON_MACHINES[step.name]} ${steps.length > MOST_NAMED ? `${steps.length} virtual machines` : namesOf(idsIn(steps, 'vm'), words)}`;
+      return `${ON_MACHINES[step.name]} ${steps.length > MOST_NAMED ? `${steps.length} ${isAgain ? 'more ' : ''}virtual machines` : namesOf(idsIn(steps, 'vm'), words)}`;
   }
 };
 
@@ -173,8 +174,7 @@ export const stagesOf = (
   return runs.map((run, i) => {
     const [{ name }] = run;
     const isAgain = runs.slice(0, i).some(([earlier]) => earlier.name === name);
-    const text = textOf(run, words).replace(/(?= virtual machines$)/, isAgain ? ' more' : '');
-    return { steps: run, text, risk: RISKS[name] ?? null };
+    return { steps: run, text: textOf(run, words, isAgain), risk: RISKS[name] ?? null };
   });
 };
 
@@ -194,7 +194,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   return sentences(
     `${who} will be back ${when}.`,
     interrupted.length > 0 &&
-      `Before then, ${later.replace(/^\d+/, '$& other')} will also be down for a while.`,
+      `Before then, ${machinesText(interrupted, words, true)} will also be down for a while.`,
   );
 };
 
@@ -241,7 +241,7 @@ const MOST_LEFT = 2;
 
 const leftText = (lead: string, left: readonly Warning[], words: Words): string => {
   const lines = left.slice(0, MOST_LEFT).map((warning) => warningLine(warning, words));
-  const told = lines.map(({ name, text }) => `${name.replace(/^The /, 'the ')} ${text.split(': ')[0]}`);
+  const told = lines.map(({ name, text, gist = text }) => `${name} ${gist}`);
   const more = left.length - told.length;
   if (more > 0) told.push(`there ${more === 1 ? 'is one' : `are ${more}`} more`);
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
@@ -275,7 +275,7 @@ export const outlookText = (plan: WholePlan, words: Words): string => {
   const [back, lost] = [backText(plan, words), lostText(plan, words)];
   const staying =
     spared.length > 0 &&
-    `The plan keeps ${machinesText(spared, words).replace(/^\d+/, plan.back.length > 0 ? '$& other' : '$&')} from going down.`;
+    `The plan keeps ${machinesText(spared, words, plan.back.length > 0)} from going down.`;
   const ofMachines =
     sentences(
       enoughText(plan),

@@ -4,7 +4,7 @@ import type { SimMs } from '../units.ts';
 import { actionText, repairText } from './plan-text.ts';
 import { warningLine, warningText, worstFirst, type Severity } from './warning-text.ts';
 import { idOf, lacksDirectory, objectOf, type Warning } from './warnings.ts';
-import { sentences, type Words } from './wording.ts';
+import { lowered, sentences, type Words } from './wording.ts';
 
 /** `text` says what is so and why. `remedy` is empty where it ends automatically. */
 export type ToldWarning = {
@@ -27,7 +27,7 @@ const remedyOf = (warning: Warning, words: Words): string => {
     kind === 'drainFailed' && 'Check the failed job, remove the obstacle, and evacuate the node again.',
     step &&
       (kind === 'drainFailed'
-        ? `Or ${step.replace('R', 'r')}.`
+        ? `Or ${lowered(step)}.`
         : `${step}${kind === 'quarantined' ? ' to clear the quarantine' : ''}.`),
   );
 };

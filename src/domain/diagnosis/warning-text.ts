@@ -5,6 +5,7 @@ import { witnessName } from '../clusters/quorum.ts';
 import type { FaultKind } from '../faults.ts';
 import { UPDATE_STAGES } from '../hosts/update-stages.ts';
 import { causeOf } from '../outages/causes.ts';
+import { NO_POWER, withDetail, type Predicate } from './predicate.ts';
 import type { Finding, Warning } from './warnings.ts';
 import { absentText, capitalized, clauses, namesOf, sentences, verbsFor, type Words } from './wording.ts';
 import { poolLine } from '../pools/diagnosis-text.ts';
@@ -17,16 +18,16 @@ const RANK: Record<Severity, number> = { serious: 0, warning: 1, note: 2 };
 export const worstFirst = (a: { severity: Severity }, b: { severity: Severity }): number =>
   RANK[a.severity] - RANK[b.severity];
 
-/** `name` and `text` together are a sentence. What follows a colon in the text can stand alone. */
-type WarningLine = { severity: Severity; name: string; text: string };
+/** `name` is as it stands within a sentence. */
+type WarningLine = Predicate & { severity: Severity; name: string };
 
 type Of<Kind> = Finding & { kind: Kind };
-type Said = [Severity, string];
+type Said = [Severity, string | Predicate];
 
 const ARRAYS: Record<Of<'array'>['why'], Said> = {
-  off: ['serious', 'is off: no host can reach its LUNs'],
-  dataLost: ['serious', 'has lost its LUNs: two disks failed'],
-  noController: ['serious', 'has no working controller: no host can reach its LUNs'],
+  off: ['serious', withDetail('is off', 'no host can reach its LUNs')],
+  dataLost: ['serious', withDetail('has lost its LUNs', 'two disks failed')],
+  noController: ['serious', withDetail('has no working controller', 'no host can reach its LUNs')],
   oneController: ['warning', 'has only one working controller left'],
   unreachable: ['serious', 'has LUNs that no host can reach'],
 };
@@ -37,10 +38,16 @@ const ofLuns = ({ luns, how, hosts }: Of<'lunAccess'>, words: Words): Said => {
   const all: Record<typeof how, Said> = {
     lost: ['serious', 'cannot be reached from any host'],
     stolen: ['serious', `${was} reserved by a host outside the cluster`],
-    maintenance: ['warning', `${is} in maintenance mode: no virtual machine can use the volume`],
+    maintenance: [
+      'warning',
+      withDetail(`${is} in maintenance mode`, 'no virtual machine can use the volume'),
+    ],
     disconnected: ['serious', `${is} disconnected from ${where}`],
-    waiting: ['serious', `cannot be reached from ${where}: I/O is paused`],
-    redirected: ['warning', `can be reached from ${where} only over the network: I/O is redirected`],
+    waiting: ['serious', withDetail(`cannot be reached from ${where}`, 'I/O is paused')],
+    redirected: [
+      'warning',
+      withDetail(`can be reached from ${where} only over the network`, 'I/O is redirected'),
+    ],
     notPresented: ['warning', `${is} not presented to ${where}`],
   };
   return all[how];
@@ -50,40 +57,49 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
   const left = ({ until }: { until: number }) => formatDuration(until - words.now);
   switch (it.kind) {
     case 'noPower':
-      return ['serious', 'has no power'];
+      return ['serious', NO_POWER];
     case 'off':
       return ['warning', 'is not responding'];
     case 'shutDown':
-      return ['note', 'is shut down'];
+      return ['note', { text: 'is shut down', ofSeveral: 'are shut down' }];
     case 'shuttingDown':
       return ['note', 'is shutting down'];
     case 'restarting':
       return ['note', 'is restarting'];
     case 'booting':
       return it.after === null
-        ? ['warning', 'is starting']
+        ? ['warning', { text: 'is starting', ofSeveral: 'are starting' }]
         : ['warning', `is restarting after a ${it.after === 'esxCrash' ? 'crash' : 'stop error'}`];
     case 'serviceHung':
       return ['serious', `has a hung cluster service and will restart in ${left(it)}`];
     case 'quarantined':
       return [
         'serious',
-        `is Quarantined: the node was lost too often within an hour, and may join again in ${left(it)}`,
+        withDetail(
+          'is Quarantined',
+          `the node was lost too often within an hour, and may join again in ${left(it)}`,
+        ),
       ];
     case 'isolated':
-      return ['serious', `is Isolated: its virtual machines are Unmonitored for another ${left(it)} at most`];
+      return [
+        'serious',
+        withDetail('is Isolated', `its virtual machines are Unmonitored for another ${left(it)} at most`),
+      ];
     case 'serviceRestarting':
-      return ['serious', `has no running cluster service: the service restarts in ${left(it)}`];
+      return ['serious', withDetail('has no running cluster service', `the service restarts in ${left(it)}`)];
     case 'serviceStopped':
-      return ['serious', 'is Down: its cluster service is stopped'];
+      return ['serious', withDetail('is Down', 'its cluster service is stopped')];
     case 'cutOff':
       return ['serious', 'is no longer a member of its cluster'];
     case 'joining':
       return ['warning', it.isClusterUp ? 'is joining its cluster' : 'is waiting for its cluster to start'];
     case 'paused':
-      return ['note', 'is paused: no virtual machine can move to it'];
+      return ['note', withDetail('is paused', 'no virtual machine can move to it')];
     case 'drainFailed':
-      return ['warning', `is paused, but was not emptied: the node still has ${namesOf(it.vms, words)}`];
+      return [
+        'warning',
+        withDetail('is paused, but was not emptied', `the node still has ${namesOf(it.vms, words)}`),
+      ];
     case 'maintenance':
       return ['note', it.isStarting ? 'is being evacuated for maintenance mode' : 'is in maintenance mode'];
     case 'updating':
@@ -100,7 +116,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'array':
       return ARRAYS[it.why];
     case 'volumesLost':
-      return ['serious', 'lost all data: too many drives failed'];
+      return ['serious', withDetail('lost all data', 'too many drives failed')];
     case 'storageMaintenance':
       return ['note', 'is in storage maintenance mode'];
     case 'lunAccess':
@@ -108,23 +124,26 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'witnessFailed':
       return ['warning', 'has failed'];
     case 'nameFailed':
-      return ['warning', 'has failed: the Cluster Group is not online, so tools cannot connect by that name'];
+      return [
+        'warning',
+        withDetail('has failed', 'the Cluster Group is not online, so tools cannot connect by that name'),
+      ];
     case 'nameOffline':
-      return ['note', 'is offline: tools cannot connect by that name'];
+      return ['note', withDetail('is offline', 'tools cannot connect by that name')];
   }
 };
 
 const nameOf = (it: Finding, words: Words): string => {
-  if (it.kind === 'witnessFailed') return `The ${witnessName(it.model)} of ${words.nameOf(it.cluster)}`;
-  if ('cluster' in it) return `The cluster name ${words.nameOf(it.cluster)}`;
+  if (it.kind === 'witnessFailed') return `the ${witnessName(it.model)} of ${words.nameOf(it.cluster)}`;
+  if ('cluster' in it) return `the cluster name ${words.nameOf(it.cluster)}`;
   if ('luns' in it) return namesOf(it.luns, words);
   return namesOf('hosts' in it ? it.hosts : ['array' in it ? it.array : it.host], words);
 };
 
 export const warningLine = (finding: Finding, words: Words): WarningLine => {
   if (finding.kind === 'pool') return poolLine(finding, words);
-  const [severity, text] = ofFinding(finding, words);
-  return { severity, name: nameOf(finding, words), text };
+  const [severity, said] = ofFinding(finding, words);
+  return { severity, name: nameOf(finding, words), ...(typeof said === 'string' ? { text: said } : said) };
 };
 
 /** Causes that would only repeat the line. */
@@ -154,5 +173,5 @@ export const warningReason = (warning: Warning, words: Words): string => {
 /** A warning and its reason as whole sentences. */
 export const warningText = (warning: Warning, words: Words): string => {
   const { name, text } = warningLine(warning, words);
-  return sentences(`${name} ${text}.`, warningReason(warning, words));
+  return sentences(`${capitalized(name)} ${text}.`, warningReason(warning, words));
 };

@@ -43,9 +43,11 @@ export const verbsFor = (count: number, { isPast }: Pick<Words, 'isPast'>): Verb
 export const namesOf = (ids: readonly AnyId[], { nameOf }: Pick<Words, 'nameOf'>): string =>
   listed(ids.toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1)).map(nameOf));
 
-/** "SQL01", "SQL01 and WEB01", "16 virtual machines". */
-export const machinesText = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>): string =>
-  vms.length <= 2 ? namesOf(vms, words) : `${formatCount(vms.length)} virtual machines`;
+/** "SQL01", "SQL01 and WEB01", "16 virtual machines". `areOthers`: "16 other virtual machines". */
+export const machinesText = (vms: readonly VmId[], words: Pick<Words, 'nameOf'>, areOthers = false): string =>
+  vms.length <= 2
+    ? namesOf(vms, words)
+    : `${formatCount(vms.length)} ${areOthers ? 'other ' : ''}virtual machines`;
 
 export const sentences = (...parts: (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
@@ -53,6 +55,9 @@ export const sentences = (...parts: (string | false | null | undefined)[]): stri
 /** For a clause that begins with a word of ours. A name keeps its spelling. */
 export const capitalized = (clause: string): string =>
   clause.replace(/^(the|no|a) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+
+/** For a step, which begins with a verb, within a sentence. */
+export const lowered = (step: string): string => step.charAt(0).toLowerCase() + step.slice(1);
 
 /** "a", "a, and b", "a, b, and c": clauses need the comma that names do not. */
 export const clauses = (all: readonly string[]): string =>

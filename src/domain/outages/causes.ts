@@ -1,27 +1,28 @@
 /** What an outage began with: the fault in so many words, or else the first thing that happened. */
 import { jobLabel } from '../actions.ts';
+import { capitalized } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../facts.ts';
 import type { FaultKind } from '../faults.ts';
 import type { FactId, Ids } from '../ids.ts';
 import { listed } from '../text/listed.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
-import { inEsxWords, isOnEsx } from '../vmware/wording.ts';
+import { isOnEsx } from '../vmware/wording.ts';
 
-/** As a clause that begins with a name or "the". Words in braces are the things that the fault names. */
+/** As a clause that begins with a name or "the". Words in braces are the things that the fault names, and words in brackets are for one and for several. */
 const CLAUSES: Record<FaultKind, string> = {
   nodePowerLoss: '{host} lost power',
   sitePowerLoss: 'the site lost power',
-  siteLoss: '{site} was lost',
+  siteLoss: '{site} [was|were] lost',
   siteLinkLoss: 'the link {siteLink} was cut',
   blueScreen: '{host} crashed with a stop error',
   clusterServiceKill: 'the cluster service on {host} stopped unexpectedly',
   clusterServiceHang: 'the cluster service on {host} stopped responding',
-  mixedVersionJoin: '{host} was reinstalled with another version of Windows Server',
+  mixedVersionJoin: '{host} [was|were] reinstalled with another version of Windows Server',
   patchDrift: '{host} received updates that the other nodes do not have',
   nicFailure: '{host} lost an adapter on {network}',
   networkDown: '{network} went down',
-  partition: '{host} was cut off from the other nodes',
+  partition: '{host} [was|were] cut off from the other nodes',
   split: '{subject} lost contact with the other nodes',
   trunkLoss: 'the trunk between the switches was cut',
   pairLoss: '{subject} lost contact with each other',
@@ -40,57 +41,76 @@ const CLAUSES: Record<FaultKind, string> = {
   drivePulled: '{host} had a drive pulled',
   cacheDriveFailure: '{host} lost a cache drive',
   poolFill: '{array} ran out of space',
-  cloudKeyChanged: '{cluster} lost access to its cloud witness',
-  witnessShareDown: '{cluster} lost its file share witness',
+  cloudKeyChanged: '{cluster} lost access to [its cloud witness|their cloud witnesses]',
+  witnessShareDown: '{cluster} lost [its file share witness|their file share witnesses]',
   witnessSlow: 'the witness of {cluster} responded too slowly',
-  reservationStolen: '{lun} was reserved by a host outside the cluster',
+  reservationStolen: '{lun} [was|were] reserved by a host outside the cluster',
   lunFill: '{lun} ran out of space',
-  dirtyVolume: '{lun} was not dismounted cleanly',
-  witnessDiskFail: '{cluster} lost its witness disk',
+  dirtyVolume: '{lun} [was|were] not dismounted cleanly',
+  witnessDiskFail: '{cluster} lost [its witness disk|their witness disks]',
   prUnsupported: '{array} stopped supporting persistent reservations',
   vmConfigCorrupt: 'the configuration file of {vm} became corrupt',
   savedStateCorrupt: 'the saved state of {vm} became corrupt',
-  virtualNetworkMissing: '{host} lost its virtual network',
+  virtualNetworkMissing: '{host} lost [its virtual network|their virtual networks]',
   hostMemoryPressure: 'other programs used up memory on {host}',
   cpuMismatch: 'the processors of {host} lack a feature that the other hosts have',
   vmmsStop: 'the Virtual Machine Management service on {host} stopped',
-  vmWorkerCrash: 'the worker process of {vm} crashed',
-  resourceHang: 'the cluster resource of {vm} stopped responding',
+  vmWorkerCrash: 'the worker [process|processes] of {vm} crashed',
+  resourceHang: 'the cluster [resource|resources] of {vm} stopped responding',
   guestBugcheck: '{vm} crashed with a stop error',
-  appCrash: 'the application on {vm} crashed',
+  appCrash: 'the [application|applications] on {vm} crashed',
   guestHang: '{vm} stopped responding',
   cpuSurge: 'the CPU load of {vm} surged',
   memorySurge: 'the memory use of {vm} surged',
-  guestShutdown: '{vm} was shut down from inside its guest',
-  duplicateIP: '{cluster} lost its IP address to another computer',
+  guestShutdown: '{vm} [was|were] shut down from inside [its guest|their guests]',
+  duplicateIP: '{cluster} lost [its IP address to another computer|their IP addresses to other computers]',
   dcDown: '{server} stopped working as a domain controller',
   dnsDown: '{server} stopped working as a DNS server',
   computerObjectDeleted: 'the computer object of {cluster} was deleted',
 };
 
-/** The event of an action says what is going on. As a cause it is in the past. */
+/** Events as causes. That of an action says what is going on, but a cause is in the past. */
 const ACTED: Partial<Record<FactName, string>> = {
-  hostShuttingDown: '{host} was shut down',
+  hostShuttingDown: '{host} [was|were] shut down',
   nodeLeaving: 'the cluster service on {host} was stopped',
-  vmReset: '{vm} was reset',
-  groupMoving: '{group} was moved to {node}',
+  vmReset: '{vm} [was|were] reset',
+  groupMoving: '{group} [was|were] moved to {node}',
   groupFailingBack: '{group} failed back to {node}',
-  migrationStarted: '{vm} was migrated to {host}',
-  migrationGoesAlong: '{vm} was migrated to {host}',
-  liveMigrationStarted: '{vm} was migrated to {host}',
-  vmotionStarted: '{vm} was migrated to {host}',
+  migrationStarted: '{vm} [was|were] migrated to {host}',
+  migrationGoesAlong: '{vm} [was|were] migrated to {host}',
+  liveMigrationStarted: '{vm} [was|were] migrated to {host}',
+  vmotionStarted: '{vm} [was|were] migrated to {host}',
+  vmStaysUnreachable: '{vm} [was|were] moved to {host}, where [its address does|their addresses do] not work',
+  vmStaysDisconnected: '{vm} stayed unreachable: {why}',
 };
+
+const ON_ESX: Partial<Record<FaultKind, string>> = {
+  blueScreen: '{host} crashed with a purple diagnostic screen',
+  patchDrift: '{host} received updates that the other hosts do not have',
+  partition: '{host} [was|were] cut off from the other hosts',
+  split: '{subject} lost contact with the other hosts',
+  vmWorkerCrash: 'the VMX [process|processes] of {vm} crashed',
+};
+
+/** The words before and after the name that a clause is about. */
+export type Frame = readonly [before: string, after: string];
 
 export type Cause = {
   id: FactId;
   at: number;
   fault: FaultKind | null;
+  /** The kind of the event that is told. */
+  event: FactName;
   ids: Ids;
   /** A clause that can stand after "because", and as a sentence of its own. */
   text: string;
   sentence: string;
   /** The name that the clause begins with; empty where it begins with another word. */
   subject: string;
+  /** What it is about: that name, or else the virtual machine or host in it. Causes with equal frames can share one. */
+  name: string;
+  one: Frame;
+  several: Frame;
 };
 
 /** Facts stand in the order of their numbers. */
@@ -117,17 +137,37 @@ export const chainOf = (facts: readonly Fact[], id: FactId): Fact[] => {
 const isFault = (kind: unknown): kind is FaultKind =>
   typeof kind === 'string' && Object.hasOwn(CLAUSES, kind);
 
-const told = (clause: string, { ids, data }: Fact, nameOf: NameOf) => {
-  const filled = (words: string): string =>
-    words.replace(/\{(\w+)\}/g, (_, word: string) => {
+const FIELD = /\{(\w+)\}/g;
+const BY_NUMBER = /\[(.*?)\|(.*?)\]/g;
+
+const told = (clause: string, { kind, ids, data }: Fact, nameOf: NameOf) => {
+  const filled = (words: string, form = '$1'): string =>
+    words.replace(BY_NUMBER, form).replace(FIELD, (_, word: string) => {
       const named = ids[word as keyof Ids];
       if (named !== undefined) return word === 'network' ? networkPhrase(nameOf(named)) : nameOf(named);
-      // Several things are told with commas.
-      return listed(String(data?.[word] ?? '').split(', '));
+      const value = String(data?.[word] ?? '');
+      // An event stores several names with commas.
+      return word === 'subject' ? listed(value.split(', ')) : value;
     });
-  const text = filled(isOnEsx({ data }) ? inEsxWords(clause) : clause);
-  const [name = ''] = /^\{(?!network)\w+\}/.exec(clause) ?? [];
-  return { ids, text, sentence: text.replace(/^the /, 'The ').replace(/^a /, 'A '), subject: filled(name) };
+  const field = /^\{\w+\}|\{(vm|host)\}/.exec(clause)?.[0] ?? '';
+  const [before, after] = field === '' ? ['', clause] : clause.split(field);
+  const [text, name] = [filled(clause), filled(field)];
+  return {
+    event: kind,
+    ids,
+    text,
+    sentence: capitalized(text),
+    subject: before === '' && field !== '{network}' ? name : '',
+    name,
+    one: [filled(before), filled(after)],
+    several: [filled(before, '$2'), filled(after, '$2')],
+  } as const;
+};
+
+/** Returns the same cause with other words after its subject, for one and for several. */
+export const reworded = (cause: Cause, one: string, several: string): Cause => {
+  const text = `${cause.subject} ${one}`;
+  return { ...cause, text, sentence: text, one: ['', ` ${one}`], several: ['', ` ${several}`] };
 };
 
 /** What a chain of facts began with; undefined where nothing of it is known any more. */
@@ -142,10 +182,14 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
       id,
       at,
       fault,
-      ...told('a network split separated {subject} from the other nodes', root, nameOf),
+      ...told(
+        `a network split separated {subject} from the other ${isOnEsx(root) ? 'hosts' : 'nodes'}`,
+        root,
+        nameOf,
+      ),
     };
   if (root.kind === 'faultInjected' && isFault(fault))
-    return { id, at, fault, ...told(CLAUSES[fault], root, nameOf) };
+    return { id, at, fault, ...told((isOnEsx(root) && ON_ESX[fault]) || CLAUSES[fault], root, nameOf) };
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.
   const first =
     chain.find(({ kind }) => kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected') ??
@@ -153,15 +197,24 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
     root;
   const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');
   const isEviction = first.kind === 'nodeLeaving' && data?.command === jobLabel('evictNode');
-  const clause = isRestart ? '{host} was restarted' : isEviction ? '{host} was evicted' : ACTED[first.kind];
+  const clause = isRestart
+    ? '{host} [was|were] restarted'
+    : isEviction
+      ? '{host} [was|were] evicted'
+      : ACTED[first.kind];
   if (clause) return { id, at, fault: null, ...told(clause, first, nameOf) };
+  const text = factText(first, nameOf);
   return {
     id,
     at,
     fault: null,
+    event: first.kind,
     ids: first.ids,
-    text: factText(first, nameOf),
+    text,
     sentence: factSentence(first, nameOf),
     subject: '',
+    name: '',
+    one: ['', text],
+    several: ['', text],
   };
 };

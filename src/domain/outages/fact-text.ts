@@ -3,7 +3,7 @@ import type { Fact } from '../facts.ts';
 import { eventNumbers, FACTS } from '../facts.ts';
 import type { AnyId, Ids } from '../ids.ts';
 import type { SimMs } from '../units.ts';
-import { inEsxWords, isOnEsx } from '../vmware/wording.ts';
+import { ESX_TEXTS, isOnEsx } from '../vmware/wording.ts';
 
 /** Finds the name that an administrator gave to a thing; the id itself where nothing has it any more. */
 export type NameOf = (id: AnyId) => string;
@@ -14,8 +14,7 @@ const UNSTATED: Partial<Record<string, string>> = { missed: 'five' };
 /** A name or a value in braces; with two nouns after it a number, and the noun that agrees with it: `{votes|vote|votes}`. */
 const WORD = /\{(\w+)(?:\|([^|}]+)\|([^|}]+))?\}/g;
 
-const templateOf = (fact: Fact): string =>
-  isOnEsx(fact) ? inEsxWords(FACTS[fact.kind].text) : FACTS[fact.kind].text;
+const templateOf = (fact: Fact): string => (isOnEsx(fact) && ESX_TEXTS[fact.kind]) || FACTS[fact.kind].text;
 
 /** What happened, as a clause: it stands alone, in a line, and after "because". Without its time. */
 export const factText = (fact: Fact, nameOf: NameOf): string =>

@@ -1,12 +1,10 @@
 /** The cause of an outage in words, for Why?, the list of outages and the report. */
 import { causeOf, type Cause } from './causes.ts';
-import { capitalized, clauses } from '../diagnosis/wording.ts';
+import { clauses } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
-import type { Fact, FactName } from '../facts.ts';
+import type { Fact } from '../facts.ts';
 import type { FaultKind } from '../faults.ts';
-import type { Ids } from '../ids.ts';
 import { listed } from '../text/listed.ts';
-import { networkPhrase } from '../clusters/network-phrase.ts';
 import { DECIDES_TO_MOVE, type ExplainedOutage } from '../records/outages.ts';
 
 /** The kind of fault that an event injected, or null. */
@@ -40,34 +38,16 @@ const APART: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
 /** Whether an event is a fault that can separate running nodes. The cluster may then continue on the other side. */
 export const separatesNodes = (fact: Fact): boolean => APART.has(faultOf(fact));
 
-/** Events are worded for the moment at which they begin. As the cause of an outage, these are over. */
-const PAST: Partial<Record<FactName, (name: (id: keyof Ids) => string) => string>> = {
-  hostShuttingDown: (name) => `${name('host')} was shut down`,
-  nodeLeaving: (name) => `the cluster service on ${name('host')} was stopped`,
-  vmReset: (name) => `${name('vm')} was reset`,
-};
-
-const firstCause = (chain: readonly Fact[], nameOf: NameOf): Cause => {
-  const cause = causeOf(chain, nameOf)!;
-  const event = chain.find((fact) => factText(fact, nameOf) === cause.text);
-  const text = event && PAST[event.kind]?.((id) => nameOf(event.ids[id]!));
-  return text ? { ...cause, text, sentence: capitalized(text) } : cause;
-};
-
 /** Faults of one kind on several objects share their verb: "NODE2 and NODE4 lost power". */
-const clausesOf = (causes: readonly Cause[], nameOf: NameOf): string[] => {
-  const subjects = new Map<string, Set<string>>();
-  for (const { fault, ids, subject, text } of causes) {
-    // The subject of a split is a list already.
-    const name =
-      fault === 'networkDown' ? networkPhrase(nameOf(ids.network!)) : fault === 'split' ? '' : subject;
-    const predicate = text.slice(name.length);
-    subjects.set(predicate, (subjects.get(predicate) ?? new Set<string>()).add(name));
-  }
-  return Array.from(
-    subjects,
-    ([predicate, names]) =>
-      listed([...names]) + (names.size > 1 ? predicate.replace(/^ was /, ' were ') : predicate),
+const clausesOf = (causes: readonly Cause[]): string[] => {
+  // The subject of a split is a list already.
+  const isShared = ({ fault, name, one: [before] }: Cause) =>
+    name !== '' && before === '' && fault !== 'split';
+  return [...Map.groupBy(causes, (cause) => (isShared(cause) ? cause.one[1] : cause.text)).values()].map(
+    (alike) => {
+      const names = [...new Set(alike.map(({ name }) => name))];
+      return names.length > 1 ? listed(names) + alike[0].several[1] : alike[0].text;
+    },
   );
 };
 
@@ -110,16 +90,16 @@ export const outageCause = (
   if (!root) return undefined;
   if (planned) return plannedCause(chain, nameOf);
   const faults = circumstances.filter(faultOf);
-  const causes = [firstCause(chain, nameOf), ...faults.map((fact) => causeOf([fact], nameOf)!)].sort(
+  const causes = [causeOf(chain, nameOf)!, ...faults.map((fact) => causeOf([fact], nameOf)!)].sort(
     (a, b) => a.id - b.id,
   );
-  const clause = clauses(clausesOf(causes, nameOf));
+  const clause = clauses(clausesOf(causes));
   const isApart = [root, ...faults].some(separatesNodes);
   const own = chain.find(({ kind }) => kind === 'quorumLost');
   // The stop of the cluster is forgotten before the chain is.
   const lost = circumstances.find(({ kind }) => kind === 'quorumLost') ?? (isApart ? undefined : own);
   const sentence = causes[0].sentence.charAt(0) + clause.slice(1);
-  if (!lost || clause.includes(factText(lost, nameOf))) return { clause, sentence, sequel: '' };
+  if (!lost || causes.some(({ event }) => event === 'quorumLost')) return { clause, sentence, sequel: '' };
   const isResult = own !== undefined || (root.ids.host !== undefined && lost.at - root.at < DECISION_MS);
   const lead = isResult ? 'The cluster then' : 'Later, the cluster also';
   return {

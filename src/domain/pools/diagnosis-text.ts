@@ -1,5 +1,6 @@
 /** What a diagnosis says about a storage pool. */
 import { formatDuration } from '../../format/format.ts';
+import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
 import { clauses, namesOf, verbsFor, type Explanation, type Words } from '../diagnosis/wording.ts';
 import type { ArrayId, HostId, LunId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
@@ -55,22 +56,26 @@ export const explainPool = ({ array, lun, why, away, behind }: PoolObstacle, wor
 export const poolLine = (it: Extract<PoolFinding, { kind: 'pool' }>, words: Words) => {
   const [pool, hosts, volumes] = [[it.array], it.hosts, it.volumes].map((ids) => namesOf(ids, words));
   const [h, v] = [it.hosts.length, it.volumes.length].map((count) => verbsFor(count, {}).is);
-  const advice =
-    it.until === null
-      ? ''
-      : `: do not restart another server for ${formatDuration(Math.max(0, it.until - words.now))}`;
-  const lines: Record<typeof it.why, [name: string, text: string]> = {
-    noQuorum: [pool, 'has no quorum: its volumes are offline'],
-    detached: [volumes, `${v} offline: too few copies are current`],
-    suspended: [pool, `cannot repair the data of ${hosts}: the pool has no free space`],
-    degraded: [volumes, `${v} degraded: copies on ${hosts} are missing`],
-    stale: [hosts, `${h} back, but with stale data${advice}`],
-    rebuilding: [pool, `is repairing the data of ${hosts}${advice}`],
+  const { until } = it;
+  const withAdvice = (text: string): Predicate =>
+    until === null
+      ? { text }
+      : withDetail(
+          text,
+          `do not restart another server for ${formatDuration(Math.max(0, until - words.now))}`,
+        );
+  const lines: Record<typeof it.why, [name: string, Predicate]> = {
+    noQuorum: [pool, withDetail('has no quorum', 'its volumes are offline')],
+    detached: [volumes, withDetail(`${v} offline`, 'too few copies are current')],
+    suspended: [pool, withDetail(`cannot repair the data of ${hosts}`, 'the pool has no free space')],
+    degraded: [volumes, withDetail(`${v} degraded`, `copies on ${hosts} are missing`)],
+    stale: [hosts, withAdvice(`${h} back, but with stale data`)],
+    rebuilding: [pool, withAdvice(`is repairing the data of ${hosts}`)],
   };
-  const [name, text] = lines[it.why];
+  const [name, predicate] = lines[it.why];
   return {
     severity: it.why === 'noQuorum' || it.why === 'detached' ? 'serious' : 'warning',
     name,
-    text,
+    ...predicate,
   } as const;
 };

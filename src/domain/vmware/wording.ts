@@ -7,20 +7,14 @@ export const ON_ESX = { hypervisor: 'ESX' } as const;
 export const isOnEsx = ({ data }: Partial<Pick<Fact, 'data'>>): boolean =>
   data?.hypervisor === ON_ESX.hypervisor;
 
-const WORDS: readonly (readonly [RegExp, string])[] = [
-  [
-    /^\{host\} crashed with (a stop error|stop error \{code\})/,
-    '{host} crashed with a purple diagnostic screen',
-  ],
-  [/after a stop error, and its memory dump/, 'after a crash, and its core dump'],
-  [/its memory dump/, 'its core dump'],
-  [/(its )?integration components/, 'VMware Tools'],
-  [/parent partition/, 'service console'],
-  [/worker process/, 'VMX process'],
-  [/other nodes/, 'other hosts'],
-  [/ \(0x\w+\)/, ''],
-];
-
-/** For a text of ours, before names are filled in. */
-export const inEsxWords = (text: string): string =>
-  WORDS.reduce((said, [windows, esx]) => said.replace(windows, esx), text);
+/** In place of the texts in `FACTS`. */
+export const ESX_TEXTS: Partial<Record<Fact['kind'], string>> = {
+  hostStopError: '{host} crashed with a purple diagnostic screen: {why}; everything in its memory was lost',
+  hostRestarts: '{host} wrote its core dump and is restarting',
+  stopErrorReported: '{host} restarted after a crash, and its core dump was saved',
+  vmStartFailed: '{vm} could not be started on {host}: {needMB} MB of memory needed, {freeMB} MB free',
+  vmShuttingDown: '{vm} is shutting down through VMware Tools',
+  vmWorkerCrashed:
+    'the VMX process of {vm} on {host} crashed: the virtual machine is off, and its memory was not saved',
+  memoryTaken: 'a process in the service console of {host} is using {megabytes} MB of memory',
+};

@@ -1,0 +1,19 @@
+/** What a problem says after the name of its object, with the parts that a headline or a plan tells apart. */
+
+export type Predicate = {
+  /** All of it. After the name, it makes a sentence. */
+  text: string;
+  /** The two halves of a text with a colon. `detail` can stand alone. */
+  gist?: string;
+  detail?: string;
+  /** The text after several names, if those that have this problem are told together. */
+  ofSeveral?: string;
+};
+
+export const withDetail = (gist: string, detail: string): Predicate => ({
+  text: `${gist}: ${detail}`,
+  gist,
+  detail,
+});
+
+export const NO_POWER: Predicate = { text: 'has no power', ofSeveral: 'have no power' };

@@ -105,9 +105,12 @@ const ofMemory = (failed: Fact, { vm }: Design): string =>
       'On the other nodes, keep enough memory free for the virtual machines of one lost node: the cluster ignores memory when it chooses a node.',
   );
 
+const SAME_PROCESSORS =
+  'Saved memory can be restored only on processors of the same vendor that have the same features.';
+
 const ofSavedState = (design: Design): string =>
   sentences(
-    'Saved memory can be restored only on processors of the same vendor that have the same features.',
+    SAME_PROCESSORS,
     !hasSameProcessors(design) &&
       'Use the same processors in all nodes, or shut down the virtual machine before you move it.',
   );
@@ -149,6 +152,17 @@ const ofRecovery = (find: Find, design: Design): string[] => {
     failed && ofMemory(failed, design),
     find('vmLacksProcessors') && ofProcessorCount(design),
     (find('vmOnOtherSubnet') ?? find('vmStaysUnreachable')) && ofSubnet(design),
+    find('hostForcedOff') && ofForcedOff(design),
+    late && ofShutdown(late, design),
+  ].filter((text) => text !== undefined);
+};
+
+/** The part of it that does not depend on a failover cluster. */
+const ofAnyHypervisor = (find: Find, design: Design): string[] => {
+  const [failed, late] = [find('vmStartFailed'), find('vmNotShutDown')];
+  return [
+    (find('vmStateUnfit') ?? find('vmRestoreFailed')) && SAME_PROCESSORS,
+    failed && ofMemory(failed, design),
     find('hostForcedOff') && ofForcedOff(design),
     late && ofShutdown(late, design),
   ].filter((text) => text !== undefined);
@@ -200,6 +214,11 @@ export const adviceFor = (told: Told, { vm, tables, facts }: About): string[] =>
         at <= (outage.to ?? at),
     );
   const own = facts.filter(({ ids, at }) => ids.vm === vm.id && at >= outage.from && at <= (outage.to ?? at));
+  if (causes.some((fact) => fact.ids.vm === vm.id && isOnEsx(fact)))
+    return esxAdvice(causeOf(causes, nameOfIn(tables)), [...all, ...own], design, {
+      failure: outage.planned ? [] : ofFailure(told, design, facts),
+      recovery: ofAnyHypervisor(find, design),
+    });
   const texts = [
     ...failoverAdvice(outage, vm, tables),
     ...(waitedForController ? [controllerAdvice(earlier)] : []),
@@ -209,6 +228,5 @@ export const adviceFor = (told: Told, { vm, tables, facts }: About): string[] =>
     ...ofRecovery(find, design),
     ...unsureAdvice([...all, ...own, ...outage.circumstances], earlier),
   ];
-  if (!causes.some((fact) => fact.ids.vm === vm.id && isOnEsx(fact))) return [...new Set(texts)];
-  return esxAdvice(causeOf(causes, nameOfIn(tables)), [...all, ...own], design, texts);
+  return [...new Set(texts)];
 };

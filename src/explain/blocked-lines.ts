@@ -1,12 +1,12 @@
 /** The headline while something keeps virtual machines or a cluster down. */
 import type { Cause } from '../domain/outages/causes.ts';
-import { isStopped } from '../domain/diagnosis.ts';
+import { isStopped, type Blocker } from '../domain/diagnosis.ts';
 import {
   absentText,
-  afterSubject,
   capitalized,
   machinesText,
   namesOf,
+  partsOf,
   sentences,
   verbsFor,
 } from '../domain/diagnosis/wording.ts';
@@ -18,7 +18,7 @@ import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { missingIn } from '../store/never-started.ts';
 import { causesSentence } from './causes-text.ts';
-import { downIn, isLasting, isStuck, reasonsIn, shownIn, stopWarning } from './down.ts';
+import { downIn, isLasting, isStuck, reasonsIn, shownIn, stopWarning, type Reason } from './down.ts';
 import { LINE, together, type Lines, alsoAbsent, frozenText, plannedText } from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
@@ -27,17 +27,37 @@ import { wordsOf } from './words.ts';
 /** The letters that fit into the two lines below the first. */
 const DETAIL = 230;
 
+/** The steps for these name their object. Other steps say "it" or "them", which refers to the reason before. */
+const SHARED_STEPS: ReadonlySet<Blocker['kind']> = new Set([
+  'adapter',
+  'applicationStopped',
+  'deciding',
+  'networkDown',
+  'noLink',
+  'noOwner',
+  'site',
+  'startOrder',
+]);
+
+const sharesStep = ({ told }: Reason): boolean => {
+  if (told?.blocker.kind !== 'obstacle') return told === null || SHARED_STEPS.has(told.blocker.kind);
+  return told.blocker.offAt === undefined && told.blocker.obstacle.kind !== 'space';
+};
+
 /** The first reason in full, and the others if they fit. `more` refers to those that do not. */
-const reasonsText = (state: DatacenterState, hasSteps: boolean): { reasons: string; more: string } => {
-  const [first, ...others] = reasonsIn(state).map((it) => (hasSteps ? it : { ...it, next: '' }));
-  // A next step that several reasons share follows the last of them, unless it has a pronoun.
-  const texts = [first, ...others].flatMap(({ reason, next }) => [...reason.split(/(?<=\.) /), next]);
-  const all = sentences(
-    ...texts.filter((text, i) => / (it|them)\b/.test(text) || !texts.includes(text, i + 1)),
+const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Reason[]; more: string } => {
+  const [first, ...others] = all;
+  // A sentence or a step that several reasons share follows the last of them.
+  const last = new Map(all.flatMap((it) => [...partsOf(it), it.next].map((part) => [part, it])));
+  const text = sentences(
+    ...all.flatMap((it) => [
+      ...partsOf(it).filter((part) => last.get(part) === it),
+      (!sharesStep(it) || last.get(it.next) === it) && it.next,
+    ]),
   );
-  if (all.length <= DETAIL || others.length === 0) return { reasons: all, more: '' };
+  if (text.length <= DETAIL || others.length === 0) return { text, told: all, more: '' };
   const more = `See What is wrong for ${formatQuantity(others.length, 'more reason')}.`;
-  return { reasons: sentences(first.reason, first.next), more };
+  return { text: sentences(first.reason, first.next), told: [first], more };
 };
 
 /** These only keep users from reaching virtual machines, so they are not why one restarts. */
@@ -115,7 +135,11 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
   const needsNodes = state.diagnosis.machines.some(
     ({ blocker }) => blocker.kind === 'obstacle' && ['memory', 'savedState'].includes(blocker.obstacle.kind),
   );
-  const { reasons, more } = reasonsText(state, !isDoomed);
+  const {
+    text: reasons,
+    told,
+    more,
+  } = reasonsText(isDoomed ? reasonsIn(state).map((it) => ({ ...it, next: '' })) : reasonsIn(state, who));
   const both = lead === effect ? effect : together(lead, effect);
   const fits = both.length <= LINE;
   const detail = sentences(
@@ -125,8 +149,8 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
       !(fits && hasTrigger) &&
       absent.length === 1 &&
       capitalized(`${absentText(absent, wordsOf(state))}.`),
-    isDoomed ? sentences(warning, reasons) : afterSubject(effect, reasons),
-    !isDoomed && !reasons.includes(warning) && warning,
+    isDoomed ? sentences(warning, reasons) : reasons,
+    !isDoomed && told.every(({ next }) => next !== warning) && warning,
     restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
     needsNodes && !isDoomed && alsoAbsent(triggers, state),
     more,

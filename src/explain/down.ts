@@ -1,5 +1,5 @@
 /** The virtual machines that are down although nobody wanted that, and the reasons that the diagnosis gives. */
-import { isStopped, isTrouble, type Blocked, type Diagnosis } from '../domain/diagnosis.ts';
+import { isStopped, isTrouble, type Blocked, type Diagnosis, type Obstacle } from '../domain/diagnosis.ts';
 import { aboutToStopText, explainCluster } from '../domain/diagnosis/cluster-text.ts';
 import { explainMachines, type Told } from '../domain/diagnosis/machine-text.ts';
 import { EVERYWHERE } from '../domain/diagnosis/obstacle-text.ts';
@@ -83,17 +83,33 @@ const together = (all: readonly Blocked[]): Told => {
   return { ...first, vms, blocker: { ...blocker, resetAt } };
 };
 
-/** Why virtual machines are down: the stopped clusters that they wait for, then what concerns the most. */
-export const reasonsIn = (state: DatacenterState): Explanation[] => {
+/** `told` is null for a stopped cluster. `obstacles`: those that it names. */
+export type Reason = Explanation & { told: Told | null; obstacles: Obstacle[] };
+
+/**
+ * Why virtual machines are down: the stopped clusters that they wait for, then what concerns the most.
+ * `named`: the virtual machines that the sentence before the first reason is about.
+ */
+export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
   const { diagnosis } = state;
   const words = wordsOf(state);
+  const isWaitedFor = diagnosis.machines.some(({ blocker }) => blocker.kind === 'clusterStopped');
   const shown = shownIn(diagnosis).filter(({ blocker }) => blocker.kind !== 'clusterStopped');
   const own = [...Map.groupBy(shown, keyOf).values()]
     .map(together)
     .toSorted((a, b) => b.vms.length - a.vms.length)
-    .map((told) => explainMachines(told, diagnosis, words));
-  const clusters = diagnosis.clusters.filter(isStopped).map((cluster) => explainCluster(cluster, words));
-  const isWaitedFor = diagnosis.machines.some(({ blocker }) => blocker.kind === 'clusterStopped');
+    .map((told, i): Reason => ({
+      ...explainMachines(told, diagnosis, i === 0 && !isWaitedFor ? { ...words, named } : words),
+      told,
+      obstacles: [told.blocker.kind === 'obstacle' && told.blocker.obstacle, told.behind].flatMap(
+        (it) => it || [],
+      ),
+    }));
+  const clusters = diagnosis.clusters.filter(isStopped).map((cluster): Reason => ({
+    ...explainCluster(cluster, words),
+    told: null,
+    obstacles: cluster.stop.array ? [cluster.stop.array] : [],
+  }));
   const all = isWaitedFor ? [...clusters, ...own] : [...own, ...clusters];
   return [...new Map(all.map((one) => [one.reason, one])).values()];
 };

@@ -163,8 +163,10 @@ const ofResourceHang = ({ cause, tables }: Victim): string => {
   );
 };
 
-const ownLun = (victim: Victim): string | false =>
-  sharesLun(victim) &&
+export const SECOND_ARRAY = 'Keep a copy of the data on a second array with its own power.';
+
+export const ownLun = (design: Design): string | false =>
+  sharesLun(design) &&
   'Give each virtual machine its own LUN, so that the failure of a LUN takes down only one virtual machine.';
 
 const processorAdvice = (design: Design): string =>
@@ -227,8 +229,7 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
       ownLun(victim),
       'The cluster cannot replace a LUN, so keep a backup or a copy on another array.',
     ),
-  arrayDown:
-    'A failover cluster does not protect against the loss of its storage. Keep a copy of the data on a second array with its own power.',
+  arrayDown: `A failover cluster does not protect against the loss of its storage. ${SECOND_ARRAY}`,
   controllerFailover: ofControllers,
   diskFailure: null,
   secondDiskFailure: ofDisks,

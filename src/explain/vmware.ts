@@ -4,6 +4,7 @@ import type { Fact } from '../domain/facts.ts';
 import type { FaultKind } from '../domain/faults.ts';
 import { hasHa } from '../domain/vmware/esx.ts';
 import type { Design } from './design.ts';
+import { ownLun, SECOND_ARRAY } from './prevention.ts';
 
 const ONLY_HOSTS = 'VMware HA reacts only to the failure of a host.';
 const UNPROTECTED =
@@ -35,28 +36,42 @@ const OF_EVENT: Partial<Record<Fact['kind'], string>> = {
     'On the other ESX hosts, keep enough memory free for the virtual machines of one failed host.',
 };
 
-const OF_WINDOWS = /\b(cluster|nodes?|quorum|event \d+|Windows Server)\b/i;
+/** The advice of `PREVENTION` on these faults of storage and guests holds for ESX, too. */
+const AS_ON_HYPER_V: ReadonlySet<FaultKind> = new Set([
+  'trunkLoss',
+  'storagePathLoss',
+  'hostStorageLoss',
+  'controllerFailover',
+  'secondDiskFailure',
+  'lunFill',
+  'dirtyVolume',
+  'savedStateCorrupt',
+  'guestBugcheck',
+]);
 
-/** The sentences of advice for Hyper-V that hold for ESX, too: those on storage, networks and guests. */
-const inCommon = (advice: readonly string[]): string[] =>
-  advice.map((text) =>
-    text
-      .split(/(?<=\.) /)
-      .filter((sentence) => !OF_WINDOWS.test(sentence))
-      .join(' '),
-  );
+const isAsOnHyperV = ({ fault, ids }: Cause, { tables }: Design): boolean => {
+  if (fault !== 'nicFailure' && fault !== 'networkDown') return AS_ON_HYPER_V.has(fault!);
+  const purpose = tables.networks.get(ids.network!)?.purpose;
+  return purpose === 'storage' || purpose === 'guest';
+};
 
 const ofFault = (fault: FaultKind, { vm, host }: Design): string | undefined =>
   fault in OF_HOST && vm.esx && !hasHa(vm, host) ? UNPROTECTED : (OF_HOST[fault] ?? OTHERWISE[fault]);
 
-/** `general`: the advice that the same outage would get on Hyper-V. */
+/** `failure`: the advice that the cause would get on Hyper-V. `recovery`: that on the way back which holds for both. */
 export const esxAdvice = (
   cause: Cause | undefined,
   events: readonly Fact[],
   design: Design,
-  general: readonly string[],
+  { failure, recovery }: Record<'failure' | 'recovery', readonly string[]>,
 ): string[] => {
   const own = cause?.fault ? ofFault(cause.fault, design) : undefined;
+  const general = [
+    ...(cause && isAsOnHyperV(cause, design) ? failure : []),
+    cause?.fault === 'lunLost' && ownLun(design),
+    cause?.fault === 'arrayDown' && SECOND_ARRAY,
+    ...recovery,
+  ];
   const ofEvents = events.flatMap(({ kind }) => OF_EVENT[kind] ?? []);
-  return [...new Set([...(own ? [own] : inCommon(general)), ...ofEvents])].filter((text) => text !== '');
+  return [...new Set([...(own ? [own] : general), ...ofEvents])].flatMap((text) => text || []);
 };

@@ -17,6 +17,7 @@ import {
   absentText,
   clauses,
   leftText,
+  inParts,
   namesOf,
   sentences,
   verbsFor,
@@ -257,7 +258,7 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
   const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
   const also = controllers !== null && lacks !== 'directory' && alsoNeeded(controllers, words);
   return {
-    reason: sentences(reason, also, storage?.reason, witness),
+    ...inParts(reason, also, storage?.reason, witness),
     // A count of nodes would read as all that is missing.
     next: words.isPast
       ? ''

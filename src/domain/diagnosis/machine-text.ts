@@ -8,15 +8,18 @@ import { backupNext } from './backup-text.ts';
 import { explainRole } from '../roles/diagnosis-text.ts';
 import { explainEsx } from '../vmware/diagnosis-text.ts';
 import { aboutToStopText, explainCluster } from './cluster-text.ts';
-import { explainObstacle } from './obstacle-text.ts';
+import { explainObstacle, obstacleClause } from './obstacle-text.ts';
 import { explainFailover, explainSite } from './site-text.ts';
 import { explainIsolation, withPause } from './waiting-text.ts';
 import {
   absentText,
   capitalized,
+  inParts,
   leftText,
   machinesText,
+  mentionOf,
   namesOf,
+  partsOf,
   verbsFor,
   type Explanation,
   type Words,
@@ -34,6 +37,7 @@ const contextOf = ({ vms, alike = [] }: Told, { clusters }: Diagnosis, words: Wo
   alike,
   vms,
   who: machinesText(vms, words),
+  ...mentionOf(vms, words),
   short: vms.length === 1 ? words.nameOf(vms[0]) : 'these virtual machines',
   v: verbsFor(vms.length, words),
   one: verbsFor(1, words),
@@ -66,12 +70,12 @@ const ofDecision = ({ cluster: id, step, host, nodes }: Of<'deciding'>, context:
 };
 
 const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
-  const { who, v, one } = context;
+  const { subject, v, one } = context;
   if (owners.length === 0)
-    return { reason: `${who} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
+    return { reason: `${subject} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
   const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
   return {
-    reason: `${who} ${v.cannot} start because none of ${v.its} possible owners ${one.is} available: ${absentText(owners, context)}.`,
+    reason: `${subject} ${v.cannot} start because none of ${v.its} possible owners ${one.is} available: ${absentText(owners, context)}.`,
     // While other owners are missing, too, the recovery plan knows what helps most.
     next:
       paused.length === 0 || owners.some(({ why }) => why === 'cutOff')
@@ -81,33 +85,33 @@ const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
 };
 
 const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Context): Explanation => {
-  const { who, v, nameOf } = context;
+  const { subject, v, nameOf } = context;
   const after = startsWithHost
     ? `${v.it === 'it' ? 'It' : 'They'} will start automatically when ${nameOf(host.host)} is back.`
     : `Start ${v.them} when ${nameOf(host.host)} is running again.`;
   return {
-    reason: `${who} ${v.is} not highly available, so ${v.it} ${v.stays} down while ${absentText([host], context)}.`,
+    reason: `${subject} ${v.is} not highly available, so ${v.it} ${v.stays} down while ${absentText([host], context)}.`,
     next: after,
   };
 };
 
 const ofHang = (
   { isClustered, resetAt, onEsx }: Of<'guestHung'>,
-  { who, v, one, now }: Context,
+  { subject, v, one, now }: Context,
 ): Explanation => {
   if (resetAt !== null)
     return {
-      reason: `${who} ${v.is} hung and no longer ${v.sends} heartbeats to the cluster.`,
+      reason: `${subject} ${v.is} hung and no longer ${v.sends} heartbeats to the cluster.`,
       next: `${v.it === 'it' ? 'The guest' : 'The guests'} will be restarted ${v.it === 'it' ? 'in' : 'within'} ${leftText(resetAt - now)}.`,
     };
   if (onEsx)
     return {
-      reason: `${who} ${v.is} hung, but VMware HA ${one.checks} only the hosts.`,
+      reason: `${subject} ${v.is} hung, but VMware HA ${one.checks} only the hosts.`,
       next: `Reset ${v.them}.`,
     };
   const reason = isClustered
-    ? `${who} ${v.is} hung, but the cluster ${one.checks} only that ${v.it} ${v.is} running.`
-    : `${who} ${v.is} hung. ${v.it === 'it' ? 'It' : 'They'} ${v.is} not highly available, so nothing ${one.checks} whether ${v.it} ${v.is} responding.`;
+    ? `${subject} ${v.is} hung, but the cluster ${one.checks} only that ${v.it} ${v.is} running.`
+    : `${subject} ${v.is} hung. ${v.it === 'it' ? 'It' : 'They'} ${v.is} not highly available, so nothing ${one.checks} whether ${v.it} ${v.is} responding.`;
   return { reason, next: `Reset ${v.them}.` };
 };
 
@@ -115,10 +119,10 @@ const ofSubnet = (
   { host, subnet, offered, homes, isInMaintenance }: Of<'otherSubnet'>,
   context: Context,
 ): Explanation => {
-  const { who, v, one, nameOf } = context;
+  const { subject, v, one, nameOf } = context;
   const to = homes.slice(0, 2).map(nameOf).join(' or ');
   return {
-    reason: `${who} ${v.has} ${v.it === 'it' ? 'an address' : 'addresses'} in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
+    reason: `${subject} ${v.has} ${v.it === 'it' ? 'an address' : 'addresses'} in ${subnet}, but the network for virtual machines on ${nameOf(host)} ${one.is} ${offered}.`,
     next:
       homes.length === 0
         ? `No node on the right subnet can take ${v.them} now.`
@@ -128,17 +132,18 @@ const ofSubnet = (
   };
 };
 
-const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): Explanation => {
-  const start = `Start ${v.them} manually.`;
+/** Its step has no period, since the next attempt of the cluster may follow. */
+const ofIdle = ({ why }: Of<'idle'>, { who, subject, v, one, short, isPast }: Context): Explanation => {
+  const start = `Start ${v.them} manually`;
   switch (why) {
     case 'failed':
       return {
-        reason: `${who} ${v.is} still in the Failed state, although ${v.it} could ${isPast ? 'have started' : 'start now'}.`,
-        next: `Start ${v.them}.`,
+        reason: `${subject} ${v.is} still in the Failed state, although ${v.it} could ${isPast ? 'have started' : 'start now'}.`,
+        next: `Start ${v.them}`,
       };
     case 'failedWhileStopping':
       return {
-        reason: `${who} failed while being saved or shut down, and the cluster ${one.does} not restart what was told to stop.`,
+        reason: `${subject} failed while being saved or shut down, and the cluster ${one.does} not restart what was told to stop.`,
         next: start,
       };
     case 'shutDownInside':
@@ -147,16 +152,16 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
         next: start,
       };
     case 'noAutoStart':
-      return { reason: `${who} ${v.is} not set to start automatically after a failover.`, next: start };
+      return { reason: `${subject} ${v.is} not set to start automatically after a failover.`, next: start };
     case 'notClustered':
       return {
-        reason: `${who} ${v.is} not highly available, so ${v.it} ${v.is} not restarted automatically.`,
+        reason: `${subject} ${v.is} not highly available, so ${v.it} ${v.is} not restarted automatically.`,
         next: start,
       };
     case 'volumeMaintenance':
       return {
-        reason: `${who} ${v.has} not been started again since the maintenance of ${v.its} shared volume.`,
-        next: `Start ${short}.`,
+        reason: `${subject} ${v.has} not been started again since the maintenance of ${v.its} shared volume.`,
+        next: `Start ${short}`,
       };
     case 'hostDidNotFail':
       return {
@@ -165,13 +170,13 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
       };
     case 'hostStopped':
       return {
-        reason: `${who} ${v.has} not been started again since ${v.its} host was taken out of service.`,
-        next: `Start ${short}.`,
+        reason: `${subject} ${v.has} not been started again since ${v.its} host was taken out of service.`,
+        next: `Start ${short}`,
       };
     case 'paused':
       return {
-        reason: `${who} ${v.is} still paused, although there ${one.is} enough disk space again.`,
-        next: `Resume ${short}.`,
+        reason: `${subject} ${v.is} still paused, although there ${one.is} enough disk space again.`,
+        next: `Resume ${short}`,
       };
   }
 };
@@ -179,7 +184,7 @@ const ofIdle = ({ why }: Of<'idle'>, { who, v, one, short, isPast }: Context): E
 const STOPS = { off: 'stopped', saved: 'saved', paused: 'paused' };
 
 const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Context): Explanation => {
-  const { who, v, one, nameOf, now, clusters, alike } = context;
+  const { who, subject, object, v, one, nameOf, now, clusters, alike } = context;
   const hostsHave = (host: HostId) =>
     `${namesOf([host, ...alike], context)} ${verbsFor(1 + alike.length, context).has}`;
   switch (blocker.kind) {
@@ -217,7 +222,10 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return ofHang(blocker, context);
     case 'applicationStopped':
       return {
-        reason: `${who} ${v.is} running, but ${v.it === 'it' ? 'the application' : 'the applications'} inside ${v.has} stopped. A host cluster does not notice that.`,
+        ...inParts(
+          `${subject} ${v.is} running, but ${v.it === 'it' ? 'the application' : 'the applications'} inside ${v.has} stopped.`,
+          'A host cluster does not notice that.',
+        ),
         next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
     case 'hidden':
@@ -228,18 +236,18 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       return {
         reason:
           blocker.why === 'disconnected'
-            ? `${who} ${v.has} no connected network adapter.`
-            : `${who} ${v.has} a new MAC address, which ${v.its} network settings or DHCP reservation ${verbsFor(2, context).does} not match.`,
+            ? `${subject} ${v.has} no connected network adapter.`
+            : `${subject} ${v.has} a new MAC address, which ${v.its} network settings or DHCP reservation ${verbsFor(2, context).does} not match.`,
         next: `Repair the network connection of ${context.short}.`,
       };
     case 'noVirtualNetwork':
       return {
-        reason: `Users ${v.cannot} reach ${who} because ${hostsHave(blocker.host)} no virtual network.`,
+        reason: `Users ${v.cannot} reach ${object} because ${hostsHave(blocker.host)} no virtual network.`,
         next: `Create the virtual network ${alike.length === 0 ? '' : 'on each of them '}again.`,
       };
     case 'noLink':
       return {
-        reason: `Users ${v.cannot} reach ${who} because ${hostsHave(blocker.host)} no link to ${networkPhrase(nameOf(blocker.network))}.`,
+        reason: `Users ${v.cannot} reach ${object} because ${hostsHave(blocker.host)} no link to ${networkPhrase(nameOf(blocker.network))}.`,
         next: `Replace the network ${alike.length === 0 ? 'adapter' : 'adapters'}.`,
       };
     case 'networkDown':
@@ -251,57 +259,59 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'lunFull':
       return {
-        reason: `${who} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
+        reason: `${subject} ${v.is} paused because ${nameOf(blocker.lun)} ${one.has} ${blocker.freeMB > 0 ? `only ${formatMB(blocker.freeMB)} of` : 'no'} free space.`,
         next: `Free up space on the LUN or extend it, then resume the virtual ${v.it === 'it' ? 'machine' : 'machines'}.`,
       };
     case 'wrongOwner':
       return {
-        reason: `${who} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${one.cannot} start ${v.them}.`,
+        reason: `${subject} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${one.cannot} start ${v.them}.`,
         next: `Move ${v.them} to another node.`,
       };
     case 'idle':
       return ofIdle(blocker, context);
     case 'stopped':
-      if (blocker.state === 'being created') return only(`${who} ${v.is} being created.`);
+      if (blocker.state === 'being created') return only(`${subject} ${v.is} being created.`);
       return only(
-        `${who} ${verbsFor(v.it === 'it' ? 1 : 2, { isPast: true }).is} ${STOPS[blocker.state]} on purpose.`,
+        `${subject} ${verbsFor(v.it === 'it' ? 1 : 2, { isPast: true }).is} ${STOPS[blocker.state]} on purpose.`,
       );
     case 'sharedLun':
       return only(
-        `${who} ${v.is} on the same LUN as ${nameOf(blocker.leader)}, ${nameOf(blocker.lun)}. Only one node ${one.can} own a LUN, so ${v.it} ${v.moves}, too.`,
+        `${subject} ${v.is} on the same LUN as ${nameOf(blocker.leader)}, ${nameOf(blocker.lun)}. Only one node ${one.can} own a LUN, so ${v.it} ${v.moves}, too.`,
       );
     case 'underWay':
-      if (blocker.doing === 'transferring') return only(`${who} ${v.is} being moved to other storage.`);
-      return only(`${who} ${v.is} ${blocker.doing === 'moving' ? 'moving to another node' : blocker.doing}.`);
+      if (blocker.doing === 'transferring') return only(`${subject} ${v.is} being moved to other storage.`);
+      return only(
+        `${subject} ${v.is} ${blocker.doing === 'moving' ? 'moving to another node' : blocker.doing}.`,
+      );
   }
 };
 
 /** Explains one entry of a diagnosis. A retry is mentioned once nothing is in its way, since only then will it help. */
 export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Words): Explanation => {
   const { vms, blocker, behind, retryAt, remedy } = blocked;
-  const { reason, next } =
+  const told =
     blocker.kind === 'obstacle'
       ? explainObstacle(vms, blocker, words)
       : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
   if (behind) {
-    const second = explainObstacle(vms, { kind: 'obstacle', obstacle: behind, hosts: [], others: 0 }, words);
-    const also = second.reason.replace(/^(The|No) /, (word) => word.toLowerCase());
-    return { reason: `${reason} Also, ${also}`, next: '' };
+    const second = { kind: 'obstacle', obstacle: behind, hosts: [], others: 0 } satisfies Blocker;
+    const also = obstacleClause(vms, second, { ...words, named: undefined });
+    return { ...inParts(...partsOf(told), `Also, ${also}`), next: '' };
   }
   if (blocker.kind === 'obstacle' && blocker.offAt !== undefined) {
-    const paused = withPause({ reason, next }, vms, blocker.offAt, words);
+    const paused = withPause(told, vms, blocker.offAt, words);
     return words.isPast ? { ...paused, next: '' } : paused;
   }
-  if (words.isPast) return { reason, next: '' };
-  if (blocker.kind !== 'idle') return { reason, next: backupNext(blocked, next, words) };
-  const action = remedy === null ? '' : next;
-  if (retryAt === null) return { reason, next: action };
+  if (words.isPast) return { ...told, next: '' };
+  if (blocker.kind !== 'idle') return { ...told, next: backupNext(blocked, told.next, words) };
+  if (retryAt === null) return { ...told, next: remedy === null ? '' : `${told.next}.` };
   const at = words.clock(retryAt);
   return {
-    reason,
-    next: action
-      ? `${action.slice(0, -1)}, or wait until the cluster tries again at ${at}.`
-      : `The cluster will try again at ${at}.`,
+    ...told,
+    next:
+      remedy === null
+        ? `The cluster will try again at ${at}.`
+        : `${told.next}, or wait until the cluster tries again at ${at}.`,
   };
 };
 

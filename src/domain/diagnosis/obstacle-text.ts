@@ -5,9 +5,10 @@ import type { VmId } from '../ids.ts';
 import { networkPhrase, networksPhrase } from '../clusters/network-phrase.ts';
 import {
   capitalized,
+  inParts,
   machinesText,
+  mentionOf,
   namesOf,
-  sentences,
   verbsFor,
   type Explanation,
   type Words,
@@ -16,10 +17,14 @@ import { explainPool } from '../pools/diagnosis-text.ts';
 
 type Of<Kind> = Extract<Obstacle, { kind: Kind }>;
 
-/** The subjects of a sentence: the virtual machines with their verbs `v`, and the hosts with their verbs `h`. */
-const subjectsOf = (vms: readonly VmId[], { hosts, onEsx }: Obstructed, words: Words) => ({
+/** The subjects of a sentence: the virtual machines with their verbs `v`, and the hosts with their verbs `h`. `isBrief`: it has named them. */
+const subjectsOf = (vms: readonly VmId[], { hosts, onEsx }: Obstructed, words: Words, isBrief = false) => ({
   node: onEsx ? 'host' : 'node',
   who: machinesText(vms, words),
+  subject: mentionOf(vms, words).subject,
+  disks: isBrief && vms.length > 2 ? 'their disks' : `the disks of ${machinesText(vms, words)}`,
+  needed: (comma: string) =>
+    isBrief ? '' : `, which ${machinesText(vms, words)} ${verbsFor(vms.length, words).needs}${comma}`,
   v: verbsFor(vms.length, words),
   where: namesOf(hosts, words),
   h: verbsFor(hosts.length, words),
@@ -53,17 +58,15 @@ export const explainArray = ({ array, why }: Of<'array'>, words: Words): Explana
   }
 };
 
-const ofPaths = ({ networks }: Of<'noPath'>, { who, where, h, words }: Subjects): Explanation => {
+const ofPaths = ({ networks }: Of<'noPath'>, { disks, where, h, words }: Subjects): Explanation => {
   const names = networks.map(words.nameOf);
   if (names.length === 0)
     return {
-      reason: `${where} ${h.has} no working path to the disks of ${who}.`,
+      reason: `${where} ${h.has} no working path to ${disks}.`,
       next: 'Restore a storage path.',
     };
   return {
-    reason: capitalized(
-      `${networksPhrase(names)} ${verbsFor(names.length, words).is} down, so ${where} ${h.cannot} reach storage.`,
-    ),
+    reason: `${networksPhrase(names)} ${verbsFor(names.length, words).is} down, so ${where} ${h.cannot} reach storage.`,
     next: names.length === 1 ? `Repair ${networkPhrase(names[0])}.` : 'Repair either network.',
   };
 };
@@ -72,7 +75,7 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
   if (obstacle.kind === 'array') return explainArray(obstacle, subjects.words);
   if (obstacle.kind === 'pool') return explainPool(obstacle, subjects.words);
   if (obstacle.kind === 'noPath') return ofPaths(obstacle, subjects);
-  const { who, where, one, words } = subjects;
+  const { needed, where, one, words } = subjects;
   if (obstacle.kind === 'fileSharing')
     return {
       reason: `${where} ${subjects.h.cannot} use Cluster Shared Volumes, because file and printer sharing ${one.is} off on ${networkPhrase(words.nameOf(obstacle.network))}.`,
@@ -81,26 +84,26 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
   const lun = words.nameOf(obstacle.lun);
   if (obstacle.kind === 'otherSite')
     return {
-      reason: `${lun}, which ${who} ${subjects.v.needs}, ${one.is} in ${words.nameOf(obstacle.site)}, and hosts reach only the arrays of their own site.`,
+      reason: `${lun}${needed(',')} ${one.is} in ${words.nameOf(obstacle.site)}, and hosts reach only the arrays of their own site.`,
       next: '',
     };
   if (obstacle.kind === 'notPresented')
     return {
-      reason: `${lun}, which ${who} ${subjects.v.needs}, ${one.is} not presented to ${where}.`,
+      reason: `${lun}${needed(',')} ${one.is} not presented to ${where}.`,
       next: `Present ${lun} again.`,
     };
   if (obstacle.why === 'maintenance')
     return {
-      reason: `The shared volume ${lun}, which ${who} ${subjects.v.needs}, ${one.is} in maintenance mode.`,
+      reason: `the shared volume ${lun}${needed(',')} ${one.is} in maintenance mode.`,
       next: `Turn off maintenance for ${lun}.`,
     };
   return obstacle.why === 'lost'
     ? {
-        reason: `No host ${one.can} reach ${lun}, which ${who} ${subjects.v.needs}.`,
+        reason: `no host ${one.can} reach ${lun}${needed('')}.`,
         next: `Present ${lun} again.`,
       }
     : {
-        reason: `The shared volume ${lun}, which ${who} ${subjects.v.needs}, ${one.is} offline.`,
+        reason: `the shared volume ${lun}${needed(',')} ${one.is} offline.`,
         next: `Bring ${lun} online.`,
       };
 };
@@ -108,7 +111,7 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
 /** Sizes are rounded, so the overhead is mentioned only where it alone makes the difference. */
 const ofMemory = (
   { ramMB, needMB, freeMB }: Of<'memory'>,
-  { who, v, each, first, isSeveral, one, node }: Subjects,
+  { subject, v, each, first, isSeveral, one, node }: Subjects,
 ): Explanation => {
   const isClose = freeMB >= ramMB || formatMB(freeMB) === formatMB(ramMB);
   const [need, free] = isClose
@@ -122,52 +125,53 @@ const ofMemory = (
       : isSeveral
         ? `no ${node} ${one.has} more than ${free} free`
         : `${first} ${one.has} only ${free} free`;
-  return { reason: `${who} ${each}${v.needs} ${need}, but ${but}.`, next: '' };
+  return { reason: `${subject} ${each}${v.needs} ${need}, but ${but}.`, next: '' };
 };
 
 const ofSavedState = ({ why }: Of<'savedState'>, { who, where, one, node }: Subjects): Explanation =>
   why === 'corrupt'
     ? {
-        reason: `The saved state of ${who} ${one.is} corrupt.`,
+        reason: `the saved state of ${who} ${one.is} corrupt.`,
         next: 'Restore the file, or discard the saved state.',
       }
     : {
-        reason: `The saved state of ${who} ${one.cannot} be restored on the processors of ${where}.`,
+        reason: `the saved state of ${who} ${one.cannot} be restored on the processors of ${where}.`,
         next: `Provide a ${node} with matching processors, or discard the saved state.`,
       };
 
+/** Its reason has no capital letter yet. */
 const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
-  const { who, v, where, h, each, first, isSeveral, one, words } = subjects;
+  const { who, subject, v, where, h, each, first, isSeveral, one, words } = subjects;
   switch (obstacle.kind) {
     case 'managementService':
       return {
-        reason: `${who} ${v.cannot} start because the Virtual Machine Management service on ${where} ${one.is} stopped.`,
+        reason: `${subject} ${v.cannot} start because the Virtual Machine Management service on ${where} ${one.is} stopped.`,
         next: 'Start that service.',
       };
     case 'configuration':
       return each === ''
-        ? { reason: `The configuration file of ${who} ${one.is} corrupt.`, next: 'Restore the file.' }
-        : { reason: `The configuration files of ${who} ${v.is} corrupt.`, next: 'Restore the files.' };
+        ? { reason: `the configuration file of ${who} ${one.is} corrupt.`, next: 'Restore the file.' }
+        : { reason: `the configuration files of ${who} ${v.is} corrupt.`, next: 'Restore the files.' };
     case 'tooMany':
       return {
-        reason: `${who} ${v.cannot} start because ${where} already ${h.runs} the maximum of ${obstacle.most} virtual machines.`,
+        reason: `${subject} ${v.cannot} start because ${where} already ${h.runs} the maximum of ${obstacle.most} virtual machines.`,
         next: '',
       };
     case 'processors':
       return {
-        reason: `${who} ${each}${v.needs} ${obstacle.vcpus} logical processors, but ${isSeveral ? `${where} ${h.has} too few` : `${first} ${one.has} only ${obstacle.logicalCpus}`}.`,
+        reason: `${subject} ${each}${v.needs} ${obstacle.vcpus} logical processors, but ${isSeveral ? `${where} ${h.has} too few` : `${first} ${one.has} only ${obstacle.logicalCpus}`}.`,
         next: '',
       };
     case 'iso':
       return {
-        reason: `${who} ${v.cannot} start on ${where}, because the ISO image ${obstacle.iso} ${one.is} on the local disk of ${words.nameOf(obstacle.host)}.`,
+        reason: `${subject} ${v.cannot} start on ${where}, because the ISO image ${obstacle.iso} ${one.is} on the local disk of ${words.nameOf(obstacle.host)}.`,
         next: 'Eject the ISO image.',
       };
     case 'memory':
       return ofMemory(obstacle, subjects);
     case 'space':
       return {
-        reason: `${who} ${each}${v.needs} ${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
+        reason: `${subject} ${each}${v.needs} ${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
         next: 'Free up space on the LUN, or extend it.',
       };
     case 'savedState':
@@ -186,13 +190,21 @@ export const EVERYWHERE: ReadonlySet<Obstacle['kind']> = new Set([
   'space',
 ]);
 
+/** The end of a sentence, after "because" or "Also,". `isBrief`: the sentence has named the virtual machines. */
+export const obstacleClause = (
+  vms: readonly VmId[],
+  blocker: Obstructed,
+  words: Words,
+  isBrief = false,
+): string => ofObstacle(blocker.obstacle, subjectsOf(vms, blocker, words, isBrief)).reason;
+
 export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words: Words): Explanation => {
   const subjects = subjectsOf(vms, blocker, words);
   const { reason, next } = ofObstacle(blocker.obstacle, subjects);
   const { can } = subjects.one;
   return {
-    reason: sentences(
-      reason,
+    ...inParts(
+      capitalized(reason),
       blocker.others > 0 &&
         !EVERYWHERE.has(blocker.obstacle.kind) &&
         `No other ${subjects.node} ${can} start ${subjects.who}, either.`,

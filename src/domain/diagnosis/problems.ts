@@ -3,13 +3,12 @@ import { isStopped, isTrouble, type Diagnosis } from '../diagnosis.ts';
 import type { ClusterId, VmId } from '../ids.ts';
 import { explainCluster } from './cluster-text.ts';
 import { explainMachines, explainStall } from './machine-text.ts';
-import { afterSubject, machinesText, sentences, verbsFor, type Explanation, type Words } from './wording.ts';
+import { machinesText, sentences, verbsFor, type Explanation, type Words } from './wording.ts';
 
 /** `kind` is that of the blocker, or of the obstacle if there is one. */
 export type Problem = { text: string; kind: string; cluster: ClusterId | null; vms: VmId[] };
 
-const textOf = (lead: string, { reason, next }: Explanation): string =>
-  sentences(lead, afterSubject(lead, reason), next);
+const textOf = (lead: string, { reason, next }: Explanation): string => sentences(lead, reason, next);
 
 const unavailable = (vms: readonly VmId[], words: Words): string =>
   vms.length === 0 ? '' : `${machinesText(vms, words)} ${verbsFor(vms.length, words).is} unavailable.`;
@@ -34,10 +33,11 @@ export const problemsOf = (diagnosis: Diagnosis, words: Words): Problem[] => {
     .toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a)))
     .map((blocked): Problem => {
       const { vms, blocker } = blocked;
+      const named = isTrouble(blocked) ? machinesText(vms, words) : undefined;
       return {
         text: textOf(
-          isTrouble(blocked) ? unavailable(vms, words) : '',
-          explainMachines(blocked, diagnosis, words),
+          named ? unavailable(vms, words) : '',
+          explainMachines(blocked, diagnosis, { ...words, named }),
         ),
         kind: blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind,
         cluster: null,

@@ -2,21 +2,21 @@
 import type { Blocker } from '../diagnosis.ts';
 import type { Explanation, Verbs, Words } from './wording.ts';
 
-type Context = Pick<Words, 'nameOf'> & { who: string; v: Verbs; one: Verbs };
+type Context = Pick<Words, 'nameOf'> & { subject: string; v: Verbs; one: Verbs };
 
 export const explainSite = (
   { site, why, copyIn, isAutomatic }: Extract<Blocker, { kind: 'site' }>,
-  { who, v, one, nameOf }: Context,
+  { subject, v, one, nameOf }: Context,
 ): Explanation => {
   if (why === 'noNode')
     return {
-      reason: `${who} ${v.cannot} start because no node ${one.can} reach all of ${v.its} disks: a host reaches only the arrays of its own site.`,
+      reason: `${subject} ${v.cannot} start because no node ${one.can} reach all of ${v.its} disks: a host reaches only the arrays of its own site.`,
       next: '',
     };
   const [state, repair] =
     why === 'lost' ? ['lost', `restore ${nameOf(site)}`] : ['cut off', 'repair the link'];
   return {
-    reason: `${who} ${v.has} ${v.its} disks in ${nameOf(site)}, which ${one.is} ${state}.`,
+    reason: `${subject} ${v.has} ${v.its} disks in ${nameOf(site)}, which ${one.is} ${state}.`,
     next:
       copyIn === null
         ? `No other site has a usable copy, so ${repair}.`
@@ -28,8 +28,8 @@ export const explainSite = (
 
 export const explainFailover = (
   { site, to }: Extract<Blocker, { kind: 'siteFailover' }>,
-  { who, v, nameOf }: Context,
+  { subject, v, nameOf }: Context,
 ): Explanation => ({
-  reason: `${who} ${v.is} waiting for the failover from ${nameOf(site)} to ${nameOf(to)}.`,
+  reason: `${subject} ${v.is} waiting for the failover from ${nameOf(site)} to ${nameOf(to)}.`,
   next: '',
 });

@@ -3,9 +3,11 @@ import type { Blocker } from '../diagnosis.ts';
 import type { HostId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import {
+  inParts,
   leftText,
-  machinesText,
+  mentionOf,
   namesOf,
+  partsOf,
   sentences,
   verbsFor,
   type Explanation,
@@ -19,7 +21,7 @@ export const explainIsolation = (
   { alike, ...words }: Words & { alike: readonly HostId[] },
 ): Explanation => {
   const [v, node] = [verbsFor(vms.length, words), verbsFor(1 + alike.length, words)];
-  const who = `${machinesText(vms, words)} ${v.is} Unmonitored${isPaused ? ' and paused' : ''}`;
+  const who = `${mentionOf(vms, words).subject} ${v.is} Unmonitored${isPaused ? ' and paused' : ''}`;
   const left = leftText(until - words.now);
   const nodes = alike.length === 0 ? 'the node' : 'the nodes';
   return {
@@ -32,7 +34,7 @@ export const explainIsolation = (
 
 /** Adds to the explanation of a storage obstacle that the virtual machines have kept their memory so far. */
 export const withPause = (
-  { reason, next }: Explanation,
+  told: Explanation,
   vms: readonly VmId[],
   offAt: SimMs,
   words: Words,
@@ -40,10 +42,10 @@ export const withPause = (
   const { is, it } = verbsFor(vms.length, words);
   const who = vms.length === 1 ? words.nameOf(vms[0]) : 'The virtual machines';
   return {
-    reason: `${reason} ${who} ${is} Paused-Critical.`,
+    ...inParts(...partsOf(told), `${who} ${is} Paused-Critical.`),
     next: sentences(
       `If storage is back within ${leftText(offAt - words.now)}, ${it} will continue without a restart.`,
-      next,
+      told.next,
     ),
   };
 };

@@ -6,11 +6,23 @@ import type { AnyId, VmId } from '../ids.ts';
 import { listed } from '../text/listed.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
 
-/** `isPast`: for a report, which tells what was in the way. It gives no next steps and no predictions. */
-export type Words = { nameOf: NameOf; now: SimMs; clock: (at: SimMs) => string; isPast?: boolean };
+export type Words = {
+  nameOf: NameOf;
+  now: SimMs;
+  clock: (at: SimMs) => string;
+  /** For a report, which tells what was in the way. It gives no next steps and no predictions. */
+  isPast?: boolean;
+  /** The virtual machines that the sentence before has named, as `machinesText` does. They get a pronoun. */
+  named?: string | undefined;
+};
 
 /** Why something is down, and what happens or helps next, each as whole sentences. `next` may be empty. */
-export type Explanation = { reason: string; next: string };
+export type Explanation = {
+  reason: string;
+  next: string;
+  /** The sentences of a reason that may share some of them with another one. */
+  parts?: readonly string[];
+};
 
 /** The verbs of these texts, for one and for several, in the present and in the past. */
 const VERBS = {
@@ -102,13 +114,17 @@ export const absentText = (absent: readonly Absent[], words: Words): string =>
     ),
   );
 
-/** Returns the text after "… is unavailable.", with pronouns for a subject that it would repeat. */
-export const afterSubject = (effect: string, text: string): string => {
-  const [, subject, verb] = /(?:^|\. )([^.]+) (is|are) unavailable\.$/.exec(effect) ?? [];
-  if (subject === undefined) return text;
-  const { it, them } = verbsFor(verb === 'is' ? 1 : 2, {});
-  const first = text.startsWith(`${subject} `)
-    ? `${it[0].toUpperCase()}${it.slice(1)}${text.slice(subject.length)}`
-    : text;
-  return first.replaceAll(`Users cannot reach ${subject} `, `Users cannot reach ${them} `);
+/** Returns virtual machines as the subject that begins a sentence, and as its object. */
+export const mentionOf = (vms: readonly VmId[], words: Pick<Words, 'nameOf' | 'named'>) => {
+  const who = machinesText(vms, words);
+  if (who !== words.named) return { subject: who, object: who };
+  return vms.length === 1 ? { subject: 'It', object: 'it' } : { subject: 'They', object: 'them' };
+};
+
+export const partsOf = ({ reason, parts = [reason] }: Explanation): readonly string[] => parts;
+
+/** Returns a reason of several sentences. */
+export const inParts = (...all: (string | false | null | undefined)[]): Omit<Explanation, 'next'> => {
+  const parts = all.flatMap((part) => part || []);
+  return { reason: sentences(...parts), parts };
 };

@@ -21,28 +21,28 @@ export const waitText = ({ why, by }: StartWait): string =>
     preemption: `for roles of lower priority on ${by} to be saved`,
   })[why];
 
-type Context = { who: string; v: ReturnType<typeof verbsFor>; now: SimMs; isPast?: boolean };
+type Context = { subject: string; v: ReturnType<typeof verbsFor>; now: SimMs; isPast?: boolean };
 
-export const explainRole = (blocker: RoleBlocker, { who, v, now, isPast }: Context): Explanation => {
+export const explainRole = (blocker: RoleBlocker, { subject, v, now, isPast }: Context): Explanation => {
   if (blocker.kind === 'startOrder')
     return {
-      reason: `${who} ${v.is} waiting ${waitText(blocker)}.`,
+      reason: `${subject} ${v.is} waiting ${waitText(blocker)}.`,
       next: blocker.until === null ? '' : `The wait will end within ${leftText(blocker.until - now)}.`,
     };
   const { why, by } = blocker;
   if (why === 'preempted')
     return {
-      reason: `${who} ${v.is} saved because ${by}, which has a higher priority, needed the memory.`,
+      reason: `${subject} ${v.is} saved because ${by}, which has a higher priority, needed the memory.`,
       next: `Bring a node back or free up memory, and the cluster will resume ${v.them}.`,
     };
   const forbids = isPast ? 'forbade' : 'forbids';
   return why === 'antiAffinity'
     ? {
-        reason: `${who} ${v.is} Offline because enforced anti-affinity ${forbids} running on the node of ${by}.`,
+        reason: `${subject} ${v.is} Offline because enforced anti-affinity ${forbids} running on the node of ${by}.`,
         next: 'Bring another node back, or stop enforcing anti-affinity.',
       }
     : {
-        reason: `${who} ${v.is} Offline because a hard affinity rule with ${by} ${forbids} every available node.`,
+        reason: `${subject} ${v.is} Offline because a hard affinity rule with ${by} ${forbids} every available node.`,
         next: 'Bring another node back, or make the rule soft.',
       };
 };

@@ -10,13 +10,13 @@ export type EsxBlocker =
   /** All hosts of its VMware cluster are absent. `isAwaited`: VMware HA will restart it when one is back. */
   | { kind: 'noEsxHost'; hosts: Absent[]; isAwaited: boolean };
 
-type Context = Words & { who: string; v: Verbs; one: Verbs };
+type Context = Words & { who: string; subject: string; v: Verbs; one: Verbs };
 
 export const explainEsx = (blocker: EsxBlocker, context: Context): Explanation => {
-  const { who, v, one, nameOf, now } = context;
+  const { who, subject, v, one, nameOf, now } = context;
   if (blocker.kind === 'noEsxHost')
     return {
-      reason: `${who} ${v.cannot} start because no host of ${v.its} VMware cluster ${one.is} running: ${absentText(blocker.hosts, context)}.`,
+      reason: `${subject} ${v.cannot} start because no host of ${v.its} VMware cluster ${one.is} running: ${absentText(blocker.hosts, context)}.`,
       next: blocker.isAwaited ? `VMware HA will restart ${v.them} when a host is back.` : '',
     };
   const host = nameOf(blocker.host);
@@ -31,7 +31,7 @@ export const explainEsx = (blocker: EsxBlocker, context: Context): Explanation =
       return { reason: `VMware HA ${one.is} choosing a host on which to restart ${who}.`, next: '' };
     case 'waiting':
       return {
-        reason: `${who} ${v.is} waiting for the next attempt of VMware HA.`,
+        reason: `${subject} ${v.is} waiting for the next attempt of VMware HA.`,
         next: `Start ${v.them}, or wait ${left}.`,
       };
   }

@@ -24,6 +24,17 @@ export const OS_NAMES: Record<ClusterOs, string> = {
   '2025': 'Windows Server 2025',
 };
 
+/** The same without "Windows Server". */
+export const OS_YEARS: Record<ClusterOs, string> = {
+  '2008': '2008',
+  '2008R2': '2008 R2',
+  '2012R2': '2012 R2',
+  '2016': '2016',
+  '2019': '2019',
+  '2022': '2022',
+  '2025': '2025',
+};
+
 /**
  * For each version, one that cannot share a cluster with it. A host that was installed wrongly runs this one. From 2016
  * on it is not the version just before, which a rolling upgrade would allow.

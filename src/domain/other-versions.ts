@@ -1,5 +1,5 @@
 /** The same datacenter on another version of Windows Server, as the top bar offers it. */
-import { DEFAULT_OS, OS_KEYS, OS_NAMES, type ClusterOs } from './cluster-os.ts';
+import { DEFAULT_OS, OS_KEYS, OS_NAMES, OS_YEARS, type ClusterOs } from './cluster-os.ts';
 import type { Fault } from './faults.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -11,8 +11,7 @@ export const OFFERED: readonly ClusterOs[] = [OS_KEYS[0], OS_KEYS.at(-1)!];
 
 export const VERSION_ORDER: readonly Version[] = [...OS_KEYS.slice(0, -1), 'mixed', OS_KEYS.at(-1)!];
 
-export const shortName = (version: Version): string =>
-  version === 'mixed' ? 'Mixed' : OS_NAMES[version].replace('Windows Server ', '');
+export const shortName = (version: Version): string => (version === 'mixed' ? 'Mixed' : OS_YEARS[version]);
 
 export const fullName = (version: Version): string =>
   version === 'mixed' ? 'several versions of Windows Server' : OS_NAMES[version];

@@ -19,6 +19,8 @@ export type LunRow = {
   name: string;
   kind: Lun['kind'];
   use: string;
+  /** It is the disk of a guest cluster. */
+  isOfGuests: boolean;
   array: ArrayId;
   arrayName: string;
   /** The current controller, and the preferred one if it is different. */
@@ -163,6 +165,7 @@ const made = (lun: Lun, { tables, disks, guests }: Parts): LunRow => {
     name: lun.name,
     kind: lun.kind,
     use: purposeOf(lun, guests.get(lun.id)),
+    isOfGuests: guests.has(lun.id),
     array: lun.array,
     controller: controllerOf(lun),
     ...(lun.inPool && { resiliency: lun.inPool.resiliency, isDegraded: lun.inPool.state === 'degraded' }),

@@ -1,5 +1,5 @@
 /** The items of all topics, in the order of the table, with what their own lists say about them. */
-import { DEFAULT_OS, OS_NAMES, type ClusterOs } from '../../domain/cluster-os.ts';
+import { DEFAULT_OS, OS_YEARS, type ClusterOs } from '../../domain/cluster-os.ts';
 import { LEVELS } from '../../domain/learn/drill.ts';
 import { COURSE } from '../../domain/learn/course.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
@@ -68,7 +68,7 @@ const versionOf = (kind: ItemKind, id: string): string | false =>
   kind !== 'practice' &&
   id !== DOES_IT_PAY.id &&
   `Server ${(VERSIONS[keyOf({ kind, id })] ?? [kind === 'lesson' || kind === 'drill' ? '2025' : DEFAULT_OS])
-    .map((os) => OS_NAMES[os].replace('Windows Server ', ''))
+    .map((os) => OS_YEARS[os])
     .join(' and ')}`;
 
 export const ITEMS: readonly Item[] = TOPICS.flatMap((topic) =>

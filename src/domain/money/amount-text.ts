@@ -1,10 +1,12 @@
 import { formatCount } from '../../format/format.ts';
 
-/** `$1,200` or `CHF 1,200`, without cents. The space after letters does not break a line. */
-export const amountText = (amount: number, currency: string): string => {
-  const sign = /\p{L}$/u.test(currency) ? `${currency}\u00a0` : currency;
-  return `${amount <= -0.5 ? '−' : ''}${sign}${formatCount(Math.abs(amount))}`;
-};
+/** Puts the currency before a written number. The space after letters does not break a line. */
+export const inCurrency = (number: string, currency: string): string =>
+  (/\p{L}$/u.test(currency) ? `${currency}\u00a0` : currency) + number;
+
+/** `$1,200` or `CHF 1,200`, without cents. */
+export const amountText = (amount: number, currency: string): string =>
+  `${amount <= -0.5 ? '−' : ''}${inCurrency(formatCount(Math.abs(amount)), currency)}`;
 
 /** The same for a sum that lacks what is no longer known, unless it `isComplete`. */
 export const countedText = (amount: number, currency: string, isComplete: boolean): string =>

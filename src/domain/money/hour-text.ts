@@ -1,6 +1,6 @@
 /** The calculation of the average hour without any service, so that a reader can check it. */
 import { formatPercent, formatQuantity } from '../../format/format.ts';
-import { amountText } from './amount-text.ts';
+import { amountText, inCurrency } from './amount-text.ts';
 import { AVERAGE_HOUR, averageCost, combined, type Stake } from './cost.ts';
 import type { Money } from './money.ts';
 import { figureText } from './typed-amount.ts';
@@ -13,7 +13,7 @@ export const hourText = (stakes: readonly Stake[], money: Money): string => {
     return `You entered ${amount(money.costOfHour)} for an hour, but the fixed amounts of virtual machines alone are ${amount(lost.perHour)}, so they count instead. Lower them under Change all figures to use your figure.`;
   if (money.costOfHour > 0 && work + sales + fixed > 0)
     return 'You entered the cost of an hour. Employees and sales only decide how it is spread over services and the time of day.';
-  const wage = amount(0).replace(/0$/, figureText(money.hourOfWork, 'amount'));
+  const wage = inCurrency(figureText(money.hourOfWork, 'amount'), money.currency);
   const stopping = lost.sales < 1 ? ` × ${formatPercent(lost.sales)} that stop` : '';
   const penalties = money.penaltyPerHour * lost.sales;
   const parts = [

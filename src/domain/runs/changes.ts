@@ -4,7 +4,7 @@ export type ChangeInfo = {
   /** The kind of object that is changed; null: the whole datacenter. */
   of: 'clusters' | 'networks' | 'arrays' | 'vms' | null;
   label: string;
-  /** Begins a sentence. `{name}` is the object that is changed. */
+  /** Follows "With" or "Without". `{name}` is the object that is changed. */
   phrase: string;
   /** Exactly what is different. */
   summary: string;
@@ -16,255 +16,255 @@ export const CHANGES = {
   oneMoreNode: {
     of: 'clusters',
     label: 'One more node',
-    phrase: 'With one more node in {name}',
+    phrase: 'one more node in {name}',
     summary: 'The new node is like the last one and starts empty. The quorum configuration stays the same.',
   },
   noWitness: {
     of: 'clusters',
     label: 'No witness',
-    phrase: 'Without a witness for {name}',
+    phrase: 'a witness for {name}',
     summary: 'The cluster uses Node Majority.',
   },
   witness: {
     of: 'clusters',
     label: 'Add a witness',
-    phrase: 'With a witness for {name}',
+    phrase: 'a witness for {name}',
     summary: 'Node Majority becomes Node and File Share Majority.',
   },
   outsideWitness: {
     of: 'clusters',
     label: 'A witness outside the sites',
-    phrase: 'With a witness outside the sites for {name}',
+    phrase: 'a witness outside the sites for {name}',
     summary: 'The witness is a file share in a third location, which no loss of a site affects.',
   },
   nodeVotes: {
     of: 'clusters',
     label: 'Votes for the nodes',
-    phrase: 'With votes for the nodes of {name}',
+    phrase: 'votes for the nodes of {name}',
     summary: 'Disk Only becomes Node and Disk Majority.',
   },
   r2: {
     of: 'clusters',
     label: 'Windows Server 2008 R2',
-    phrase: 'With Windows Server 2008 R2 on {name}',
+    phrase: 'Windows Server 2008 R2 on {name}',
     summary: 'Nodes are evacuated by live migration. A quick migration stays a quick migration.',
   },
   newestVersion: {
     of: 'clusters',
     label: 'Windows Server 2025',
-    phrase: 'With Windows Server 2025 on {name}',
+    phrase: 'Windows Server 2025 on {name}',
     summary:
       'The hardware and the guests stay the same. Settings that have their default get the default of 2025.',
   },
   liveMigration: {
     of: 'clusters',
     label: 'Live migration (from 2008 R2)',
-    phrase: 'With live migration in {name}',
+    phrase: 'live migration in {name}',
     summary:
       'The nodes run Windows Server 2008 R2 or later, and each quick migration is a live migration if possible.',
   },
   secondNetwork: {
     of: 'clusters',
     label: 'One more cluster network',
-    phrase: 'With one more cluster network in {name}',
+    phrase: 'one more cluster network in {name}',
     summary: 'Each node gets an adapter on a new heartbeat network with its own switch.',
   },
   shorterIsolation: {
     of: 'clusters',
     label: 'Resiliency period of 10 s',
-    phrase: 'With a resiliency period of 10 s in {name}',
+    phrase: 'a resiliency period of 10 s in {name}',
     summary:
       'Virtual machines fail over 10 s after their node is isolated, unless they have a period of their own.',
   },
   longerStorageWait: {
     of: 'clusters',
     label: 'Wait 2 hours for storage',
-    phrase: 'With a timeout of 2 hours for lost storage in {name}',
+    phrase: 'a timeout of 2 hours for lost storage in {name}',
     summary: 'Virtual machines on shared volumes stay paused for up to 2 hours before they are turned off.',
   },
   quarterMoreMemory: {
     of: 'clusters',
     label: '25 % more memory in each node',
-    phrase: 'With 25 % more memory in each node of {name}',
+    phrase: '25 % more memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   halfMoreMemory: {
     of: 'clusters',
     label: '50 % more memory in each node',
-    phrase: 'With 50 % more memory in each node of {name}',
+    phrase: '50 % more memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   moreMemory: {
     of: 'clusters',
     label: 'Twice the memory in each node',
-    phrase: 'With twice the memory in each node of {name}',
+    phrase: 'twice the memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   sameProcessors: {
     of: 'clusters',
     label: 'The same processors in all nodes',
-    phrase: 'With the same processors in all nodes of {name}',
+    phrase: 'the same processors in all nodes of {name}',
     summary: 'All nodes get the processor type of the first node.',
   },
   serverCore: {
     of: null,
     label: 'Server Core',
-    phrase: 'With Server Core',
+    phrase: 'Server Core',
     summary: 'All hosts run Server Core, and so do Windows Server 2008 guests whose application supports it.',
   },
   fullInstallation: {
     of: null,
     label: 'Full installation',
-    phrase: 'With full installations',
+    phrase: 'full installations',
     summary: 'All hosts and guests with Server Core run a full installation instead.',
   },
   secondPath: {
     of: null,
     label: 'A second storage path',
-    phrase: 'With a second storage path',
+    phrase: 'a second storage path',
     summary: 'Each host with one path gets a second adapter on a separate switch, with Multipath I/O.',
   },
   fasterStorage: {
     of: null,
     label: 'Faster storage links',
-    phrase: 'With faster storage links',
+    phrase: 'faster storage links',
     summary: 'iSCSI runs at 10 Gb/s and Fibre Channel at 8 Gb/s. The arrays stay the same.',
   },
   teamedAdapters: {
     of: null,
     label: 'Teamed adapters for virtual machines',
-    phrase: 'With teamed adapters for virtual machines',
+    phrase: 'teamed adapters for virtual machines',
     summary: 'A single adapter for virtual machines becomes a team of two on the same switch.',
   },
   secondDomainController: {
     of: null,
     label: 'One more domain controller',
-    phrase: 'With one more domain controller',
+    phrase: 'one more domain controller',
     summary: 'The new domain controller and DNS server is a separate computer outside the clusters.',
   },
   moreEsxMemory: {
     of: null,
     label: 'Twice the memory in each ESX host',
-    phrase: 'With twice the memory in each ESX host',
+    phrase: 'twice the memory in each ESX host',
     summary: 'The virtual machines keep their memory settings.',
   },
   evacuation: {
     of: null,
     label: 'Evacuation instead of power loss',
-    phrase: 'With a planned evacuation instead of a power loss',
+    phrase: 'a planned evacuation instead of a power loss',
     summary:
       'A node is evacuated instead of losing power, and resumed instead of getting it back. The node stays on.',
   },
   secondSwitch: {
     of: 'networks',
     label: 'A second switch',
-    phrase: 'With a second switch for {name}',
+    phrase: 'a second switch for {name}',
     summary: 'Each host on that network gets another adapter for the same purpose, on a separate switch.',
   },
   secondController: {
     of: 'arrays',
     label: 'A second controller',
-    phrase: 'With a second controller in {name}',
+    phrase: 'a second controller in {name}',
     summary: 'The LUNs are divided between both controllers.',
   },
   raid6: {
     of: 'arrays',
     label: 'RAID-6',
-    phrase: 'With RAID-6 on {name}',
+    phrase: 'RAID-6 on {name}',
     summary: 'The array keeps its disks and its speed.',
   },
   twoWayMirror: {
     of: 'arrays',
     isOfPool: true,
     label: 'Two-way mirror',
-    phrase: 'With two-way mirrors in {name}',
+    phrase: 'two-way mirrors in {name}',
     summary: 'All volumes of the pool keep their size, and survive one affected server.',
   },
   threeWayMirror: {
     of: 'arrays',
     isOfPool: true,
     label: 'Three-way mirror',
-    phrase: 'With three-way mirrors in {name}',
+    phrase: 'three-way mirrors in {name}',
     summary: 'All volumes of the pool keep their size, and survive two affected servers.',
   },
   dualParity: {
     of: 'arrays',
     isOfPool: true,
     label: 'Dual parity',
-    phrase: 'With dual parity in {name}',
+    phrase: 'dual parity in {name}',
     summary: 'All volumes of the pool keep their size, and survive two affected servers in less space.',
   },
   nestedMirror: {
     of: 'arrays',
     isOfPool: true,
     label: 'Nested two-way mirror',
-    phrase: 'With nested mirrors in {name}',
+    phrase: 'nested mirrors in {name}',
     summary:
       'All volumes of the pool keep their size, and survive one of two servers and a drive of the other.',
   },
   separateLun: {
     of: 'vms',
     label: 'A separate LUN',
-    phrase: 'With a separate LUN for {name}',
+    phrase: 'a separate LUN for {name}',
     summary: 'The virtual machine gets its own LUN on the same array. Faults of the shared LUN stay there.',
   },
   fixedDisks: {
     of: 'vms',
     label: 'Fixed-size disks',
-    phrase: 'With fixed-size disks on the LUNs of {name}',
+    phrase: 'fixed-size disks on the LUNs of {name}',
     summary:
       'All virtual hard disks on these LUNs have a fixed size, and the LUNs are larger by the difference.',
   },
   highlyAvailable: {
     of: 'vms',
     label: 'High availability',
-    phrase: 'With high availability for {name}',
+    phrase: 'high availability for {name}',
     summary: 'The cluster of its host manages the virtual machine.',
   },
   allOwners: {
     of: 'vms',
     label: 'All nodes as possible owners',
-    phrase: 'With all nodes as possible owners of {name}',
+    phrase: 'all nodes as possible owners of {name}',
     summary:
       'At the start, every node can own the virtual machine. Later changes of its settings still apply.',
   },
   autoStart: {
     of: 'vms',
     label: 'Automatic start after a failover',
-    phrase: 'With automatic start for {name}',
+    phrase: 'automatic start for {name}',
     summary:
       'The cluster starts the virtual machine after a failover. Later changes of its settings still apply.',
   },
   heartbeatMonitoring: {
     of: 'vms',
     label: 'Heartbeat monitoring (from 2008 R2)',
-    phrase: 'With heartbeat monitoring for {name} on 2008 R2 or later',
+    phrase: 'heartbeat monitoring for {name} on 2008 R2 or later',
     summary:
       'The cluster runs Windows Server 2008 R2 or later, and restarts the guest after a minute without a heartbeat.',
   },
   processorCompatibility: {
     of: 'vms',
     label: 'Processor compatibility (from 2008 R2)',
-    phrase: 'With processor compatibility for {name} on 2008 R2 or later',
+    phrase: 'processor compatibility for {name} on 2008 R2 or later',
     summary:
       'The cluster runs Windows Server 2008 R2 or later, and hides newer processor features from the guest.',
   },
   separateMonitor: {
     of: 'vms',
     label: 'A separate Resource Monitor',
-    phrase: 'With a separate Resource Monitor for {name}',
+    phrase: 'a separate Resource Monitor for {name}',
     summary: 'The cluster resources of the virtual machine do not share a process with other resources.',
   },
   saveWhenOffline: {
     of: 'vms',
     label: 'Offline action Save',
-    phrase: 'With the offline action Save for {name}',
+    phrase: 'the offline action Save for {name}',
     summary: 'At the start, the offline action is Save. Later changes of its settings still apply.',
   },
   lessMemory: {
     of: 'vms',
     label: 'Half the memory',
-    phrase: 'With half the memory for {name}',
+    phrase: 'half the memory for {name}',
     summary: 'The virtual machine has and uses half as much memory.',
   },
 } as const satisfies Record<string, ChangeInfo>;
@@ -280,5 +280,10 @@ export const isOfPool = (kind: ChangeKind): boolean => 'isOfPool' in CHANGES[kin
  */
 export type Change = { kind: ChangeKind; name?: string; site?: string };
 
-export const changePhrase = ({ kind, name = '' }: Change): string =>
+/** "one more node in HVCLUSTER01". */
+export const changeObject = ({ kind, name = '' }: Change): string =>
   CHANGES[kind].phrase.replace('{name}', name);
+
+/** "With one more node in HVCLUSTER01". */
+export const changePhrase = (change: Change): string =>
+  `${change.kind === 'noWitness' ? 'Without' : 'With'} ${changeObject(change)}`;

@@ -1,6 +1,6 @@
 /** Weak points and their remedies in words. */
 import { formatCount } from '../../format/format.ts';
-import { changePhrase, CHANGES, type Change, type ChangeKind } from '../runs/changes.ts';
+import { changeObject, CHANGES, type Change, type ChangeKind } from '../runs/changes.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { listed } from '../text/listed.ts';
 import type { Evidence } from '../evidence.ts';
@@ -50,7 +50,7 @@ const alikeText = (alike: readonly Change[]): string => {
   const names = [...new Set(alike.flatMap((it) => it.name ?? []))];
   const objects =
     CHANGES[kind].of === 'vms' && names.length > 3 ? machinesCount(names.length) : listed(names);
-  return changePhrase({ kind, name: objects }).replace(/^With /, '');
+  return changeObject({ kind, name: objects });
 };
 
 const likenessOf = (change: Change): string =>

@@ -7,7 +7,7 @@ import { minutesText, termText, type PlanText } from '../../domain/money/plan-te
 import type { CostPlan } from '../../domain/money/plan.ts';
 import { isOfDrives, RATE_NAMES, RATES } from '../../domain/money/rates.ts';
 import { figureText, typedText } from '../../domain/money/typed-amount.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { amountText, inCurrency } from '../../domain/money/amount-text.ts';
 import { BreakEvenChart } from '../../explain/break-even-chart.tsx';
 import { DesignChart } from '../../explain/design-chart.tsx';
 import { formatQuantity } from '../../format/format.ts';
@@ -27,7 +27,7 @@ const TOLD_FIGURES: FigureName[] = ['termYears', 'updatesPerYear', 'restartsPerY
 const valueText = (name: FigureName, money: Money): string => {
   const { unit } = FIGURES[name];
   const number = figureText(money[name], unit);
-  if (unit === 'amount') return amountText(0, money.currency).replace(/0$/, number);
+  if (unit === 'amount') return inCurrency(number, money.currency);
   return unit === 'percent' ? `${number} %` : number;
 };
 

@@ -11,6 +11,8 @@ type LearnPanelProps = {
   title: string;
   /** Names the button in the corner, such as "Leave the lesson". The button shows the first word. */
   leaveLabel: string;
+  /** The word of `leaveLabel` that the button shows. */
+  leaveWord?: string;
   onLeave: () => void;
   /** Buttons that stay in sight while the content scrolls, the main one last. */
   footer?: ReactNode;
@@ -18,7 +20,15 @@ type LearnPanelProps = {
 };
 
 /** The frame of a lesson, a drill or the editor of a drill: beside the console, or below it in a narrow window. */
-export function LearnPanel({ kicker, title, leaveLabel, onLeave, footer, children }: LearnPanelProps) {
+export function LearnPanel({
+  kicker,
+  title,
+  leaveLabel,
+  leaveWord = 'Leave',
+  onLeave,
+  footer,
+  children,
+}: LearnPanelProps) {
   const titleId = useId();
   const [, setCrowded] = use(CrowdedContext);
   const isBelow = useMedia('(max-width: 899.98px)');
@@ -49,7 +59,7 @@ export function LearnPanel({ kicker, title, leaveLabel, onLeave, footer, childre
           </span>
         )}
         <button type="button" className="ui-tool-button" aria-label={leaveLabel} onClick={onLeave}>
-          {leaveLabel.split(/\W/, 1)}
+          {leaveWord}
           <Icon name="close" />
         </button>
       </header>

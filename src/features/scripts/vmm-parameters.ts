@@ -38,7 +38,9 @@ export const pathOn = (
 
 /** Says which required parameters are missing because the datacenter chooses their values. */
 export const chosenLines = (chosen: { VMHost: boolean; Path: boolean }): string[] => {
-  const missing = switches(chosen).trim().replace(' ', ' and ');
+  const missing = Object.entries(chosen)
+    .flatMap(([name, isChosen]) => (isChosen ? `-${name}` : []))
+    .join(' and ');
   return missing === ''
     ? []
     : [`# A real server also needs ${missing}. Failover Lab chooses the place itself.`];

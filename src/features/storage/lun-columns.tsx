@@ -36,8 +36,8 @@ const stateBadge = ({ state, access, isDegraded }: LunRow) => {
 };
 
 /** The one virtual machine by name, several by their number. */
-const contentText = ({ vms, vmNames, use }: LunRow): string => {
-  if (vms.length === 0) return use.startsWith('Guest cluster') ? 'Guest cluster' : use;
+const contentText = ({ vms, vmNames, use, isOfGuests }: LunRow): string => {
+  if (vms.length === 0) return isOfGuests ? 'Guest cluster' : use;
   return vms.length === 1 ? vmNames : `${vms.length} virtual machines`;
 };
 

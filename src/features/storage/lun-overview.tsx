@@ -109,8 +109,7 @@ function Ownership({ row, goTo }: LunOverviewProps) {
 }
 
 /** The nodes of a guest cluster connect to their disk themselves. */
-const unpresentedText = ({ use }: LunRow): string =>
-  use.startsWith('Guest cluster') ? 'The guests' : 'No host';
+const unpresentedText = ({ isOfGuests }: LunRow): string => (isOfGuests ? 'The guests' : 'No host');
 
 const pathsText = ({ kind, owner, paths, ofPaths, resiliency }: LunRow): string => {
   if (resiliency) return 'The networks of the cluster';

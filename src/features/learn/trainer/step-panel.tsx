@@ -67,6 +67,7 @@ export function StepPanel({ step, intro, next, error, children }: StepPanelProps
       kicker={`New drill, step ${place + 1} of ${DRAFT_STEPS.length}`}
       title={STEP_TITLES[step]}
       leaveLabel="Close, and keep the draft"
+      leaveWord="Close"
       onLeave={closeDraft}
       footer={
         <>

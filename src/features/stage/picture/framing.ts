@@ -1,6 +1,6 @@
 /** Which hosts the stage shows, in which panels. */
 import { lookUp, topologyOf, type Frame } from '../../../explain/picture/topology.ts';
-import { hostOs, OS_NAMES } from '../../../domain/cluster-os.ts';
+import { hostOs, OS_NAMES, OS_YEARS } from '../../../domain/cluster-os.ts';
 import { ESX_NAMES, ESX_YEARS } from '../../../domain/vmware/esx.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Camera, Side, StoryRoom } from '../../../domain/runs/story.ts';
@@ -38,8 +38,8 @@ const withYears = (panels: Framed[], tables: Tables): Framed[] => {
   const products = panels.map(({ cluster, hosts }) => {
     const host = tables.hosts.get(hosts[0])!;
     if (host.esx) return { name: ESX_NAMES[host.esx.version], year: String(ESX_YEARS[host.esx.version]) };
-    const name = OS_NAMES[hostOs(host, cluster && tables.clusters.get(cluster))];
-    return { name, year: name.replace('Windows Server ', '') };
+    const os = hostOs(host, cluster && tables.clusters.get(cluster));
+    return { name: OS_NAMES[os], year: OS_YEARS[os] };
   });
   if (products.every(({ name }) => name === products[0].name)) return panels;
   return panels.map((panel, i) =>

@@ -24,7 +24,9 @@ function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
   const { box, state, tone, free, words } = server;
   const hasSign = (tone === 'good' || (state !== 'fine' && state !== 'atRisk')) && rect.h >= SIGN.least;
   const text =
-    words.length > 0 && state !== 'halted' && !hasSign && rect.h > 3.2 ? fitting([free], rect.w) : '';
+    words.length > 0 && state !== 'halted' && !hasSign && rect.h > 3.2
+      ? fitting([free && `${free} free`], rect.w)
+      : '';
   return (
     <p
       className="stage-free"
@@ -47,7 +49,7 @@ export function ServerBox({ server }: { server: Server }) {
   const withShape = fitting(words, tank.w - SHAPE);
   const status =
     words.length === 0
-      ? fitting([free, free.replace(' free', '')], tank.w)
+      ? fitting([free && `${free} free`, free], tank.w)
       : withShape || fitting(words, tank.w);
   return (
     <li

@@ -25,6 +25,7 @@ export type Server = Cell &
     tiles: Tile[];
     keptMB: number;
     /** Empty while the host is not running. */
+    /** The amount of free memory; empty where none is shown. */
     free: string;
     /** Null while votes are not shown. */
     hasVote: boolean | null;
@@ -108,7 +109,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
       row,
       free:
         host.power.kind === 'on'
-          ? `${formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)} free`
+          ? formatMB(freeMB < 2_048 ? freeMB : Math.floor(freeMB / 1_024) * 1_024)
           : '',
       hasVote: voter
         ? voter.votes || (voter.current && parts.sides.some(({ hosts }) => hosts.includes(host.id)))

@@ -17,9 +17,18 @@ import { formatCount, formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { missingIn } from '../store/never-started.ts';
-import { causesSentence } from './causes-text.ts';
+import { causesStatement } from './causes-text.ts';
 import { downIn, isLasting, isStuck, reasonsIn, shownIn, stopWarning, type Reason } from './down.ts';
-import { LINE, together, type Lines, alsoAbsent, frozenText, plannedText } from './headline-parts.ts';
+import {
+  LINE,
+  together,
+  type Lines,
+  type Statement,
+  alsoAbsent,
+  frozenText,
+  plannedText,
+  sentenceOf,
+} from './headline-parts.ts';
 import type { Outage } from './outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
 import { wordsOf } from './words.ts';
@@ -104,14 +113,16 @@ const restartingText = (vms: readonly Vm[], hasTrigger: boolean, state: Datacent
 };
 
 /** Without a trigger, the first line begins with a repair that did not suffice, or with the cluster that is down. */
-const leadOf = (outage: Outage | null, state: DatacenterState): string => {
+const leadOf = (outage: Outage | null, state: DatacenterState): Statement | null => {
   const repaired = outage && isStuck(state.diagnosis) ? repairedText(outage.causes, state.tables) : null;
   return repaired ?? stoppedText(state);
 };
 
-const stoppedText = ({ tables }: DatacenterState): string => {
+const stoppedText = ({ tables }: DatacenterState): Statement | null => {
   const stopped = [...tables.clusters.values()].flatMap(({ name, component }) => (component ? [] : name));
-  return stopped.length === 0 ? '' : `${listed(stopped)} ${verbsFor(stopped.length, {}).is} down.`;
+  return stopped.length === 0
+    ? null
+    : { who: listed(stopped), what: `${verbsFor(stopped.length, {}).is} down` };
 };
 
 /** While something is in the way. A count is always that of all unavailable virtual machines that have run. */
@@ -121,11 +132,12 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
   const planned = missing - down.length;
   const isNamed = down.length === 1 || (down.length === 2 && planned > 0);
   const who = isNamed ? listed(down.map(({ name }) => name)) : `${formatCount(missing)} virtual machines`;
-  const effect =
-    down.length === 0 ? stoppedText(state) : `${who} ${verbsFor(down.length, {}).is} unavailable.`;
+  const result =
+    down.length === 0 ? stoppedText(state) : { who, what: `${verbsFor(down.length, {}).is} unavailable` };
   const triggers = outage ? triggersOf(outage, state) : [];
   const hasTrigger = triggers.length > 0;
-  const lead = hasTrigger ? causesSentence(triggers) : leadOf(outage, state);
+  const cause = hasTrigger ? causesStatement(triggers) : leadOf(outage, state);
+  const [lead, effect] = [cause, result].map(sentenceOf);
   const shown = new Set(shownIn(state.diagnosis).flatMap((it) => it.vms));
   const restarting = down.filter(({ id, phase }) => !shown.has(id) && phase.kind !== 'saving');
   const warning = stopWarning(state);
@@ -140,7 +152,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     told,
     more,
   } = reasonsText(isDoomed ? reasonsIn(state).map((it) => ({ ...it, next: '' })) : reasonsIn(state, who));
-  const both = lead === effect ? effect : together(lead, effect);
+  const both = lead === effect ? effect : together(cause, result);
   const fits = both.length <= LINE;
   const detail = sentences(
     // The reason of a stopped cluster names its nodes anyway.
@@ -154,7 +166,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
     needsNodes && !isDoomed && alsoAbsent(triggers, state),
     more,
-    frozenText(reasons, state),
+    frozenText(state, told),
     plannedText(down, !isNamed, state),
   );
   return { sentence: fits ? both : effect, detail };

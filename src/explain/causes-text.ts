@@ -3,6 +3,7 @@ import type { Cause } from '../domain/outages/causes.ts';
 import { capitalized, clauses } from '../domain/diagnosis/wording.ts';
 import { listed } from '../domain/text/listed.ts';
 import { compareTexts } from '../ui/natural-order.ts';
+import { sentenceOf, type Statement } from './headline-parts.ts';
 
 /** Causes that differ only in their name, with these names. Each network keeps its own clause. */
 const alikeIn = (causes: readonly Cause[]): { first: Cause; names: string[] }[] => {
@@ -30,8 +31,17 @@ const causesText = (causes: readonly Cause[]): string => {
   );
 };
 
-export const causesSentence = (causes: readonly Cause[]): string => {
-  if (causes.length === 0) return '';
+/** After these, "and …" would continue their own explanation. */
+const WITH_EXPLANATION: ReadonlySet<Cause['event']> = new Set(['vmStaysUnreachable', 'vmStaysDisconnected']);
+
+/** Its subject stands apart if all causes are the same thing that happened to it. Null without causes. */
+export const causesStatement = (causes: readonly Cause[]): Statement | null => {
+  if (causes.length === 0) return null;
+  const [{ first, names }, ...others] = alikeIn(causes);
+  if (others.length === 0 && first.subject !== '' && !WITH_EXPLANATION.has(first.event))
+    return { who: listed(names), what: (names.length > 1 ? first.several : first.one)[1].trimStart() };
   const text = causesText(causes);
-  return `${text === causes[0].text ? causes[0].sentence : capitalized(text)}.`;
+  return { who: '', what: text === causes[0].text ? causes[0].sentence : capitalized(text) };
 };
+
+export const causesSentence = (causes: readonly Cause[]): string => sentenceOf(causesStatement(causes));

@@ -1,21 +1,24 @@
 /** What all headlines of an outage share: their length, and the sentences about other virtual machines and nodes. */
 import type { Cause } from '../domain/outages/causes.ts';
-import type { Absent } from '../domain/diagnosis.ts';
+import type { Absent, Obstructed } from '../domain/diagnosis.ts';
 import { explainStall } from '../domain/diagnosis/machine-text.ts';
+import { explainObstacle, obstacleClause } from '../domain/diagnosis/obstacle-text.ts';
 import {
   absentText,
   capitalized,
   machinesText,
+  partsOf,
   sentences,
   verbsFor,
   type Explanation,
 } from '../domain/diagnosis/wording.ts';
 import { takesPower } from '../domain/faults/power.ts';
 import type { Vm } from '../domain/records/virtual-machines.ts';
+import { same } from '../domain/same.ts';
 import { formatCount, formatQuantity } from '../format/format.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { missingIn, neverStartedIn } from '../store/never-started.ts';
-import { downIn } from './down.ts';
+import { downIn, type Reason } from './down.ts';
 import { wordsOf } from './words.ts';
 
 /** The letters that fit into the first line of a window of 1280 px. */
@@ -23,15 +26,18 @@ export const LINE = 74;
 
 export type Lines = { sentence: string; detail: string };
 
-/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
-export const together = (cause: string, effect: string): string => {
-  const [, name, rest] = /^(.+?) ((?:is|are) .+)$/.exec(effect) ?? [];
-  const isSame =
-    name !== undefined && cause.startsWith(`${name} `) && !/ and |,/.test(cause.slice(name.length));
-  return isSame ? `${cause.slice(0, -1)} and ${rest}` : sentences(cause, effect);
-};
+/** A sentence in two halves, without its period. `who` is empty if no other sentence can share it. */
+export type Statement = { who: string; what: string };
 
-const OUT_OF_REACH = 'Their hosts cannot reach their disks.';
+export const sentenceOf = (it: Statement | null): string => (it ? `${sentences(it.who, it.what)}.` : '');
+
+/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
+export const together = (cause: Statement | null, effect: Statement | null): string =>
+  cause?.who && cause.who === effect?.who
+    ? `${cause.who} ${cause.what} and ${effect.what}.`
+    : sentences(sentenceOf(cause), sentenceOf(effect));
+
+const OUT_OF_REACH = 'hosts cannot reach their disks.';
 
 /** What paused I/O means for the virtual machines that still run; null without any. */
 export const stallOf = (state: DatacenterState): (Explanation & { effect: string }) | null => {
@@ -46,7 +52,7 @@ export const stallOf = (state: DatacenterState): (Explanation & { effect: string
     effect: `The I/O of ${machinesText(vms, words)} is frozen.`,
     reason:
       stalled.length > 2
-        ? OUT_OF_REACH
+        ? `Their ${OUT_OF_REACH}`
         : sentences(...new Set(stalled.map((stall) => explainStall(stall, words).reason))),
     next: explainStall({ ...first, vms }, words).next,
   };
@@ -91,16 +97,25 @@ export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): st
     : capitalized(`${causes.length > 0 ? 'Also, ' : ''}${absentText(absent, wordsOf(state))}.`);
 };
 
+/** Whether a reason has named what is in the way. Paths are those of certain hosts. */
+const isNamedBy = ({ obstacles, told }: Reason, { obstacle, hosts }: Obstructed): boolean =>
+  obstacles.some((it) => same(it, obstacle)) &&
+  (obstacle.kind !== 'noPath' ||
+    obstacle.networks.length > 0 ||
+    (told?.blocker.kind === 'obstacle' && same(told.blocker.hosts, hosts)));
+
 /** Virtual machines whose I/O is paused while others are down. `said`: the reasons that were given already. */
-export const frozenText = (said: string, state: DatacenterState): string => {
+export const frozenText = (state: DatacenterState, said: readonly Reason[] = []): string => {
   const stall = stallOf(state);
   if (stall === null) return '';
-  const effect =
-    downIn(state).length > 0 ? stall.effect.replace(/ \d[\d,]*(?= virtual)/, '$& other') : stall.effect;
-  const [what] = stall.reason.split(/ of |, /);
-  const why = (stall.reason.includes('. ') ? OUT_OF_REACH : stall.reason)
-    .replace(/^(The|No|Their) /, (word) => word.toLowerCase())
-    .replace(/the disks of \d[\d,]* virtual machines/, 'their disks')
-    .replace(/, which .+ needs?(,|(?=\.))/, '');
-  return sentences(said.includes(what) ? effect : `${effect.slice(0, -1)} because ${why}`, stall.next);
+  const [{ stalled }, words] = [state.diagnosis, wordsOf(state)];
+  const all = stalled.flatMap(({ vms }) => vms);
+  const effect = `The I/O of ${machinesText(all, words, downIn(state).length > 0)} is frozen`;
+  const [{ vms, blocker }] = stalled;
+  const isFew = stalled.length <= 2;
+  if (isFew && said.some((reason) => isNamedBy(reason, blocker))) return sentences(`${effect}.`, stall.next);
+  const hasOneReason =
+    isFew && new Set(stalled.flatMap((it) => partsOf(explainObstacle(it.vms, it.blocker, words)))).size === 1;
+  const why = hasOneReason ? obstacleClause(vms, blocker, words, true) : `their ${OUT_OF_REACH}`;
+  return sentences(`${effect} because ${why}`, stall.next);
 };

@@ -5,8 +5,9 @@ import type { AskedForm } from '../store/asked-form.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { blockedLines } from './blocked-lines.ts';
+import { causesStatement } from './causes-text.ts';
 import { downIn, reasonsIn, stopWarning } from './down.ts';
-import { LINE, together, type Lines, frozenText } from './headline-parts.ts';
+import { LINE, sentenceOf, together, type Lines, type Statement, frozenText } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
 import type { Outage } from './outage.ts';
 import { restartLines } from './restart-lines.ts';
@@ -23,13 +24,17 @@ export const recap = ({ hit, overAt, since, waitedMs }: Outage, state: Datacente
   return `${who} available again after ${isForAll ? '' : 'up to '}${waited}.`;
 };
 
-const progress = (outage: Outage, state: DatacenterState): { effect: string; outlook: string } => {
+/** `isOfAll`: the subject of the effect is a plain count of all that are down. */
+type Progress = { effect: Statement | null; isOfAll?: boolean; outlook: string };
+
+const progress = (outage: Outage, state: DatacenterState, isApart = false): Progress => {
   const down = downIn(state);
-  if (down.length > 0) return restoreLines(down, state) ?? restartLines(down, outage, state);
+  if (down.length > 0) return restoreLines(down, state) ?? restartLines(down, outage, state, isApart);
   const warning = stopWarning(state);
   return {
-    effect: outage.hit.length === 0 && warning === '' ? 'No virtual machine was affected.' : '',
-    outlook: sentences(outage.quorum, warning, frozenText('', state)),
+    effect:
+      outage.hit.length === 0 && warning === '' ? { who: '', what: 'No virtual machine was affected' } : null,
+    outlook: sentences(outage.quorum, warning, frozenText(state)),
   };
 };
 
@@ -47,27 +52,19 @@ export const endedHeadline = (outage: Outage, state: DatacenterState): Lines & {
 /** `outage` is null if nothing failed, but a planned downtime does not end. */
 export const outageHeadline = (outage: Outage | null, state: DatacenterState): Lines => {
   if (outage === null || reasonsIn(state).length > 0) return blockedLines(outage, state);
-  const { effect, outlook: detail } = progress(outage, state);
+  const { effect, isOfAll, outlook: detail } = progress(outage, state);
+  const sentence = sentenceOf(effect);
   // What stopped a cluster may be long over, or only one of several faults.
-  if (outage.wasStopped && effect !== '') return { sentence: effect, detail };
-  const { cause } = outage;
-  const both = together(cause, effect);
+  if (outage.wasStopped && effect) return { sentence, detail };
+  const { cause, causes } = outage;
+  const both = together(causesStatement(causes), effect);
   if (both.length <= LINE) return { sentence: both, detail };
-  if (effect !== '' && cause.length > LINE) return { sentence: effect, detail: afterCauses(cause, detail) };
+  if (effect && cause.length > LINE)
+    return { sentence, detail: sentences(cause, progress(outage, state, true).outlook) };
   const areNamed =
-    outage.causes.length > 1 &&
-    downIn(state).every(({ id }) => outage.causes.some(({ ids }) => ids.vm === id));
+    causes.length > 1 && downIn(state).every(({ id }) => causes.some(({ ids }) => ids.vm === id));
   return {
     sentence: cause,
-    detail: sentences(areNamed ? effect.replace(/^\d+ virtual machines/, 'They') : effect, detail),
+    detail: sentences(effect && isOfAll && areNamed ? `They ${effect.what}.` : sentence, detail),
   };
 };
-
-/** Behind the causes, a pronoun would refer to them. */
-const afterCauses = (causes: string, detail: string): string =>
-  sentences(
-    causes,
-    detail
-      .replace(/^They /, 'The virtual machines ')
-      .replace(/^It (?=will|is being|is moving)/, 'The virtual machine '),
-  );

@@ -33,9 +33,16 @@ const areMoving = (down: readonly Vm[], { diagnosis }: DatacenterState): boolean
   return down.every((vm) => moving.has(vm.id) || keepsMemory(vm));
 };
 
-const outlookOf = (down: readonly Vm[], { causes }: Outage, state: DatacenterState): string => {
+const outlookOf = (
+  down: readonly Vm[],
+  { causes }: Outage,
+  state: DatacenterState,
+  isApart: boolean,
+): string => {
   const { it, is } = verbsFor(down.length, {});
-  const all = down.length === 1 ? 'It' : 'They';
+  const [pronoun, noun] =
+    down.length === 1 ? ['It', 'The virtual machine'] : ['They', 'The virtual machines'];
+  const all = isApart ? noun : pronoun;
   if (areMoving(down, state)) {
     const isKept = causes.some(({ fault }) => fault === 'guestHang' || fault === 'appCrash');
     const doing = down.some(({ phase }) => phase.kind === 'saving')
@@ -56,7 +63,13 @@ const areShuttingDown = (down: readonly Vm[]): boolean =>
 const SHARED_PROCESS =
   'To end the hang, the cluster terminated a resource monitor that several virtual machines share.';
 
-export const restartLines = (down: readonly Vm[], outage: Outage, state: DatacenterState) => {
+/** `isApart`: the causes stand between the effect and the outlook, so a pronoun would refer to them. */
+export const restartLines = (
+  down: readonly Vm[],
+  outage: Outage,
+  state: DatacenterState,
+  isApart: boolean,
+) => {
   const { causes, back, wasStopped, hit } = outage;
   const isFailover =
     back === 0 &&
@@ -74,19 +87,23 @@ export const restartLines = (down: readonly Vm[], outage: Outage, state: Datacen
   const planned = plannedText(down, false, state);
   // A bare count of unavailable virtual machines would differ from the figure, which includes planned downtime.
   const which = of || (!isRestart && planned !== '' ? ' affected' : '');
-  const who =
-    down.length === 1 ? `${down[0].name} is` : `${formatCount(down.length)}${which} virtual machines are`;
+  const who = down.length === 1 ? down[0].name : `${formatCount(down.length)}${which} virtual machines`;
+  const { is } = verbsFor(down.length, {});
   return {
-    effect: isRestart ? `${who}${back > 0 ? ' still' : ''} restarting${where}.` : `${who} unavailable.`,
+    effect: {
+      who,
+      what: isRestart ? `${is}${back > 0 ? ' still' : ''} restarting${where}` : `${is} unavailable`,
+    },
+    isOfAll: down.length > 1 && which === '',
     outlook: sentences(
       stopWarning(state) ||
         sentences(
-          outlookOf(down, outage, state),
+          outlookOf(down, outage, state, isApart),
           (wasStopped || causes.some(({ ids }) => ids.vm === undefined)) && outage.quorum,
           alsoAbsent(wasStopped ? [] : causes, state),
         ),
       hit.length > 1 && causes.some(({ fault }) => fault === 'resourceHang') && SHARED_PROCESS,
-      frozenText('', state),
+      frozenText(state),
       planned,
     ),
   };

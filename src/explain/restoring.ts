@@ -16,10 +16,12 @@ const copyLeftMs = ({ backupWork }: Vm, { tables, at }: DatacenterState): number
 export const restoreLines = (down: readonly Vm[], state: DatacenterState) => {
   const all = down.filter(({ backupWork }) => backupWork?.stage === 'writing');
   if (all.length === 0) return null;
-  const who = all.length === 1 ? `${all[0].name} is` : `${formatCount(all.length)} virtual machines are`;
+  const [who, is] =
+    all.length === 1 ? [all[0].name, 'is'] : [`${formatCount(all.length)} virtual machines`, 'are'];
   const leftMs = Math.max(...all.map((vm) => copyLeftMs(vm, state)));
   return {
-    effect: `${who} being restored from backup.`,
+    effect: { who, what: `${is} being restored from backup` },
+    isOfAll: all.length > 1 && all.length === down.length,
     outlook: Number.isFinite(leftMs)
       ? `Copying takes about ${leftText(leftMs)} more; then ${all.length === 1 ? 'the guest boots' : 'the guests boot'}.`
       : 'The copy is waiting for storage.',

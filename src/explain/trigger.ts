@@ -16,6 +16,7 @@ import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
 import { nameOfIn } from '../store/name-of.ts';
 import { compareTexts } from '../ui/natural-order.ts';
 import { downIn, isStuck, shownIn } from './down.ts';
+import type { Statement } from './headline-parts.ts';
 
 const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
   nodePowerLoss: ['has power again', 'have power again'],
@@ -31,7 +32,7 @@ const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
   ![...faults.values()].some(({ because }) => because === id);
 
 /** What to say instead of the causes if all of their faults have been repaired, and one verb says so; otherwise null. */
-export const repairedText = (causes: readonly Cause[], tables: Tables): string | null => {
+export const repairedText = (causes: readonly Cause[], tables: Tables): Statement | null => {
   // The same may have happened again since.
   const isBack = ({ fault: { kind } }: ActiveFault) => causes.some(({ fault }) => fault === kind);
   if (causes.length === 0 || !causes.every((cause) => isRepaired(cause, tables))) return null;
@@ -39,7 +40,7 @@ export const repairedText = (causes: readonly Cause[], tables: Tables): string |
   const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
   if (!verbs) return null;
   const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
-  return `${listed(names)} ${verbs[Number(names.length > 1)]}.`.trimStart();
+  return { who: listed(names), what: verbs[Number(names.length > 1)] };
 };
 
 type Began = { since: SimMs; causes: readonly Cause[] };

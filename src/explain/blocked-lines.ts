@@ -49,6 +49,7 @@ const SHARED_STEPS: ReadonlySet<Blocker['kind']> = new Set([
 ]);
 
 const sharesStep = ({ told }: Reason): boolean => {
+  if (told?.blocker.kind === 'parked') return told.blocker.why !== 'preempted';
   if (told?.blocker.kind !== 'obstacle') return told === null || SHARED_STEPS.has(told.blocker.kind);
   return told.blocker.offAt === undefined && told.blocker.obstacle.kind !== 'space';
 };

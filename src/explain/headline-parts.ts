@@ -97,12 +97,15 @@ export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): st
     : capitalized(`${causes.length > 0 ? 'Also, ' : ''}${absentText(absent, wordsOf(state))}.`);
 };
 
-/** Whether a reason has named what is in the way. Paths are those of certain hosts. */
-const isNamedBy = ({ obstacles, told }: Reason, { obstacle, hosts }: Obstructed): boolean =>
-  obstacles.some((it) => same(it, obstacle)) &&
-  (obstacle.kind !== 'noPath' ||
-    obstacle.networks.length > 0 ||
-    (told?.blocker.kind === 'obstacle' && same(told.blocker.hosts, hosts)));
+/** Whether a reason has named what is in the way. Some reasons are about certain hosts. */
+const isNamedBy = ({ obstacles, told }: Reason, { obstacle, hosts }: Obstructed): boolean => {
+  const isOfHosts =
+    obstacle.kind === 'fileSharing' || (obstacle.kind === 'noPath' && obstacle.networks.length === 0);
+  return (
+    obstacles.some((it) => same(it, obstacle)) &&
+    (!isOfHosts || (told?.blocker.kind === 'obstacle' && same(told.blocker.hosts, hosts)))
+  );
+};
 
 /** Virtual machines whose I/O is paused while others are down. `said`: the reasons that were given already. */
 export const frozenText = (state: DatacenterState, said: readonly Reason[] = []): string => {

@@ -6,6 +6,7 @@ import type { Host, Lun } from '../../domain/records/hardware.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { toldDiagnosis } from '../answers/recovery/told.ts';
 import { fork, type Engine } from '../engine.ts';
 import { stateHash } from '../kernel/hash.ts';
@@ -237,10 +238,13 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     .flatMap(({ steps, isForProtection }) => (isForProtection ? steps : []))
     .filter(({ name, args }) => chosen.includes(JSON.stringify({ name, args })));
   const left = warnings.filter(({ id, isIntended }) => !isIntended && !plan.mended.includes(id));
+  // A repair can uncover a choice: a host that has power again stays off, because it was shut down before.
+  const stuck = new Set(diagnose(world).warnings.flatMap((it) => (it.isIntended ? [] : idOf(it))));
+  const isChoice = plan.outlook.includes('an administrator chose') && left.every(({ id }) => !stuck.has(id));
   return [
     ...wrong,
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
-    ...(left.length > 0 && !plan.outlook.includes('does not mend')
+    ...(left.length > 0 && !isChoice && !plan.outlook.includes('does not mend')
       ? ['leaves a warning without saying so']
       : []),
   ];

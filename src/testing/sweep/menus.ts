@@ -109,6 +109,8 @@ export const menus = (engine: Engine, dice: Dice): string[] => {
 
 /** An entry that opens a form is not disabled while the engine accepts some values. */
 export const ofForms = (engine: Engine, dice: Dice): string[] => {
+  // Random actions need a virtual machine to choose from, and shrinking removes all that it can.
+  if (Object.keys(engine.world.vms).length === 0) return [];
   const refusalOf = trying(engine);
   return [...FORM_ACTIONS, ...FORM_ACTIONS].flatMap((name) => {
     const args = ORDERS[name](engine, dice)?.args as Record<string, string> | undefined;

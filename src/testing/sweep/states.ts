@@ -281,7 +281,9 @@ const ofHostOnStage = (host: Host, { stage, picture }: ShownHost): boolean =>
 const ofHost = (host: Host, world: World, shown: ShownHost): string[] => {
   const { row, picture, stage, site, cmdlet } = shown;
   const works = isWorking(host, world);
-  const isHeldBack = host.maintenance !== null || (host.node !== null && world.nodes[host.node].paused);
+  const node = host.node && world.nodes[host.node];
+  // A quarantined node is a member while it hands over its virtual machines.
+  const isHeldBack = host.maintenance !== null || Boolean(node?.paused || node?.quarantine);
   // A rolling update shows its stage instead, as long as all goes as planned.
   const isUpdating = row.status === 'Updating';
   // VMM does not refresh the status of a host in maintenance mode.

@@ -95,10 +95,34 @@ const leaveIfReplaced = async (response) => {
   await Promise.all([unregister(), deleteCaches()]);
 };
 
+/** The limit of every operation except the one that opens a datacenter. */
+const MOST_BODY_BYTES = 65536;
+
+/** The console's own requests, which come from forms, go to the mock service worker directly. */
+const mayBeTooLarge = ({ method, url, cache }) =>
+  ['POST', 'PUT', 'PATCH'].includes(method) &&
+  cache !== 'only-if-cached' &&
+  new URL(url).pathname !== `${folder}api/v1/datacenter`;
+
+/**
+ * The mock service worker copies a body several times before the page can refuse it. A blob tells its size without being
+ * read, so the page gets only the size of one that is too large. The two last names are those of `mockServiceWorker.js`.
+ */
+const measured = async ({ request, clientId }) => {
+  const blob = await request.blob();
+  const isTooLarge = blob.size > MOST_BODY_BYTES;
+  const headers = new Headers(request.headers);
+  if (isTooLarge) headers.set('X-Failover-Lab-Body-Bytes', String(blob.size));
+  const body = isTooLarge ? new Blob() : blob;
+  await activeClientIdsRestorePromise;
+  return handleRequest({ clientId, request: new Request(request, { headers, body }) });
+};
+
 addEventListener('fetch', (event) => {
   const { request } = event;
-  if (isOfTheApi(request.url)) return;
+  if (isOfTheApi(request.url) && !mayBeTooLarge(request)) return;
   event.stopImmediatePropagation();
+  if (isOfTheApi(request.url)) return event.respondWith(measured(event));
   if (request.method !== 'GET' || request.cache === 'no-store' || !request.url.startsWith(scope)) return;
   if (isAsset(request.url))
     return event.respondWith(copyOf(request.url).then((copy) => copy ?? fetch(request)));

@@ -44,6 +44,24 @@ test('given a service worker that comes and goes, when orders are given, then al
   // Only from here on: the step above asks the server until the service worker answers.
   const stray = strayRequests(page);
 
+  await test.step('a body that is too large is refused with its size, and a small one is read', async () => {
+    await lab.read('/transport');
+    const post = (bytes: number) =>
+      page.evaluate(async (length) => {
+        const init = {
+          method: 'POST',
+          headers: { 'Content-Type': 'application/json' },
+          body: '{}'.padEnd(length),
+        };
+        return (await fetch('./api/v1/faults', init)).json() as Promise<unknown>;
+      }, bytes);
+    expect(await post(10 * 2 ** 20)).toMatchObject({
+      status: 413,
+      detail: expect.stringContaining('10485760 bytes'),
+    });
+    expect(await post(2 ** 16)).toMatchObject({ status: 422, field: 'kind' });
+  });
+
   await test.step('it is stopped between clicks', async () => {
     for (let i = 0; i < 2; i += 1) {
       await lab.select('Virtual Machines', 'VM-WEB01');

@@ -10,7 +10,7 @@ import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { leavingOf } from '../../manage/hosts/evacuation.ts';
 import { starsInTurn } from '../../manage/placement/ratings.ts';
-import { gapOf, lastMigration, migrationsSince } from './migrations.ts';
+import { gapOf, lastMigration, migrationsSince, whyNot } from './migrations.ts';
 import { plays, spanOf } from './play.ts';
 
 type Started = { job: JobId; from: number; machines: readonly Leaving[] };
@@ -64,12 +64,16 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     }
     const { ms: afterMs, leastMs, mostMs } = spanOf(ends.filter((ms) => ms !== null));
     const moved = migrationsSince(after, started.from).findLast((one) => one.vm === vm);
+    // The cluster may restore it on another node than the one that was chosen, or it goes down on the way.
+    const hasFailed = moved?.phase.kind === 'failed';
+    const to = hasFailed ? after.vms[vm].lastHost : (moved?.to ?? null);
+    if (to === host) return { ...STAYS, vm, how, why: whyNot(after, moved, null) };
     const step = after.jobs[started.job].steps[i];
     return {
       vm,
       how,
-      to: moved?.to ?? null,
-      ...(moved && { stars: starsAt(vm, moved.to) }),
+      to,
+      ...(to && { stars: starsAt(vm, to) }),
       why: null,
       ms: moved ? moved.endedAt! - moved.startedAt : step.endedAt! - step.since!,
       gapMs: moved ? gapOf(moved) : null,

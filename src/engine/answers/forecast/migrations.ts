@@ -37,7 +37,7 @@ const reasonOf = (world: World, because: number | null): string | null =>
   because === null ? null : String(factOf(world.history, because)?.data?.reason ?? '');
 
 /** Why it does not arrive; null: it does. */
-const whyNot = (world: World, migration: Migration | undefined, job: JobId | null): string | null => {
+export const whyNot = (world: World, migration: Migration | undefined, job: JobId | null): string | null => {
   if (migration === undefined) return reasonOf(world, job === null ? null : world.jobs[job].error) ?? '';
   const { phase } = migration;
   if (phase.kind === 'completed') return null;

@@ -264,3 +264,15 @@ it('given a node that lost its way to storage, then no evacuation plans to send 
     expect(target.refusal).toMatchObject({ because: 'files-not-reached', facts: { host: 'HVNODE03' } });
   }
 });
+
+it('given a target that cannot accept a machine, then an evacuation names the node on which it is restored instead', () => {
+  const engine = opened('reference', false);
+  const host = hostNamed(engine, 'HVNODE01');
+  const [{ to: chosen }] = answer(engine, 'departures', { host, machines: 'move' })!;
+  inject(engine, { kind: 'vmmsStop', host: chosen! });
+  const told = answer(engine, 'departures', { host, machines: 'move' })!;
+  accepted(engine, 'evacuateNode', { host });
+  engine.runUntil(2 * HOUR);
+  expect(Object.values(engine.world.migrations).map(({ phase }) => phase.kind)).toContain('failed');
+  expect(told.map(({ to }) => to ?? host)).toEqual(told.map(({ vm }) => engine.world.vms[vm].lastHost));
+});

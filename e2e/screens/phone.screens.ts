@@ -94,7 +94,7 @@ tour('phone: dialogs', async ({ page, lab, look }) => {
     await page.getByRole('dialog').waitFor();
     await page.locator('[role=dialog] [aria-busy=true]').first().waitFor({ state: 'hidden' });
     await page
-      .getByText(/^(Creating the report|Calculating the downtime)…/)
+      .getByText(/^(Creating the report|Calculating the (downtime|forecast))…/)
       .first()
       .waitFor({ state: 'hidden' });
     await look(`phone-dialog-${name}`);

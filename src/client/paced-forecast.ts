@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useClient } from './client.tsx';
 
 /** Nothing is requested for a row, an instant or a value that the user only passes. */
-const SETTLE_MS = 200;
+export const SETTLE_MS = 200;
 const AGAIN_MS = 3_000;
 /** A slow forecast is repeated only after this many times its own duration. */
 const REST = 20;

@@ -1,6 +1,6 @@
 /** What an action that takes something down would lead to, as it is predicted before the click. */
 import type { GivenVotes } from './clusters/votes.ts';
-import type { Span } from './forecast.ts';
+import type { Restart, Span } from './forecast.ts';
 import type { ArrayId, ClusterId, GroupId, HostId, LunId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type { Refusal } from './refusals.ts';
@@ -27,7 +27,7 @@ const ON_DRIVES = ['addDrive', 'driveFailure', 'drivePulled', 'cacheDriveFailure
 export const POOL_FORECASTS = [...ON_DRIVES, 'poolFill'] as const;
 
 export type PlannedAction =
-  | { action: (typeof ON_HOST | typeof ON_DRIVES)[number]; host: HostId }
+  | { action: (typeof ON_HOST | typeof ON_DRIVES)[number] | 'nodePowerLoss'; host: HostId }
   | { action: 'poolFill'; array: ArrayId }
   | ({
       action: 'changeQuorum';
@@ -64,6 +64,8 @@ export type QuorumOutlook = {
   count: VoteCount | null;
   /** From the action until the cluster runs again; null if it does not stop, or stays down. */
   backAfter: Span | null;
+  /** The cluster keeps quorum only because its remaining nodes win the witness. */
+  arbitrates?: true | undefined;
 };
 
 /** The worst first. */
@@ -130,4 +132,6 @@ export type ActionForecast = {
   offline?: LunId[] | undefined;
   /** Only for `POOL_FORECASTS`. */
   pool?: PoolOutlook | undefined;
+  /** Only for a power loss: the virtual machines that lose their memory with the host. `machines` has the others. */
+  restarts?: Restart[] | undefined;
 };

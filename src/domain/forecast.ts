@@ -18,6 +18,21 @@ export type MigrationParts = { saveMs: SimMs; ownerMs: SimMs; restoreMs: SimMs }
  */
 export type Forecast = Span & { parts?: MigrationParts };
 
+/** Why a virtual machine stays down after its host has lost power. */
+export const STAY_REASONS = [
+  /** Neither a cluster nor VMware HA looks after it. */
+  'unprotected',
+  'clusterDown',
+  'noAutoStart',
+  /** No running host may take it over. */
+  'noHost',
+  /** The hosts that may take it over lack memory, cannot use its disks, or have another obstacle. */
+  'memory',
+  'storage',
+  'obstacle',
+] as const;
+export type StayReason = (typeof STAY_REASONS)[number];
+
 /** What becomes of a virtual machine whose host loses power. */
 export type Restart = {
   vm: VmId;
@@ -32,6 +47,10 @@ export type Restart = {
   downtime: Span | null;
   /** Of the usual downtime. */
   phases: OutagePhase[];
+  /** Only if it stays down, and for the same one of these reasons whatever chance does. */
+  why?: StayReason | undefined;
+  /** Only if it restarts after the cluster has waited for its host, or VMware HA for a heartbeat: for how long. */
+  waitMs?: SimMs | undefined;
 };
 
 /** "49.7 s" where nothing is left to chance, and "49.7 s (43.5 s to 56.9 s)" otherwise; `text` writes one duration. */

@@ -5,14 +5,31 @@ import {
   type MachineOutlook,
   type PoolOutlook,
   type QuorumOutlook,
+  type VoteCount,
 } from '../domain/action-forecast.ts';
 import type { NameOf } from '../domain/outages/fact-text.ts';
 import { spanText } from '../domain/forecast.ts';
 import { listed } from '../domain/text/listed.ts';
 import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
-import { countText, keepsQuorumText, losesQuorumText, lossText, machinesText } from './forecast-text.ts';
 
-export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: QuorumOutlook, nameOf: NameOf) => {
+export const machinesText = (count: number): string => formatQuantity(count, 'virtual machine');
+
+const countText = ({ votes, total, need }: VoteCount): string =>
+  `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
+
+const leftText = (count: VoteCount): string =>
+  `${formatQuantity(count.nodes, 'node')} left, ${countText(count)}`;
+
+/** Follows "1 virtual machine" or "2 virtual machines" that are cut off while they run, and precedes "and …". */
+export const lossText = (count: number): string =>
+  `${count === 1 ? 'goes down, loses' : 'go down, lose'} all data in memory`;
+
+/** For volumes of a storage pool, by their names. */
+export const offlineText = (volumes: readonly string[]): string =>
+  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused.`;
+
+export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
+  const { cluster, outcome, count, backAfter, arbitrates } = outlook;
   const name = nameOf(cluster);
   const after = backAfter && `after ${spanText(backAfter, formatDuration)}`;
   switch (outcome) {
@@ -21,10 +38,12 @@ export const quorumOutlookText = ({ cluster, outcome, count, backAfter }: Quorum
         count!.spare > 0
           ? ''
           : ` The cluster stops if ${count!.total === 1 && count!.nodes > 1 ? 'the node with the only vote' : 'one more node'} fails.`;
-      return `${keepsQuorumText(name, count!)}.${risk}`;
+      return `${name} keeps quorum${arbitrates ? ' after arbitration for the witness' : ''}: ${leftText(count!)}.${risk}`;
     }
     case 'lost': {
-      const stops = count ? losesQuorumText(name, count) : `${name} stops because no active node is left`;
+      const stops = count
+        ? `${name} loses quorum and stops: ${leftText(count)}`
+        : `${name} stops because no active node is left`;
       return `${stops}.\nThe cluster ${after ? `starts again ${after}` : 'stays down'}.`;
     }
     case 'starts':
@@ -73,7 +92,11 @@ type Words = { one: string; several: string; short: string };
 
 /** `one` and `several` complete "1 virtual machine …" and "2 virtual machines …"; `short` is for a table. */
 const WORDS: Record<MachineOutcome, Words> = {
-  staysDown: { one: lossText(1, 'stay'), several: lossText(2, 'stay'), short: 'Stays down' },
+  staysDown: {
+    one: `${lossText(1)} and stays down`,
+    several: `${lossText(2)} and stay down`,
+    short: 'Stays down',
+  },
   unavailable: {
     one: 'runs, but is not available to users',
     several: 'run, but are not available to users',
@@ -89,7 +112,7 @@ const WORDS: Record<MachineOutcome, Words> = {
     several: 'are affected for a time that cannot be predicted',
     short: 'Cannot be predicted',
   },
-  restarts: { one: lossText(1, 'restart'), several: lossText(2, 'restart'), short: 'Restarts' },
+  restarts: { one: `${lossText(1)} and restarts`, several: `${lossText(2)} and restart`, short: 'Restarts' },
   shutDown: {
     one: 'is shut down and stays off',
     several: 'are shut down and stay off',
@@ -120,13 +143,13 @@ const downtimeText = (machines: readonly MachineOutlook[]): string => {
 };
 
 /** One sentence for each outcome, the worst first, with the virtual machines that it is about. */
-export const machineSentences = (machines: readonly MachineOutlook[]) =>
+export const machineSentences = (machines: readonly MachineOutlook[], noun = 'virtual machine') =>
   MACHINE_OUTCOMES.flatMap((outcome) => {
     const some = machines.filter((one) => one.outcome === outcome);
     const vms = some.map(({ vm }) => vm);
     if (vms.length === 0) return [];
     const { one, several } = WORDS[outcome];
-    const text = `${machinesText(vms.length)} ${vms.length === 1 ? one : several}.`;
+    const text = `${formatQuantity(vms.length, noun)} ${vms.length === 1 ? one : several}.`;
     // Beside a cluster that stops, a move would otherwise read as if it were as short as usual.
     return { outcome, vms, text: some.length < machines.length ? text + downtimeText(some) : text };
   });

@@ -1,95 +1,110 @@
-/** The forecast of a kill as sentences, and the phrases that the forecasts of other actions share with it. */
-import type { VoteCount } from '../domain/action-forecast.ts';
-import { formatDuration, formatMB, formatQuantity } from '../format/format.ts';
-import { WITNESS_NAMES } from '../domain/clusters/quorum.ts';
-import type { KillForecast } from './kill-forecast.ts';
+/** The forecast of a power loss, as sentences. */
+import type { ActionForecast } from '../domain/action-forecast.ts';
+import type { Restart, StayReason } from '../domain/forecast.ts';
+import type { NameOf } from '../domain/outages/fact-text.ts';
+import type { Host } from '../domain/records/hardware.ts';
+import { refusalText } from '../domain/refusals.ts';
 import { listed } from '../domain/text/listed.ts';
+import { formatDuration } from '../format/format.ts';
+import {
+  lossText,
+  machineSentences,
+  machinesText,
+  offlineText,
+  quorumOutlookText,
+} from './action-forecast-text.ts';
 
-export const machinesText = (count: number): string => formatQuantity(count, 'virtual machine');
+export type LostHost = Pick<Host, 'name' | 'cluster' | 'esx'>;
 
-type Count = Omit<VoteCount, 'spare'>;
+const nodeWord = ({ esx }: LostHost): string => (esx ? 'host' : 'node');
 
-export const countText = ({ votes, total, need }: Count): string =>
-  `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
-
-const leftText = (count: Count): string => `${formatQuantity(count.nodes, 'node')} left, ${countText(count)}`;
-
-export const keepsQuorumText = (cluster: string | null, count: Count): string =>
-  `${cluster} keeps quorum: ${leftText(count)}`;
-
-export const losesQuorumText = (cluster: string | null, count: Count): string =>
-  `${cluster} loses quorum and stops: ${leftText(count)}`;
-
-/** Completes "1 virtual machine …" or "2 virtual machines …" for machines that are cut off while they run. */
-export const lossText = (count: number, then: 'restart' | 'stay'): string => {
-  const verbs = count === 1 ? `goes down, loses` : `go down, lose`;
-  return `${verbs} all data in memory and ${then}${count === 1 ? 's' : ''}${then === 'stay' ? ' down' : ''}`;
+/** Completes "… stays down" with a comma and the reason, if there is one. */
+export const becauseText = (
+  why: StayReason | undefined,
+  count: number,
+  host: LostHost,
+  nameOf: NameOf,
+): string => {
+  const [them, their, theyAre] = count === 1 ? ['it', 'its', 'it is'] : ['them', 'their', 'they are'];
+  const none = `no other ${nodeWord(host)}`;
+  const reasons: Record<StayReason, string> = {
+    unprotected: host.esx ? `VMware HA does not protect ${them}` : `${theyAre} not highly available`,
+    clusterDown: `${host.cluster ? nameOf(host.cluster) : 'the cluster'} is left without quorum`,
+    noAutoStart: 'automatic start is off',
+    noHost: `${none} can take ${them} over`,
+    memory: `${none} has enough memory for ${them}`,
+    storage: `${none} can use ${their} storage`,
+    obstacle: `${none} can start ${them}`,
+  };
+  return why ? `, because ${reasons[why]}` : '';
 };
 
-const quorumText = (forecast: KillForecast): string => {
-  const { name, quorum, cluster, survivors, votes, total, need, claimsWitness } = forecast;
-  const witness = WITNESS_NAMES[forecast.witness ?? 'disk'];
-  const count = { nodes: survivors, votes, total, need };
-  const claim = claimsWitness
-    ? `; the ${witness} votes again as soon as another node has brought it online`
-    : '';
-  switch (quorum) {
-    case 'unaffected':
-      return cluster === null
-        ? `${name} is not a cluster node, so no other host takes over its virtual machines.`
-        : `${name} is not an active node of ${cluster}, so no vote is lost.`;
-    case 'kept':
-      return `${keepsQuorumText(cluster, count)}${claim}.`;
-    case 'challenged':
-      return `${cluster} keeps quorum after arbitration for the ${witness}: ${leftText(count)}.`;
-    case 'lost':
-      return `${losesQuorumText(cluster, count)}.`;
-    case 'alone':
-      return `${name} is the last active node of ${cluster}, so the cluster goes down immediately.`;
+const OUTCOMES: readonly Restart['outcome'][] = [
+  'restarts',
+  'unreachable',
+  'uncertain',
+  'unknown',
+  'staysDown',
+];
+
+/** What becomes of machines with the same outcome and reason, after they have gone down. */
+const fateText = (some: readonly Restart[], host: LostHost, nameOf: NameOf): string => {
+  const [{ outcome, why }] = some;
+  const isOne = some.length === 1;
+  const restart = isOne ? 'restarts' : 'restart';
+  switch (outcome) {
+    case 'restarts':
+      return `${restart} on ${isOne ? `another ${nodeWord(host)}` : `other ${nodeWord(host)}s`}`;
+    case 'unreachable':
+      return `${restart} where users ${some.every(({ to }) => to) ? 'cannot' : 'may not be able to'} reach ${isOne ? 'it' : 'them'}`;
+    case 'uncertain':
+      return 'may stay down, depending on the timing and on where the others restart';
+    case 'unknown':
+      return `${isOne ? 'is' : 'are'} unavailable for a time that cannot be predicted`;
+    case 'staysDown':
+      return `${isOne ? 'stays' : 'stay'} down${becauseText(why, some.length, host, nameOf)}`;
   }
 };
 
-const hitText = ({ name, hit, moving, staying, ha }: KillForecast): string => {
-  const nodes = ha ? 'hosts' : 'nodes';
-  if (hit.length === 0) return `No virtual machine is running on ${name}.`;
-  const all = machinesText(hit.length);
-  if (staying.length === 0) return `${all} ${lossText(hit.length, 'restart')} on other ${nodes}.`;
-  if (moving.length === 0) return `${all} ${lossText(hit.length, 'stay')}.`;
-  return `${all} go down and lose all data in memory. ${moving.length} ${moving.length === 1 ? 'restarts' : 'restart'} on other ${nodes}, but ${staying.length} cannot be restarted there and ${staying.length === 1 ? 'stays' : 'stay'} down.`;
+const ownSentences = (restarts: readonly Restart[], host: LostHost, nameOf: NameOf): string[] => {
+  if (restarts.length === 0) return [`No virtual machine loses its memory on ${host.name}.`];
+  const sorted = OUTCOMES.flatMap((outcome) => restarts.filter((one) => one.outcome === outcome));
+  const groups = [...Map.groupBy(sorted, ({ outcome, why }) => `${outcome} ${why}`).values()];
+  const all = machinesText(restarts.length);
+  if (groups.length === 1)
+    return [`${all} ${lossText(restarts.length)} and ${fateText(restarts, host, nameOf)}.`];
+  return [
+    `${all} go down and lose all data in memory.`,
+    ...groups.map(
+      (some) =>
+        `${listed(
+          some.map(({ vm }) => nameOf(vm)),
+          3,
+        )} ${fateText(some, host, nameOf)}.`,
+    ),
+  ];
 };
 
-const waitText = ({ name, moving, waitMs }: KillForecast): string =>
-  moving.length > 0 && waitMs
-    ? `First, the cluster waits ${formatDuration(waitMs)} for ${name} to come back.`
-    : '';
+const waitText = (restarts: readonly Restart[], { name, esx }: LostHost): string[] => {
+  const waits = restarts
+    .flatMap(({ waitMs }) => waitMs ?? [])
+    .map((ms) => ({ ms, text: formatDuration(ms) }));
+  if (waits.length === 0) return [];
+  const { text } = waits.reduce((a, b) => (b.ms > a.ms ? b : a));
+  if (esx) return [`VMware HA declares ${name} failed after ${text}.`];
+  const isSame = waits.every((one) => one.text === text);
+  return [`First, the cluster waits ${isSame ? '' : 'up to '}${text} for ${name} to come back.`];
+};
 
-/** The short form, beside a button. */
-export const forecastSummary = (forecast: KillForecast): string =>
-  forecast.off
-    ? 'Already powered off.'
-    : [
-        hitText(forecast),
-        waitText(forecast),
-        forecast.ha ?? quorumText(forecast),
-        alsoDownText(forecast),
-        forecast.offline ? offlineText(forecast.offline) : '',
-      ]
-        .filter(Boolean)
-        .join(' ');
-
-const alsoDownText = ({ alsoDown, waitMs }: KillForecast): string =>
-  alsoDown.length === 0
-    ? ''
-    : waitMs
-      ? `${machinesText(alsoDown.length)} on the other nodes ${alsoDown.length === 1 ? 'goes' : 'go'} down with the cluster, after ${formatDuration(waitMs)} at the latest.`
-      : `${machinesText(alsoDown.length)} on the other nodes ${alsoDown.length === 1 ? 'goes' : 'go'} down with the cluster.`;
-
-/** Warned of only where it can be known: all of them together need more than all nodes have. */
-export const memoryWarning = ({ neededMB, freeMB, ha }: KillForecast): string | null =>
-  neededMB > freeMB
-    ? `These virtual machines need ${formatMB(neededMB)} of memory, but the other ${ha ? 'hosts' : 'nodes'} have only ${formatMB(freeMB)} free, so not all of them can start.${ha ? '' : ' The cluster ignores memory when it chooses a node.'}`
-    : null;
-
-/** For volumes of a storage pool, by their names. */
-export const offlineText = (volumes: readonly string[]): string =>
-  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused.`;
+/** One paragraph about the machines of the host, quorum, volumes and other machines. */
+export const powerLossText = (forecast: ActionForecast, host: LostHost, nameOf: NameOf): string => {
+  const { refusal, restarts = [], quorum, offline, machines } = forecast;
+  if (refusal) return refusalText(refusal).reason;
+  return [
+    ...ownSentences(restarts, host, nameOf),
+    ...waitText(restarts, host),
+    ...(quorum ? [quorumOutlookText(quorum, nameOf)] : []),
+    ...(offline && quorum?.outcome !== 'lost' ? [offlineText(offline.map(nameOf))] : []),
+    ...machineSentences(machines, 'other virtual machine').map(({ text }) => text),
+  ].join(' ');
+};

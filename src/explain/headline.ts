@@ -1,6 +1,7 @@
 /** What happens now, in one sentence and a second line: an outage first, then migrations, then risks, then calm. */
 import { explainMachines } from '../domain/diagnosis/machine-text.ts';
 import { sentences } from '../domain/diagnosis/wording.ts';
+import { inSameEsxCluster } from '../domain/vmware/esx.ts';
 import type { HostId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
@@ -12,7 +13,6 @@ import { nameOfIn } from '../store/name-of.ts';
 import { availableIn, missingIn, neverStartedIn } from '../store/never-started.ts';
 import { formatCount, formatDuration, formatQuantity } from '../format/format.ts';
 import { downIn, reasonsIn } from './down.ts';
-import { esxPeersOf } from './esx-kill.ts';
 import { withTwoClusters } from './forced-headline.ts';
 import { stallOf } from './headline-parts.ts';
 import { settingOf, waitedText } from './isolation-wait.ts';
@@ -165,7 +165,9 @@ const esxText = ({ tables }: DatacenterState, worst: Trouble | undefined): strin
   const host = worst && tables.hosts.get(worst.on as HostId);
   if (!host?.esx || host.power.kind === 'on') return null;
   const { cluster } = host.esx;
-  const left = esxPeersOf(tables, host).length;
+  const left = [...tables.hosts.values()].filter(
+    (it) => it.power.kind === 'on' && inSameEsxCluster(host, it),
+  ).length;
   if (cluster === null) return '';
   if (left === 0) return `No host of ${cluster} is running.`;
   return left === 1 ? `${cluster} has no spare host left.` : `${cluster} has ${left} running hosts left.`;

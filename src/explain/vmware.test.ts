@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../domain/scenario.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { eventNumbers } from '../domain/facts.ts';
+import { answer } from '../engine/answers/queries.ts';
+import { nameIn } from '../engine/checks/names.ts';
 import { createEngine } from '../engine/engine.ts';
 import { checkDiagnosis } from '../engine/testing/diagnosis-checks.ts';
 import { diceOf } from '../engine/testing/dice.ts';
@@ -11,8 +13,7 @@ import { ORDERS } from '../engine/testing/random-orders.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../engine/testing/run.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { sampleSize } from '../testing/sample-size.ts';
-import { forecastSummary } from './forecast-text.ts';
-import { killForecast } from './kill-forecast.ts';
+import { powerLossText } from './forecast-text.ts';
 import { consoleOf } from './testing/datacenter.ts';
 import { saidAbout } from './testing/said.ts';
 
@@ -28,8 +29,9 @@ const OF_ARRAY = /persistent reservations/;
 describe('the console on ESX', () => {
   it('given VMware HA, when a host loses power, then forecast, headline and advice follow it step by step', () => {
     const lab = consoleOf(createEngine(sample));
-    const { tables } = lab.state();
-    expect(forecastSummary(killForecast(tables, tables.hosts.get(hostNamed(lab.engine, 'ESX01'))!))).toMatch(
+    const [{ world }, host] = [lab.engine, hostNamed(lab.engine, 'ESX01')];
+    const forecast = answer(lab.engine, 'actionForecast', { action: 'nodePowerLoss', host });
+    expect(powerLossText(forecast, world.hosts[host], nameIn(world))).toMatch(
       /^2 virtual machines .* restart on other hosts\. VMware HA declares ESX01 failed after 15 s/,
     );
     kill(lab.engine, 'ESX01');

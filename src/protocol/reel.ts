@@ -1,7 +1,10 @@
 /** What the stage needs to show stories. They run on engines of their own, so the open datacenter stays as it is. */
+import type { ActionForecast } from '../domain/action-forecast.ts';
+import type { HostId } from '../domain/ids.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { StoryAmounts } from '../domain/runs/story.ts';
+import type { Sliced } from '../domain/slices.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
 
@@ -15,6 +18,8 @@ export type Reel = {
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** At the instant of the last frame. */
   services: () => ServiceTroubles;
+  /** If the host lost power at the instant of the last frame before the first slice. */
+  powerLoss: (host: HostId) => Sliced<ActionForecast>;
   /** The instants with events, up to the end of the scenario. */
   marks: readonly SimMs[];
 };

@@ -98,22 +98,3 @@ export const stableValue = <T>(make: (state: DatacenterState) => T): ((store: Da
   });
   return (store) => derive(store).value;
 };
-
-const LARGE = 2_000;
-const SAMPLED_FRAMES = 2;
-
-/**
- * The same for a value that takes a pass over all virtual machines. While a large datacenter is playing, it is made again
- * only with every second picture, which is once a second, and after a jump in time.
- */
-export const sampledValue = <T>(make: (state: DatacenterState) => T): ((store: DatacenterStore) => T) => {
-  const derive = stableValue(make);
-  let last: { sample: string; value: T } | undefined;
-  return (store) => {
-    const { tables, transport, frames, epoch } = store.getState();
-    const sample = `${epoch}:${Math.floor(frames / SAMPLED_FRAMES)}`;
-    if (last?.sample !== sample || transport.mode !== 'playing' || tables.vms.size < LARGE)
-      last = { sample, value: derive(store) };
-    return last.value;
-  };
-};

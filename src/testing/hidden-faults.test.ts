@@ -217,6 +217,7 @@ describe('given a host that lost power in a drill', () => {
     '/recovery-plan',
     '/virtual-machines/vm:1/why',
     '/hosts/host:1/restart-forecast',
+    '/action-forecast?action=nodePowerLoss&host=host:2',
     '/datacenter/saved',
     '/datacenter/reproduction',
   ])('when a program reads %s, then it is told that this is hidden', async (path) => {

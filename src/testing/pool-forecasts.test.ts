@@ -1,18 +1,17 @@
 /** The forecasts for the drives and the space of a pool: against figures by hand, and against what then happens. */
 import { expect, it } from 'vitest';
-import { POOL_FORECASTS, type PlannedAction } from '../domain/action-forecast.ts';
-import type { Fault } from '../domain/faults.ts';
+import type { PlannedAction } from '../domain/action-forecast.ts';
 import type { HostId } from '../domain/ids.ts';
-import { DAY, HOUR, MINUTE } from '../domain/units.ts';
+import { HOUR, MINUTE } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
-import { factsSince } from '../engine/kernel/history.ts';
 import { datacenter } from '../engine/testing/datacenters.ts';
 import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { inject } from '../engine/testing/run.ts';
 import { mibOf, poolScenario } from './pool-files.ts';
 import { sampleSize } from './sample-size.ts';
+import { anyPoolChange, comparedForecast, take } from './sweep/forecasts.ts';
 
 const forecast = (engine: Engine, planned: PlannedAction) => answer(engine, 'actionForecast', planned);
 
@@ -66,16 +65,6 @@ it('given an array, or an id that does not exist, then the forecast is the refus
 
 const anyHost = ({ world }: Engine, dice: Dice) => dice.pick(Object.keys(world.hosts)) as HostId;
 
-const anyPlan = (engine: Engine, dice: Dice): PlannedAction => {
-  const action = dice.pick(POOL_FORECASTS);
-  return action === 'poolFill' ? { action, array: 'array:1' } : { action, host: anyHost(engine, dice) };
-};
-
-const take = (engine: Engine, { action, ...args }: PlannedAction) =>
-  action === 'addDrive'
-    ? engine.order(action, args as never)
-    : engine.order('injectFault', { fault: { kind: action, ...args } as Fault });
-
 it('given random damage, when a predicted change is made, then the pool fares as predicted', () => {
   const met = new Set<string>();
   for (let n = 0; n < sampleSize(40, 1_000); n += 1) {
@@ -86,31 +75,15 @@ it('given random damage, when a predicted change is made, then the pool fares as
     );
     const { world } = engine;
     for (let step = dice.below(3); step > 0; step -= 1) {
-      if (dice.roll() < 0.7) take(engine, anyPlan(engine, dice));
+      if (dice.roll() < 0.7) take(engine, anyPoolChange(engine, dice));
       else engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: anyHost(engine, dice) } });
       engine.runUntil(world.now + dice.pick([0, MINUTE, 20 * MINUTE]));
     }
-    const planned = anyPlan(engine, dice);
-    const [hash, { now, nextFact }] = [stateHash(world), world];
-    const { refusal, pool } = forecast(engine, planned);
-    expect([n, stateHash(world), take(engine, planned).ok]).toEqual([n, hash, refusal === null]);
+    const hash = stateHash(world);
+    const { told, untrue } = comparedForecast(engine, anyPoolChange(engine, dice));
+    expect([n, untrue, stateHash(world)]).toEqual([n, [], hash]);
+    const { pool } = told;
     if (!pool) continue;
-    engine.runUntil(now + DAY);
-    const facts = factsSince(world.history, nextFact);
-    const { state } = world.luns['lun:1'].inPool!;
-    const healthy =
-      state === 'healthy' ? facts.findLast(({ kind }) => kind === 'poolVolumeHealthy') : undefined;
-    expect({
-      n,
-      isOnTime: Math.abs((healthy?.at ?? now) - now - (pool.healthyAfter ?? 0)) < 10,
-      isStuck: state === 'degraded' || state === 'detached',
-      isLost: facts.some(({ kind }) => kind === 'poolVolumeLost'),
-    }).toEqual({
-      n,
-      isOnTime: true,
-      isStuck: pool.outcome === 'needsSpace' || pool.outcome === 'waits',
-      isLost: pool.lost.length > 0,
-    });
     met.add(pool.lost.length > 0 ? 'lost' : pool.outcome);
   }
   expect([...met]).toEqual(expect.arrayContaining(['healthy', 'needsSpace', 'repaired', 'waits']));

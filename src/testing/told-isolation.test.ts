@@ -2,13 +2,14 @@
 import { expect, it } from 'vitest';
 import { stepsOf } from '../domain/outages/outage-steps.ts';
 import { atOnce } from '../domain/slices.ts';
+import { forecastAction } from '../engine/answers/forecast/actions.ts';
+import { nameIn } from '../engine/checks/names.ts';
 import { createEngine } from '../engine/engine.ts';
 import { allFacts } from '../engine/kernel/history.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
 import { outages, why } from '../engine/answers/outage-list.ts';
 import { adviceFor } from '../explain/advice.ts';
-import { forecastSummary } from '../explain/forecast-text.ts';
-import { killForecast } from '../explain/kill-forecast.ts';
+import { powerLossText } from '../explain/forecast-text.ts';
 import { questionFile, QUESTIONS } from '../features/questions/questions.ts';
 import { tablesOf } from '../features/scripts/testing/tables-of.ts';
 import { scenarioIn } from './case-file.ts';
@@ -34,8 +35,9 @@ const toldOf = (id: string) => {
 };
 
 it('given a node of 2022, when it is about to be killed, then the forecast names the wait', () => {
-  const tables = tablesOf(createEngine(scenarioOf('four-minutes')).world);
-  expect(forecastSummary(killForecast(tables, tables.hosts.get('host:2')!))).toMatch(
+  const { world } = createEngine(scenarioOf('four-minutes'));
+  const forecast = atOnce(forecastAction(world, { action: 'nodePowerLoss', host: 'host:2' }));
+  expect(powerLossText(forecast, world.hosts['host:2'], nameIn(world))).toMatch(
     /the cluster waits 4\smin for NODE2 to come back/,
   );
 });

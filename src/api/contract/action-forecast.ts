@@ -11,7 +11,7 @@ import {
 import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
-import { spanSchema } from './forecast.ts';
+import { restartSchema, spanSchema } from './forecast.ts';
 import { arrayId, clusterId, groupId, hostId, lunId, simMs, vmId } from './ids.ts';
 import { witnessShare } from './names.ts';
 import { z } from './schema.ts';
@@ -38,8 +38,8 @@ const votes = {
 };
 
 const parameters = z.strictObject({
-  action: z.enum([...FORECAST_ACTIONS, ...POOL_FORECASTS]).meta({
-    description: 'The operation that would be called, or the fault of a storage pool that would be injected',
+  action: z.enum([...FORECAST_ACTIONS, ...POOL_FORECASTS, 'nodePowerLoss']).meta({
+    description: 'The operation that would be called, or the fault that would be injected',
   }),
   host: hostId.optional().meta({ description: 'Required for actions on a host, its node or its drives' }),
   array: arrayId.optional().meta({ description: 'Required for poolFill' }),
@@ -111,6 +111,10 @@ const quorumOutlook = z.object({
   backAfter: spanSchema
     .nullable()
     .meta({ description: 'Time until the cluster runs again; null if it does not stop, or stays down' }),
+  arbitrates: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'The cluster keeps quorum after arbitration for the witness' }),
 });
 
 const machineOutlook = z.object({
@@ -150,5 +154,9 @@ export const actionForecastSchema = z
       .meta({ description: 'The virtual machines for which the action makes a difference within an hour' }),
     offline: z.array(lunId).optional().meta({ description: 'The volumes of a storage pool that go offline' }),
     pool: poolOutlook.optional().meta({ description: 'Only for addDrive and the faults of a storage pool' }),
+    restarts: z.array(restartSchema).optional().meta({
+      description:
+        'Only for nodePowerLoss: the virtual machines that lose their memory with the host. They are not listed in machines',
+    }),
   })
   .meta({ id: 'ActionForecast' }) satisfies z.ZodType<ActionForecast>;

@@ -1,5 +1,11 @@
 /** Forecasts of how long an action takes, and the form in which a client sends back the forecast that it showed. */
-import type { Forecast, MigrationParts, Restart, Span } from '../../domain/forecast.ts';
+import {
+  STAY_REASONS,
+  type Forecast,
+  type MigrationParts,
+  type Restart,
+  type Span,
+} from '../../domain/forecast.ts';
 import { hostId, vmId } from './ids.ts';
 import { whole, z } from './schema.ts';
 
@@ -55,6 +61,13 @@ export const restartSchema = z
     phases: z
       .array(z.object({ label: z.string(), ms: duration, tone: z.enum(['error', 'busy']) }))
       .meta({ description: 'The phases of the usual downtime' }),
+    why: z.enum(STAY_REASONS).optional().meta({
+      description:
+        'Why the virtual machine stays down: it is not highly available, its cluster is down, it does not start automatically, no running host may take it over, or those that may lack memory, cannot use its storage or have another obstacle. Left out if the reason is another one or is not certain',
+    }),
+    waitMs: duration.optional().meta({
+      description: 'How long the cluster or VMware HA waits for the host before the restart, if it waits',
+    }),
   })
   .meta({ id: 'Restart' }) satisfies z.ZodType<Restart>;
 

@@ -54,18 +54,6 @@ export const spareOf = (
   return Math.max(0, Math.min(forQuorum, ...ofVolumes));
 };
 
-/** Whether a volume is offline once a server has gone, too. */
-export const isOfflineWithout = (
-  pool: ReadPool,
-  gone: HostId,
-  id: LunId,
-  resiliency: Resiliency,
-): boolean => {
-  const servers = pool.servers.map((it) => (it.host === gone ? { ...it, isPresent: false } : it));
-  const gaps = [...pool.gaps.filter(({ lun }) => lun === id), { host: gone, drive: null }];
-  return !hasPoolQuorum({ ...pool, servers }) || spareServers(gaps, resiliency) < 0;
-};
-
 /** Whether writes do not reach the place of a gap. */
 export const isAway = (pool: ReadPool, { host, drive }: Pick<Gap, 'host' | 'drive'>): boolean => {
   const { isPresent, maintenance, out } = pool.servers.find((it) => it.host === host)!;

@@ -37,6 +37,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['diagnosis', {}],
     ['departures', { host, machines: 'move' }],
     ['actionForecast', { action: 'restartHost', host }],
+    ['actionForecast', { action: 'nodePowerLoss', host }],
     ['restartForecast', { host }],
     ['updateForecast', { cluster, updates: 'next', afterward: 'stay' }],
     ['loadHistory', { of: host, period: 'hour' }],

@@ -1,4 +1,5 @@
 /** What the action of a form would take down, shown before the click. */
+import { useActionForecast, type ForecastQuery } from '../../client/action-forecast.ts';
 import type {
   ActionForecast,
   MachineOutlook,
@@ -11,18 +12,18 @@ import { refusalText } from '../../domain/refusals.ts';
 import {
   machineOutlookText,
   machineSentences,
+  offlineText,
   poolHarmText,
   poolOutlookText,
   quorumOutlookText,
 } from '../../explain/action-forecast-text.ts';
 import { formatDuration } from '../../format/format.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
+import { useForecastBasis } from '../../store/forecast-basis.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { Outlook } from '../../ui/outlook.tsx';
 import { PlainTable } from '../../ui/plain-table.tsx';
 import { StatusShape } from '../../ui/status-badge.tsx';
-import { useActionForecast, type ForecastQuery } from './use-action-forecast.ts';
-import { offlineText } from '../../explain/forecast-text.ts';
 
 const MOST_NAMES = 8;
 
@@ -41,7 +42,7 @@ export function ActionOutlook({ query }: { query: ForecastQuery | null }) {
 }
 
 function Loaded({ query }: { query: ForecastQuery }) {
-  const forecast = useActionForecast(query);
+  const forecast = useActionForecast(query, useForecastBasis());
   if (forecast === undefined) return <p className="ui-muted">Calculating the forecast…</p>;
   if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
   if (forecast.refusal)

@@ -14,7 +14,7 @@ import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
-import { forecastQuery, hasForecast } from './use-action-forecast.ts';
+import { forecastQuery, hasForecast } from './forecast-query.ts';
 import { useFilledIn } from './use-filled-in.ts';
 
 type OrderFormProps = {

@@ -1,11 +1,27 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { HIDDEN } from '../../domain/hidden.ts';
 import { hostNamed, kill } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
 import { FaultDialog } from './fault-dialog.tsx';
 import { openConsole } from './testing/console.tsx';
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+/** The page of a test has no layout. With this observer, only the row of NODE2 is in sight. */
+class SeesNode2 {
+  readonly #report;
+  constructor(report: (entries: { isIntersecting: boolean }[]) => void) {
+    this.#report = report;
+  }
+  observe(box: Element) {
+    this.#report([{ isIntersecting: box.closest('li')!.textContent.includes('NODE2') }]);
+  }
+  disconnect() {}
+}
 
 const opened = (nodes = 4) => {
   const console = openConsole({ nodes, vmsPerNode: 2 });
@@ -17,17 +33,34 @@ const choice = (name: string) => screen.getByRole('button', { name: `Kill ${name
 const beside = (name: string) => within(choice(name).closest('li')!);
 
 describe('killing a node', () => {
-  it('given no host chosen, then every node stands there with what its loss would do', () => {
+  it('given no host chosen, then every node is listed, and those in sight with what their loss would do', async () => {
+    vi.stubGlobal('IntersectionObserver', SeesNode2);
     const { render, onClose } = opened();
     render(<FaultDialog host={null} open onClose={onClose} />);
     expect(screen.getAllByRole('button', { name: /^Kill / })).toHaveLength(4);
-    expect(
-      beside('NODE2').getByText(/2 virtual machines go down, lose all data in memory/).textContent,
-    ).toContain('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
-    expect(beside('NODE2').getByText('VM02, VM06')).toBeTruthy();
-    expect(
-      beside('NODE1').getByText(/the witness disk votes again as soon as another node has/),
-    ).toBeTruthy();
+    expect(screen.queryByText(/restart|quorum/)).toBeNull();
+    const told = await beside('NODE2').findByText(/2 virtual machines go down, lose all data in memory/);
+    expect(told.textContent).toContain('CLUSTER1 keeps quorum: 3 nodes left, 4 of 5 votes, 3 needed.');
+    expect(beside('NODE2').getByText('VM02 and VM06')).toBeTruthy();
+    expect(beside('NODE1').getByText(/^Calculating/)).toBeTruthy();
+  });
+
+  it('given a forecast, when another node fails, then the forecast is withdrawn at once', async () => {
+    const { render, engine, show, onClose } = opened();
+    render(<FaultDialog host="host:2" open onClose={onClose} />);
+    await screen.findByText(/3 nodes left/);
+    kill(engine, 'NODE3');
+    show();
+    expect(screen.queryByText(/nodes left|will be unavailable/)).toBeNull();
+    await screen.findByText(/2 nodes left/);
+  });
+
+  it('given a drill, then nothing is foretold', () => {
+    const { render, show, onClose } = opened();
+    show({ veiled: true });
+    render(<FaultDialog host="host:2" open onClose={onClose} />);
+    expect(screen.getByText(HIDDEN.forecast)).toBeTruthy();
+    expect(screen.queryByText(/^Calculating/)).toBeNull();
   });
 
   it('given a host, when its button is pressed, then it loses power and the dialog closes', async () => {
@@ -41,7 +74,7 @@ describe('killing a node', () => {
     expect(engine.world.hosts[host].power.kind).toBe('off');
   });
 
-  it('given the last node that quorum needs, then the button says that the cluster stops', () => {
+  it('given the last node that quorum needs, then the button says that the cluster stops', async () => {
     const { render, engine, runUntil, show, onClose } = opened();
     for (const name of ['NODE4', 'NODE3']) {
       kill(engine, name);
@@ -49,8 +82,8 @@ describe('killing a node', () => {
     }
     show();
     render(<FaultDialog host={hostNamed(engine, 'NODE2')} open onClose={onClose} />);
+    await screen.findByText(/CLUSTER1 loses quorum and stops: 1 node left/);
     expect(screen.queryByRole('img', { name: /^Restart of/ })).toBeNull();
-    expect(screen.getByText(/CLUSTER1 loses quorum and stops: 1 node left/)).toBeTruthy();
     expect(screen.getByRole('img', { name: 'The cluster stops' })).toBeTruthy();
   });
 

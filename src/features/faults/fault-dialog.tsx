@@ -4,11 +4,11 @@ import { useOrder } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
+import { useHostRows } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ActiveFaults } from './active-faults.tsx';
-import { Consequences, KillChoice } from './kill-choice.tsx';
-import { useForecasts } from './use-forecasts.ts';
+import { Consequences, isOff, KillChoice } from './kill-choice.tsx';
 import './kill-dialog.css';
 
 type FaultDialogProps = {
@@ -23,7 +23,7 @@ export function FaultDialog({ host, open, onClose }: FaultDialogProps) {
 }
 
 function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
-  const forecasts = useForecasts();
+  const hosts = useHostRows();
   const paused = useDatacenter((state) => state.transport.mode === 'paused');
   const readOnly = useDatacenter((state) => (state.status.kind === 'read-only' ? state.status.reason : null));
   const order = useOrder();
@@ -36,7 +36,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
     setSending(false);
     if (accepted) onClose();
   };
-  const only = forecasts.find(({ id }) => id === host);
+  const only = hosts.find(({ id }) => id === host);
   const isBlocked = readOnly !== null;
   const { inject, summary } = FAULT_CATALOGUE.nodePowerLoss;
   return (
@@ -54,7 +54,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
             <Button
               look="danger"
               icon="bolt"
-              disabled={isBlocked || only.off}
+              disabled={isBlocked || isOff(only)}
               onClick={() => void kill(only.id)}
             >
               Kill {only.name}
@@ -68,16 +68,11 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
         <p className="ui-muted">The simulation is paused. Resume it (Ctrl+Space) to see what happens.</p>
       )}
       {only ? (
-        <Consequences isAlone forecast={only} />
+        <Consequences isAlone host={only} />
       ) : (
         <ul className="kill-choices" aria-label="Nodes" aria-busy={sending}>
-          {forecasts.map((forecast) => (
-            <KillChoice
-              key={forecast.id}
-              forecast={forecast}
-              disabled={isBlocked}
-              onKill={() => void kill(forecast.id)}
-            />
+          {hosts.map((one) => (
+            <KillChoice key={one.id} host={one} disabled={isBlocked} onKill={() => void kill(one.id)} />
           ))}
         </ul>
       )}

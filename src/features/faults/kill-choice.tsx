@@ -1,50 +1,50 @@
-import { useId } from 'react';
-import { useNameOf } from '../../store/hooks.tsx';
+import { useEffect, useId, useRef, useState } from 'react';
+import { HIDDEN } from '../../domain/hidden.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import type { HostRow } from '../../store/host-rows.ts';
 import { Button } from '../../ui/button.tsx';
-import { StatusShape, type Status } from '../../ui/status-badge.tsx';
-import { forecastSummary, memoryWarning } from '../../explain/forecast-text.ts';
-import type { KillForecast, Quorum } from '../../explain/kill-forecast.ts';
-import { KillDowntime } from './kill-downtime.tsx';
+import { Calculating, KillOutlook } from './kill-outlook.tsx';
 
-const SHAPES: Record<Exclude<Quorum, 'kept'>, { status: Status; title: string }> = {
-  unaffected: { status: 'info', title: 'The cluster is not affected' },
-  challenged: { status: 'warning', title: 'The cluster stays up only if it gets the vote of the witness' },
-  lost: { status: 'error', title: 'The cluster stops' },
-  alone: { status: 'error', title: 'The cluster stops' },
-};
+export const isOff = ({ power }: HostRow): boolean => power === 'off';
 
-type KillChoiceProps = { forecast: KillForecast; disabled: boolean; onKill: () => void };
+type KillChoiceProps = { host: HostRow; disabled: boolean; onKill: () => void };
 
 /** One node with its button and what the click would do. */
-export function KillChoice({ forecast, disabled, onKill }: KillChoiceProps) {
+export function KillChoice({ host, disabled, onKill }: KillChoiceProps) {
   const id = useId();
   return (
     <li className="kill-choice">
-      <Button icon="bolt" disabled={disabled || forecast.off} aria-describedby={id} onClick={onKill}>
-        <span>Kill {forecast.name}</span>
+      <Button icon="bolt" disabled={disabled || isOff(host)} aria-describedby={id} onClick={onKill}>
+        <span>Kill {host.name}</span>
       </Button>
       <div id={id}>
-        <Consequences forecast={forecast} />
+        <Consequences host={host} />
       </div>
     </li>
   );
 }
 
 /** `isAlone`: the dialog is about this node only, and has room for the bar. */
-type ConsequencesProps = { forecast: KillForecast; isAlone?: boolean };
+type ConsequencesProps = { host: HostRow; isAlone?: boolean };
 
-export function Consequences({ forecast, isAlone }: ConsequencesProps) {
-  const nameOf = useNameOf();
-  const warning = memoryWarning(forecast);
+export function Consequences({ host, isAlone = false }: ConsequencesProps) {
+  if (useDatacenter(({ veiled }) => veiled)) return <p className="ui-muted">{HIDDEN.forecast}</p>;
+  return isOff(host) ? <p>Already powered off.</p> : <WhileInSight host={host} isAlone={isAlone} />;
+}
+
+/** In a list of nodes, a forecast is requested only while it is in sight. */
+function WhileInSight({ host, isAlone }: Required<ConsequencesProps>) {
+  const box = useRef<HTMLDivElement>(null);
+  const [isInSight, setInSight] = useState(false);
+  useEffect(() => {
+    if (typeof IntersectionObserver === 'undefined') return undefined;
+    const observer = new IntersectionObserver((entries) => setInSight(entries.at(-1)!.isIntersecting));
+    observer.observe(box.current!);
+    return () => observer.disconnect();
+  }, []);
   return (
-    <div className="kill-consequences">
-      <p>
-        {!forecast.off && forecast.quorum !== 'kept' && <StatusShape {...SHAPES[forecast.quorum]} />}
-        {forecastSummary(forecast)}
-      </p>
-      {forecast.hit.length > 0 && <p className="ui-muted">{forecast.hit.map(nameOf).join(', ')}</p>}
-      {warning !== null && !forecast.off && <p className="kill-warning">{warning}</p>}
-      {forecast.moving.length > 0 && <KillDowntime host={forecast.id} isAlone={isAlone} />}
+    <div ref={box} className="kill-consequences" aria-live={isAlone ? 'polite' : undefined}>
+      {isAlone || isInSight ? <KillOutlook host={host} hasBar={isAlone} /> : <Calculating />}
     </div>
   );
 }

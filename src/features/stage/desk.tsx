@@ -1,26 +1,12 @@
 /** What only the presenter sees while the stage is in a second window. */
-import { forecastSummary } from '../../explain/forecast-text.ts';
-import { killForecast } from '../../explain/kill-forecast.ts';
-import { lookUp } from '../../explain/picture/topology.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { CommandButtons } from './command-buttons.tsx';
+import { Forecast } from './forecast.tsx';
 import { questionsOf } from './menu.ts';
 import type { ScreenProps } from './screen.tsx';
 import { StageMenu } from './stage-menu.tsx';
 import { Stage } from './stage.tsx';
 import type { Position, Talk } from './talk.ts';
 import './desk.css';
-
-function Forecast({ selected }: { selected: string | null }) {
-  const text = useDatacenter(({ tables }) => {
-    const host = lookUp(tables.hosts, selected ?? '');
-    if (!host) return 'Select a host to see what happens if it fails.';
-    return host.power.kind === 'off'
-      ? `${host.name} has no power.`
-      : `If ${host.name} fails: ${forecastSummary(killForecast(tables, host))}`;
-  });
-  return <p>{text}</p>;
-}
 
 function Buttons({ show, commands }: Pick<ScreenProps, 'show' | 'commands'>) {
   const { menu, back, pause, next, film, power, black, leave } = commands;
@@ -36,7 +22,7 @@ function Buttons({ show, commands }: Pick<ScreenProps, 'show' | 'commands'>) {
 export function DeskBar({ show, commands }: ScreenProps) {
   return (
     <section className="stage-desk" aria-label="Presenter">
-      <Forecast selected={show.selected} />
+      <Forecast show={show} />
       <Buttons show={show} commands={{ ...commands, pause: false }} />
     </section>
   );
@@ -86,7 +72,7 @@ export function Desk({ show, commands, menu }: ScreenProps) {
         {questions.length > 0 && <h2>Questions</h2>}
         <CommandButtons commands={questions} />
         <h2>Forecast</h2>
-        <Forecast selected={show.selected} />
+        <Forecast show={show} />
       </section>
       <Buttons show={show} commands={commands} />
     </main>

@@ -108,8 +108,12 @@ describe('details', () => {
 
   it.each<[string, Partial<Shape>, RegExp]>([
     ['room on the other node', {}, /restarts on NODE2\. It is available again in 1 min \d+ s \(1 min/],
-    ['no majority without its host', { quorumModel: 'NM' }, /stays down, because CLUSTER1 loses quorum/],
-    ['no room', { ramMB: 12_288 }, /stays down, because no other node can start it/],
+    [
+      'no majority without its host',
+      { quorumModel: 'NM' },
+      /stays down, because CLUSTER1 is left without quorum/,
+    ],
+    ['no room', { ramMB: 12_288 }, /stays down, because no other node has enough memory for it/],
     ['room for one of two', { ramMB: 8_192 }, /restarts on NODE2/],
     [
       'no other possible owner',

@@ -9,6 +9,8 @@ import type { StoryAmounts } from '../../domain/runs/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
+import { forecastAction } from '../../engine/answers/forecast/actions.ts';
+import { onFrozen } from '../../engine/kernel/frozen.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { serviceTroubles } from '../../engine/business/services/outages.ts';
 import type { Frame } from '../../protocol/frames.ts';
@@ -60,6 +62,8 @@ export const reelOf: ReelOf = (scenario, money) => {
     frameAt,
     measure: (figure, since) => measured(figure, run.take, since),
     services: () => atOnce(serviceTroubles(run.take.engine.world)),
+    powerLoss: (host) =>
+      onFrozen(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),
     marks: [...run.marks],
   };
 };

@@ -10,8 +10,16 @@ import { checkPlan } from '../../engine/testing/plan-checks.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
-import { untrueReport, untrueStates } from './states.ts';
+import { untrueActionForecast, untruePowerLoss } from './forecasts.ts';
+import {
+  untrueDepartures,
+  untrueMigrationForecast,
+  untrueMoveForecast,
+  untrueSiteFailoverForecast,
+  untrueUpdateForecast,
+} from './job-forecasts.ts';
 import { menus, menusAfterEvent, ofForms } from './menus.ts';
+import { untrueReport, untrueStates } from './states.ts';
 
 export type Check = {
   /**
@@ -37,4 +45,11 @@ export const CHECKS: Record<string, Check> = {
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
   plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
+  powerLoss: { when: 'end', untrue: untruePowerLoss },
+  actionForecast: { when: 'end', untrue: untrueActionForecast },
+  migrationForecast: { when: 'end', untrue: untrueMigrationForecast },
+  departures: { when: 'end', untrue: untrueDepartures },
+  moveForecast: { when: 'end', untrue: untrueMoveForecast },
+  updateForecast: { when: 'end', untrue: untrueUpdateForecast },
+  siteFailoverForecast: { when: 'end', untrue: untrueSiteFailoverForecast },
 };

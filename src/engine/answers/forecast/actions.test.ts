@@ -5,19 +5,19 @@ import {
   type ActionForecast,
   type PlannedAction,
 } from '../../../domain/action-forecast.ts';
-import type { ClusterId, VmId } from '../../../domain/ids.ts';
-import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
+import { anyPlannedAction, comparedForecast, withoutChance } from '../../../testing/sweep/forecasts.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';
 import { stateHash } from '../../kernel/hash.ts';
-import { factsSince } from '../../kernel/history.ts';
 import { answer } from '../queries.ts';
 import { datacenter, type Shape } from '../../testing/datacenters.ts';
 import { diceOf } from '../../testing/dice.ts';
 import { nextWait, ORDERS } from '../../testing/random-orders.ts';
 import { randomScenario } from '../../testing/random-scenario.ts';
 import { accepted, kill } from '../../testing/run.ts';
-import { HORIZON_MS } from './actions.ts';
+import { HORIZON_MS } from './play.ts';
 
 const forecast = (engine: Engine, planned: PlannedAction) => answer(engine, 'actionForecast', planned);
 
@@ -30,6 +30,23 @@ const without = (killed: readonly string[], shape: Partial<Shape> = {}): Engine 
   }
   return engine;
 };
+
+const NEW_VM = {
+  name: 'NEW',
+  ramMB: 1_024,
+  vcpus: 1,
+  diskMB: 20_480,
+  diskType: 'fixed',
+  highlyAvailable: true,
+  start: true,
+  lun: null,
+  newLun: null,
+  source: null,
+  hardwareProfile: null,
+  guestProfile: null,
+  guest: null,
+  app: null,
+} as const;
 
 const outcomes = ({ machines }: ActionForecast) => machines.map(({ outcome }) => outcome).toSorted();
 const times = <T>(count: number, value: T): T[] => Array.from({ length: count }, () => value);
@@ -78,6 +95,35 @@ describe('the forecast of an action', () => {
     expect(told.machines.map(({ vm }) => vm)).not.toContain('vm:3');
   });
 
+  it('given a virtual machine whose creation is about to fail, then a forecast leaves it out', () => {
+    const engine = without([]);
+    accepted(engine, 'createVm', { ...NEW_VM, host: 'host:2' });
+    expect(engine.world.vms['vm:9'].name).toBe('NEW');
+    const { told, untrue } = comparedForecast(engine, { action: 'nodePowerLoss', host: 'host:2' });
+    expect(untrue).toEqual([]);
+    expect([...told.machines, ...told.restarts!].map((one) => one.vm)).toEqual(['vm:2', 'vm:6']);
+    kill(engine, 'NODE2');
+    engine.runUntil(HORIZON_MS);
+    expect(engine.world.vms).not.toHaveProperty(['vm:9']);
+  });
+
+  it('given a node that is being updated, when it loses power, then each machine is told with the node on which it restarts', () => {
+    const engine = createEngine(productDatacenter('three-nodes'));
+    const { fault } = accepted(engine, 'injectFault', {
+      fault: { kind: 'networkDown', network: 'network:1' },
+    });
+    engine.runUntil(26_000);
+    accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+    engine.runUntil(402_000);
+    accepted(engine, 'healFault', { fault: fault! });
+    engine.runUntil(533_000);
+    const { told, untrue } = comparedForecast(withoutChance(engine), {
+      action: 'nodePowerLoss',
+      host: 'host:2',
+    });
+    expect([untrue, told.restarts!.length > 0]).toEqual([[], true]);
+  });
+
   it('given timing with chance, then about nine of ten downtimes lie in the range that was named', () => {
     const engine = without(['NODE2', 'NODE3'], { profile: 'calibrated', jitter: true });
     const told = forecast(engine, { action: 'restartHost', host: 'host:4' });
@@ -98,49 +144,6 @@ describe('the forecast of an action', () => {
   });
 });
 
-/** Runs to the horizon, and measures the downtime of each machine from instant to instant, not from its outages. */
-const observe = (engine: Engine) => {
-  const { world } = engine;
-  const until = world.now + HORIZON_MS;
-  const vms = Object.keys(world.vms) as VmId[];
-  const downMs = new Map(vms.map((vm) => [vm, 0]));
-  while (world.now < until) {
-    const next = Math.min(engine.nextAt() ?? until, until);
-    for (const vm of vms) if (!isServing(world.vms[vm])) downMs.set(vm, downMs.get(vm)! + next - world.now);
-    engine.runUntil(next);
-  }
-  return vms.map((vm) => {
-    const { phase } = world.vms[vm];
-    const isUp = isServing(world.vms[vm]);
-    const state = isUp ? 'available' : vmHost(phase) === null ? phase.kind : 'unavailable';
-    return { vm, state, to: vmHost(phase), ms: isUp ? downMs.get(vm)! : null };
-  });
-};
-
-/**
- * One for each member whose service runs, unless only the disk votes, and one for a witness that is Online. In a later
- * version, only those with a current vote.
- */
-const votesIn = ({ world }: Engine, id: ClusterId): number => {
-  const { nodes, witness, quorumModel, component, votes } = world.clusters[id];
-  const members = nodes.filter((node) => {
-    const { phase } = world.nodes[node];
-    return phase.kind === 'active' && phase.component === component && (votes?.voters.includes(node) ?? true);
-  });
-  return (
-    (quorumModel === 'DO' ? 0 : members.length) +
-    Number(witness !== null && world.resources[witness].state === 'Online' && (votes?.witnessVotes ?? true))
-  );
-};
-
-const STATES: Partial<Record<string, string>> = {
-  staysDown: 'off',
-  shutDown: 'off',
-  saved: 'saved',
-  unavailable: 'unavailable',
-  unknown: 'unknown',
-};
-
 /** A random datacenter without chance after up to four faults, repairs and actions, and an action to predict. */
 const randomCase = (seed: string) => {
   const dice = diceOf(`${seed}/forecast`);
@@ -157,9 +160,7 @@ const randomCase = (seed: string) => {
     if (order) engine.order(order.name, order.args as never);
     engine.runUntil(engine.world.now + nextWait(engine, dice));
   }
-  const action = dice.pick(FORECAST_ACTIONS);
-  const order = ORDERS[action](engine, dice);
-  return { engine, order, planned: order && ({ action, ...order.args } as PlannedAction) };
+  return { engine, planned: anyPlannedAction(engine, dice) };
 };
 
 /** A single host restarts while a cluster saves a virtual machine to the same array. */
@@ -173,42 +174,13 @@ const SEEDS = new Set([
 it('given random histories, when a predicted action is taken, then quorum and every machine fare as predicted', () => {
   const met = new Set<string>();
   for (const seed of SEEDS) {
-    const { engine, order, planned } = randomCase(seed);
-    if (!order || !planned) continue;
-    const agree = (actual: unknown, expected: unknown) => expect(actual, `seed: ${seed}`).toEqual(expected);
+    const { engine, planned } = randomCase(seed);
+    if (!planned) continue;
     const hash = stateHash(engine.world);
-    const { refusal, quorum, machines } = forecast(engine, planned);
-    agree(stateHash(engine.world), hash);
-    const real = fork(engine);
-    const reply = real.order(order.name, order.args as never);
-    agree(refusal, reply.ok ? null : reply);
-    if (!reply.ok) continue;
-
-    const expected = observe(fork(engine)).map((idle) => {
-      const told = machines.find(({ vm }) => vm === idle.vm);
-      if (!told) return idle;
-      met.add(told.outcome);
-      return {
-        vm: told.vm,
-        state: STATES[told.outcome] ?? 'available',
-        to: told.to,
-        ms: told.downtime?.ms ?? null,
-      };
-    });
-    agree(observe(real), expected);
-    if (quorum === null) continue;
-
-    met.add(`quorum ${quorum.outcome}`);
-    const facts = factsSince(real.world.history, engine.world.nextFact);
-    const stops = facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === quorum.cluster);
-    const runs = real.world.clusters[quorum.cluster].component !== null;
-    const isDown = quorum.outcome === 'staysDown' || (quorum.outcome === 'lost' && quorum.backAfter === null);
-    agree({ stops, runs }, { stops: quorum.outcome === 'lost', runs: !isDown });
-    const { count } = quorum;
-    const isCounted = count !== null && (quorum.outcome === 'kept' || quorum.outcome === 'lost');
-    agree(isCounted && count.votes < count.need, isCounted && stops);
-    const isFinal = quorum.outcome === 'kept' && planned.action !== 'restartHost';
-    agree(isFinal && count?.votes, isFinal && votesIn(real, quorum.cluster));
+    const { told, untrue } = comparedForecast(engine, planned);
+    expect([seed, untrue, stateHash(engine.world)]).toEqual([seed, [], hash]);
+    for (const { outcome } of told.machines) met.add(outcome);
+    met.add(`quorum ${told.quorum?.outcome}`);
   }
   expect([...met]).toEqual(
     expect.arrayContaining(['moves', 'restarts', 'saved', 'staysDown', 'quorum kept', 'quorum lost']),

@@ -2,15 +2,15 @@
 import {
   POOL_FORECASTS,
   type ActionForecast,
+  type MachineOutlook,
   type PlannedAction,
   type VoteCount,
 } from '../../../domain/action-forecast.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
-import type { ClusterId, LunId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
-import { HOUR } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
 import { poolOfHost, poolsIn, type PoolArray } from '../../hardware/pools.ts';
@@ -19,12 +19,10 @@ import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Engine } from '../../wiring/core.ts';
 import { machineOutlooks } from './machine-outlooks.ts';
-import { MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
+import { HORIZON_MS, MOST_WORK, plays, playUsually, type Action, type Ending } from './play.ts';
 import { poolOutlook } from './pool-outlook.ts';
 import { countOf, quorumOutlook } from './quorum-outlook.ts';
-
-/** Long enough for a host to shut down, boot and rejoin. What the cluster retries an hour after a failure is left out. */
-export const HORIZON_MS = HOUR - 1;
+import { forecastRestarts } from './restarts.ts';
 
 /** A cluster that stops takes all its machines along, which is more work than a migration. */
 const LIMITS = { ms: HORIZON_MS, work: 4 * MOST_WORK };
@@ -59,6 +57,14 @@ const detachedIn = ({ facts }: Ending): LunId[] => [
   ...new Set(facts.flatMap(({ kind, ids }) => (kind === 'poolVolumeDetached' ? ids.lun! : []))),
 ];
 
+/** The host's own machines need many more plays than the rest, because chance decides in jumps where they restart. */
+function* withRestarts(world: World, host: HostId, all: MachineOutlook[], { facts }: Ending) {
+  const died = new Set(facts.flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.vm! : [])));
+  const restarts = (yield* forecastRestarts(world, host))!.filter(({ vm }) => died.has(vm));
+  const own = new Set(restarts.map(({ vm }) => vm));
+  return { machines: all.filter(({ vm }) => !own.has(vm)), restarts };
+}
+
 export function* forecastAction(world: World, planned: PlannedAction): Sliced<ActionForecast> {
   const found = poolOf(world, planned);
   const cluster = found?.pool.cluster ?? clusterOf(world, planned);
@@ -89,10 +95,13 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
   // A failover that is in progress would also go on without the action.
   const without = endingOf(world, (yield* playUsually(world, { ...course, start: () => true }))!.world);
   const offline = detachedIn(endings[0]).filter((lun) => !detachedIn(without).includes(lun));
+  const machines = machineOutlooks(world, endings, without);
   return {
     refusal: null,
     quorum: cluster && quorumOutlook(world, cluster, endings),
-    machines: machineOutlooks(world, endings, without),
+    ...(planned.action === 'nodePowerLoss'
+      ? yield* withRestarts(world, planned.host, machines, endings[0])
+      : { machines }),
     ...(offline.length > 0 && { offline }),
     ...(found && { pool: poolOutlook(world, found.id, endings[0], endings[0].spare) }),
   };

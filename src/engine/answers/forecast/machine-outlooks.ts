@@ -79,7 +79,10 @@ export const machineOutlooks = (
   const named = new Set(
     [...endings, without].flatMap(({ facts }) => facts.flatMap(({ ids }) => ids.vm ?? [])),
   );
+  // A virtual machine that is being created is deleted if that fails.
+  const worlds = [world, without.after, ...endings.map(({ after }) => after)];
   return [...named]
+    .filter((vm) => worlds.every(({ vms }) => vm in vms))
     .toSorted((a, b) => numberOf(a) - numberOf(b))
     .flatMap((vm) => {
       const all = readers.map((read) => read(vm));

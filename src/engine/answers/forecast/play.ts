@@ -18,6 +18,9 @@ import { concerning } from './bystanders.ts';
 /** Whatever is not over by then is not foretold: the manager gives up earlier than that. */
 const LONGEST_MS = 4 * HOUR;
 
+/** Long enough for a host to shut down, boot and rejoin. What the cluster retries an hour after a failure is left out. */
+export const HORIZON_MS = HOUR - 1;
+
 /** Queue entries that all plays of a forecast may work through. Only a storm in one cluster has more. */
 export const MOST_WORK = 8_000;
 

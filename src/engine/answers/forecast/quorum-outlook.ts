@@ -62,5 +62,11 @@ export const quorumOutlook = (
   if (all.some((seen) => seen.outcome !== outcome))
     return { cluster, outcome: 'uncertain', count: null, backAfter: null };
   const times = all.flatMap(({ backMs }) => backMs ?? []);
-  return { cluster, outcome, count, backAfter: times.length === all.length ? spanOf(times) : null };
+  const arbitrates =
+    outcome === 'kept' &&
+    endings.every(({ facts }) =>
+      facts.some(({ kind, ids }) => kind === 'arbitrationWon' && ids.cluster === cluster),
+    );
+  const backAfter = times.length === all.length ? spanOf(times) : null;
+  return { cluster, outcome, count, backAfter, ...(arbitrates && { arbitrates }) };
 };

@@ -1,26 +1,86 @@
 /** What becomes of each running virtual machine of a host that loses power now. */
-import type { Fact } from '../../../domain/facts.ts';
-import type { Restart } from '../../../domain/forecast.ts';
+import type { Blocker, Obstacle } from '../../../domain/diagnosis.ts';
+import type { Fact, FactName } from '../../../domain/facts.ts';
+import type { Restart, StayReason } from '../../../domain/forecast.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import { phasesOf, stepsOf } from '../../../domain/outages/outage-steps.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { isActive } from '../../../domain/machines/vm-status.ts';
+import type { Outage, Vm } from '../../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { factsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
+import { blockerOf } from '../diagnosis/machines.ts';
+import { HORIZON_MS, MOST_WORK } from './play.ts';
 import { countedSpan, samples } from './samples.ts';
 
-/** A virtual machine that no node has started by then stays down. */
-const PATIENCE_MS = 30 * MINUTE;
+const LIMITS = { ms: HORIZON_MS, work: MOST_WORK };
 
 const NO_RESTART = { to: null, downtime: null, phases: [] };
 
-/** `ends`: the virtual machine at the end of each play, with the events of that play. */
-const restartOf = (world: World, id: VmId, ends: readonly { vm: Vm; facts: readonly Fact[] }[]): Restart => {
-  const back = ends.flatMap(({ vm, facts }) => {
-    const outage = vm.pastOutages.findLast(({ to }) => to! > world.now);
-    return outage ? [{ vm, facts, outage, ms: outage.to! - world.now }] : [];
+const OBSTACLES: Partial<Record<Obstacle['kind'], StayReason>> = {
+  memory: 'memory',
+  array: 'storage',
+  pool: 'storage',
+  lun: 'storage',
+  fileSharing: 'storage',
+  notPresented: 'storage',
+  otherSite: 'storage',
+  noPath: 'storage',
+};
+
+const reasonOf = (blocker: Blocker): StayReason | undefined => {
+  switch (blocker.kind) {
+    case 'notClustered':
+      return 'unprotected';
+    case 'clusterStopped':
+      return 'clusterDown';
+    case 'noOwner':
+    case 'noEsxHost':
+      return 'noHost';
+    case 'site':
+      return 'storage';
+    case 'obstacle':
+      // Hosts with different obstacles have no reason in common.
+      return (blocker.others === 0 && OBSTACLES[blocker.obstacle.kind]) || 'obstacle';
+    case 'idle':
+      return blocker.why === 'noAutoStart' ? 'noAutoStart' : undefined;
+    default:
+      return undefined;
+  }
+};
+
+/** A virtual machine at the end of one play, with the events of that play. */
+type End = { vm: Vm; facts: readonly Fact[]; why: StayReason | undefined };
+
+const waitOf = (world: World, { vm, facts }: End): SimMs | undefined => {
+  const { lastHost } = world.vms[vm.id];
+  if (vm.esx) {
+    const declared = facts.find(({ kind, ids }) => kind === 'haHostFailed' && ids.host === lastHost);
+    return declared && declared.at - world.now;
+  }
+  const [began, ended] = ['groupUnmonitored', 'isolationEnded'].map((name) =>
+    facts.find(({ kind, ids }) => kind === name && ids.group === vm.group),
+  );
+  return began && ended && ended.at - began.at;
+};
+
+const ARRIVALS: readonly FactName[] = [
+  'vmStarting',
+  'vmRestored',
+  'liveMigrationCompleted',
+  'vmotionCompleted',
+];
+
+/** Its host when the outage ended. It may have moved on while the play waited for the others. */
+const hostAt = ({ vm, facts }: End, { endedBy }: Outage): HostId =>
+  facts.findLast(({ id, kind, ids }) => ids.vm === vm.id && id <= endedBy! && ARRIVALS.includes(kind))?.ids
+    .host ?? vm.lastHost;
+
+const restartOf = (world: World, id: VmId, ends: readonly End[]): Restart => {
+  const back = ends.flatMap((end) => {
+    const outage = end.vm.pastOutages.findLast(({ to }) => to! > world.now);
+    return outage ? [{ ...end, outage, host: hostAt(end, outage), ms: outage.to! - world.now }] : [];
   });
   if (back.length === 0 || back.length < ends.length) {
     const down = ends.filter(({ vm }) => !isActive(vm.phase)).length;
@@ -31,45 +91,60 @@ const restartOf = (world: World, id: VmId, ends: readonly { vm: Vm; facts: reado
       return { ...NO_RESTART, vm: id, outcome: 'unreachable', to: isCertain ? to : null };
     }
     const outcome = down === 0 ? 'unknown' : down === ends.length ? 'staysDown' : 'uncertain';
-    return { ...NO_RESTART, vm: id, outcome };
+    const why = ends.every((end) => end.why === ends[0].why) && ends.at(0)?.why;
+    return { ...NO_RESTART, vm: id, outcome, ...(why && { why }) };
   }
   const downtime = countedSpan(back.map(({ ms }) => ms));
-  const { vm, facts, outage } = back.find(({ ms }) => ms === downtime.ms)!;
+  const usual = back.find(({ ms }) => ms === downtime.ms)!;
+  const { vm, facts, outage, host } = usual;
+  const waitMs = waitOf(world, usual);
   const steps = stepsOf(vm, { ...outage, from: world.now }, facts);
   return {
     vm: id,
     outcome: 'restarts',
-    to: back.every((one) => one.vm.lastHost === vm.lastHost) ? vm.lastHost : null,
+    to: back.every((one) => one.host === host) ? host : null,
     downtime,
     phases: phasesOf(steps, outage.to!, world.luns[vm.luns[0]].kind === 'csv'),
+    ...(waitMs && { waitMs }),
   };
 };
+
+const isSettled = (vm: Vm): boolean =>
+  isActive(vm.phase) ? isServing(vm) : vm.group === null && !vm.esx?.restart;
 
 export function* forecastRestarts(world: World, host: HostId): Sliced<Restart[] | null> {
   if (!Object.hasOwn(world.hosts, host)) return null;
   const { cluster, vms } = world.hosts[host];
   const hit = vms.filter((vm) => isActive(world.vms[vm].phase));
-  const isSettled = ({ phase, group, esx }: Vm, now: number): boolean =>
-    isActive(phase)
-      ? phase.kind === 'running' && phase.guest.kind === 'ready'
-      : (group === null && !esx?.restart) || now > world.now + PATIENCE_MS;
+  // Plays that end alike share their reasons. To diagnose each one costs a tenth more among 8,000 machines.
+  const reasons = new Map<string, (StayReason | undefined)[]>();
   const played = yield* samples(
     world,
     {
       clusters: [cluster],
+      limits: LIMITS,
       start: (engine) => engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } }).ok || null,
-      isOver: (copy) => hit.every((vm) => isSettled(copy.vms[vm], copy.now)),
+      isOver: (copy) => hit.every((vm) => !(vm in copy.vms) || isSettled(copy.vms[vm])),
     },
     (after) => {
       const facts = factsSince(after.history, world.nextFact);
-      return hit.map((vm) => ({ vm: after.vms[vm], facts }));
+      // A virtual machine that is being created is deleted if that fails.
+      const left = hit.map((id) => (id in after.vms ? after.vms[id] : null));
+      const ending = [
+        cluster && after.clusters[cluster].component === null,
+        left.map((vm) => vm && vmHost(vm.phase)),
+      ].join();
+      const whys =
+        reasons.get(ending) ??
+        left.map((vm) => (vm && !isActive(vm.phase) ? reasonOf(blockerOf(after, vm)) : undefined));
+      reasons.set(ending, whys);
+      return left.map((vm, i): End | null => vm && { vm, facts, why: whys[i] });
     },
   );
-  return hit.map((vm, i) =>
-    restartOf(
-      world,
-      vm,
-      played.map((ends) => ends[i]),
-    ),
-  );
+  return hit.map((vm, i): Restart => {
+    const ends = played.map((all) => all[i]);
+    return ends.every((end) => end !== null)
+      ? restartOf(world, vm, ends)
+      : { ...NO_RESTART, vm, outcome: 'staysDown' };
+  });
 }

@@ -1,0 +1,75 @@
+/** What the power loss of one host would do. All of it comes from one answer of the engine. */
+import { useActionForecast } from '../../client/action-forecast.ts';
+import type { QuorumOutlook } from '../../domain/action-forecast.ts';
+import type { Restart, Span } from '../../domain/forecast.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { powerLossText } from '../../explain/forecast-text.ts';
+import { useHostLoss } from '../../explain/host-loss.ts';
+import { useForecastBasis } from '../../store/forecast-basis.ts';
+import { useNameOf } from '../../store/hooks.tsx';
+import type { HostRow } from '../../store/host-rows.ts';
+import { Outlook } from '../../ui/outlook.tsx';
+import { PhaseBar } from '../../ui/phase-bar.tsx';
+import { StatusShape } from '../../ui/status-badge.tsx';
+
+const MOST_NAMES = 6;
+
+export const Calculating = () => <p className="ui-muted">Calculating the forecast…</p>;
+
+export function KillOutlook({ host, hasBar }: { host: HostRow; hasBar: boolean }) {
+  const nameOf = useNameOf();
+  const loss = useHostLoss(host.id);
+  const forecast = useActionForecast({ action: 'nodePowerLoss', host: host.id }, useForecastBasis());
+  if (forecast === undefined) return <Calculating />;
+  if (forecast === null) return <p className="ui-muted">The forecast could not be loaded.</p>;
+  const { quorum, restarts = [] } = forecast;
+  return (
+    <>
+      <p>
+        {quorum && <QuorumShape {...quorum} />}
+        {powerLossText(forecast, host, nameOf)}
+      </p>
+      {restarts.length > 0 && (
+        <p className="ui-muted">
+          {listed(
+            restarts.map(({ vm }) => nameOf(vm)),
+            MOST_NAMES,
+          )}
+        </p>
+      )}
+      <Slowest restarts={restarts} hasBar={hasBar} downtimeText={loss.downtimeText} />
+    </>
+  );
+}
+
+function QuorumShape({ outcome, arbitrates }: QuorumOutlook) {
+  if (outcome === 'lost') return <StatusShape status="error" title="The cluster stops" />;
+  if (arbitrates)
+    return (
+      <StatusShape status="warning" title="The cluster stays up only if it gets the vote of the witness" />
+    );
+  return outcome === 'kept' ? null : <StatusShape status="warning" title="Warning" />;
+}
+
+type SlowestProps = { restarts: readonly Restart[]; hasBar: boolean; downtimeText: (span: Span) => string };
+
+/** The downtime of the virtual machine that restarts last. */
+function Slowest({ restarts, hasBar, downtimeText }: SlowestProps) {
+  const nameOf = useNameOf();
+  const back = restarts.filter(({ downtime }) => downtime !== null);
+  if (back.length === 0) return null;
+  const { vm, downtime, phases } = back.reduce((a, b) => (b.downtime!.ms > a.downtime!.ms ? b : a));
+  return (
+    <>
+      <Outlook>
+        {nameOf(vm)} will be unavailable{' '}
+        {back.length > 1 && back.length === restarts.length && 'the longest, '}for{' '}
+        <strong>{downtimeText(downtime!)}</strong>.
+      </Outlook>
+      {hasBar && <PhaseBar label={`Restart of ${nameOf(vm)}`} phases={phases} />}
+      {hasBar && downtime!.leastMs < downtime!.mostMs && (
+        <p className="ui-muted">Nine out of ten restarts fall within this range.</p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,251 @@
+/**
+ * Every forecast agrees with taking its action on a full copy of the datacenter. Chance is switched off in both, so all
+ * plays of a forecast are one, and it has to be exact. `answers/forecast/outcomes.test.ts` checks the ranges.
+ */
+import {
+  FORECAST_ACTIONS,
+  POOL_FORECASTS,
+  type ActionForecast,
+  type MachineOutcome,
+  type PlannedAction,
+  type PoolOutlook,
+  type QuorumOutlook,
+} from '../../domain/action-forecast.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
+import type { Restart } from '../../domain/forecast.ts';
+import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
+import { same } from '../../domain/same.ts';
+import { DAY } from '../../domain/units.ts';
+import { hasHa } from '../../domain/vmware/esx.ts';
+import { HORIZON_MS } from '../../engine/answers/forecast/play.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { fork, restoreEngine, type Engine } from '../../engine/engine.ts';
+import { poolsIn } from '../../engine/hardware/pools.ts';
+import { factsSince } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { ORDERS } from '../../engine/testing/random-orders.ts';
+import type { CommandName } from '../../protocol/commands.ts';
+
+export const withoutChance = (engine: Engine): Engine =>
+  restoreEngine({ ...engine.snapshot(), timing: { ...engine.world.timing, jitter: false } });
+
+/** Returns a sentence if the two differ. */
+export const differs = (what: string, told: unknown, happened: unknown): string[] =>
+  same(told, happened)
+    ? []
+    : [`${what} was told as ${JSON.stringify(told)}, but is ${JSON.stringify(happened)}`];
+
+export const take = (engine: Engine, { action, ...args }: PlannedAction) =>
+  action in FAULT_CATALOGUE
+    ? engine.order('injectFault', { fault: { kind: action, ...args } as Fault })
+    : engine.order(action as CommandName, args as never);
+
+/** `back`: when and where it was first available. */
+type Course = { downMs: number; back: { ms: number; to: HostId } | null };
+type Observed = { world: World; facts: readonly Fact[]; courses: Map<VmId, Course> };
+
+/** Runs to the horizon, and follows each machine from instant to instant, not by its outages. */
+const observe = (before: World, engine: Engine): Observed => {
+  const { world } = engine;
+  const until = before.now + HORIZON_MS;
+  const courses = new Map(
+    Object.values(before.vms).map(({ id }): [VmId, Course] => [id, { downMs: 0, back: null }]),
+  );
+  while (world.now < until) {
+    const next = Math.min(engine.nextAt() ?? until, until);
+    for (const [id, course] of courses) {
+      if (!(id in world.vms)) courses.delete(id);
+      else if (!isServing(world.vms[id])) course.downMs += next - world.now;
+      else course.back ??= { ms: world.now - before.now, to: world.vms[id].lastHost };
+    }
+    engine.runUntil(next);
+  }
+  return { world, facts: factsSince(world.history, before.nextFact), courses };
+};
+
+const endOf = ({ world, courses }: Observed, vm: VmId) => {
+  const { phase } = world.vms[vm];
+  const isUp = isServing(world.vms[vm]);
+  const state = isUp ? 'available' : vmHost(phase) === null ? phase.kind : 'unavailable';
+  return { state, to: vmHost(phase), ms: isUp ? courses.get(vm)!.downMs : null };
+};
+
+const STATES: Partial<Record<MachineOutcome, string>> = {
+  staysDown: 'off',
+  shutDown: 'off',
+  saved: 'saved',
+  unavailable: 'unavailable',
+};
+
+/** A machine that the forecast does not name has to fare as it does without the action. */
+const ofMachines = ({ machines, restarts = [] }: ActionForecast, real: Observed, idle: Observed): string[] =>
+  [...real.courses.keys()].flatMap((vm) => {
+    const told = machines.find((one) => one.vm === vm);
+    if (told?.outcome === 'unknown' || !idle.courses.has(vm) || restarts.some((one) => one.vm === vm))
+      return [];
+    const expected = told
+      ? { state: STATES[told.outcome] ?? 'available', to: told.to, ms: told.downtime?.ms ?? null }
+      : endOf(idle, vm);
+    return differs(
+      `${real.world.vms[vm].name}${told ? '' : ', which is not named,'}`,
+      expected,
+      endOf(real, vm),
+    );
+  });
+
+/**
+ * One for each member whose service runs, unless only the disk votes, and one for a witness that is Online. In a later
+ * version, only those with a current vote.
+ */
+const votesIn = (world: World, id: ClusterId): number => {
+  const { nodes, witness, quorumModel, component, votes } = world.clusters[id];
+  const members = nodes.filter((node) => {
+    const { phase } = world.nodes[node];
+    return phase.kind === 'active' && phase.component === component && (votes?.voters.includes(node) ?? true);
+  });
+  return (
+    (quorumModel === 'DO' ? 0 : members.length) +
+    Number(witness !== null && world.resources[witness].state === 'Online' && (votes?.witnessVotes ?? true))
+  );
+};
+
+const ofQuorum = (told: QuorumOutlook, { action }: PlannedAction, { world, facts }: Observed): string[] => {
+  const { cluster, outcome, count, backAfter } = told;
+  if (outcome === 'unknown') return [];
+  const stops = facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === cluster);
+  const runs = world.clusters[cluster].component !== null;
+  const isDown = outcome === 'staysDown' || (outcome === 'lost' && backAfter === null);
+  const isCounted = count !== null && (outcome === 'kept' || outcome === 'lost');
+  const isFinal = outcome === 'kept' && action !== 'restartHost';
+  return [
+    ...differs('the cluster', { stops: outcome === 'lost', runs: !isDown }, { stops, runs }),
+    ...(isCounted
+      ? differs(`whether ${JSON.stringify(count)} is too few`, count.votes < count.need, stops)
+      : []),
+    ...(isFinal ? differs('the number of votes', count?.votes, votesIn(world, cluster)) : []),
+  ];
+};
+
+/** The reasons that a record shows. The others are the diagnosis, which has its own check. */
+const isReason = ({ vm: id, why }: Restart, { vms, hosts, groups, clusters }: World): boolean => {
+  const vm = vms[id];
+  if ((why === 'unprotected') !== (vm.group === null && !hasHa(vm, hosts[vm.lastHost]))) return false;
+  return (
+    (why === 'clusterDown') === (vm.group !== null && clusters[groups[vm.group].cluster].component === null)
+  );
+};
+
+const ofRestart = (told: Restart, { world, courses }: Observed): string[] => {
+  const { vm, outcome, to, downtime, why } = told;
+  if (outcome === 'unknown' || !courses.has(vm)) return [];
+  const [{ name, phase }, { back }] = [world.vms[vm], courses.get(vm)!];
+  const happened = back
+    ? { outcome: 'restarts', ...back }
+    : { outcome: isActive(phase) ? 'unreachable' : 'staysDown', ms: null, to: vmHost(phase) };
+  return [
+    ...differs(name, { outcome, ms: downtime?.ms ?? null, to }, happened),
+    ...(outcome === 'staysDown' && !isReason(told, world)
+      ? [`${name} does not stay down for the reason ${why}`]
+      : []),
+  ];
+};
+
+/** The details of a machine say that it stays down without asking, if nothing protects it. */
+const ofPowerLoss = (before: World, host: HostId, restarts: readonly Restart[], real: Observed): string[] => {
+  const own = before.hosts[host].vms.map((id) => before.vms[id]);
+  const losing = own.filter(({ phase }) => isActive(phase) && phase.kind !== 'restoring').map(({ id }) => id);
+  const unprotected = own.filter(
+    (vm) => vm.group === null && !hasHa(vm, before.hosts[host]) && isServing(vm),
+  );
+  return [
+    ...differs(
+      'who loses memory',
+      restarts.map(({ vm }) => vm),
+      losing,
+    ),
+    ...restarts.flatMap((told) => ofRestart(told, real)),
+    ...unprotected.flatMap(({ id, name }) =>
+      real.courses.get(id)?.back ? `${name} is unprotected, but comes back` : [],
+    ),
+  ];
+};
+
+/** Repairs outlast the horizon, so the engine runs on. */
+const ofPool = (told: PoolOutlook, before: World, engine: Engine): string[] => {
+  if (told.outcome === 'unknown') return [];
+  engine.runUntil(before.now + Math.max(DAY, (told.healthyAfter ?? 0) + 10));
+  const { world } = engine;
+  const facts = factsSince(world.history, before.nextFact);
+  const states = before.arrays[told.array].luns.map((lun) => world.luns[lun].inPool!.state);
+  const isStuck = states.some((state) => state === 'degraded' || state === 'detached');
+  const healthy = isStuck ? undefined : facts.findLast(({ kind }) => kind === 'poolVolumeHealthy');
+  const ms = (healthy?.at ?? before.now) - before.now;
+  const lost = facts.flatMap(({ kind, ids }) => (kind === 'poolVolumeLost' ? ids.lun! : []));
+  return [
+    ...(Math.abs(ms - (told.healthyAfter ?? 0)) < 10
+      ? []
+      : differs('the repair time', told.healthyAfter, ms)),
+    ...differs(
+      'whether repairs are stuck',
+      told.outcome === 'needsSpace' || told.outcome === 'waits',
+      isStuck,
+    ),
+    ...differs('the loss of volumes', told.lost.toSorted(), lost.toSorted()),
+  ];
+};
+
+/** Returns the forecast of an action, and what is untrue in it. The engine has to be without chance. */
+export const comparedForecast = (engine: Engine, planned: PlannedAction) => {
+  const { world } = engine;
+  const told = answer(engine, 'actionForecast', planned);
+  const named = (part: string, sentences: string[]) =>
+    sentences.map((one) => `forecast of ${part}: with ${Object.values(planned).join(' ')}, ${one}`);
+  const played = fork(engine);
+  const reply = take(played, planned);
+  const refusal = named('a refusal', differs('the refusal', told.refusal, reply.ok ? null : reply));
+  if (!reply.ok || refusal.length > 0) return { told, untrue: refusal };
+  const real = observe(world, played);
+  const untrue = [
+    ...named('machines', ofMachines(told, real, observe(world, fork(engine)))),
+    ...named('quorum', told.quorum ? ofQuorum(told.quorum, planned, real) : []),
+    ...named(
+      'restarts',
+      planned.action === 'nodePowerLoss' ? ofPowerLoss(world, planned.host, told.restarts!, real) : [],
+    ),
+    ...named('a pool', told.pool ? ofPool(told.pool, world, played) : []),
+  ];
+  return { told, untrue };
+};
+
+const anyHost = ({ world }: Engine, dice: Dice): HostId => {
+  const all = Object.values(world.hosts);
+  const busy = all.filter(({ vms }) => vms.length > 0);
+  return dice.pick(busy.length > 0 && dice.roll() < 0.8 ? busy : all).id;
+};
+
+/** What Kill node, the details of a virtual machine and the presenter's desk say of a power loss. */
+export const untruePowerLoss = (engine: Engine, dice: Dice): string[] =>
+  comparedForecast(withoutChance(engine), { action: 'nodePowerLoss', host: anyHost(engine, dice) }).untrue;
+
+export const anyPlannedAction = (engine: Engine, dice: Dice): PlannedAction | null => {
+  const action = dice.pick(FORECAST_ACTIONS);
+  const order = ORDERS[action](engine, dice);
+  return order && ({ action, ...order.args } as PlannedAction);
+};
+
+export const anyPoolChange = (engine: Engine, dice: Dice): PlannedAction => {
+  const action = dice.pick(POOL_FORECASTS);
+  return action === 'poolFill'
+    ? { action, array: dice.pick(poolsIn(engine.world)).id }
+    : { action, host: anyHost(engine, dice) };
+};
+
+/** What the form of a risky action says. */
+export const untrueActionForecast = (engine: Engine, dice: Dice): string[] => {
+  const isOnPool = poolsIn(engine.world).length > 0 && dice.roll() < 0.5;
+  const planned = (isOnPool ? anyPoolChange : anyPlannedAction)(engine, dice);
+  return planned ? comparedForecast(withoutChance(engine), planned).untrue : [];
+};

@@ -1,0 +1,148 @@
+/** The forecasts of jobs agree with running them on a full copy of the datacenter, both without chance. */
+import type { Move } from '../../domain/forecast.ts';
+import { MAINTENANCE_CHOICES } from '../../domain/hosts/maintenance.ts';
+import type { JobId, VmId } from '../../domain/ids.ts';
+import { isActive } from '../../domain/machines/vm-status.ts';
+import type { Refusal } from '../../domain/refusals.ts';
+import { DAY, HOUR, type SimMs } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import type { Engine } from '../../engine/engine.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { ORDERS } from '../../engine/testing/random-orders.ts';
+import type { Args, CommandName } from '../../protocol/commands.ts';
+import { differs, withoutChance } from './forecasts.ts';
+
+/** The jobs whose order is drawn at random, and whose forecast takes the same arguments. */
+type Drawn = Extract<CommandName, 'moveVm' | 'updateCluster' | 'failOverSite'>;
+
+/** Runs until the jobs have ended, or for `mostMs`. */
+const finish = (engine: Engine, jobs: readonly JobId[], mostMs: SimMs): void => {
+  const { world } = engine;
+  const until = world.now + mostMs;
+  while (jobs.some((job) => world.jobs[job].endedAt === null) && (engine.nextAt() ?? Infinity) <= until)
+    engine.runUntil(engine.nextAt()!);
+};
+
+/** The migrations of a machine that are not `known`, in their order. */
+const migrationsOf = ({ world }: Engine, vm: VmId, known: ReadonlySet<string>) =>
+  Object.values(world.migrations).filter((one) => one.vm === vm && !known.has(one.id));
+
+export const untrueMigrationForecast = (given: Engine, dice: Dice): string[] => {
+  const engine = withoutChance(given);
+  const { now, vms, hosts, migrations } = engine.world;
+  const clustered = Object.values(vms).filter(({ group }) => group !== null);
+  if (clustered.length === 0) return [];
+  const chosen = new Set(Array.from({ length: 1 + dice.below(3) }, () => dice.pick(clustered)));
+  const moves = [...chosen].map(({ id, lastHost }): Move => {
+    const others = Object.values(hosts).filter(
+      (it) => it.cluster === hosts[lastHost].cluster && it.id !== lastHost,
+    );
+    return { vm: id, to: others.length > 0 ? dice.pick(others).id : lastHost };
+  });
+  const way = dice.pick(['quick', 'live'] as const);
+  const { machines } = answer(engine, 'migrationForecast', { way, moves });
+  const known = new Set(Object.keys(migrations));
+  const replies = moves.map((move) => engine.order(`${way}Migrate`, move));
+  const jobs = replies.flatMap((reply) => (reply.ok ? reply.value.job : []));
+  finish(engine, jobs, 4 * HOUR);
+  engine.runUntil(Math.max(engine.world.now, ...machines.map(({ after }) => now + (after?.ms ?? 0))));
+  return machines.flatMap(({ vm, to, after }, i) => {
+    // A machine whose own order is refused may still travel with another one.
+    const first = replies.at(i)?.ok === false ? undefined : migrationsOf(engine, vm, known).at(0);
+    const arrival = first?.phase.kind === 'completed' ? { to: first.to, ms: first.endedAt! - now } : null;
+    return differs(
+      `forecast of a migration: the ${way} migration of ${vm}`,
+      after && { to, ms: after.ms },
+      arrival,
+    );
+  });
+};
+
+export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
+  const engine = withoutChance(given);
+  const { now, hosts, migrations } = engine.world;
+  const busy = Object.values(hosts).filter(({ vms }) => vms.length > 0);
+  if (busy.length === 0) return [];
+  const [{ id: host, name }, machines] = [
+    dice.pick(busy),
+    dice.pick(['move', ...MAINTENANCE_CHOICES] as const),
+  ];
+  const told = answer(engine, 'departures', { host, machines })!;
+  const known = new Set(Object.keys(migrations));
+  const reply =
+    machines === 'move'
+      ? engine.order('evacuateNode', { host })
+      : engine.order('startMaintenanceMode', { host, machines });
+  if (reply.ok) finish(engine, [reply.value.job], 4 * HOUR);
+  return told.flatMap(({ vm, to, why, afterMs }) => {
+    const what = `forecast of departures: as ${name} is emptied (${machines}), ${vm}`;
+    const { phase, lastHost } = engine.world.vms[vm];
+    const last = migrationsOf(engine, vm, known).at(-1);
+    const hasArrived = last?.phase.kind === 'completed';
+    if (why !== null) return differs(`${what}: its arrival`, false, hasArrived);
+    if (to === null) return differs(`${what}: its stop`, true, !isActive(phase) || lastHost !== host);
+    return differs(
+      what,
+      { to, ms: afterMs },
+      { to: hasArrived ? last.to : lastHost, ms: last ? last.endedAt! - now : null },
+    );
+  });
+};
+
+/** What a forecast says of its job. `ms` is null if the job outlasts the forecast. */
+type Told = { refusal: Refusal | null; ms: SimMs | null; fails: boolean };
+
+/** The update of a larger cluster takes seconds to play. */
+const MOST_UPDATED_GROUPS = 30;
+
+const TOLD: { [N in Drawn]: (engine: Engine, args: Args<N>) => Told | null } = {
+  moveVm: (engine, args) => {
+    const told = answer(engine, 'moveForecast', args);
+    // The same query foretells the conversion of a machine on ESX, which is another action.
+    if ('ok' in told || engine.world.vms[args.vm].esx) return null;
+    return { refusal: told.refusal, ms: told.duration?.ms ?? null, fails: told.failure !== null };
+  },
+  updateCluster: (engine, args) => {
+    // While an update is in progress, the forecast is about that one.
+    if (engine.world.clusters[args.cluster]?.updateRun !== null) return null;
+    if (engine.world.clusters[args.cluster].groups.length > MOST_UPDATED_GROUPS) return null;
+    const { refusal, ms, stops } = answer(engine, 'updateForecast', args);
+    return { refusal, ms, fails: stops !== null };
+  },
+  failOverSite: (engine, args) => {
+    const { refusal, outcome } = answer(engine, 'siteFailoverForecast', args);
+    const endedAt = outcome?.endedAt ?? null;
+    return {
+      refusal,
+      ms: endedAt === null ? null : endedAt - engine.world.now,
+      fails: outcome !== null && outcome.failure !== null,
+    };
+  },
+};
+
+const untrueJob =
+  <N extends Drawn>(name: N) =>
+  (given: Engine, dice: Dice): string[] => {
+    const args = ORDERS[name](given, dice)?.args as Args<N> | undefined;
+    if (!args) return [];
+    const engine = withoutChance(given);
+    const { now } = engine.world;
+    const told = TOLD[name](engine, args);
+    if (told === null) return [];
+    const what = `forecast of ${name}: with ${JSON.stringify(args)},`;
+    const reply = engine.order<Drawn>(name, args);
+    if (!reply.ok || told.refusal) return differs(`${what} acceptance`, told.refusal === null, reply.ok);
+    if (told.ms === null && !told.fails) return [];
+    finish(engine, [reply.value.job], 7 * DAY);
+    const { state, endedAt } = engine.world.jobs[reply.value.job];
+    return [
+      ...differs(`${what} failure`, told.fails, state !== 'completed'),
+      ...(told.ms === null
+        ? []
+        : differs(`${what} the duration`, told.ms, endedAt === null ? null : endedAt - now)),
+    ];
+  };
+
+export const untrueMoveForecast = untrueJob('moveVm');
+export const untrueUpdateForecast = untrueJob('updateCluster');
+export const untrueSiteFailoverForecast = untrueJob('failOverSite');

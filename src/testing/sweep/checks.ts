@@ -10,7 +10,7 @@ import { checkPlan } from '../../engine/testing/plan-checks.ts';
 import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
-import { untrueActionForecast, untruePowerLoss } from './forecasts.ts';
+import { untrueActionForecast, untruePowerLoss, untrueReserve } from './forecasts.ts';
 import {
   untrueDepartures,
   untrueMigrationForecast,
@@ -45,6 +45,7 @@ export const CHECKS: Record<string, Check> = {
   diagnosis: { when: 'end', untrue: checkDiagnosis },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
   plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
+  reserve: { when: 'action', untrue: untrueReserve },
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },

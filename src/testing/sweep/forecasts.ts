@@ -11,6 +11,7 @@ import {
   type PoolOutlook,
   type QuorumOutlook,
 } from '../../domain/action-forecast.ts';
+import type { ClusterLoad } from '../../domain/clusters/reserve.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
 import type { Restart } from '../../domain/forecast.ts';
@@ -25,9 +26,12 @@ import { fork, restoreEngine, type Engine } from '../../engine/engine.ts';
 import { poolsIn } from '../../engine/hardware/pools.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { clusterLoad } from '../../engine/manage/validation/load.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
+import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
 import type { CommandName } from '../../protocol/commands.ts';
+import { loadOf } from '../../store/cluster-load.ts';
 
 export const withoutChance = (engine: Engine): Engine =>
   restoreEngine({ ...engine.snapshot(), timing: { ...engine.world.timing, jitter: false } });
@@ -241,6 +245,22 @@ export const anyPoolChange = (engine: Engine, dice: Dice): PlannedAction => {
   return action === 'poolFill'
     ? { action, array: dice.pick(poolsIn(engine.world)).id }
     : { action, host: anyHost(engine, dice) };
+};
+
+/** The console and the validation of a cluster estimate its memory reserve with one function, and from the same figures. */
+export const untrueReserve = ({ world }: Engine): string[] => {
+  const tables = tablesOf(world);
+  const sorted = (load: ClusterLoad) => ({
+    ...load,
+    stopped: load.stopped.toSorted((a, b) => a.id.localeCompare(b.id)),
+  });
+  return Object.values(world.clusters).flatMap(({ id, name }) =>
+    differs(
+      `memory reserve: the load of ${name}`,
+      sorted(loadOf(id, tables)!),
+      sorted(clusterLoad(world, id)),
+    ),
+  );
 };
 
 /** What the form of a risky action says. */

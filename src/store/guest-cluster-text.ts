@@ -1,8 +1,12 @@
 /** Texts about guest clusters, for the details of their nodes and for the grid. */
 import type { NameOf } from '../domain/outages/fact-text.ts';
-import type { ApplicationPhase, GuestCluster, GuestMember } from '../domain/clusters/guest-clusters.ts';
+import {
+  countGuestVotes,
+  type ApplicationPhase,
+  type GuestCluster,
+  type GuestMember,
+} from '../domain/clusters/guest-clusters.ts';
 import type { VmId } from '../domain/ids.ts';
-import { countVotes } from '../domain/clusters/quorum.ts';
 import type { ClockText } from './clock.ts';
 
 const isSilent = ({ members }: GuestCluster, vm: VmId): boolean =>
@@ -41,9 +45,9 @@ export const memberText = ({ state, silent, joinsAt, removed }: GuestMember, clo
     : 'Down';
 };
 
-export const votesText = ({ quorumModel, members, diskTrouble }: GuestCluster): string => {
-  const up = members.filter(({ state }) => state === 'up').length;
-  const witness = up > 0 && diskTrouble?.state !== 'failed';
-  const { votes, total, need } = countVotes(quorumModel, members.length, up, witness);
-  return `${votes} of ${total}, ${need} needed`;
+/** A witness counts only for a node that holds it. */
+export const votesText = (cluster: GuestCluster): string => {
+  const up = cluster.members.filter(({ state }) => state === 'up').length;
+  const { votes, total, need } = countGuestVotes(cluster, up);
+  return `${up === 0 ? 0 : votes} of ${total}, ${need} needed`;
 };

@@ -8,6 +8,7 @@ import type { FactId, GuestClusterId, JobId, LunId, VmId } from '../ids.ts';
 import type { QuorumModel } from '../records/failover-cluster.ts';
 import type { Timer } from '../records/timer.ts';
 import type { Outage } from '../records/virtual-machines.ts';
+import { countVotes, type QuorumCount } from './quorum.ts';
 import type { SimMs } from '../units.ts';
 
 export type GuestClusterKind = 'sql-server-fci' | 'exchange-scc' | 'exchange-ccr' | 'file-server';
@@ -140,3 +141,15 @@ export const cannotCluster = (kind: GuestClusterKind, guest: GuestKey): string |
     ? `Server Core does not support this kind of guest cluster (${GUEST_CLUSTERS[kind].label}).`
     : null;
 };
+
+type Voting = Pick<GuestCluster, 'quorumModel'> & {
+  members: readonly unknown[];
+  diskTrouble: { state: NonNullable<GuestCluster['diskTrouble']>['state'] } | null;
+};
+
+/** Votes of so many nodes and of the witness. Only a witness disk can lose its vote, which it does when it has failed. */
+export const countGuestVotes = (
+  { quorumModel, members, diskTrouble }: Voting,
+  present: number,
+  hasDisk = diskTrouble?.state !== 'failed',
+): QuorumCount => countVotes(quorumModel, members.length, present, quorumModel !== 'NDM' || hasDisk);

@@ -75,3 +75,16 @@ export const votersAmong = ({ votes }: Voting, nodes: readonly NodeId[]): number
 /** Counts the votes of some nodes, with or without the witness. */
 export const countAmong = (cluster: Voting, nodes: readonly NodeId[], hasWitness: boolean): QuorumCount =>
   countVotes(countingModel(cluster), votersOf(cluster).length, votersAmong(cluster, nodes), hasWitness);
+
+/** Dynamic quorum keeps the total odd: a witness votes beside an even number of nodes, and without one a node has no vote. */
+export const oddVotes = (nodes: number, hasWitness: boolean): { voters: number; witnessVotes: boolean } => {
+  const isEven = nodes % 2 === 0;
+  return { voters: isEven && !hasWitness ? nodes - 1 : nodes, witnessVotes: isEven && hasWitness };
+};
+
+/** The votes of a new cluster, with all of its nodes up and its witness online. */
+export const countOfNew = (model: QuorumModel, nodes: number, hasDynamicQuorum: boolean): QuorumCount => {
+  if (model === 'DO' || !hasDynamicQuorum) return countVotes(model, nodes, nodes, true);
+  const { voters, witnessVotes } = oddVotes(nodes, model !== 'NM');
+  return countVotes(witnessVotes ? model : 'NM', voters, voters, witnessVotes);
+};

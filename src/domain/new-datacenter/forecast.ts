@@ -2,8 +2,9 @@
 import type { ClusterOs } from '../cluster-os.ts';
 import { listed } from '../text/listed.ts';
 import { parentMB, vmMemoryMB } from '../hosts/memory.ts';
-import { countVotes, MODEL_NAMES, survivesMore, type QuorumCount } from '../clusters/quorum.ts';
+import { MODEL_NAMES, survivesMore, type QuorumCount } from '../clusters/quorum.ts';
 import { reserveOf, type ClusterLoad, type LoadVm, type Reserve } from '../clusters/reserve.ts';
+import { countOfNew } from '../clusters/votes.ts';
 import { can } from '../versions.ts';
 import { hostName, isPoolTooSmall } from './file.ts';
 import { machinesOf, type Machine } from './machines.ts';
@@ -96,15 +97,13 @@ const warningsOf = (values: FormValues, machines: readonly Machine[], rest: Omit
   ].filter((warning) => warning !== false);
 };
 
-/** Dynamic votes always add up to an odd number. They last down to one node with a witness, and to two without one. */
+/** Dynamic votes last down to one node with a witness, and to two without one. */
 const votesOf = ({ quorum: model, hosts, os }: FormValues): Pick<Forecast, 'quorum' | 'canLose'> => {
-  const fixed = countVotes(model, hosts, hosts, true);
-  if (model === 'DO' || !can(os, 'dynamicQuorum'))
-    return { quorum: fixed, canLose: survivesMore(model, fixed, hosts) };
-  const total = fixed.total % 2 === 0 ? fixed.total - 1 : fixed.total;
+  const isDynamic = model !== 'DO' && can(os, 'dynamicQuorum');
+  const quorum = countOfNew(model, hosts, isDynamic);
   return {
-    quorum: { votes: total, total, need: (total + 1) / 2, witnessVotes: total > hosts },
-    canLose: hosts - (model === 'NM' ? 2 : 1),
+    quorum,
+    canLose: isDynamic ? hosts - (model === 'NM' ? 2 : 1) : survivesMore(model, quorum, hosts),
   };
 };
 

@@ -1,7 +1,7 @@
 /** Which nodes have a vote now, and whether the witness has one (R-1320 to R-1325). */
 import type { CauseId, ClusterId, NodeId } from '../../domain/ids.ts';
 import type { WitnessView } from '../../domain/clusters/quorum.ts';
-import { hasAssignedVote, type Weights } from '../../domain/clusters/votes.ts';
+import { hasAssignedVote, oddVotes, type Weights } from '../../domain/clusters/votes.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 
 type Cluster = ReadWorld['clusters'][string];
@@ -36,10 +36,9 @@ const weigh = (
     };
   if (up.length === 1 && witness === 'online' && gone.length > 0)
     return { voters: assigned.filter((node) => node === up[0] || node === gone[0]), witnessVotes: true };
-  if (up.length % 2 === 1) return { voters: up, witnessVotes: false };
-  if (witness !== 'failed') return { voters: up, witnessVotes: true };
-  const loser = losesTie(world, cluster, up);
-  return { voters: up.filter((node) => node !== loser), witnessVotes: false };
+  const { voters, witnessVotes } = oddVotes(up.length, witness !== 'failed');
+  const loser = voters < up.length ? losesTie(world, cluster, up) : null;
+  return { voters: up.filter((node) => node !== loser), witnessVotes };
 };
 
 /** A witness that is being claimed keeps its vote; one that is being restarted after a failure has none. */

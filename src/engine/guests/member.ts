@@ -1,7 +1,12 @@
 /** What the nodes of a guest cluster can know of each other, from what their virtual machines do. */
-import { versionOfGuest, type GuestCluster, type GuestMember } from '../../domain/clusters/guest-clusters.ts';
+import {
+  countGuestVotes,
+  versionOfGuest,
+  type GuestCluster,
+  type GuestMember,
+} from '../../domain/clusters/guest-clusters.ts';
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
-import { countVotes, type QuorumCount } from '../../domain/clusters/quorum.ts';
+import type { QuorumCount } from '../../domain/clusters/quorum.ts';
 import type { GuestPhase } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
@@ -66,9 +71,7 @@ export const guestVotes = (
   anew = false,
 ): QuorumCount => {
   const cluster = world.guestClusters[id];
-  const { quorumModel, members, diskTrouble } = cluster;
-  const disk = anew ? reachesDisk(world, cluster) : diskTrouble?.state !== 'failed';
-  return countVotes(quorumModel, members.length, present, quorumModel !== 'NDM' || disk);
+  return countGuestVotes(cluster, present, anew ? reachesDisk(world, cluster) : undefined);
 };
 
 /** Whether a node can join and bring the name of the application online: from 2012 R2 also without a domain controller. */

@@ -2,7 +2,8 @@
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { ClusterProposal } from '../../domain/clusters/cluster-proposal.ts';
 import type { LunId } from '../../domain/ids.ts';
-import { MODEL_NAMES, suits, totalVotes, votesNeeded } from '../../domain/clusters/quorum.ts';
+import { MODEL_NAMES, suits } from '../../domain/clusters/quorum.ts';
+import { countOfNew } from '../../domain/clusters/votes.ts';
 import type { ClusterPlan, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { can } from '../../domain/versions.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
@@ -42,9 +43,7 @@ export const quorumFor = (
 
 export const quorumText = (model: QuorumModel, nodes: number, os: ClusterOs | undefined): string => {
   const isDynamic = can(os, 'dynamicQuorum');
-  const all = totalVotes(model, nodes);
-  // Dynamic quorum takes a vote away from an even total.
-  const total = isDynamic && all % 2 === 0 ? all - 1 : all;
+  const { total, need } = countOfNew(model, nodes, isDynamic);
   const advice = suits(model, nodes, isDynamic) ? 'Recommended' : 'Not recommended';
-  return `${MODEL_NAMES[model]}: ${votesNeeded(total)} of ${formatQuantity(total, 'vote')} needed. ${advice} for ${formatQuantity(nodes, 'node')}.`;
+  return `${MODEL_NAMES[model]}: ${need} of ${formatQuantity(total, 'vote')} needed. ${advice} for ${formatQuantity(nodes, 'node')}.`;
 };

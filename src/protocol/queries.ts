@@ -96,7 +96,7 @@ export type Departure = {
   to: HostId | null;
   /** The rating of that node once the earlier ones have arrived. */
   stars?: number;
-  /** Why it would stay; null: it would not. */
+  /** Why it would stay or, with `to`, why its migration would fail and end there; null: it would leave as planned. */
   why: string | null;
   /** How long its migration or its save takes; null: it stays. */
   ms: number | null;

@@ -176,7 +176,9 @@ export const departureSchema = z
   .object({
     vm: vmId,
     how: z.enum(['live', 'quick', 'save']),
-    to: hostId.nullable().meta({ description: 'Node that it would be migrated to' }),
+    to: hostId
+      .nullable()
+      .meta({ description: 'Node that it would be migrated to, or that a failed migration would end on' }),
     stars: z
       .number()
       .optional()

@@ -52,7 +52,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
     {
       title: 'What happens',
       cell: ({ how, to, why }) => {
-        if (why !== null) return <StatusBadge status="warning" text={`Stays: ${why}`} />;
+        if (why !== null) return <StatusBadge status="warning" text={`${to ? 'Fails' : 'Stays'}: ${why}`} />;
         if (how === 'save') return 'State is saved';
         const way = how === 'live' ? 'Live migration' : 'Quick migration';
         return to === null ? `${way}, target not chosen yet` : `${way} to ${nameOf(to)}`;

@@ -79,6 +79,8 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
     const { phase, lastHost } = engine.world.vms[vm];
     const last = migrationsOf(engine, vm, known).at(-1);
     const hasArrived = last?.phase.kind === 'completed';
+    if (why !== null && last?.phase.kind === 'failed')
+      return differs(`${what}: its host`, to ?? host, lastHost);
     if (why !== null) return differs(`${what}: its arrival`, false, hasArrived);
     if (to === null) return differs(`${what}: its stop`, true, !isActive(phase) || lastHost !== host);
     return differs(

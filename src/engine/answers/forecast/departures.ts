@@ -56,6 +56,12 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
   const starsAt = starsInTurn(world);
   return machines.map(({ vm, how }, i): Departure => {
     const ends = played.map((one) => leftAfter(one.world, one.started, i, world.now));
+    const moved = migrationsSince(after, started.from).findLast((one) => one.vm === vm);
+    // After a failed migration, the cluster may restore it on another node than the one that was chosen.
+    const hasFailed = moved?.phase.kind === 'failed';
+    const to = hasFailed ? after.vms[vm].lastHost : (moved?.to ?? null);
+    if (hasFailed && (ends[0] === null || to === host))
+      return { ...STAYS, vm, how, to: to === host ? null : to, why: whyNot(after, moved, null) };
     if (ends[0] === null) {
       const why =
         reasons.get(vm) ??
@@ -63,11 +69,6 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
       return { ...STAYS, vm, how, why };
     }
     const { ms: afterMs, leastMs, mostMs } = spanOf(ends.filter((ms) => ms !== null));
-    const moved = migrationsSince(after, started.from).findLast((one) => one.vm === vm);
-    // The cluster may restore it on another node than the one that was chosen, or it goes down on the way.
-    const hasFailed = moved?.phase.kind === 'failed';
-    const to = hasFailed ? after.vms[vm].lastHost : (moved?.to ?? null);
-    if (to === host) return { ...STAYS, vm, how, why: whyNot(after, moved, null) };
     const step = after.jobs[started.job].steps[i];
     return {
       vm,

@@ -136,10 +136,9 @@ const ofQuorum = (told: QuorumOutlook, { action }: PlannedAction, { world, facts
 /** The reasons that a record shows. The others are the diagnosis, which has its own check. */
 const isReason = ({ vm: id, why }: Restart, { vms, hosts, groups, clusters }: World): boolean => {
   const vm = vms[id];
-  if ((why === 'unprotected') !== (vm.group === null && !hasHa(vm, hosts[vm.lastHost]))) return false;
-  return (
-    (why === 'clusterDown') === (vm.group !== null && clusters[groups[vm.group].cluster].component === null)
-  );
+  if (why === 'unprotected') return vm.group === null && !hasHa(vm, hosts[vm.lastHost]);
+  const isClusterDown = vm.group !== null && clusters[groups[vm.group].cluster].component === null;
+  return why === undefined || (why === 'clusterDown') === isClusterDown;
 };
 
 const ofRestart = (told: Restart, { world, courses }: Observed): string[] => {
@@ -183,6 +182,9 @@ const ofPool = (told: PoolOutlook, before: World, engine: Engine): string[] => {
   engine.runUntil(before.now + Math.max(DAY, (told.healthyAfter ?? 0) + 10));
   const { world } = engine;
   const facts = factsSince(world.history, before.nextFact);
+  // The server that a repair waits for may come back by itself, as from a quarantine.
+  const isBack = facts.some(({ kind, at }) => kind === 'poolServerBack' && at > before.now + HORIZON_MS);
+  if (told.outcome === 'waits' && isBack) return [];
   const states = before.arrays[told.array].luns.map((lun) => world.luns[lun].inPool!.state);
   const isStuck = states.some((state) => state === 'degraded' || state === 'detached');
   const healthy = isStuck ? undefined : facts.findLast(({ kind }) => kind === 'poolVolumeHealthy');

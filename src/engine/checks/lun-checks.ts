@@ -207,13 +207,19 @@ export const checkNewLun = (
 /**
  * Completes a new LUN for an owner. Its name is a free one like `like`. Its array is the first that can have it, of those
  * that the owner already uses and then of the others in its site; if none can, the first of them, so that `checkNewLun` says why.
+ * `user`: the host whose site that is.
  */
-export const planLun = (world: ReadWorld, sizeMB: number, to: LunOwner | null, like?: string): NewLun => {
+export const planLun = (
+  world: ReadWorld,
+  sizeMB: number,
+  to: LunOwner | null,
+  like?: string,
+  user = userOf(to),
+): NewLun => {
   const name = freeLunName(world, like);
   const own = to && poolOfOwner(world, to);
   if (own) return { name, sizeMB, array: own.id };
   const used = new Set(to === null ? [] : lunsOfOwner(world, to).map(({ array }) => array));
-  const user = userOf(to);
   const host = user && Object.hasOwn(world.hosts, user) ? world.hosts[user] : { site: null };
   const rankOf = (id: ArrayId) => (isApart(host, world.arrays[id]) ? 2 : Number(!used.has(id)));
   const arrays = arraysByRoom(world).sort((a, b) => rankOf(a) - rankOf(b));

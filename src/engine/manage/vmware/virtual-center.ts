@@ -4,6 +4,7 @@ import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { CauseId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { nameKey } from '../../../domain/names.ts';
+import { isApart } from '../../../domain/sites/reach.ts';
 import type { NewVirtualCenter } from '../../../domain/vmware/actions.ts';
 import { INVENTORY_LIMITS, inventoryOf } from '../../../domain/vmware/inventory.ts';
 import { buildHost } from '../../build/hardware.ts';
@@ -55,12 +56,13 @@ const wiringOf = (world: ReadWorld) => {
 const checkStorage = (world: ReadWorld, lun: NewLun, server: string): Check => {
   const refusal = checkNewLun(world, lun, null);
   if (refusal) return { ...refusal, field: 'vms' };
-  const { fabric, nics } = wiringOf(world);
+  const { fabric, nics, site } = wiringOf(world);
   const linked = nics.map((nic) => ({
     ...nic,
     link: nic.network !== null && world.networks[nic.network].down ? ('down' as const) : ('up' as const),
   }));
-  return pathsOf({ fabric, nics: linked, mpio: 'failOverOnly', pathsLost: 0 }).up > 0
+  const hasPath = pathsOf({ fabric, nics: linked, mpio: 'failOverOnly', pathsLost: 0 }).up > 0;
+  return hasPath && !isApart({ site }, world.arrays[lun.array])
     ? null
     : refuse('array-not-reached', 'name', { host: server, what: world.arrays[lun.array].name });
 };
@@ -124,9 +126,10 @@ export const addVirtualCenter: CommandRule<'addVirtualCenter'> = (ctx, args) => 
     inRange('vms', 'The number of virtual machines', vms, INVENTORY_LIMITS.vms);
   if (outOfRange) return outOfRange;
   const inventory = inventoryOf(args);
-  const lun = planLun(world, Math.max(1, vms) * SPACE_PER_VM_MB, null, inventory.datastore);
   // The new hosts stand beside the first one.
-  const isDark = isSiteDark(world, allOf(world.hosts)[0].site);
+  const [first] = allOf(world.hosts);
+  const lun = planLun(world, Math.max(1, vms) * SPACE_PER_VM_MB, null, inventory.datastore, first.id);
+  const isDark = isSiteDark(world, first.site);
   const dark = { host: name, fault: FAULT_CATALOGUE[isSiteDark(world) ? 'sitePowerLoss' : 'siteLoss'].label };
   const refusal =
     hasNewNames(world, name, inventory) ??

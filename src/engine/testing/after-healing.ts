@@ -3,6 +3,7 @@
  * for everything that is down, so that little is left that may be.
  */
 import type { FaultId } from '../../domain/ids.ts';
+import { displaced } from '../hardware/controllers.ts';
 import { poolsIn } from '../hardware/pools.ts';
 import type { World } from '../kernel/world.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
@@ -32,6 +33,18 @@ const awaitUpdates = (run: Watched): boolean => {
   return true;
 };
 
+/** A volume that lacks too many copies stays detached until they are repaired, which can take hours on hard disks. */
+const awaitRepairs = (run: Watched): boolean => {
+  const { world } = run.engine;
+  const from = world.now;
+  const isAwaited = () =>
+    poolsIn(world)
+      .flatMap(({ pool }) => pool.gaps)
+      .some(({ lun, state }) => state === 'repairing' && world.luns[lun]!.inPool!.state === 'detached');
+  while (isAwaited() && world.now < from + DAY) if (!run.reach(world.now + MINUTE)) return false;
+  return world.now === from || run.reach(world.now + RECOVERY_MS);
+};
+
 /** Longer than a shutdown, a change and a start, or a migration, take. */
 const TIP_MS = 15 * MINUTE;
 
@@ -39,14 +52,15 @@ const TIP_MS = 15 * MINUTE;
  * Checks that all has recovered by then. A cluster that implements tips by itself may begin one in any minute (R-393), so a
  * job that has just begun is played to its end first. One that does not end is still reported.
  */
-const recoversBy = (run: Watched, at: SimMs): boolean => {
+const recoversBy = (run: Watched, due: SimMs): boolean => {
   const { world } = run.engine;
+  if (!run.reach(due) || !awaitRepairs(run)) return false;
+  const at = world.now;
   const hasBegunTip = () =>
     Object.values(world.jobs).some(
       ({ kind, state, startedAt }) =>
         kind === 'implementTip' && state === 'running' && startedAt > at - TIP_MS,
     );
-  if (!run.reach(at)) return false;
   while (hasBegunTip() && world.now < at + TIP_MS) if (!run.reach(world.now + SECOND)) return false;
   return run.note(...notRecovered(run));
 };
@@ -81,6 +95,12 @@ const askFor = (vm: World['vms'][string]): Omit<JournalEntry, 'at'> | null => {
     : { name: 'onlineGroup', args: { group: vm.group } };
 };
 
+/** A controller that is back gets its LUNs only when somebody asks. */
+const rebalanceAll = ({ engine: { world } }: Watched, give: Give): boolean =>
+  Object.values(world.arrays).every(
+    ({ id }) => displaced(world, id).length === 0 || give({ name: 'rebalanceLuns', args: { array: id } }),
+  );
+
 /** Nodes are resumed, volumes come Online before what lies on them, then everything else is asked for. */
 const askForAll = (run: Watched, give: Give): boolean => {
   const { world } = run.engine;
@@ -111,6 +131,6 @@ export const afterHealing = (run: Watched, give: Give): boolean => {
   }
   if (!recoversBy(run, healedAt + RECOVERY_MS)) return false;
   const { orders } = run;
-  if (!askForAll(run, give)) return false;
+  if (!rebalanceAll(run, give) || !askForAll(run, give)) return false;
   return run.orders === orders || recoversBy(run, world.now + RECOVERY_MS);
 };

@@ -33,6 +33,9 @@ const ENDS: ReadonlySet<FactName> = new Set<FactName>([
   'diskAvailable',
   // Whoever starts a group asks for those that it needs, too (R-1389).
   'vmStartedForSet',
+  // A job that was ordered long before ends with the start of a machine in the group.
+  'vmMadeHighlyAvailable',
+  'backupRestored',
   'ordered',
 ]);
 

@@ -1,5 +1,6 @@
 /** What people asked for, machine by machine: from the orders that were accepted, not from what the engine made of them. */
 import type { Fact } from '../../domain/facts.ts';
+import type { ResourceId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -28,16 +29,16 @@ export const watchIntents = (world: World): Intents => {
     return one === undefined ? membersOf(group) : [one];
   };
   const clusterOf = ({ group }: Pick<Vm, 'group'>) => (group === null ? null : world.groups[group]!.cluster);
-  /** It never stopped, and the cluster that forms leaves it where it is (R-1354). */
-  const isKept = ({ phase, group }: World['vms'][string]): boolean => {
-    const { owner } = world.groups[group!]!;
-    const isSteady = phase.kind === 'running' || phase.kind === 'paused';
-    return isSteady && owner !== null && world.nodes[owner]!.host === phase.on;
-  };
-  const clusterForms = (cluster: unknown) => {
+  /** A site failover takes a resource Offline only to start it again, which changes nobody's wish (R-1145). */
+  const isWanted = (resource: ResourceId): boolean =>
+    world.resources[resource]!.wanted ||
+    Object.values(world.sites).some(({ failover }) => failover?.held.includes(resource));
+  /** A group that never stopped comes Online in the same instant (R-1354); any other is taken over first. */
+  const clusterForms = (cluster: unknown, facts: readonly Fact[]) => {
+    const kept = new Set(facts.flatMap(({ kind, ids }) => (kind === 'groupGoingOnline' ? ids.group! : [])));
     for (const vm of Object.values(world.vms))
       if (clusterOf(vm) === cluster && !world.groups[vm.group!]!.persistent)
-        waiting[isKept(vm) ? 'delete' : 'add'](vm.id);
+        waiting[kept.has(vm.group!) ? 'delete' : 'add'](vm.id);
   };
   const starts = (vm: string | undefined, fact: number): string[] => {
     const { id, name, group } = world.vms[vm!]!;
@@ -50,18 +51,18 @@ export const watchIntents = (world: World): Intents => {
     stopped,
     waiting,
     ordered: (name, args) => {
-      // Only the actions that create a virtual machine have this field.
-      if (args.start === false) stopped.add(`vm:${world.nextId.vm}`);
+      // The actions that create a virtual machine have this field. A conversion keeps the one that it has.
+      if (args.start === false && name !== 'convertVm') stopped.add(`vm:${world.nextId.vm}`);
       // It takes the groups on the volume Offline, as far as they were not.
       if (name === 'startVolumeMaintenance')
         for (const vm of world.luns[String(args.lun)]!.vms)
           for (const { id, resource } of membersOf(world.vms[vm]!.group))
-            if (resource && !world.resources[resource]!.wanted) stopped.add(id);
+            if (resource && !isWanted(resource)) stopped.add(id);
       const group = args.group === undefined ? [] : [args.group as string];
       const ids = [...concerned(args).map(({ id }) => String(id)), ...group];
       // One that runs is turned off for it; what has failed is tried again all the same.
       const resource = world.vms[String(args.vm)]?.resource;
-      const turnedOff = name === 'restoreCheckpoint' && !(resource && world.resources[resource]!.wanted);
+      const turnedOff = name === 'restoreCheckpoint' && !(resource && isWanted(resource));
       if (STOPS.has(name) || turnedOff) for (const id of ids) stopped.add(id);
       if (!STARTS.has(name)) return;
       for (const id of ids) {
@@ -75,13 +76,13 @@ export const watchIntents = (world: World): Intents => {
         if (kind === 'changesLost')
           for (const vm of Object.values(world.vms))
             if (vm.resource !== null && clusterOf(vm) === ids.cluster)
-              stopped[world.resources[vm.resource]!.wanted ? 'delete' : 'add'](vm.id);
+              stopped[isWanted(vm.resource) ? 'delete' : 'add'](vm.id);
         if (kind === 'vmSavedForMaintenance' || kind === 'newVmLeftOff' || kind === 'vmStaysShutDown')
           stopped.add(ids.vm!);
         // A tip that is overtaken, or cannot start what it has shut down, leaves that to an administrator (R-391).
         if (kind === 'tipNotImplemented') {
           const vm = world.vms[world.jobs[ids.job!]!.tipWork!.finding.remedy!.vm];
-          if (vm?.resource && !world.resources[vm.resource]!.wanted) stopped.add(vm.id);
+          if (vm?.resource && !isWanted(vm.resource)) stopped.add(vm.id);
         }
         // It joins its cluster Offline, unless the same job starts it.
         if (kind === 'vmMadeHighlyAvailable') {
@@ -96,7 +97,7 @@ export const watchIntents = (world: World): Intents => {
         // Beside a membership that has quorum a forced one starts nothing.
         if (kind === 'clusterFormed' || (kind === 'clusterForced' && down.has(ids.cluster))) {
           down.delete(ids.cluster);
-          clusterForms(ids.cluster);
+          clusterForms(ids.cluster, facts);
         }
         return kind === 'vmStarting' || kind === 'vmRestoring' ? starts(ids.vm, id) : [];
       }),

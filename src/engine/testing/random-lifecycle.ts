@@ -63,6 +63,12 @@ const anyWith = ({ world }: Engine, dice: Dice, fits: (vm: Vm) => boolean) => {
   return dice.pick(all.some(fits) ? all.filter(fits) : all).id;
 };
 
+/** Whether another virtual machine stays for the other actions to choose. One that is being stored or created may go. */
+export const leavesOne = ({ vms }: Engine['world'], gone: Vm['id']): boolean =>
+  Object.values(vms).some(
+    ({ id, fileWork }) => id !== gone && !['store', 'deploy', 'setup'].includes(fileWork?.kind ?? ''),
+  );
+
 export const LIFECYCLE_ORDERS: Record<LifecycleJob, Order> = {
   configureVm: (engine, dice) => {
     const vm = dice.roll() < 0.5 ? anyStopped(engine, dice) : dice.pick(Object.values(engine.world.vms));
@@ -84,9 +90,9 @@ export const LIFECYCLE_ORDERS: Record<LifecycleJob, Order> = {
     name: 'removeHighAvailability',
     args: { vm: anyStopped(engine, dice, ({ group }) => group !== null).id },
   }),
-  // The other actions need a virtual machine to choose.
-  deleteVm: (engine, dice) =>
-    Object.keys(engine.world.vms).length < 2
-      ? null
-      : { name: 'deleteVm', args: { vm: anyStopped(engine, dice).id, keepLuns: dice.roll() < 0.3 } },
+  deleteVm: (engine, dice) => {
+    if (Object.keys(engine.world.vms).length < 2) return null;
+    const args = { vm: anyStopped(engine, dice).id, keepLuns: dice.roll() < 0.3 };
+    return leavesOne(engine.world, args.vm) ? { name: 'deleteVm', args } : null;
+  },
 };

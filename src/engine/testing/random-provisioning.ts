@@ -6,6 +6,7 @@ import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
+import { leavesOne } from './random-lifecycle.ts';
 import { anyPath } from './random-storage.ts';
 
 type Order = (engine: Engine, dice: Dice) => Omit<JournalEntry, 'at'> | null;
@@ -69,7 +70,7 @@ export const PROVISIONING_ORDERS: Record<ProvisioningJob, Order> = {
   // The other actions need a virtual machine to choose, so the first one stays.
   storeVm: ({ world }, dice) => {
     const vm = mostlyStopped(world, dice);
-    return vm === idsOf(world.vms)[0] ? null : { name: 'storeVm', args: { vm } };
+    return vm === idsOf(world.vms)[0] || !leavesOne(world, vm) ? null : { name: 'storeVm', args: { vm } };
   },
   createTemplate: ({ world }, dice) => ({
     name: 'createTemplate',

@@ -17,8 +17,8 @@ export type Golden = {
   kept: string | null;
   /** What the file expects and did not get, rules that were broken, a trace without end, or what is wrong with the file. */
   wrong: string[];
-  /** The scenario and the hash of its last state; null if the file is refused. */
-  played: { scenario: Scenario; hash: string } | null;
+  /** The scenario, the hash of its last state and the kinds of its events; null if the file is refused. */
+  played: { scenario: Scenario; hash: string; told: unknown[] } | null;
 };
 
 export const caseNames = (): string[] =>
@@ -44,7 +44,7 @@ export const runGolden = (name: string): Golden => {
       `its trace has ${lines.length} lines, and ${MOST_LINES} can be read: tell less, or make two of it`,
     );
   const trace = lines.map(({ text }) => `${text}\n`).join('');
-  return { name, trace, kept, wrong, played: { scenario, hash } };
+  return { name, trace, kept, wrong, played: { scenario, hash, told: lines.map(({ data }) => data.kind) } };
 };
 
 export const keep = ({ name, trace }: Golden): void => writeFileSync(traceFile(name), trace);

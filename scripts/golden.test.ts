@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../src/domain/scenario.ts';
 import { stateHash } from '../src/engine/kernel/hash.ts';
@@ -5,8 +6,11 @@ import { plansOf } from '../src/runs/what-if/history.ts';
 import { Replay } from '../src/runs/what-if/replay.ts';
 import { finished } from '../src/runs/what-if/testing/histories.ts';
 import { createLab } from '../src/worker/testing/lab.ts';
+import type { CaseFile } from '../src/testing/case-file.ts';
+import { EXEMPT } from '../src/testing/must-reach.ts';
+import { playCase } from '../src/testing/play-case.ts';
 import { eachNth } from '../src/testing/sample-size.ts';
-import { caseNames, runGolden, type Golden } from './golden-cases.ts';
+import { caseNames, CASES, runGolden, type Golden } from './golden-cases.ts';
 
 const hashInWorker = async (scenario: Scenario): Promise<string> => {
   const console = (await createLab()).window();
@@ -35,6 +39,28 @@ describe('the cases under scenarios/', () => {
     expect(await hashInWorker(scenario), 'the last state in the worker').toBe(hash);
     expect(hashInCompare(scenario), 'the last state in Compare').toBe(hash);
   });
+
+  it('given what a swarm need not reach, then a scenario has it', () => {
+    const played = caseNames().map((name) => ends.get(name) ?? runGolden(name).played!);
+    const shown = new Set<unknown>([
+      ...played.flatMap(({ told }) => told),
+      ...played.flatMap(({ scenario }) => scenario.orders.flatMap((order) => Object.values(order))),
+      // `src/engine/checkpoints.test.ts` and `src/engine/manage/pro/pro.test.ts` expect these.
+      'checkpointFailed',
+      'tipNotImplemented',
+      // Only stored histories have it.
+      'groupStaysOnline',
+    ]);
+    expect([...EXEMPT.facts, ...EXEMPT.orders, ...EXEMPT.faults].filter((it) => !shown.has(it))).toEqual([]);
+  });
+
+  it.each(Object.entries(EXEMPT.sometimes))(
+    'given that %s too seldom in a swarm, then %s meets it',
+    (met, name) => {
+      const file = JSON.parse(readFileSync(`${CASES}/${name}/case.json`, 'utf8')) as CaseFile;
+      expect([...playCase(file, { heal: false }).tally.sometimes.keys()]).toContain(met);
+    },
+  );
 
   it('there are at least twenty-five of them', () => {
     expect(caseNames().length).toBeGreaterThanOrEqual(25);

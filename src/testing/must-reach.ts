@@ -1,15 +1,20 @@
-/** What a large swarm has to reach at least once; what is told here and not reached is something that nobody tests. */
+/**
+ * What a large swarm has to reach at least once, and what it need not. *Seldom* is what fewer than 14 of 10,000 runs meet on
+ * average: demanding that would fail a new seed by chance. `scripts/golden.test.ts` and `scripts/refusals.test.ts` check
+ * that a scenario or a test shows all that is exempt.
+ */
 import { FACTS, type FactName } from '../domain/facts.ts';
 import { FAULT_KINDS } from '../domain/faults.ts';
 import { REFUSALS, type RefusalCode } from '../domain/refusals.ts';
+import type { CommandName } from '../protocol/commands.ts';
 import { commandRules } from '../engine/wiring/commands.ts';
 import { REDESIGNS } from '../engine/testing/random-orders.ts';
 import { SOMETIMES_NAMES } from '../engine/testing/sometimes.ts';
 import type { Tally } from '../engine/testing/tally.ts';
 
-/** Refusals that random orders cannot meet; tables of bad orders do (`scripts/refusals.test.ts`). */
-const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
-  // They name only what is there, in amounts and with letters that the catalogue allows, and each node once.
+/** Refusals that random orders cannot meet. */
+const NEVER_REFUSED: readonly RefusalCode[] = [
+  // They name only what is there, with letters that the catalogue allows, and each node once.
   'unknown-vm',
   'unknown-host',
   'unknown-group',
@@ -21,10 +26,8 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'unknown-server',
   'unknown-site',
   'unknown-site-link',
-  'unknown-fault',
   'unknown-job',
   'unknown-guest-cluster',
-  'amount-out-of-range',
   'letter-reserved',
   'no-such-place',
   'no-such-iso',
@@ -32,15 +35,12 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'owner-twice',
   // No random run clears an evicted host.
   'node-not-evicted',
-  // Every host is plugged into both networks, LUNs have much space, and a cluster has few of them with letters.
-  'no-such-adapter',
-  'lun-has-less-free',
+  // A cluster has few LUNs with letters.
   'no-letter-left',
   'letters-used-up',
   // A new LUN is given one path at most.
   'two-paths',
-  // There is one array with few LUNs, and no host is connected over SAS.
-  'no-array',
+  // An array has few LUNs, and no host is connected over SAS.
   'too-many-luns',
   'no-sas-port',
   // All guests of a random datacenter that are clustered are nodes of the one guest cluster.
@@ -56,27 +56,58 @@ const NEVER_REFUSED: ReadonlySet<RefusalCode> = new Set<RefusalCode>([
   'vm-is-last-server',
   // An update takes longer than actions are given.
   'no-updates',
-  // So seldom that ten thousand runs may miss them.
-  'hardware-has-checkpoints',
-  'mac-taken',
-  'guest-disk-lost',
-  'tip-in-progress',
-  'no-cluster-network',
-  'no-common-subnet',
-  'node-not-reached',
-  'other-os',
-  'files-busy',
-  'network-not-there',
-  'move-lacks-memory',
-  'move-needs-network',
-  'move-pass-through',
-]);
+  // Only a new guest cluster, adapter or site meets them, which have random runs of their own (`REDESIGNS`).
+  'guest-nodes-miscounted',
+  'already-a-guest-node',
+  'guest-cannot-cluster',
+  'guests-differ',
+  'guest-has-other-task',
+  'guest-not-available',
+  'guest-host-edition',
+  'guest-needs-iscsi',
+  'guest-disk-in-use',
+  'guest-disk-not-served',
+  'guest-disk-elsewhere',
+  'guest-disk-not-needed',
+  'guest-cluster-unnamed',
+  'no-network-for-guests',
+  'adapters-not-listed',
+  'too-many-adapters',
+  'adapter-without-iscsi',
+  'adapter-without-link',
+  'has-sites',
+  'site-name-taken',
+  'site-with-shared-volume',
+  'site-with-sas',
+  'site-without-luns',
+  'site-needs-two-nodes',
+  'site-needs-all-nodes',
+  // They name host groups and library items that exist, and the hosts of a new cluster once each.
+  'unknown-host-group',
+  'unknown-library-item',
+  'nodes-miscounted',
+  // They give valid figures, change two of the placement weights, and give a service one machine and one dependency.
+  'bad-figure',
+  'no-placement-weight',
+  'service-without-machines',
+  'dependency-twice',
+  // A new virtual machine is given no guest or generation, and a size only for a blank disk.
+  'guest-needs-generation-1',
+  'guest-too-new',
+  'only-for-blank-disk',
+  // A datacenter has a pool or arrays, never both, and a new volume is given no resiliency.
+  'array-is-no-pool',
+  'cluster-has-pool',
+  'resiliency-not-offered',
+  // Half an hour of orders fills no datacenter, server or list of services, and a cluster keeps its last node.
+  'datacenter-full',
+  'no-drive-bay',
+  'too-many-services',
+  'only-host',
+];
 
-/** Facts that no random run can meet; each is in the trace of a scenario, or in a test. */
-const NEVER_TOLD: ReadonlySet<FactName> = new Set<FactName>([
-  // Every host is plugged into both networks, and the cluster uses both.
-  'addressWithoutAdapter',
-  'onlyDisabledLeft',
+/** Facts that no random run can meet. */
+const NEVER_TOLD: readonly FactName[] = [
   // A day has to pass.
   'nameNotRefreshed',
   // More machines on one host than a small datacenter has.
@@ -87,51 +118,151 @@ const NEVER_TOLD: ReadonlySet<FactName> = new Set<FactName>([
   'domainClockBehind',
   // Of earlier versions.
   'groupStaysOnline',
-  // So seldom that ten thousand runs may miss them.
-  'arrayDataLost',
-  'hostForcedOff',
-  'liveMigrationNotStarted',
-  'liveNetworkMissing',
-  'liveRestored',
-  'liveRestoreFailed',
-  'mergeNeedsRoom',
-  'nodeNotUpdated',
-  'protectedNetworkLost',
-  'storageMigrationQueued',
-  'updateRetried',
-  'vmFollowsPartner',
-  'serviceDisowned',
+  // Of actions that are not in the mix.
+  'adapterAdded',
+  'siteAdded',
+  'guestClusterCreated',
   'nodeCleared',
+];
+
+const NEVER_GIVEN: readonly CommandName[] = [...REDESIGNS, 'clearNode'];
+
+const SELDOM_REFUSED: readonly RefusalCode[] = [
+  'adapters-need-generation-2',
+  'convert-has-checkpoints',
+  'convert-needs-off',
+  'disk-name-taken',
+  'drained-with-storage',
+  'drives-in-pool',
+  'fault-in-the-way',
+  'files-busy',
+  'guest-disk-lost',
+  'guest-hangs',
+  'hardware-has-checkpoints',
+  'has-credentials',
+  'host-is-busy',
+  'in-storage-maintenance',
+  'library-item-in-use',
+  'lun-has-fault',
+  'lun-has-less-free',
+  'lun-not-reached',
+  'mac-taken',
+  'memory-does-not-fit',
+  'memory-has-checkpoints',
+  'move-needs-network',
+  'network-not-there',
+  'no-cluster-network',
+  'no-common-subnet',
+  'no-hyper-v-target',
+  'no-such-adapter',
+  'nobody-left',
+  'node-joining',
+  'node-leaving',
+  'node-not-cleared',
+  'node-not-reached',
+  'nodes-differ',
+  'not-a-shared-volume',
+  'one-controller',
+  'pool-is-full',
+  'quorum-forced',
+  'restore-while-running',
+  'service-stopping',
+  'several-in-group',
+  'shared-iso',
+  'tip-in-progress',
+  'unknown-fault',
+  'volume-is-backed-up',
+  'witness-is-defended',
+];
+
+const SELDOM_TOLD: readonly FactName[] = [
+  'addressWithoutAdapter',
+  'applicationFailed',
+  'arrayBears',
+  'arrayDataLost',
+  'checkpointFailed',
+  'clusterNotCreated',
+  'clusteredApplicationCrashed',
+  'configurationForcedOff',
+  'connectivityLost',
+  'controllerCatchesUp',
+  'controllerWentBack',
+  'conversionCanceled',
+  'conversionFailed',
+  'coordinatorLostPaths',
+  'databaseRead',
+  'databaseStale',
+  'disksUnseen',
+  'formUnfit',
+  'groupPreempted',
+  'groupStaysOffline',
+  'hostForcedOff',
+  'joinBroken',
+  'joinUnfit',
+  'joinWithoutDisk',
+  'liveMigrationWaits',
+  'liveNetworkMissing',
+  'liveRestoreFailed',
+  'liveRestored',
+  'memoryFileExtended',
+  'mergeInterrupted',
+  'mergeNeedsRoom',
+  'moveCopyingLive',
+  'moveNotRestored',
+  'noConnectivity',
+  'nodeNotAdded',
+  'nodeNotEvicted',
+  'nodeNotUpdated',
+  'onlyDisabledLeft',
+  'replicationResynchronized',
+  'replicationReversed',
+  'serviceDisowned',
+  'siteCopyStale',
+  'siteTakesOver',
+  'storageMigrationQueued',
   'tipNotImplemented',
   'updateFinishesRestart',
-  'volumeMaintenanceFailed',
-]);
+  'updateRetried',
+  'vmNotShutDown',
+  'vmStartNotInitiated',
+  'vmStateUnreadable',
+  'vmTransferStalled',
+  'vmotionFailed',
+  'volumeRedirected',
+];
 
-const NEVER_GIVEN: ReadonlySet<string> = new Set([...REDESIGNS, 'clearNode']);
+/** They take a site failover that has ended. */
+const SELDOM_ACCEPTED: readonly CommandName[] = ['resyncReplication', 'updateSiteAddresses'];
+
+/** What a swarm need not reach, and what a scenario or a test has to show instead. */
+export const EXEMPT = {
+  orders: [...NEVER_GIVEN, ...SELDOM_ACCEPTED],
+  faults: ['secondDiskFailure'] satisfies typeof FAULT_KINDS,
+  refusals: [...NEVER_REFUSED, ...SELDOM_REFUSED],
+  facts: [...NEVER_TOLD, ...SELDOM_TOLD],
+  /** Each with a scenario that meets it. */
+  sometimes: {
+    'an arbitration is dropped by a new regroup': 'challenge-dropped',
+    'a saved state is restored after its target died': 'target-dies-while-restoring',
+    'a fault is healed before anybody has missed anything': 'heartbeats-lost-now-and-then',
+  },
+};
 
 /** Names of what was not reached. */
 export const notReached = ({ accepted, refused, facts, faults, sometimes }: Tally): string[] => {
   const kinds = new Set([...faults.keys()].map((key) => key.split(' | ')[0]));
   const codes = new Set([...refused.keys()].map((key) => key.split(': ')[1]));
-  const missing = (what: string, all: readonly string[], reached: { has(name: string): boolean }) =>
-    all.filter((name) => !reached.has(name)).map((name) => `${what} ${name}`);
+  const missing = (
+    what: string,
+    all: readonly string[],
+    exempt: readonly string[],
+    reached: { has(name: string): boolean },
+  ) => all.filter((name) => !exempt.includes(name) && !reached.has(name)).map((name) => `${what} ${name}`);
   return [
-    ...missing(
-      'order',
-      Object.keys(commandRules).filter((name) => !NEVER_GIVEN.has(name)),
-      accepted,
-    ),
-    ...missing('fault', FAULT_KINDS, kinds),
-    ...missing(
-      'refusal',
-      (Object.keys(REFUSALS) as RefusalCode[]).filter((code) => !NEVER_REFUSED.has(code)),
-      codes,
-    ),
-    ...missing(
-      'fact',
-      (Object.keys(FACTS) as FactName[]).filter((name) => !NEVER_TOLD.has(name)),
-      facts,
-    ),
-    ...missing('sometimes', SOMETIMES_NAMES, sometimes),
+    ...missing('order', Object.keys(commandRules), EXEMPT.orders, accepted),
+    ...missing('fault', FAULT_KINDS, EXEMPT.faults, kinds),
+    ...missing('refusal', Object.keys(REFUSALS), EXEMPT.refusals, codes),
+    ...missing('fact', Object.keys(FACTS), EXEMPT.facts, facts),
+    ...missing('sometimes', SOMETIMES_NAMES, Object.keys(EXEMPT.sometimes), sometimes),
   ];
 };

@@ -3,6 +3,7 @@ import type { ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Wiring } from '../engine/kernel/kernel.ts';
 import { afterHealing } from '../engine/testing/after-healing.ts';
+import { newTally, type Tally } from '../engine/testing/tally.ts';
 import { watched } from '../engine/testing/watched.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import { parseScenario } from '../scenario/parse.ts';
@@ -17,9 +18,12 @@ export type Play = {
   healing: ScenarioOrder[];
 };
 
-export const playCase = (file: CaseFile, options: { heal: boolean; wires?: Wiring }): Play => {
+export const playCase = (
+  file: CaseFile,
+  options: { heal: boolean; wires?: Wiring },
+): Play & { tally: Tally } => {
   const read = parseScenario(file);
-  if (!read.ok) return { wrong: null, now: 0, healing: [] };
+  if (!read.ok) return { wrong: null, now: 0, healing: [], tally: newTally() };
   const { orders, untilMs } = read.scenario;
   const run = watched(read.scenario, { wires: options.wires, hashed: 1 });
   const { engine } = run;
@@ -36,5 +40,5 @@ export const playCase = (file: CaseFile, options: { heal: boolean; wires?: Wirin
       .every((order) => run.reach(order.at) && run.order(order.do, () => giveOrder(engine, order))) &&
     run.reach(untilMs);
   if (play() && options.heal) afterHealing(run, heal);
-  return { wrong: run.wrong, now: engine.world.now, healing };
+  return { wrong: run.wrong, now: engine.world.now, healing, tally: run.tally };
 };

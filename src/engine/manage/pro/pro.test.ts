@@ -146,6 +146,7 @@ describe('what becomes of a tip', () => {
     kill(engine, 'NODE2');
     after(engine, 6 * MINUTE);
     expect(tips(engine)[0]).toMatchObject({ state: 'Failed', error: 'the step "Quick migrate" failed' });
+    expect(factsOf(engine, 'tipNotImplemented')).toHaveLength(1);
   });
 
   it('given a move that is refused after the shutdown, then the virtual machine is started again', () => {

@@ -3,6 +3,7 @@ import type { CauseId, ClusterId, HostId, JobId, VmId } from '../../../domain/id
 import type { QueuedMove } from '../../../domain/roles/records.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
+import { awaitWindow } from '../../cluster/failback-window.ts';
 import { noteLeaving } from '../../cluster/group.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
@@ -48,6 +49,13 @@ const dequeue = (ctx: Ctx, vm: VmId): void => {
   if (group !== null) noteLeaving(ctx, ctx.world.hosts[queued!.from]?.node ?? null);
 };
 
+/** It stays where it is. If it was to fail back, it waits for the next opening of its window (R-414). */
+const drop = (ctx: Ctx, vm: VmId): void => {
+  dequeue(ctx, vm);
+  const { group } = ctx.world.vms[vm];
+  if (group !== null) awaitWindow(ctx, ctx.world.groups[group], ctx.cause);
+};
+
 /** The step of a virtual machine in the job that drains its node, if it is that job's request. */
 const stepOf = (ctx: Ctx, vm: VmId, { from, job }: QueuedMove) => {
   const evacuation = ctx.world.hosts[from]?.evacuation;
@@ -60,7 +68,7 @@ const isOrdered = (world: ReadWorld, job: JobId | null): job is JobId =>
 
 const giveUp = (ctx: Ctx, vm: VmId, move: QueuedMove, reason: string): void => {
   const { from, to, job, because: cause } = move;
-  dequeue(ctx, vm);
+  drop(ctx, vm);
   const told =
     to === null
       ? ctx.tell('vmStaysOnHost', { vm, host: from }, { data: { reason }, cause })
@@ -119,11 +127,11 @@ const tryOne = (ctx: Ctx, vm: VmId, full: Set<HostId>): void => {
   const move = queued!;
   const { from, to, job } = move;
   const isGone = to !== null && !Object.hasOwn(world.hosts, to);
-  if (job !== null && world.jobs[job]?.state !== 'running') return dequeue(ctx, vm);
+  if (job !== null && world.jobs[job]?.state !== 'running') return drop(ctx, vm);
   if (group === null || vmHost(phase) !== from || isGone)
     return isOrdered(world, job)
       ? giveUp(ctx, vm, isGone ? { ...move, to: null } : move, 'it stopped, or its node or target is gone')
-      : dequeue(ctx, vm);
+      : drop(ctx, vm);
   if (full.has(from) || isAtLimit(world, from)) {
     full.add(from);
     return waitForTurn(ctx, vm, move, from);

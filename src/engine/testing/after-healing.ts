@@ -58,8 +58,7 @@ const recoversBy = (run: Watched, due: SimMs): boolean => {
   const at = world.now;
   const hasBegunTip = () =>
     Object.values(world.jobs).some(
-      ({ kind, state, startedAt }) =>
-        kind === 'implementTip' && state === 'running' && startedAt > at - TIP_MS,
+      ({ proTipId, state, startedAt }) => proTipId !== null && state === 'running' && startedAt > at - TIP_MS,
     );
   while (hasBegunTip() && world.now < at + TIP_MS) if (!run.reach(world.now + SECOND)) return false;
   return run.note(...notRecovered(run));

@@ -79,12 +79,14 @@ export const isOff = (world: ReadWorld, { id, name, phase }: Machine, field: str
     ? isNoticed(world, id)
     : refuse('hardware-in-use', field, { vm: name, state: vmStatus(phase), what });
 
+/** Whether a checkpoint has memory that only the present processors can restore. */
+export const checkpointNeedsProcessors = (world: ReadWorld, vm: Machine): boolean =>
+  vm.checkpoints.some(({ memory }) => memory !== null) &&
+  !can(versionOf(world, vm.id), 'checkpointsKeepHardware');
+
 export const processorsCanChange = (world: ReadWorld, vm: Machine, field: string): Check =>
   isOff(world, vm, field, 'processors') ??
-  (vm.checkpoints.some(({ memory }) => memory !== null) &&
-  !can(versionOf(world, vm.id), 'checkpointsKeepHardware')
-    ? refuse('hardware-has-checkpoints', field, { vm: vm.name })
-    : null);
+  (checkpointNeedsProcessors(world, vm) ? refuse('hardware-has-checkpoints', field, { vm: vm.name }) : null);
 
 export const mostVcpus = (world: ReadWorld, vm: Machine): number =>
   Math.min(

@@ -69,6 +69,17 @@ describe('the reference datacenter', () => {
     accepted(engine, 'implementTip', ANY);
   });
 
+  it('given a checkpoint with memory, then the tip asks to remove it instead of shutting down in vain', () => {
+    const engine = referenceAt();
+    const vm = vmNamed(engine, 'VM-WEB01');
+    accepted(engine, 'createCheckpoint', { vm, checkpoint: 'Tested', description: '' });
+    inject(engine, { kind: 'cpuSurge', vm });
+    after(engine, 20 * MINUTE);
+    expect(tips(engine)).toMatchObject([
+      { remedy: null, advice: 'Remove the checkpoints of VM-WEB01, then give it more processors.' },
+    ]);
+  });
+
   it('given both domain controllers on one node, when the tip is implemented, then one moves without being saved', () => {
     const engine = referenceAt();
     const vm = vmNamed(engine, 'VM-DC02');

@@ -8,6 +8,7 @@ import { versionOn } from '../../hardware/version.ts';
 import { assignedMB, freeMemoryMB } from '../../hyperv/memory.ts';
 import { predictMigrations, travellers } from '../../hyperv/migration-forecast.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { checkpointNeedsProcessors } from '../machines/vm-properties.ts';
 import { placeVm } from '../placement/targets.ts';
 import { canShutDown, ownerCanStart } from '../../checks/vm-checks.ts';
 import { controllerHindrance, isController, meetsRival, movesLive } from '../updates/moves.ts';
@@ -91,11 +92,13 @@ const whileOff = (world: ReadWorld, change: string, remedy: NonNullable<Advice['
 
 export const addProcessor = (world: ReadWorld, vm: VmId): Advice => {
   const { name, vcpus, guest, lastHost } = world.vms[vm];
-  return vcpus < Math.min(mostVmCpus(guest, versionOn(world, lastHost)), world.hosts[lastHost].logicalCpus)
-    ? whileOff(world, `${vcpus + 1} processors`, { kind: 'processors', vm, amount: vcpus + 1 })
-    : only(
-        `${name} cannot have more processors. Reduce its load, or divide it among several virtual machines.`,
-      );
+  if (vcpus >= Math.min(mostVmCpus(guest, versionOn(world, lastHost)), world.hosts[lastHost].logicalCpus))
+    return only(
+      `${name} cannot have more processors. Reduce its load, or divide it among several virtual machines.`,
+    );
+  if (checkpointNeedsProcessors(world, world.vms[vm]))
+    return only(`Remove the checkpoints of ${name}, then give it more processors.`);
+  return whileOff(world, `${vcpus + 1} processors`, { kind: 'processors', vm, amount: vcpus + 1 });
 };
 
 const MORE_MEMORY = 1.25;

@@ -4,7 +4,7 @@ import { useOrder } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
-import { useHostRows } from '../../store/rows.ts';
+import { useHostRows, useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ActiveFaults } from './active-faults.tsx';
@@ -25,7 +25,7 @@ export function FaultDialog({ host, open, onClose }: FaultDialogProps) {
 function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
   const hosts = useHostRows();
   const paused = useDatacenter((state) => state.transport.mode === 'paused');
-  const readOnly = useDatacenter((state) => (state.status.kind === 'read-only' ? state.status.reason : null));
+  const readOnly = useReadOnly();
   const order = useOrder();
   const [sending, setSending] = useState(false);
   const kill = async (target: HostId) => {
@@ -37,7 +37,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
     if (accepted) onClose();
   };
   const only = hosts.find(({ id }) => id === host);
-  const isBlocked = readOnly !== null;
+  const isBlocked = readOnly !== undefined;
   const { inject, summary } = FAULT_CATALOGUE.nodePowerLoss;
   return (
     <Dialog
@@ -63,7 +63,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
         </>
       }
     >
-      {readOnly !== null && <p role="status">This window is read-only: {readOnly}</p>}
+      {readOnly !== undefined && <p role="status">This window is read-only: {readOnly}</p>}
       {paused && (
         <p className="ui-muted">The simulation is paused. Resume it (Ctrl+Space) to see what happens.</p>
       )}
@@ -76,7 +76,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
           ))}
         </ul>
       )}
-      <ActiveFaults disabled={readOnly !== null} />
+      <ActiveFaults disabled={readOnly !== undefined} />
     </Dialog>
   );
 }

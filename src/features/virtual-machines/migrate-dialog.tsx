@@ -7,6 +7,7 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import { useRatedOrder } from '../../explain/placement/host-chooser.tsx';
 import { GoalChoice, RatingExplanation } from '../../explain/placement/rating-explanation.tsx';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -63,7 +64,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
   const [sending, setSending] = useState(false);
   const nameOf = useNameOf();
   const order = useOrder();
-  const readOnly = useDatacenter((state) => (state.status.kind === 'read-only' ? state.status.reason : null));
+  const readOnly = useReadOnly();
   const several = vms.length > 1;
   const parts = plans?.partsOf(chosen) ?? [];
   const obstacle = plans ? obstacleOf(plans, chosen, parts, nameOf) : 'Waiting for the list of nodes.';
@@ -77,7 +78,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
   );
   const forecast = forecastOf(planBy(kind));
   const disabled =
-    readOnly === null ? (obstacle ?? (sending ? 'Starting…' : undefined)) : 'This window is read-only.';
+    readOnly === undefined ? (obstacle ?? (sending ? 'Starting…' : undefined)) : 'This window is read-only.';
 
   const name = `${kind}Migrate` as const;
   const migrate = async () => {
@@ -108,7 +109,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
         </>
       }
     >
-      {readOnly !== null && <p role="status">This window is read-only: {readOnly}</p>}
+      {readOnly !== undefined && <p role="status">This window is read-only: {readOnly}</p>}
       {scopes}
       <Body
         plans={plans}

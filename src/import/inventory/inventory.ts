@@ -158,6 +158,8 @@ export type InventoryFinding = {
   /** How many things it concerns, and a line for each of the first 100. */
   count: number;
   details: string[];
+  /** One of these things is the health of a node, host, path or resource. */
+  isOfHealth?: true;
 };
 
 export type Inventory = {

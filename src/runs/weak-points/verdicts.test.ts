@@ -52,6 +52,22 @@ const answered = (
 };
 
 describe('no assurance against the evidence', () => {
+  it('given an unknown state of a node behind more unreadable cells than are listed, then the files count as incomplete', async () => {
+    const machines = Array.from({ length: 101 }, (_, i) => [`vm${i}`, 'Dozing', 'oak', true, 2 ** 28]);
+    const withNode = async (state: string) => {
+      const { analysis } = await importOf([
+        csv(
+          ['Name', 'State', 'ComputerName', 'IsClustered', 'MemoryAssigned'],
+          ['mail', 'Running', 'elm', true, 2 ** 33],
+          ...machines,
+        ),
+        csv(['Name', 'State', 'NodeWeight'], ['oak', 'Up', 1], ['elm', state, 1]),
+      ]);
+      return analysis.imported!.evidence.some(({ topic }) => topic === 'incomplete');
+    };
+    expect([await withNode('Up'), await withNode('Dozing')]).toEqual([false, true]);
+  });
+
   it('given a pasted list with a failed witness and two nodes, then losing the node with the vote stops the cluster', async () => {
     const { analysis } = await importOf([
       'PS> Get-ClusterNode\n\nName State\n---- -----\noak  Up\nelm  Up\n',

@@ -61,14 +61,11 @@ const BEARING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'> = {
   'nearest-version': 'harmless',
 };
 
-const bears = ({ code, details }: InventoryFinding, { files }: Inventory): boolean => {
+const bears = ({ code, isOfHealth }: InventoryFinding, { files }: Inventory): boolean => {
   // The collector asks every node, so its machines can really be all on one.
   if (code === 'one-host-only') return !files.every(({ savedAs }) => /collector/i.test(savedAs));
   // A missing size or power state is assumed openly. A node, path or witness without a state would pass for a sound one.
-  return (
-    code !== 'cell-unreadable' ||
-    details.some((it) => /is not a state of a (node|host|path|resource)/.test(it))
-  );
+  return code !== 'cell-unreadable' || isOfHealth === true;
 };
 
 /** The clusters whose objects the lines of a finding name. All, if that cannot be told. */

@@ -5,7 +5,7 @@ import type { InventoryCluster } from '../inventory.ts';
 import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
 import { form, type Clues, type RowContext } from './form.ts';
 import { owners, roles } from './role-cmdlets.ts';
-import { BYTES, lookUp, TRUTH, vocabulary, volumesIn, wholeMB } from './values.ts';
+import { BYTES, lookUp, TRUTH, healthVocabulary, vocabulary, volumesIn, wholeMB } from './values.ts';
 
 /** Several cmdlets print only Name and State, and so can a list of machines. */
 const isBare = ({ has }: Clues): boolean => has('name', 'state') && !has('\\w*(memory|ram|cpu)\\w*');
@@ -59,7 +59,7 @@ const QUORUM_TYPES = vocabulary('a quorum type', [
   ['nodeandfilesharemajority', 'share'],
 ]);
 
-const RESOURCE_WORKS = vocabulary('a state of a resource', [
+const RESOURCE_WORKS = healthVocabulary('a state of a resource', [
   ['online|2|enligne', true],
   ['failed|offline|3|4|fehler(haft)?|fehlgeschlagen|echec|horsconnexion', false],
   ['\\w*pending|initializing|1|12[89]|130', null],
@@ -173,7 +173,7 @@ const networks = form({
   },
 });
 
-const NODE_STATES = vocabulary('a state of a node', [
+const NODE_STATES = healthVocabulary('a state of a node', [
   ['up|0|joining|3', 'up'],
   ['down|1|isolated|quarantined', 'down'],
   ['paused|2', 'paused'],

@@ -171,7 +171,7 @@ export type FindingCode = keyof typeof FINDINGS;
 const LISTED = 100;
 
 export class Findings {
-  readonly #found = new Map<FindingCode, { count: number; details: string[] }>();
+  readonly #found = new Map<FindingCode, Pick<InventoryFinding, 'count' | 'details' | 'isOfHealth'>>();
 
   /** `count`: how many things the line stands for. */
   add(code: FindingCode, detail: string, count = 1): void {
@@ -179,6 +179,11 @@ export class Findings {
     found.count += count;
     if (found.details.length < LISTED) found.details.push(detail);
     this.#found.set(code, found);
+  }
+
+  addUnknownWord(detail: string, { isOfHealth }: { isOfHealth?: boolean }): void {
+    this.add('cell-unreadable', detail);
+    if (isOfHealth) this.#found.get('cell-unreadable')!.isOfHealth = true;
   }
 
   list(): InventoryFinding[] {

@@ -13,7 +13,7 @@ import {
   powerStates,
   RESTART_PRIORITIES,
   TRUTH,
-  vocabulary,
+  healthVocabulary,
   volumesIn,
   wholeMB,
 } from './values.ts';
@@ -109,7 +109,7 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
     },
   });
 
-const HOST_STATES = vocabulary('a state of a host', [
+const HOST_STATES = healthVocabulary('a state of a host', [
   ['connected|responding|ok', 'up'],
   ['maintenance(mode)?', 'paused'],
   ['disconnected|notresponding', 'down'],

@@ -136,7 +136,7 @@ export const readTable = (table: Table, form: Form, read: Records<Fields>, conte
     meaning: (text, vocabulary) => {
       const meaning = text === null ? null : lookUp(text, vocabulary);
       if (meaning === undefined)
-        findings.add('cell-unreadable', `${at.place}: "${shortened(text!)}" is not ${vocabulary.what}.`);
+        findings.addUnknownWord(`${at.place}: "${shortened(text!)}" is not ${vocabulary.what}.`, vocabulary);
       return meaning ?? null;
     },
   };

@@ -1,7 +1,7 @@
 /** The sheets of RVTools that have a row for each device of a machine or of a host. */
 import type { Field } from '../../tables/fields.ts';
 import { form, type RowContext } from './form.ts';
-import { TRUTH, vocabulary, volumesIn } from './values.ts';
+import { TRUTH, healthVocabulary, volumesIn } from './values.ts';
 
 /** Internal headings begin with the name of their sheet. */
 const ofMachine = (sheet: string) =>
@@ -84,7 +84,7 @@ const vNic = form({
   },
 });
 
-const PATH_STATES = vocabulary('a state of a path', [
+const PATH_STATES = healthVocabulary('a state of a path', [
   ['active(io)?|standby', 'working'],
   ['dead|disabled|off|lostcommunication', 'dead'],
   ['unknown', null],

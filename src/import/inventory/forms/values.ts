@@ -30,6 +30,8 @@ export const wholeMB = (megabytes: number | null): number | null => Math.round(m
 /** `what`: completes "… is not". Patterns are for whole words, as `compact` leaves them. */
 export type Vocabulary<T> = {
   what: string;
+  /** What has none of these words would pass for sound. */
+  isOfHealth?: boolean;
   words: readonly (readonly [pattern: RegExp, meaning: T | null])[];
 };
 
@@ -39,6 +41,11 @@ export const vocabulary = <const T>(
 ): Vocabulary<T> => ({
   what,
   words: words.map(([pattern, meaning]) => [new RegExp(`^(${pattern})$`), meaning]),
+});
+
+export const healthVocabulary: typeof vocabulary = (what, words) => ({
+  ...vocabulary(what, words),
+  isOfHealth: true,
 });
 
 /** Returns undefined for an unknown word. */

@@ -8,7 +8,10 @@ export const lifecycle: Pick<Handlers, 'vmOptions' | 'deletion'> = {
   vmOptions: async (call) => {
     const { vm } = call.params;
     const asked = await call.link.ask('vmOptions', { vm }, call.view);
-    return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), (value) => value);
+    return answered(asked, call, unknownOne('unknown-vm', 'vm', vm), ({ mostVcpus, locks }) => ({
+      mostVcpus,
+      locks,
+    }));
   },
   deletion: async ({ link, query, view }) => {
     const asked = await link.ask('deletion', { vms: query.vms.split(',') as VmId[] }, view);

@@ -11,6 +11,9 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
 import { diagnose } from '../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../engine/answers/queries.ts';
+import { createEngine } from '../engine/engine.ts';
+import { datacenter } from '../engine/testing/datacenters.ts';
+import { inject } from '../engine/testing/run.ts';
 import { headlineOf } from '../explain/headline.ts';
 import { currentOutage } from '../explain/outage.ts';
 import { troubles } from '../explain/troubles.ts';
@@ -23,6 +26,7 @@ import { freeMemory } from '../store/host-memory.ts';
 import { hostRowsIn } from '../store/host-rows.ts';
 import { lunRowsIn } from '../store/lun-rows.ts';
 import { vmRowIn } from '../store/vm-rows.ts';
+import { veiledAnswer } from '../worker/veil/answers.ts';
 import { veiledRecords } from '../worker/veil/records.ts';
 import { VEIL } from '../worker/veil/veil.ts';
 import { veiledWarnings } from '../worker/veil/warnings.ts';
@@ -261,6 +265,19 @@ describe('given a host that lost power in a drill', () => {
       message: `${host.name} does not respond to the request to start. The cause is hidden until the drill is finished.`,
     });
   });
+});
+
+it('given a guest that can change its memory while it runs, when it hangs in a drill, then its properties do not tell', () => {
+  const engine = createEngine(
+    datacenter({ nodes: 2, vmsPerNode: 1, os: '2016', vm: () => ({ guest: 'windows-2016' }) }),
+  );
+  const query = { name: 'vmOptions', args: { vm: 'vm:1' } } as const;
+  const options = () => answer(engine, query.name, query.args);
+  const before = options();
+  inject(engine, { kind: 'guestHang', vm: 'vm:1' });
+  expect(before?.locks.ramMB).toBeUndefined();
+  expect(options()?.locks.ramMB).toContain('must be running and responding');
+  expect(veiledAnswer(query, options())).toEqual({ ok: true, value: before });
 });
 
 describe('given a guest without the heartbeat component in a drill', () => {

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import { call } from '../../client/call.ts';
 import { useClient } from '../../client/client.tsx';
 import { useGoToTime } from '../../client/timeline.ts';
-import { NIGHT_TITLE } from '../../domain/learn/drill.ts';
+import { nightNumber } from '../../domain/learn/drill.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -37,7 +37,7 @@ export function DrillSide({ place, go, files, onOpen, onLeave }: SideProps & { o
   };
   const nextAfter = ({ title }: { title: string }) => {
     if (isResult) return { label: 'Results…', run: () => onOpen({ kind: 'results' }) };
-    return title.startsWith(NIGHT_TITLE)
+    return nightNumber(title) !== null
       ? { label: 'Next night…', run: () => onOpen({ kind: 'on-call' }) }
       : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) };
   };

@@ -13,8 +13,14 @@ export const DRILL_FORMAT = 'failover-lab-drill/2';
 /** It knows no dangers and no price of repairs. Its files are scored that way for ever, so that results keep their scores. */
 export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
 
-/** The title of a night on call, before its number. */
+/** The title of a night on call, before its number. Saved results have no other mark of a night, so it must not change. */
 export const NIGHT_TITLE = 'On call, night';
+
+/** Returns the number of a night on call; null for the title of another drill. */
+export const nightNumber = (title: string): number | null => {
+  const [, number] = /^On call, night (\d{1,10})$/.exec(title) ?? [];
+  return number === undefined ? null : Number(number);
+};
 
 export const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 

@@ -49,7 +49,12 @@ export const LOCKABLE = [
 ] as const;
 
 /** What can be changed now. A lock is the reason why a property cannot, with its next step. */
-export type VmOptions = { mostVcpus: number; locks: Partial<Record<(typeof LOCKABLE)[number], string>> };
+export type VmOptions = {
+  mostVcpus: number;
+  locks: Partial<Record<(typeof LOCKABLE)[number], string>>;
+  /** Set while `locks` tell that the guest does not respond: the locks without that, for a drill. */
+  evident?: VmOptions['locks'];
+};
 
 /** What deleting some virtual machines would remove. Those that cannot be deleted are left out of the rest. */
 export type Deletion = {

@@ -6,7 +6,7 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { FACTS, type Fact } from '../../domain/facts.ts';
-import type { CostliestMoment, TakenStep } from '../../domain/learn/attempt.ts';
+import type { CostliestMoment } from '../../domain/learn/attempt.ts';
 import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -14,6 +14,7 @@ import { formatDuration, formatQuantity } from '../../format/format.ts';
 import { departureOf } from './departure.ts';
 import { stillDownIn, totalOf } from './figures.ts';
 import type { Run } from './run.ts';
+import type { ComparedStep } from './steps-taken.ts';
 
 /** `until`: when the last of its outages ended. `byVm` divides `ms` among the virtual machines. */
 type Cost = { root: Fact; sentence: string; ms: SimMs; until: SimMs; byVm: Map<string, SimMs> };
@@ -87,7 +88,7 @@ const whenText = ({ world }: Run, at: SimMs): string => {
 };
 
 /** A run, and the steps that were taken in it. */
-type Way = { run: Run; steps: readonly TakenStep[] };
+type Way = { run: Run; steps: readonly ComparedStep[] };
 
 /** `par` is the same outage in the solution, if it has one. */
 const momentOf = (way: Way, model: Way, { root, until }: Cost, par: Cost | undefined) =>

@@ -1,25 +1,22 @@
 /** Where a learner left the solution, as far as that can matter for one outage. Each text states only what was done. */
-import type { TakenStep } from '../../domain/learn/attempt.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
+import type { ComparedStep } from './steps-taken.ts';
 
 /** Nobody keeps the times of the solution, so a shorter delay says less than another step or other values. */
 const NOTABLE_DELAY = 30 * SECOND;
 
 /** `parEndedAt` is null if the solution prevents the outage. `when` puts a time into words. */
 type Outage = { beganAt: SimMs; endedAt: SimMs; parEndedAt: SimMs | null; when: (at: SimMs) => string };
-type Pair = { wanted: TakenStep; taken: TakenStep; delay: SimMs };
+type Pair = { wanted: ComparedStep; taken: ComparedStep; delay: SimMs };
 type Moment = { at: SimMs; text: string };
 
-const counts = ({ kind, outcome }: TakenStep): boolean => kind !== 'evidence' && outcome !== 'refused';
-
-const labelOf = ({ text }: TakenStep): string => text.split(': ')[0];
-const objectOf = ({ text }: TakenStep): string => text.split(': ').at(-1)!;
+const counts = ({ kind, outcome }: ComparedStep): boolean => kind !== 'evidence' && outcome !== 'refused';
 
 /** The most telling come first, which among the pairs is the longest delay. */
-const matched = (steps: readonly TakenStep[], solution: readonly TakenStep[]) => {
+const matched = (steps: readonly ComparedStep[], solution: readonly ComparedStep[]) => {
   const added = steps.filter(counts);
-  const missing: TakenStep[] = [];
+  const missing: ComparedStep[] = [];
   const pairs: Pair[] = [];
   for (const wanted of solution.filter(counts)) {
     const place = added.findIndex(({ text }) => text === wanted.text);
@@ -28,37 +25,37 @@ const matched = (steps: readonly TakenStep[], solution: readonly TakenStep[]) =>
     else missing.push(wanted);
   }
   // Another action on the same object may have served as well.
-  const isReplaced = (step: TakenStep) => Number(added.some((one) => objectOf(one) === objectOf(step)));
+  const isReplaced = (step: ComparedStep) => Number(added.some((one) => one.object === step.object));
   missing.sort((a, b) => isReplaced(a) - isReplaced(b));
   return { added, missing, pairs: pairs.toSorted((a, b) => b.delay - a.delay) };
 };
 
 /** Any host with room will do as a target, so that is no difference to speak of. */
 const hasOtherValues = ({ wanted, taken }: Pair): boolean =>
-  taken.details !== wanted.details && !(taken.details ?? wanted.details)!.startsWith('to ');
+  taken.details !== wanted.details && !(taken.details === undefined ? wanted : taken).hasTarget;
 
 export const departureOf = (
-  steps: readonly TakenStep[],
-  solution: readonly TakenStep[],
+  steps: readonly ComparedStep[],
+  solution: readonly ComparedStep[],
   { beganAt, endedAt, parEndedAt, when }: Outage,
 ): Moment | null => {
   const { added, missing, pairs } = matched(steps, solution);
   // Later steps of the solution neither prevented nor shortened the outage.
-  const matters = ({ at }: TakenStep) => at <= (parEndedAt ?? beganAt);
+  const matters = ({ at }: ComparedStep) => at <= (parEndedAt ?? beganAt);
   const due = pairs.filter(({ wanted }) => matters(wanted));
   const extras = added.filter(({ at }) => at <= endedAt);
-  const extra = extras.find((one) => !missing.some((step) => objectOf(one) === objectOf(step)));
-  const did = ({ kind, text }: TakenStep) => `you ${kind === 'repair' ? 'requested' : 'chose'} "${text}"`;
-  const taking = (step: TakenStep, rest: string) => ({
+  const extra = extras.find((one) => !missing.some((step) => one.object === step.object));
+  const did = ({ kind, text }: ComparedStep) => `you ${kind === 'repair' ? 'requested' : 'chose'} "${text}"`;
+  const taking = (step: ComparedStep, rest: string) => ({
     at: step.at,
     text: `${when(step.at)}, ${did(step)}${rest}.`,
   });
 
-  const leftOut = (step?: TakenStep) => {
+  const leftOut = (step?: ComparedStep) => {
     if (!step) return undefined;
     const other =
-      extras.find((one) => labelOf(one) === labelOf(step)) ??
-      extras.find((one) => objectOf(one) === objectOf(step)) ??
+      extras.find((one) => one.label === step.label) ??
+      extras.find((one) => one.object === step.object) ??
       extra;
     const instead = other ? ` Instead, ${did(other)} ${when(other.at)}.` : '';
     return {

@@ -10,6 +10,20 @@ import { formatDuration, formatMB, formatPercent } from '../../format/format.ts'
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
 
+/**
+ * A step with the parts by which two ways are compared: `label` is what was done, and `object` to what. `hasTarget`: its
+ * details begin with where something goes.
+ */
+export type ComparedStep = TakenStep & { label: string; object: string; hasTarget?: boolean };
+
+export const shownStep = (compared: ComparedStep): TakenStep => {
+  const { label: _, object: __, hasTarget: ___, ...step } = compared;
+  return step;
+};
+
+/** Repairs and inquiries have no parts. */
+const whole = (text: string) => ({ text, label: text, object: text });
+
 /** Returns "drive letter" for `driveLetter`. */
 const spelled = (name: string): string =>
   name.replaceAll(
@@ -58,22 +72,28 @@ const fieldText = (name: string, value: unknown): string => {
   return PHRASES[`${name} ${text}`] ?? `${labelOf(name)}${typeof value === 'boolean' ? ':' : ''} ${text}`;
 };
 
+const givenIn = (fields: object) =>
+  Object.entries(fields).filter(([, value]) => value !== null && value !== undefined);
+
 const fieldsText = (fields: object): string =>
-  Object.entries(fields)
-    .filter(([, value]) => value !== null && value !== undefined)
+  givenIn(fields)
     .map(([name, value]) => fieldText(name, value))
     .join('; ');
 
 /** The text is that of the action's event in the log. */
-const wordsOf = (order: ScenarioOrder): Pick<TakenStep, 'text' | 'details'> => {
+const wordsOf = (order: ScenarioOrder): Omit<ComparedStep, 'at' | 'kind'> => {
   const { at: _, do: __, [actionOf(order.do).on ?? 'name']: subject, ...fields } = orderIn(order);
   const label = hasJob(order.do)
     ? jobLabel(order.do)
     : spelled(order.do).replace(/^./, (it) => it.toUpperCase());
   const quorum = order.do === 'changeQuorum' || order.do === 'createCluster' ? order.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });
+  const object = subject === undefined ? label : valueText(subject);
   return {
-    text: subject === undefined ? label : `${label}: ${valueText(subject)}`,
+    text: subject === undefined ? label : `${label}: ${object}`,
+    label,
+    object,
+    hasTarget: givenIn(fields).at(0)?.[0] === 'to',
     ...(details && { details }),
   };
 };
@@ -83,24 +103,25 @@ export const stepsTaken = (
   drill: Drill,
   { attempt, run }: Played,
   repairs: Verdict['repairs'],
-): TakenStep[] => {
-  const requests = deedsOf(drill, attempt).repairs.map(({ at }, place): TakenStep => ({
+): ComparedStep[] => {
+  const requests = deedsOf(drill, attempt).repairs.map(({ at }, place): ComparedStep => ({
     at,
     kind: 'repair',
-    ...repairs[place],
+    ...whole(repairs[place].text),
+    outcome: repairs[place].outcome,
   }));
-  const evidence = deedsOf(drill, attempt).evidence.map((inquiry, place): TakenStep => {
+  const evidence = deedsOf(drill, attempt).evidence.map((inquiry, place): ComparedStep => {
     const details = run.answers.get(place)?.text;
     return {
       at: inquiry.at,
       kind: 'evidence',
-      text: inquiryText(inquiry, drill.seat?.other),
+      ...whole(inquiryText(inquiry, drill.seat?.other)),
       ...(details && { details }),
     };
   });
   const actions = [...run.tally.orders]
     .filter(([, { order }]) => order.do !== 'healFault')
-    .map(([place, { order, refused }]): TakenStep => ({
+    .map(([place, { order, refused }]): ComparedStep => ({
       at: order.at,
       kind: 'action',
       ...wordsOf(order),

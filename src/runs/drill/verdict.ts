@@ -21,7 +21,7 @@ import { progressOf } from './progress.ts';
 import { endOfRepair } from './repair-outcome.ts';
 import type { Run } from './run.ts';
 import { capped, rowsOf, scoreOf, type Charged, type Part } from './score.ts';
-import { stepsTaken } from './steps-taken.ts';
+import { shownStep, stepsTaken } from './steps-taken.ts';
 
 const MOST_MISTAKES = 2;
 
@@ -148,7 +148,7 @@ export const verdictOf = (drill: Drill, played: Played): Verdict => {
     ...(own.stillDown > 0 && { stillDown: own.stillDown }),
     ...(par.stillDown > 0 && { parStillDown: par.stillDown }),
     repairs: repairsOf(drill, played),
-    steps,
+    steps: steps.map(shownStep),
     solution: variant.steps,
     ...(variant.alternatives && { alternatives: variant.alternatives.map(({ steps }) => steps) }),
   };

@@ -1,6 +1,6 @@
 /** Checks results by playing their attempts again. */
 import type { Verdict } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
+import { nightNumber, type Drill } from '../../domain/learn/drill.ts';
 import type { Result, ResultCheck } from '../../domain/learn/result.ts';
 import { drillHasRealNames } from '../../domain/real-names.ts';
 import { FNV_START, fold } from '../../domain/text/text-hash.ts';
@@ -16,7 +16,6 @@ import type { Misfit } from '../timeline/misfit.ts';
 import { doneIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
-import { nightNumber } from './result-file.ts';
 
 const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
   outcome,

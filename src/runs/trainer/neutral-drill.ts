@@ -1,5 +1,5 @@
 /** A drill, and the result of an attempt at it, with neutral names. */
-import type { Criterion, Drill, Move } from '../../domain/learn/drill.ts';
+import { nightNumber, type Criterion, type Drill, type Move } from '../../domain/learn/drill.ts';
 import { DRILL_FORMAT, FIRST_DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { Result } from '../../domain/learn/result.ts';
@@ -13,7 +13,6 @@ import { FIRST_EDITION } from '../drill/on-call/first-edition.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../files/neutral/renamed-design.ts';
-import { nightNumber } from './result-file.ts';
 
 type Design = ReturnType<typeof renamedDesign>;
 

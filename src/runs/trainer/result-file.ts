@@ -1,6 +1,6 @@
 /** Writes and reads the file of a learner's result. */
 import { z } from 'zod';
-import { FULL_SCORE } from '../../domain/learn/drill.ts';
+import { nightNumber, FULL_SCORE } from '../../domain/learn/drill.ts';
 import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { LONGEST_NAME, RESULT_FORMAT, type Result } from '../../domain/learn/result.ts';
 import { cleanLine, isReadable } from '../../domain/names.ts';
@@ -10,12 +10,6 @@ import { fieldOf } from '../../scenario/problems.ts';
 import { toFile } from '../../scenario/to-file.ts';
 
 const MOST_ACTIONS = 5_000;
-
-/** Returns the number of a night on call; null for the title of another drill. */
-export const nightNumber = (title: string): number | null => {
-  const [, number] = /^On call, night (\d{1,10})$/.exec(title) ?? [];
-  return number === undefined ? null : Number(number);
-};
 
 /** `scenario` is that of the drill. */
 export type Finished = Pick<Result, 'learner' | 'savedAt' | 'drill' | 'score' | 'attempts' | 'attempt'> & {

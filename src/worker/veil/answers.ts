@@ -2,7 +2,6 @@
 import { HIDDEN } from '../../domain/hidden.ts';
 import { packed, unpacked } from '../../domain/packed.ts';
 import type { ListedOutage } from '../../domain/records/outages.ts';
-import { GUEST_MUST_RESPOND, TURNS_ON_WHILE_STOPPED } from '../../engine/manage/machines/memory.ts';
 import type { LinkError, QueryMessage } from '../../protocol/messages.ts';
 import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { veiledEvents } from './events.ts';
@@ -28,16 +27,6 @@ const veiledOutage = (outage: ListedOutage): ListedOutage => ({
   cause: HIDDEN.short,
   ...(outage.to === null && outage.memory === 'lost' && { memory: 'unknown' }),
 });
-
-/** Whether a guest responds shows when its memory is changed, not before. */
-const asIfResponding = <L extends { ramMB?: string; dynamicMemory?: string }>(locks: L): L => {
-  const { ramMB, ...others } = locks;
-  if (!ramMB?.includes(GUEST_MUST_RESPOND)) return locks;
-  return {
-    ...others,
-    dynamicMemory: locks.dynamicMemory?.replace(GUEST_MUST_RESPOND, TURNS_ON_WHILE_STOPPED),
-  } as L;
-};
 
 const ANSWERS: { [N in QueryName]: Rule<N> } = {
   why: CAUSE,
@@ -71,7 +60,9 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
     })) ?? null,
   verdicts: (all) => all.map(veiledVerdict),
   hostStatuses: (hosts) => hosts.map((host) => ({ ...host, status: host.evident })),
-  vmOptions: (options) => options && { ...options, locks: asIfResponding(options.locks) },
+  // Whether a guest responds shows when its memory is changed, not before.
+  vmOptions: (options) =>
+    options && { mostVcpus: options.mostVcpus, locks: options.evident ?? options.locks },
   // The wizards of VMM check their choices. They do not know how the job will go.
   moveForecast: (told) =>
     'ok' in told ? told : { ...told, refusal: withoutDiagnosis(told.refusal), duration: null, failure: null },
@@ -120,7 +111,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
 };
 
 export const veiledAnswer = (
-  { name, args }: QueryMessage,
+  { name, args }: Pick<QueryMessage, 'name' | 'args'>,
   value: Answer<QueryName>,
 ): { ok: true; value: Answer<QueryName> } | LinkError => {
   // Name, arguments and answer belong together, which the compiler cannot follow through a union.

@@ -10,7 +10,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { makeHighlyAvailable, removeHighAvailability } from './availability.ts';
 import { configureVm, ejectDvd, reconnectVm } from './configure-vm.ts';
 import { checkDeleteVm, deleteVm } from './delete-vm.ts';
-import { checkMemory, maximumIsFixed, memoryIsFixed } from './memory.ts';
+import { asIfResponding, awaitsGuest, checkMemory, maximumIsFixed, memoryIsFixed } from './memory.ts';
 import type { Check } from '../../checks/order.ts';
 import {
   adaptersAreFixed,
@@ -33,10 +33,17 @@ export const lifecycleRules = {
 
 const textOf = (refusal: NonNullable<Check>): string => reasonAndNext(refusalText(refusal));
 
+type Refusals = Record<(typeof LOCKABLE)[number], Check>;
+
+const locksOf = (refusals: Refusals): VmOptions['locks'] =>
+  Object.fromEntries(
+    LOCKABLE.flatMap((field) => (refusals[field] ? [[field, textOf(refusals[field])] as const] : [])),
+  );
+
 const optionsOf = (world: ReadWorld, id: VmId): VmOptions => {
   const vm = world.vms[id];
   const otherMemory = vm.dynamicMemory ? null : { ...USUAL_MEMORY, maximumMB: vm.ramMB };
-  const refusals: Record<(typeof LOCKABLE)[number], Check> = {
+  const refusals: Refusals = {
     vcpus: processorsCanChange(world, vm, 'vcpus'),
     cpuCompatibility:
       (vm.cpuCompatibility ? null : hasCompatibilityMode(world, vm)) ??
@@ -48,10 +55,13 @@ const optionsOf = (world: ReadWorld, id: VmId): VmOptions => {
     integrationServices: isOff(world, vm, 'integrationServices', 'integration components'),
     startAction: hostStartsIt(vm, 'startAction'),
   };
-  const locks = LOCKABLE.flatMap((field) =>
-    refusals[field] ? [[field, textOf(refusals[field])] as const] : [],
-  );
-  return { mostVcpus: mostVcpus(world, vm), locks: Object.fromEntries(locks) };
+  return {
+    mostVcpus: mostVcpus(world, vm),
+    locks: locksOf(refusals),
+    ...(awaitsGuest(world, id) && {
+      evident: locksOf({ ...refusals, ramMB: null, dynamicMemory: asIfResponding(refusals.dynamicMemory) }),
+    }),
+  };
 };
 
 const deletionOf = (world: ReadWorld, asked: readonly VmId[]): Deletion => {

@@ -96,13 +96,12 @@ export const maximumIsFixed = (world: ReadWorld, id: VmId): Check =>
 const switchesKind = (world: ReadWorld, id: VmId, { dynamic }: Memory): Check =>
   dynamic === null ? null : isUnused(world, id, 'dynamicMemory');
 
-export const GUEST_MUST_RESPOND = 'Its guest must be running and responding to change its memory';
-export const TURNS_ON_WHILE_STOPPED =
-  'Dynamic Memory can be turned on only while the virtual machine is stopped';
+const TURNS_ON_WHILE_STOPPED = 'Dynamic Memory can be turned on only while the virtual machine is stopped';
 
-/** Why static memory cannot change in this running virtual machine, on a version where it otherwise can (R-1400). */
-const whyNotLive = ({
-  phase,
+const responds = ({ phase }: ReadWorld['vms'][string]): boolean =>
+  phase.kind === 'running' && !['booting', 'hung'].includes(phase.guest.kind);
+
+const whyNeverLive = ({
   guest,
   dynamicMemory,
   integrationServices,
@@ -110,11 +109,29 @@ const whyNotLive = ({
   if (dynamicMemory !== null)
     return 'Until the virtual machine is stopped, Dynamic Memory cannot be turned off, its startup RAM cannot be changed, and its maximum RAM can only be raised';
   if (!resizesMemory(guest)) return `${GUESTS[guest].label} cannot change its memory while it is running`;
-  if (!integrationServices) return 'Its guest needs the integration components to change its memory';
-  return phase.kind === 'running' && !['booting', 'hung'].includes(phase.guest.kind)
-    ? null
-    : GUEST_MUST_RESPOND;
+  return integrationServices ? null : 'Its guest needs the integration components to change its memory';
 };
+
+/** Why static memory cannot change in this running virtual machine, on a version where it otherwise can (R-1400). */
+const whyNotLive = (vm: ReadWorld['vms'][string]): string | null =>
+  whyNeverLive(vm) ?? (responds(vm) ? null : 'Its guest must be running and responding to change its memory');
+
+/** Whether its guest is all that keeps its memory from changing, because it does not respond. */
+export const awaitsGuest = (world: ReadWorld, id: VmId): boolean => {
+  const vm = world.vms[id];
+  return (
+    vm.phase.kind === 'running' &&
+    !responds(vm) &&
+    whyNeverLive(vm) === null &&
+    can(versionOf(world, id), 'liveMemory')
+  );
+};
+
+/** The refusal to turn on Dynamic Memory, as it is while the guest responds. */
+export const asIfResponding = (refusal: Check): Check =>
+  refusal?.because === 'memory-in-use'
+    ? { ...refusal, facts: { ...refusal.facts, why: TURNS_ON_WHILE_STOPPED } }
+    : refusal;
 
 const whyInUse = (world: ReadWorld, id: VmId): string => {
   const vm = world.vms[id];

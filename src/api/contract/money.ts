@@ -89,6 +89,8 @@ export const periodCostSchema = shows<PeriodCost>()({
 const design = shows<DesignCost>()({
   key: designKey,
   name: z.string(),
+  phrase: about(z.string(), 'The name inside a sentence'),
+  isPlural: about(z.boolean(), 'Whether the name is in the plural'),
   equipment: z.string(),
   hasCluster: z.boolean(),
   hardware: amount,

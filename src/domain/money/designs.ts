@@ -44,9 +44,14 @@ export type DesignArray = {
   drivesMB?: number | undefined;
 };
 
-export type Design = {
+/** `phrase` is the name inside a sentence, and `isPlural` its number. */
+export type DesignName = { name: string; phrase: string; isPlural: boolean };
+
+const single = (name: string, phrase = name): DesignName => ({ name, phrase, isPlural: false });
+const several = (name: string): DesignName => ({ name, phrase: name, isPlural: true });
+
+export type Design = DesignName & {
   key: DesignKey;
-  name: string;
   workloads: readonly Workload[];
   /** None: each workload has its own server. */
   pools: Pool[];
@@ -128,15 +133,22 @@ export const usualDesigns = (open: Design, { movesLive, sharedByGuests }: Alike)
   );
   const clusters = (key: 'two' | 'four', nodes: number): Design => {
     const pools = poolsOf(open, nodes, movesLive);
-    const name = pools.length === 1 ? `Cluster of ${key}` : `${formatCount(pools.length)} clusters of ${key}`;
-    return { ...common, key, name, pools, arrays: arrays.filter(({ holds }) => holds !== 'copies') };
+    const name =
+      pools.length === 1
+        ? single(`Cluster of ${key}`, `a cluster of ${key}`)
+        : several(`${formatCount(pools.length)} clusters of ${key}`);
+    return { ...common, key, ...name, pools, arrays: arrays.filter(({ holds }) => holds !== 'copies') };
   };
   const alone = poolsOf(open, 1, false);
-  const name = alone.length === 1 ? 'One host' : `${formatCount(alone.length)} separate hosts`;
-  const servers = formatQuantity(open.workloads.length, 'single server');
+  const name =
+    alone.length === 1
+      ? single('One host', 'one host')
+      : several(`${formatCount(alone.length)} separate hosts`);
+  const { length } = open.workloads;
+  const servers = (length === 1 ? single : several)(formatQuantity(length, 'single server'));
   return [
-    { ...common, key: 'servers', name: servers, pools: [], arrays: forGuests },
-    { ...common, key: 'host', name, pools: alone, arrays: forGuests },
+    { ...common, key: 'servers', ...servers, pools: [], arrays: forGuests },
+    { ...common, key: 'host', ...name, pools: alone, arrays: forGuests },
     clusters('two', 2),
     clusters('four', 4),
   ];

@@ -28,15 +28,10 @@ export const termText = ({ years }: Pick<CostPlan, 'years'>): string =>
 export const designIn = ({ designs }: CostPlan, key: DesignKey): DesignCost =>
   designs.find((one) => one.key === key)!;
 
-/** The name of a design inside a sentence. */
-const phraseOf = ({ name }: DesignCost): string =>
-  name.replace(/^Cluster /, 'a cluster ').replace(/^(One|This) /, (word) => word.toLowerCase());
-
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Such as `one host costs` or `12 single servers cost`. */
-const costs = (design: DesignCost): string =>
-  `${phraseOf(design)} ${/^(?!1 )\d/.test(design.name) ? 'cost' : 'costs'}`;
+const costs = (design: DesignCost): string => `${design.phrase} ${design.isPlural ? 'cost' : 'costs'}`;
 
 export const minutesText = (ms: SimMs): string => formatDuration(Math.round(ms / MINUTE) * MINUTE);
 
@@ -53,7 +48,7 @@ const verdictOf = (plan: CostPlan): string => {
     return `${pays ? 'The cluster pays, but a cheaper one pays more' : 'This cluster does not pay, but a cheaper one does'}: ${less(designIn(plan, other.cluster), without)}`;
   return pays
     ? `${subject} pays: ${less(own, without)}`
-    : `${subject} does not pay: ${less(without, own, phraseOf(own))}`;
+    : `${subject} does not pay: ${less(without, own, own.phrase)}`;
 };
 
 /** What an hour of downtime must cost for a cluster to pay. */
@@ -65,7 +60,7 @@ const breakEvenText = (plan: CostPlan): string => {
   const { extraPerYear, perHour } = first;
   const [own, without] = [designIn(plan, first.cluster), designIn(plan, first.against)];
   const amount = (value: number) => roughText(value, plan.currency);
-  const difference = `${capital(costs(own))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${phraseOf(without)}`;
+  const difference = `${capital(costs(own))} ${amount(Math.abs(extraPerYear))} a year ${extraPerYear > 0 ? 'more' : 'less'} to buy and run than ${without.phrase}`;
   if (perHour === null) return `${difference}, and does not lower the cost of downtime.`;
   if (extraPerYear <= 0) return `${difference}, so it pays whatever downtime costs.`;
   const worth = amount((without.downtime - own.downtime) / plan.years);
@@ -78,9 +73,9 @@ const cheaperClusterText = (plan: CostPlan): string | null => {
   const design = designIn(plan, other.cluster);
   const saved = roughText(designIn(plan, 'open').total - design.total, plan.currency);
   const threshold = other.perHour
-    ? `. Against ${phraseOf(designIn(plan, other.against))}, ${thresholdOf(other, plan.currency)}`
+    ? `. Against ${designIn(plan, other.against).phrase}, ${thresholdOf(other, plan.currency)}`
     : '';
-  return `${capital(phraseOf(design))} could run the same workloads for ${saved} less than ${phraseOf(designIn(plan, 'open'))}${threshold}.`;
+  return `${capital(design.phrase)} could run the same workloads for ${saved} less than ${designIn(plan, 'open').phrase}${threshold}.`;
 };
 
 const consolidationText = (plan: CostPlan): string => {
@@ -88,7 +83,7 @@ const consolidationText = (plan: CostPlan): string => {
   const cheapest = cheapestOf(plan.designs.filter(({ hasCluster }) => hasCluster));
   const beside = (design: DesignCost) =>
     `${costs(design)} ${roughText(Math.abs(servers.total - design.total), plan.currency)} ${design.total <= servers.total ? 'less' : 'more'}`;
-  return `Compared with ${phraseOf(servers)}, ${beside(designIn(plan, 'host'))}, and ${beside(cheapest)}.`;
+  return `Compared with ${servers.phrase}, ${beside(designIn(plan, 'host'))}, and ${beside(cheapest)}.`;
 };
 
 const riskText = (plan: CostPlan): string => {
@@ -97,7 +92,7 @@ const riskText = (plan: CostPlan): string => {
   );
   const year = ({ badYear, meanYear }: DesignCost) =>
     `${roughText(badYear, plan.currency)} (on average ${roughText(meanYear, plan.currency)})`;
-  return `Averages hide the bad year. In one year of twenty, failures cost at least ${year(against)} with ${phraseOf(against)}, and ${year(cluster)} with ${phraseOf(cluster)}. A total outage for a whole working day, 08:30 to 17:30, costs ${roughText(plan.lostDay, plan.currency)}.`;
+  return `Averages hide the bad year. In one year of twenty, failures cost at least ${year(against)} with ${against.phrase}, and ${year(cluster)} with ${cluster.phrase}. A total outage for a whole working day, 08:30 to 17:30, costs ${roughText(plan.lostDay, plan.currency)}.`;
 };
 
 const repairText = (plan: CostPlan): string | null => {

@@ -5,14 +5,13 @@ import { PLATFORMS } from './core-licenses.ts';
 import { averageCost, quietestCost, type Stake } from './cost.ts';
 import { atLeastOnce, downtimeOf, type Harm } from './design-downtime.ts';
 import { priceOf } from './design-price.ts';
-import { equipmentText, type Design, type DesignKey, type Workload } from './designs.ts';
+import { equipmentText, type Design, type DesignKey, type DesignName, type Workload } from './designs.ts';
 import type { Basis, Money } from './money.ts';
 import { PRICE_LISTS } from './price-lists.ts';
 
 /** Amounts are for the whole term. `price` is the total without `downtime`. */
-export type DesignCost = {
+export type DesignCost = DesignName & {
   key: DesignKey;
-  name: string;
   equipment: string;
   hasCluster: boolean;
   hardware: number;
@@ -128,6 +127,8 @@ const costed = (
   return {
     key: design.key,
     name: design.name,
+    phrase: design.phrase,
+    isPlural: design.isPlural,
     equipment: equipmentText(design, open),
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     hardware,

@@ -2,6 +2,7 @@
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
+import type { DesignName } from '../../domain/money/designs.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { grouped } from '../../domain/text/ranges.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -87,11 +88,21 @@ const lastPlans = new WeakMap<World, { key: string; plan: ReturnType<typeof plan
 const keyOf = ({ engine: { world } }: Take, hosts?: readonly string[]) =>
   `${world.now} ${world.nextFact} ${hosts?.toSorted().join()}`;
 
+/** The author of a story writes the label of a side, and gives it no form for a sentence. */
+const nameOfSide = (name: string): DesignName => ({
+  name,
+  phrase: name.replace(/^Cluster /, 'a cluster ').replace(/^(One|This) /, (word) => word.toLowerCase()),
+  isPlural: /^(?!1 )\d/.test(name),
+});
+
 /** The hosts of a side, or else the whole datacenter, beside other designs. Null without virtual machines. */
 export const planOfPart = (take: Take, side?: Pick<Side, 'label' | 'hosts'>) => {
   const { world } = take.engine;
   const hosts = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name));
-  const plan = planIn(world, side && { name: side.label, hosts: new Set(hosts.map(({ id }) => id)) });
+  const plan = planIn(
+    world,
+    side && { ...nameOfSide(side.label), hosts: new Set(hosts.map(({ id }) => id)) },
+  );
   lastPlans.set(world, { key: keyOf(take, side?.hosts), plan });
   return plan;
 };

@@ -1,7 +1,7 @@
 /** The design of a datacenter as it is now, for the comparison with other designs. */
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
-import type { Design, Pool, Workload } from '../../../domain/money/designs.ts';
+import type { Design, Pool, Workload, DesignName } from '../../../domain/money/designs.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
 import { can } from '../../../domain/versions.ts';
 import { hasHa } from '../../../domain/vmware/esx.ts';
@@ -39,7 +39,7 @@ export const sharedArrays = (world: ReadWorld, vms: readonly { id: VmId }[]): Se
     }),
   );
 
-export type Part = { name: string; hosts: ReadonlySet<HostId> };
+export type Part = DesignName & { hosts: ReadonlySet<HostId> };
 
 /** `part` limits it to some hosts, with their virtual machines and the arrays that those use. */
 export const openDesign = (world: ReadWorld, part?: Part): Design => {
@@ -73,9 +73,12 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
   );
   const used = new Set(vms.flatMap(({ luns }) => luns.map((lun) => world.luns[lun].array)));
   const shared = sharedArrays(world, vms);
+  const whole = pools.length === 1 && pools[0].isCluster ? 'cluster' : 'datacenter';
   return {
     key: 'open',
-    name: part?.name ?? (pools.length === 1 && pools[0].isCluster ? 'This cluster' : 'This datacenter'),
+    name: part?.name ?? `This ${whole}`,
+    phrase: part?.phrase ?? `this ${whole}`,
+    isPlural: part?.isPlural ?? false,
     workloads: pools.flatMap(({ workloads }) => workloads),
     pools,
     arrays: Object.values(world.arrays)

@@ -101,13 +101,15 @@ export const isStopped = (cluster: ClusterDiagnosis): cluster is Stopped => clus
 export const votesIn = ({ sides }: Pick<ClusterDiagnosis, 'sides'>): number => sides.at(0)?.votes ?? 0;
 
 /** Why it is stopped, as a label that the count of its votes can follow. It names the votes only if they are too few. */
-export const stopLabel = (cluster: Stopped): string => {
+export const stopLabel = (cluster: Stopped): StopLabel => {
   const { lacks } = cluster.stop;
   if (lacks === 'directory') return 'No domain controller';
   if (lacks === 'time') return 'Starting';
   if (lacks === 'power') return 'No power';
   return votesIn(cluster) < cluster.need ? 'No quorum' : 'No cluster network';
 };
+
+export type StopLabel = 'No domain controller' | 'Starting' | 'No power' | 'No quorum' | 'No cluster network';
 
 /** Why a host cannot use a LUN. `networks`: any one of them would give it a path again. */
 export type StorageObstacle =

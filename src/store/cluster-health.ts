@@ -1,5 +1,5 @@
 /** How the quorum of a cluster stands, in numbers and in one sentence. */
-import { isStopped, stopLabel, type ClusterDiagnosis } from '../domain/diagnosis.ts';
+import { isStopped, stopLabel, type ClusterDiagnosis, type StopLabel } from '../domain/diagnosis.ts';
 import type { ClusterId } from '../domain/ids.ts';
 import type { Cluster, QuorumModel } from '../domain/records/failover-cluster.ts';
 import { survivesMore, witnessName } from '../domain/clusters/quorum.ts';
@@ -18,7 +18,7 @@ export type ClusterHealth = {
   dynamic: boolean;
   up: boolean;
   /** Why it is stopped, in a few words; null while it is up. */
-  stop: string | null;
+  stop: StopLabel | 'Stopped' | null;
   /** It runs by force: quorum is not evaluated until the votes are there. */
   forced: boolean;
   deciding: 'regroup' | 'arbitration' | null;

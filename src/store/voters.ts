@@ -1,7 +1,7 @@
 /** Every configured node of a cluster and its witness, and whether each one votes now. */
 import type { ClusterId } from '../domain/ids.ts';
 import { witnessName } from '../domain/clusters/quorum.ts';
-import type { Cluster } from '../domain/records/failover-cluster.ts';
+import type { Cluster, NodeState } from '../domain/records/failover-cluster.ts';
 import type { ResourceState } from '../domain/records/groups.ts';
 import { countingModel, hasAssignedVote, votersAmong } from '../domain/clusters/votes.ts';
 import { clusterDiagnosisIn } from './blocked.ts';
@@ -13,7 +13,7 @@ import { stableRows } from './stable-rows.ts';
 export type Voter = {
   id: string;
   name: string;
-  state: string;
+  state: NodeState | ResourceState | 'Waiting' | 'Cut off' | 'No heartbeat' | 'Coming online' | 'Reachable';
   /** It is a member, or a witness that is online. */
   isPresent: boolean;
   /** Assigned Vote and Current Vote, as Failover Cluster Manager has them. */
@@ -24,7 +24,8 @@ export type Voter = {
 };
 export type ClusterVoters = { id: ClusterId; voters: Voter[] };
 
-const witnessState = (state: ResourceState): string => (state === 'OnlinePending' ? 'Coming online' : state);
+const witnessState = (state: ResourceState): Voter['state'] =>
+  state === 'OnlinePending' ? 'Coming online' : state;
 
 /** A stopped cluster counts the nodes of its strongest side, which are waiting to form it, and the witness if they can win it. */
 const votersIn = (cluster: Cluster, state: DatacenterState): Voter[] => {

@@ -16,6 +16,8 @@ export type LunRow = Part & {
   vote: 0 | 1 | null;
   tone: Status;
   label: string;
+  /** What is wrong with it, or else its state. */
+  brief: string;
 };
 
 /** The disk resource of each LUN that a cluster manages. */
@@ -128,6 +130,7 @@ export const lunRowOf = (lun: Lun, disk: Resource | undefined, tables: Tables): 
     name: diskName(lun),
     state: STATES[tone] ?? 'fine',
     word: trouble === '' ? look.text : `${look.text}. ${trouble}`,
+    brief: trouble || look.text,
     isForward: hasOwnTrouble(lun),
     vote,
     tone,

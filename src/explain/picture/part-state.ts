@@ -26,8 +26,8 @@ export type PartKind =
   | 'site'
   | 'link';
 
-/** `word` is the state in a few words. */
-export type Condition = { state: PartState; word: string };
+/** `word` is the state in a few words. `isNamed`: they begin with the name of the part. */
+export type Condition = { state: PartState; word: string; isNamed?: boolean };
 
 /** A part `isForward` while it explains what is happening. It is then drawn whatever else is left out. */
 export type Part = Condition & { id: string; kind: PartKind; name: string; isForward: boolean };

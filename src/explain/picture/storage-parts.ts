@@ -5,7 +5,7 @@ import type { ArrayId, HostId } from '../../domain/ids.ts';
 import type { Host, StorageArray } from '../../domain/records/hardware.ts';
 import type { Replication } from '../../domain/replication/replication.ts';
 import { KIND_LABELS } from '../../domain/replication/text.ts';
-import { arrayHealth } from '../../store/array-health.ts';
+import { arrayFailure, arrayHealth } from '../../store/array-health.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import {
   atRisk,
@@ -97,6 +97,7 @@ export const arrayPartOf = (array: StorageArray, tables: Tables): ArrayPart => {
   return {
     ...partOf(id, 'array', name, ARRAY_CONDITIONS[status](says)),
     id,
+    isNamed: arrayFailure(array) !== null,
     copy: copyOf(array, tables),
     ...(array.pool && { pool: array.pool.servers.length }),
     controllers: CONTROLLERS.slice(0, array.pool ? 0 : array.controllers).map((key) =>

@@ -5,7 +5,7 @@ import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasColdBootMark, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
-import { blockedIn } from '../../store/blocked.ts';
+import { blockedIn, clusterDiagnosisIn } from '../../store/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { activityOf, activityText, coldBootText, type Activity } from '../../store/vm-activity.ts';
 import { vmCondition } from '../../store/vm-condition.ts';
@@ -22,6 +22,8 @@ export type Look = {
   /** The second and third line of the tile. */
   word: string;
   more?: string;
+  /** The time until it is available, if that is known. */
+  left?: string;
   fraction?: number;
   /** How far good news has faded, from 0 to 1. */
   faded?: number;
@@ -93,6 +95,10 @@ const textOf = (activity: Activity, word: string): string => {
   return activity.kind === 'none' || activity.kind === 'changingOwner' ? word : activityText(activity);
 };
 
+/** An abbreviation keeps its capitals. */
+const inSentence = (label: string): string =>
+  label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
+
 const IO_PAUSED = plain('warning', 'I/O paused', 'Running, waiting for its disk');
 
 /** The diagnosis leaves out the pause in which a volume changes its coordinator, and a drill has no diagnosis of pauses. */
@@ -109,21 +115,21 @@ const failedLook = (vm: Vm, state: DatacenterState): Look => {
   const power = state.tables.hosts.get(whereIs(vm, state.tables))?.power;
   if (label === null) return plain('error', power && isUnknown(power) ? 'No response' : 'Down');
   const inside = activityText(activityOf(vm, state.tables, state.at));
-  const isInside = label === 'Hung' || label === 'App down';
+  const isInside = blocker.kind === 'guestHung' || blocker.kind === 'applicationStopped';
   const status = isActive(vm.phase) ? vmStatus(vm.phase) : 'Down';
-  const text = isInside
-    ? inside
-    : `${status}, ${label.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase())}`;
+  const text = isInside ? inside : `${status}, ${inSentence(label)}`;
   // On a dead host, what would stop it elsewhere is not yet the reason.
   const isDead = power?.kind === 'off';
   if (isDead && (blocker.kind === 'clusterStopped' || blocker.kind === 'obstacle'))
     return plain('error', 'Down', text);
   // It is red either way, because its users wait.
-  const isHalted = blocker.kind === 'clusterStopped' && label !== 'No power';
+  const isHalted =
+    blocker.kind === 'clusterStopped' && clusterDiagnosisIn(state, blocker.cluster)?.stop?.lacks !== 'power';
   const until =
     blocker.kind === 'unmonitored' ? blocker.until : blocker.kind === 'obstacle' ? blocker.offAt : undefined;
   const waits = until === undefined ? undefined : `Waits ${leftText(until - state.at)}`;
-  const more = label === 'No memory' ? `Needs ${formatMB(vm.ramMB)}` : waits;
+  const lacksMemory = blocker.kind === 'obstacle' && blocker.obstacle.kind === 'memory';
+  const more = lacksMemory ? `Needs ${formatMB(vm.ramMB)}` : waits;
   return { ...plain('error', label, text), more, state: isHalted ? 'halted' : 'failed' };
 };
 
@@ -152,8 +158,14 @@ const recoveryLook = (vm: Vm, state: DatacenterState): Look | null => {
   const recovery = recoveryOf(vm, state, state.at);
   if (!recovery || recovery.word === 'Down') return null;
   const { word, fraction, leftMs } = recovery;
-  const more = leftMs === null ? '' : `${leftText(leftMs)} left`;
-  return { ...plain('busy', word, textOf(activityOf(vm, state.tables, state.at), word)), more, fraction };
+  const left = leftMs === null ? '' : leftText(leftMs);
+  const more = left && `${left} left`;
+  return {
+    ...plain('busy', word, textOf(activityOf(vm, state.tables, state.at), word)),
+    more,
+    left,
+    fraction,
+  };
 };
 
 const workLook = (vm: Vm, { tables, at }: DatacenterState): Look | null => {
@@ -166,7 +178,7 @@ const workLook = (vm: Vm, { tables, at }: DatacenterState): Look | null => {
 
 const marked = (look: Look, vm: Vm, state: DatacenterState): Look => {
   const [mark] = look.tone === 'error' ? [] : marksOn(vm.id, state);
-  return mark ? plain('warning', mark, `${look.text}, ${mark.toLowerCase().replace('cpu', 'CPU')}`) : look;
+  return mark ? plain('warning', mark, `${look.text}, ${inSentence(mark)}`) : look;
 };
 
 const lookOf = (vm: Vm, state: DatacenterState): Look => {

@@ -4,8 +4,8 @@ import { Glyph, StateShape } from '../../explain/picture/glyphs.tsx';
 import { TONES, type Part } from '../../explain/picture/part-state.ts';
 import { classes, Thing } from './thing.tsx';
 
-export const chipText = ({ name, word, state, isForward }: Part): string =>
-  state === 'fine' && !isForward ? name : word.startsWith(`${name} `) ? word : `${name}: ${word}`;
+export const chipText = ({ name, word, state, isForward, isNamed }: Part): string =>
+  state === 'fine' && !isForward ? name : isNamed ? word : `${name}: ${word}`;
 
 type ChipProps = { part: Part; echo: boolean; text?: string; className?: string; style?: CSSProperties };
 

@@ -87,7 +87,7 @@ const throughputOf = ({ ids, hosts }: Measured, where: string): ChartSpec => ({
 const calmStates: ChartSpec = {
   ...vmStates,
   lines: vmStates.lines.map((line) =>
-    line.name === 'Stopped' ? { ...line, colour: 'var(--border)' } : line,
+    line.keys.includes('vms|off') ? { ...line, colour: 'var(--border)' } : line,
   ),
 };
 

@@ -110,7 +110,7 @@ export const machineOf = (
     vm,
     host: whereIs(vm, state.tables),
     titles: hasTwin ? [`${words[0]}, ${partners ? 'with a' : 'no'} partner`, vm.name, ...words] : words,
-    left: isUnderWay ? (tile.more ?? '').replace(' left', '') : '',
+    left: isUnderWay ? (tile.left ?? '') : '',
     fraction: isUnderWay ? tile.fraction : undefined,
     users: usersOf(vm, partners, vmCondition(vm, state)),
     transfer: transferOf(vm, state),

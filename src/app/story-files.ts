@@ -13,8 +13,8 @@ import { DOES_IT_PAY } from '../runs/story/catalog.ts';
 import { doesItPay } from '../runs/story/does-it-pay.ts';
 import { isStory, openStory, type Opened, type PresenterMoney } from '../runs/story/open.ts';
 import { reelOf } from '../runs/story/reel.ts';
-import { STORY_FORMAT } from '../scenario/file-kind.ts';
-import { readJsonFile } from '../scenario/json-file.ts';
+import { STORY_FORMAT, TO_A_DATACENTER } from '../scenario/file-kind.ts';
+import { ONE_OBJECT, readJsonFile } from '../scenario/json-file.ts';
 import { formatQuantity } from '../format/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
@@ -41,7 +41,8 @@ const jsonOf = async (file: File): Promise<unknown> => {
   if (read.ok) return read.file;
   const [{ reason, next }] = read.problems;
   // The reader's own advice for a file of another kind is to open a datacenter.
-  throw new Error(`${file.name}: ${reason} ${next.includes('datacenter file') ? BOTH_FILES : next}`);
+  const misleads = [ONE_OBJECT, ...TO_A_DATACENTER].includes(next);
+  throw new Error(`${file.name}: ${reason} ${misleads ? BOTH_FILES : next}`);
 };
 
 const played = (story: unknown, datacenter: unknown, money: PresenterMoney): Opened => {

@@ -25,7 +25,7 @@ const checkMembers = (cluster: GuestCluster, i: number, index: Index, taken: Tak
       );
     taken.set(member, cluster.name);
     const cannot = cannotCluster(cluster.kind, index.vms.get(member)!.guest);
-    if (cannot !== null) tell(path, cannot, 'Choose a virtual machine with another operating system.');
+    if (cannot !== null) tell(path, `${cannot}.`, 'Choose a virtual machine with another operating system.');
   });
 };
 

@@ -10,6 +10,9 @@ const EXTRACT = 'If it contains a datacenter file, extract that file and open it
 export const TABLE_NEXT =
   'Open a datacenter file, a JSON file whose "format" is "failover-lab/1", not a table. To read an inventory, choose File, then Import, or use the command "import".';
 
+/** The next steps that suit only somebody who wants to open a datacenter. */
+export const TO_A_DATACENTER = [OPEN_ANOTHER, EXTRACT, TABLE_NEXT];
+
 type Row = readonly [begins: RegExp, is: string, next?: string];
 
 /** Types of files by their first bytes, with one character for each byte. */

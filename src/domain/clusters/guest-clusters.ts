@@ -133,12 +133,12 @@ export const versionOfGuest = (guest: GuestKey): ClusterOs => {
   return os === undefined || os === 'unsupported' ? DEFAULT_OS : os;
 };
 
-/** Returns the reason why a guest cannot be a node, or null if it can. */
+/** Returns why a guest cannot be a node, without a period, or null if it can. */
 export const cannotCluster = (kind: GuestClusterKind, guest: GuestKey): string | null => {
   const { label } = GUESTS[guest];
-  if (CLUSTERED_GUESTS[guest] === undefined) return `${label} does not include failover clustering.`;
+  if (CLUSTERED_GUESTS[guest] === undefined) return `${label} does not include failover clustering`;
   return kind !== 'file-server' && guest === 'windows-2008-core'
-    ? `Server Core does not support this kind of guest cluster (${GUEST_CLUSTERS[kind].label}).`
+    ? `Server Core does not support this kind of guest cluster (${GUEST_CLUSTERS[kind].label})`
     : null;
 };
 

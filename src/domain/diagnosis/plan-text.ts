@@ -3,7 +3,7 @@ import { formatMB } from '../../format/format.ts';
 import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
-import { volumeName } from '../storage/lun-sharing.ts';
+import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
 import type { AnyStep, RecoveryPlan, Stage, WholePlan } from '../outages/recovery-plan.ts';
 import { explainMachines } from './machine-text.ts';
@@ -102,6 +102,11 @@ const isAlike = (a: AnyStep, b: AnyStep): boolean =>
   a.at === b.at &&
   ('vm' in a.args || ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
 
+const groupText = (name: string): string => {
+  const lun = lunOfVolume(name);
+  return lun === null ? name : `the shared volume ${lun}`;
+};
+
 export const actionText = (step: WarningAction, { nameOf }: Names): string => {
   switch (step.name) {
     case 'startHost':
@@ -117,7 +122,7 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
     case 'bringWitnessOnline':
       return `Bring the witness of ${nameOf(step.args.cluster)} online`;
     case 'onlineGroup':
-      return `Bring ${nameOf(step.args.group).replace(volumeName(''), 'the shared volume ')} online`;
+      return `Bring ${groupText(nameOf(step.args.group))} online`;
     case 'stopVolumeMaintenance':
       return `Turn off maintenance for ${nameOf(step.args.lun)}`;
   }

@@ -91,12 +91,17 @@ export const serviceSlowdown = (own: Slowdown, database: Slowdown): Slowdown => 
 };
 
 /** A clause that can follow "because". */
-export const bottleneckText = (by: Bottleneck, nameOf: (id: HostId | ArrayId) => string): string => {
+export const bottleneckText = (
+  by: Bottleneck,
+  nameOf: (id: HostId | ArrayId) => string,
+  isOver = false,
+): string => {
   const level = formatPercent(by.percent / 100);
+  const [isAt, areAt] = isOver ? ['reached', 'reached'] : ['is at', 'are at'];
   if (by.kind === 'storage' && by.waitsForCopy)
     return `writes to ${nameOf(by.array)} wait for the other site`;
-  if (by.kind === 'storage') return `${nameOf(by.array)} is at ${level} of its I/O limit`;
-  if (by.isEmulated) return `its emulated network adapter is at ${level} of its capacity`;
+  if (by.kind === 'storage') return `${nameOf(by.array)} ${isAt} ${level} of its I/O limit`;
+  if (by.isEmulated) return `its emulated network adapter ${isAt} ${level} of its capacity`;
   const what = by.kind === 'network' ? 'guest network ports' : 'processors';
-  return `the ${what} of ${nameOf(by.host)} are at ${level} of their capacity`;
+  return `the ${what} of ${nameOf(by.host)} ${areAt} ${level} of their capacity`;
 };

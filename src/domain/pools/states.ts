@@ -10,17 +10,21 @@ export type Health = { status: 'ok' | 'warning' | 'error'; text: string };
 
 const OK: Health = { status: 'ok', text: 'OK' };
 
-const wordOf = ({ state, kind }: Gap): string =>
+type VolumeStatus = 'OK' | 'No Redundancy' | 'Detached' | 'Degraded' | 'Incomplete' | 'In Service';
+
+const wordOf = ({ state, kind }: Gap): VolumeStatus =>
   state === 'repairing' ? 'In Service' : state === 'waiting' || kind !== 'missed' ? 'Incomplete' : 'Degraded';
 
-export const volumeHealth = ({ gaps }: Pool, id: LunId, state: VolumeState): Health => {
-  if (state === 'healthy') return OK;
-  if (state !== 'degraded') return { status: 'error', text: state === 'lost' ? 'No Redundancy' : 'Detached' };
-  return {
-    status: 'warning',
-    text: [...new Set(['Degraded', ...gaps.filter(({ lun }) => lun === id).map(wordOf)])].join(', '),
-  };
+export const volumeStatuses = ({ gaps }: Pool, id: LunId, state: VolumeState): VolumeStatus[] => {
+  if (state === 'healthy') return ['OK'];
+  if (state !== 'degraded') return [state === 'lost' ? 'No Redundancy' : 'Detached'];
+  return [...new Set(['Degraded' as const, ...gaps.filter(({ lun }) => lun === id).map(wordOf)])];
 };
+
+export const volumeHealth = (pool: Pool, id: LunId, state: VolumeState): Health => ({
+  status: state === 'healthy' ? 'ok' : state === 'degraded' ? 'warning' : 'error',
+  text: volumeStatuses(pool, id, state).join(', '),
+});
 
 const driveText = ({ why, drive, isRetired }: DriveOut): string =>
   `${why === 'cacheFailed' ? 'cache drive' : 'drive'} ${drive}: ${why === 'pulled' ? 'Lost Communication' : 'Failed Media'}${isRetired ? ', Retired' : ''}`;

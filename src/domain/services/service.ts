@@ -49,8 +49,15 @@ export type MemberDown = Pick<Outage, 'planned' | 'memory'> & {
   because: FactId;
 };
 
-/** A machine that is `factor` times slower than at rest. `reason` completes "because …". */
-export type MemberSlow = { kind: 'slow'; member: VmId; since: SimMs; factor: number; reason: string };
+/** A machine that is `factor` times slower than at rest. `reason` completes "because …", and `pastReason` does so afterward. */
+export type MemberSlow = {
+  kind: 'slow';
+  member: VmId;
+  since: SimMs;
+  factor: number;
+  reason: string;
+  pastReason: string;
+};
 
 /** No machine of the service has been started yet, or all were deleted. */
 type NoMember = { kind: 'absent'; since: SimMs };

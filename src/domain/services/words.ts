@@ -18,7 +18,7 @@ export const causeText = (
   isOver = false,
 ): string => {
   const is = isOver ? 'was' : 'is';
-  if (cause.kind === 'slow') return cause.reason.replace(/ (is|are) at /, isOver ? ' reached ' : ' $1 at ');
+  if (cause.kind === 'slow') return isOver ? cause.pastReason : cause.reason;
   if (cause.kind === 'absent') return `no machine of ${through.at(-1) ?? 'this service'} ${is} in operation`;
   return recovering && !isOver
     ? `${downText(cause, nameOf, 'was')}, and the connection to ${through[0]} is not restored yet`

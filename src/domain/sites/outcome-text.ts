@@ -1,6 +1,13 @@
 /** The outcome of a site failover in words: the work that was lost, and the time until users worked again. */
 import { formatDuration } from '../../format/format.ts';
-import { aboutText, machinesText, sentences, verbsFor, type Words } from '../diagnosis/wording.ts';
+import {
+  aboutText,
+  capitalized,
+  machinesText,
+  sentences,
+  verbsFor,
+  type Words,
+} from '../diagnosis/wording.ts';
 import { SECOND, type SimMs } from '../units.ts';
 import type { FailoverOutcome, TwoTruths } from './failover.ts';
 
@@ -8,8 +15,10 @@ type Names = Pick<Words, 'nameOf'>;
 
 export const wholeSeconds = (ms: SimMs): string => formatDuration(Math.ceil(ms / SECOND) * SECOND);
 
-export const workLostText = (ms: SimMs, verb = 'was'): string =>
-  ms === 0 ? `No work ${verb} lost.` : `${wholeSeconds(ms)} of work ${verb} lost.`;
+export const workLostClause = (ms: SimMs, verb = 'was'): string =>
+  `${ms === 0 ? 'no' : `${wholeSeconds(ms)} of`} work ${verb} lost`;
+
+export const workLostText = (ms: SimMs, verb?: string): string => `${capitalized(workLostClause(ms, verb))}.`;
 
 /** From the first outage until the last virtual machine that was started is available; null until then. */
 export const recoveryMs = ({ downSince, availableAt }: FailoverOutcome): SimMs | null =>

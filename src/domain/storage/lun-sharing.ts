@@ -58,3 +58,7 @@ export const GROUP_SETTINGS = [
 
 /** The group that moves the coordinator of a Cluster Shared Volume. */
 export const volumeName = (lun: string): string => `Volume ${lun}`;
+
+/** Returns the name of the LUN; null for a name that is not that of a shared volume. */
+export const lunOfVolume = (name: string): string | null =>
+  name.startsWith(volumeName('')) ? name.slice(volumeName('').length) : null;

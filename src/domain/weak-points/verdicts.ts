@@ -159,10 +159,16 @@ const warningsOf = (scope: Scope, first: readonly Evidence[], last: readonly Evi
   return [...idleText(scope), ...Array.from(Map.groupBy(all, ({ topic }) => topic).values(), someText)];
 };
 
+const lostIn = (told: readonly Said[]): Said[] => told.filter(({ survives }) => survives === false);
+
+/** The statements that an answer begins with. */
+const leadOf = (told: readonly Said[], gaps: readonly Gap[]): readonly Said[] =>
+  lostIn(told).length > 0 || gaps.length > 0 ? lostIn(told) : told;
+
 /** `told` comes first, and `gaps` turn a survival into "cannot tell". */
 const combined = (told: readonly Said[], gaps: readonly Gap[], warnings: readonly string[]): Said => {
-  const lost = told.filter(({ survives }) => survives === false);
-  const lead = lost.length > 0 ? lost : gaps.length > 0 ? [] : told;
+  const lost = lostIn(told);
+  const lead = leadOf(told, gaps);
   const text = sentences(
     ...lead.map((it) => it.text),
     lost.length === 0 && gapsText('Cannot tell whether it survives the loss of a host', gaps),
@@ -193,11 +199,12 @@ const onHyperV = (scope: Scope, isSecond = false): Answer => {
   const told =
     doubts.length > 0 ? asShown(scope) : [...noRoom, ...asShown(scope), ...outcome.slice(noRoom.length)];
   const gaps = [...doubts, ...blind].map((gap) => (isSecond ? { ...gap, next: '' } : gap));
-  const said = combined(told, lastNodeLost(scope) ? [] : gaps, warnings);
+  const open = lastNodeLost(scope) ? [] : gaps;
+  const [said, lead] = [combined(told, open, warnings), leadOf(told, open)];
   const proposal = played?.survives && noRoom.length === 0 && assumed(scope, 'hosts').at(0);
   const isRefuted = said.survives === false || isTooKind(scope);
   const unsaid = outcome.flatMap(({ survives, text }) =>
-    said.text.includes(text) || (survives && isRefuted) ? [] : text,
+    lead.some((it) => it.text === text) || (survives && isRefuted) ? [] : text,
   );
   return { ...said, ifAssumed: proposal ? proposalText(proposal) : sentences(...unsaid) };
 };

@@ -2,7 +2,7 @@
 import type { HostId } from '../../domain/ids.ts';
 import { allocatedMB, driveMB, footprintMB, LAYOUTS, poolMB } from '../../domain/pools/layouts.ts';
 import type { DriveOut, Pool, PoolServer, PoolVolume } from '../../domain/pools/pool.ts';
-import { volumeHealth, type JobRow } from '../../domain/pools/states.ts';
+import { volumeStatuses, type JobRow } from '../../domain/pools/states.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import { TimeSpan, type Value } from '../language/values.ts';
@@ -77,9 +77,9 @@ export const VIRTUAL_DISK = objectType<VolumeItem>({
       inPool.resiliency in SETTINGS ? LAYOUTS[inPool.resiliency].survives : null,
     OperationalStatus: ({ of, volume }) =>
       oneOrList(
-        volumeHealth(of.pool, volume.id, volume.inPool.state)
-          .text.replace('In Service', 'InService')
-          .split(', '),
+        volumeStatuses(of.pool, volume.id, volume.inPool.state).map((it) =>
+          it === 'In Service' ? 'InService' : it,
+        ),
       ),
     HealthStatus: ({ volume }) => VOLUME_HEALTH[volume.inPool.state],
     Size: ({ volume }) => bytes(volume.sizeMB),
@@ -106,18 +106,20 @@ const CACHE_GB = 800;
 const outOf = ({ server, drive, isCache }: DriveItem): DriveOut | undefined =>
   server.out.find((it) => it.drive === drive && (it.why === 'cacheFailed') === isCache);
 
-const serverStatus = ({ isPresent, maintenance }: PoolServer): string[] => {
-  const words = [!isPresent && 'Lost Communication', maintenance !== null && 'In Maintenance Mode'];
+type DriveStatus = 'OK' | 'Lost Communication' | 'In Maintenance Mode' | 'Failed Media';
+
+const serverStatus = ({ isPresent, maintenance }: PoolServer): DriveStatus[] => {
+  const words = [!isPresent && 'Lost Communication', maintenance !== null && 'In Maintenance Mode'] as const;
   return isPresent && maintenance === null ? ['OK'] : words.filter((it) => it !== false);
 };
 
-const driveStatus = (it: DriveItem): string[] => {
+const driveStatus = (it: DriveItem): DriveStatus[] => {
   const out = outOf(it);
   if (!out) return serverStatus(it.server);
   return [out.why === 'pulled' ? 'Lost Communication' : 'Failed Media'];
 };
 
-const healthOf = ([status]: string[]): string =>
+const healthOf = ([status]: DriveStatus[]): string =>
   status === 'OK' ? 'Healthy' : status === 'Failed Media' ? 'Unhealthy' : 'Warning';
 
 const driveSizeMB = ({ of, isCache }: DriveItem): number =>

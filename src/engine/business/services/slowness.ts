@@ -143,6 +143,7 @@ const slowsFrom = (
         since: from,
         factor,
         reason: bottleneckText(by!, nameOf),
+        pastReason: bottleneckText(by!, nameOf, true),
       };
       const next = { from, to: samples[i + 1]?.at ?? Infinity, share, cause };
       const slows = all.get(service) ?? all.set(service, []).get(service)!;

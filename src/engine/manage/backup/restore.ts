@@ -14,7 +14,8 @@ import { resume } from '../moving/ending.ts';
 import { releaseSpace, reserveSpace, switchFiles } from '../moving/files.ts';
 import { takeReceiver } from '../moving/order.ts';
 import { checkChoice, checkCopy, checkNames, planMove, type MovePlan } from '../moving/plan.ts';
-import { clauseOf, sourceLetsGo, storageStillFits } from '../moving/progress.ts';
+import { sourceLetsGo, storageStillFits } from '../moving/progress.ts';
+import { briefClause } from '../refusal-clause.ts';
 import type { Machine } from '../moving/route.ts';
 import { applySettings, settingsOf } from '../moving/settings.ts';
 import { filesMB } from '../moving/storage.ts';
@@ -156,7 +157,7 @@ const finishWriting = (ctx: Ctx, vm: Machine, work: BackupWork): void => {
     (lun && storageStillFits(world, vm, { from: host, to: host, lun, clustered, reservedMB }));
   if (refusal?.because === 'operation-pending' || refusal?.because === 'quorum-undecided')
     return lookAgain(ctx, vm.id);
-  return refusal ? giveUp(ctx, vm.id, clauseOf(refusal)) : arrive(ctx, vm.id, work);
+  return refusal ? giveUp(ctx, vm.id, briefClause(refusal)) : arrive(ctx, vm.id, work);
 };
 
 const isComingUp = (world: ReadWorld, { phase, group }: Machine): boolean =>

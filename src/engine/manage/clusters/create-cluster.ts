@@ -4,7 +4,7 @@ import { listed } from '../../../domain/text/listed.ts';
 import { MODEL_NAMES } from '../../../domain/clusters/quorum.ts';
 import { countAmong } from '../../../domain/clusters/votes.ts';
 import type { ClusterCreation, ClusterPlan } from '../../../domain/records/failover-cluster.ts';
-import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { type Refusal } from '../../../domain/refusals.ts';
 import { SECOND } from '../../../domain/units.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { buildCluster, usualSettings } from '../../build/clusters.ts';
@@ -15,6 +15,7 @@ import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
 import { isNewComputer } from '../hosts/add-host.ts';
+import { refusalClause } from '../refusal-clause.ts';
 import {
   areBare,
   canForm,
@@ -90,13 +91,10 @@ export const creationBreaks: Rule = (ctx, ids) => {
   if (newCluster !== null) fail(ctx, newCluster, `${name} ${goingDown ? 'is shutting down' : 'went down'}`);
 };
 
-/** The reason of a refusal as the end of a sentence. Most begin with a name, which keeps its capital. */
 const clauseOf = (obstacle: Refusal): string =>
   obstacle.because === 'witness-missing'
     ? 'no array could provide the witness disk'
-    : refusalText(obstacle)
-        .reason.replace(/^(No|The|There)\b/, (word) => word.toLowerCase())
-        .replace(/\.$/, '');
+    : refusalClause(obstacle);
 
 /** Rule: the time of a step is over. Networks, storage and the directory must still allow the cluster. */
 export const creationGoesOn: Rule = (ctx, ids) => {

@@ -55,7 +55,7 @@ const isFree: NodeCheck = (world, { name: vm, guestCluster }) =>
 
 const hasClustering: NodeCheck = (_, { name: vm, guest }, { kind }) => {
   const why = cannotCluster(kind, guest);
-  return why === null ? null : refuse('guest-cannot-cluster', 'members', { vm, why: why.replace(/\.$/, '') });
+  return why === null ? null : refuse('guest-cannot-cluster', 'members', { vm, why });
 };
 
 const isLikeFirst: NodeCheck = (world, { name: vm, guest }, { members }) => {

@@ -1,6 +1,5 @@
 /** The stages of a move: save, transfer, restore (R-650 to R-653). */
 import type { CauseId, JobId, VmId } from '../../../domain/ids.ts';
-import { refusalText, type Refusal } from '../../../domain/refusals.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { VmMove } from '../../../domain/machines/vm-move.ts';
@@ -15,6 +14,7 @@ import { clusterIsUp, isDecided, isSettled, ownerAnswers } from '../../checks/cl
 import { checkOwner, shortage } from '../../checks/lun-checks.ts';
 import { refuse, type Check } from '../../checks/order.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
+import { briefClause } from '../refusal-clause.ts';
 import { arrive } from './arrival.ts';
 import { forgetMove, resume, undoMove, unplanOutage } from './ending.ts';
 import { hasItsTurn } from './live.ts';
@@ -100,12 +100,6 @@ export const storageStillFits = (world: ReadWorld, vm: Machine, move: Placed): C
   return checkOwner(world, ownerAt(world, move), lun);
 };
 
-/** The first sentence of its reason, as a clause for an event. */
-export const clauseOf = (refusal: Refusal): string =>
-  refusalText(refusal)
-    .reason.replace(/\.( [A-Z].*)?$/, '')
-    .replace(/^(The|No) /, (word) => word.toLowerCase());
-
 /** Nothing is taken from the source unless the target can have it. A cluster that is deciding something is waited for. */
 const finishTransfer = (ctx: Ctx, vm: Machine, move: VmMove): void => {
   const { world } = ctx;
@@ -115,7 +109,7 @@ const finishTransfer = (ctx: Ctx, vm: Machine, move: VmMove): void => {
     storageStillFits(world, vm, move);
   if (refusal?.because === 'operation-pending' || refusal?.because === 'quorum-undecided')
     return lookAgain(ctx, vm.id);
-  if (refusal) return undoMove(ctx, vm.id, clauseOf(refusal));
+  if (refusal) return undoMove(ctx, vm.id, briefClause(refusal));
   const told = arrive(ctx, vm.id, move);
   completeStep(ctx, move.job, told);
   if (!move.resumes) return forgetMove(ctx, vm.id, told);

@@ -1,7 +1,7 @@
 /** Drives a site failover from step to step, and tells its outcome (R-1145, R-1146). */
 import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
-import { recoveryMs, wholeSeconds, workLostText } from '../../../domain/sites/outcome-text.ts';
+import { recoveryMs, wholeSeconds, workLostClause } from '../../../domain/sites/outcome-text.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { reachesGuest } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
@@ -62,7 +62,7 @@ const tellDone = (ctx: Ctx, site: SiteId, failover: SiteFailover, cause: CauseId
     failover.vms.filter((id) => !failover.leftOff.includes(id)),
   );
   const ms = recoveryMs(failover);
-  const lost = workLostText(failover.workLostMs!).replace(/^No/, 'no').slice(0, -1);
+  const lost = workLostClause(failover.workLostMs!);
   const users = failover.unreached.length > 0 ? ', but users cannot reach all virtual machines' : '';
   const outcome = lost + (ms === null ? users : `, and users could work again after ${wholeSeconds(ms)}`);
   return ctx.tell(

@@ -1,6 +1,5 @@
 /** The steps of a site failover (R-1145 to R-1148). Each is looked at again and again, since anything may fail meanwhile. */
 import type { CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
-import { refusalText } from '../../../domain/refusals.ts';
 import type { FailoverStep, SiteFailover, Tier } from '../../../domain/sites/failover.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -13,6 +12,7 @@ import { copyOf } from '../replication/copy.ts';
 import { followReplication, update } from '../replication/follow.ts';
 import { replicationOf } from '../../hardware/array-pair.ts';
 import { makeWritable, sendNow } from '../replication/take-over.ts';
+import { refusalClause } from '../refusal-clause.ts';
 import { CACHED_NAME_MS, misaddressedIn, readdress } from './addresses.ts';
 import { canRunIn, localMachineOn, whyNotPlanned, whyUnusable } from './checks.ts';
 import { hold, isFree } from './hold.ts';
@@ -42,7 +42,7 @@ const clustersIn = ({ ctx: { world }, failover }: Run) => clustersOf(world, grou
 const force = ({ ctx, failover: { to }, waitedMs, cause }: Run, cluster: ClusterId): Progress => {
   const { world } = ctx;
   const refusal = canRunIn(world, cluster, to);
-  if (refusal) return { failure: refusalText(refusal).reason.replace(/^No/, 'no').slice(0, -1) };
+  if (refusal) return { failure: refusalClause(refusal) };
   const node = nodesIn(world, cluster, to)
     .toSorted((a, b) => world.nodes[b].dbEpoch - world.nodes[a].dbEpoch)
     .find((id) => checkForce(world, world.nodes[id].host) === null);

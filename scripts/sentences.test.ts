@@ -14,24 +14,65 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     '/ minute.*/',
     '/ second.*/',
   ],
-  'app/story-files.ts': ['the problems of a file have no kind', "'datacenter file'"],
+  'client/form-fields.ts': ['the notation of descriptions in the contract', '/^Id of /', "'; null: '"],
+  'client/order-forms.ts': ['the notation of summaries in the contract', "': '"],
+  'domain/clusters/resource-names.ts': ['a type of resource', "'Virtual Machine'"],
+  'domain/json/tokens.ts': ['a state of the parser', "'or end'"],
+  'domain/learn/drill.ts': [
+    'saved results have no other mark of a night',
+    String.raw`/^On call, night (\d{1,10})$/`,
+  ],
+  'domain/real-names.ts': [
+    'older files have no other mark of an assessment',
+    String.raw`/^[\d,]+\sconverted\sservers? on [\d,]+ hosts/`,
+  ],
+  'domain/refusals/refusal-info.ts': ['a placeholder of a template', "'is {state}'"],
+  'engine/manage/refusal-clause.ts': ['a template, before it is filled', "'. '"],
+  'engine/manage/validation/draft.ts': ['a capital letter, unless a name comes first', '/^the new cluster/'],
+  'engine/manage/validation/imported.ts': ['a stored mark with its id', '`${mark} ${id}`'],
   'explain/picture/moves.ts': ['stored events have the words in their data', '/^ from /'],
   'explain/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
   'features/learn/lesson/task.tsx': ['the text is that of a lesson file', "' (Ctrl+K)'"],
-  'features/map/chip.tsx': ['a part has one text for all views', '`${name} `'],
-  'features/map/node-rows.ts': ['a part has one text for all views', "'. '"],
   'features/new-datacenter/preview.tsx': ['typography: the unit stands once', "' GB'"],
   'features/scripts/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
-  'features/stage/picture/machines.ts': ['a tile has one text for all views', "' left'"],
-  'features/stage/picture/servers.ts': ['a part has one text for all views', '/(?<!^No) .*/'],
+  'features/stage/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
   'features/stage/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
+  'lab/terminal.ts': ['a command line', "'usage: npm run lab --'"],
+  'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
+  'runs/files/neutral/names.ts': [
+    'neutral names',
+    '/^(Disk |Volume |Configuration |Name: |LUN[ -])(.+)()$/',
+    String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+)$/`,
+  ],
+  'runs/lesson/result.ts': [
+    'placeholders of a lesson file',
+    String.raw`/\{(host|job) of ([^}]+)\}/g`,
+    String.raw`/<new \w+>/g`,
+  ],
+  'runs/story/figures.ts': [
+    'the figures and labels of a story file',
+    "' of '",
+    '/^Cluster /',
+    '/^(One|This) /',
+  ],
+  'runs/timeline/misfit.ts': ['the syntax of a type', '/^readonly /'],
+  'scenario/check-orders.ts': ['names in a file', '/^Configuration /', '/^Disk /'],
+  'scenario/default-luns.ts': ['names in a file', '/^LUN ./', '/^LUN ./', String.raw`/. Witness(-\d+)?$/`],
+  'scenario/fields.ts': ['a value in a file', '/^(IDE [01]:[01]|SCSI [0-3]:([0-9]|[1-5][0-9]|6[0-3]))$/'],
+  'scenario/file-kind.ts': ['the content of a file', '/^<(!doctype html|html|head|body)/i'],
+  'scenario/move-to-version.ts': ['the problems of a file have no kind', '` runs ${OS_NAMES[os]}`'],
+  'shell/programs/event-writers.ts': ['stored events list their members in words', '/, | and /'],
 };
 
-it('given the sources of the window, then only the listed places search a text for words', () => {
-  const files = globSync('{app,explain,features,store}/**/*.{ts,tsx}', { cwd: 'src' })
+/** These read what users type and what other programs write. */
+const READERS =
+  /^(import\/(tables|inventory\/(forms|convert\/guests))|domain\/assessment|shell\/(language|programs\/(diskpart|host-programs)))/;
+
+it('given the sources, then only the listed places search a text for words', () => {
+  const files = globSync('**/*.{ts,tsx}', { cwd: 'src' })
     .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => !/\.test\.|\/testing\//.test(file));
-  expect(files.length).toBeGreaterThan(500);
+    .filter((file) => !/\.test\.|\btesting\//.test(file) && !READERS.test(file));
+  expect(files.length).toBeGreaterThan(1_000);
   const found = files.flatMap((file) =>
     proseSearchesIn(file, readFileSync(`src/${file}`, 'utf8')).map((search) => `${file} ${search}`),
   );

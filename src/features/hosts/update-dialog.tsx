@@ -84,7 +84,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       {told === null && (
         <EmptyState title={store.getState().veiled ? HIDDEN.forecast : 'The forecast could not be loaded'} />
       )}
-      {told?.refusal === null && busy === undefined && <Forecast name={name} told={told} />}
+      {told?.refusal === null && <Forecast name={name} told={told} />}
       <ViewScript orders={() => [{ name: 'updateCluster', args }]} />
     </Dialog>
   );

@@ -40,7 +40,13 @@ export function Drawer() {
   const focus = () => root.current?.querySelector<HTMLElement>(target)?.focus();
   const takeFocus = useEffectEvent(() => {
     focus();
-    afterClosing(focus);
+    // On a busy computer two frames take long enough for a click, and taking the focus would close the menu that it opens.
+    const input = new AbortController();
+    addEventListener('pointerdown', () => input.abort(), { capture: true, signal: input.signal });
+    afterClosing(() => {
+      if (!input.signal.aborted) focus();
+      input.abort();
+    });
   });
 
   useLayoutEffect(() => {

@@ -30,5 +30,5 @@ test('given an ESX host without credentials, when they are entered, then it is O
   await expect(lab.row('Hosts', 'ESX03')).not.toContainText('Limited');
 
   await openMenu();
-  await expect(store).toHaveAccessibleDescription(/Shut down ESX-MAIL first/);
+  await expect(store).toHaveAccessibleDescription(/^ESX-MAIL is Running.*Shut down ESX-MAIL/);
 });

@@ -75,7 +75,11 @@ export const orderOf = (world: World, { at, name, args, fault }: AnyStep): Scena
     ? faultValues(fault).flatMap(([field, info, value]) =>
         isAmount(info) ? [] : [[field, isTarget(info) ? named(value) : value]],
       )
-    : namingFields(name).map(([field]) => [field, named((args as Record<string, unknown>)[field])]);
+    : namingFields(name).flatMap(([field]) => {
+        // A file leaves out what is null, such as the LUN of a restore in place.
+        const ids = (args as Record<string, unknown>)[field] ?? null;
+        return ids === null ? [] : [[field, named(ids)]];
+      });
   // The catalogues give each action and fault the fields that its type has.
   return {
     at,

@@ -1,7 +1,7 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
 import { isStopped, type Blocker } from '../../domain/diagnosis.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isServing, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
@@ -61,8 +61,9 @@ const ofMachines = (engine: Engine): string[] => {
   return diagnose(rested.world).machines.flatMap(({ vms, blocker }) =>
     vms.flatMap((id) => {
       const { name, lastFact } = after.vms[id];
-      if (LASTING.has(blocker.kind) && isServing(after.vms[id]))
-        return [`${name} is back despite ${blocker.kind}`];
+      // The console names the end of this wait, after which the machine fails and may restart on another node.
+      const isLasting = LASTING.has(blocker.kind) && !waitsForStorage(rested.world.vms[id].phase);
+      if (isLasting && isServing(after.vms[id])) return [`${name} is back despite ${blocker.kind}`];
       const isStill = !isServing(after.vms[id]) && lastFact === rested.world.vms[id].lastFact;
       const isPassing = ['underWay', 'deciding', 'unnoticed', 'startOrder', 'haRestart'].includes(
         blocker.kind,

@@ -1,7 +1,7 @@
 /** Two hosts at once, and one host while another is in maintenance. Their number grows with the square of the hosts. */
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Case } from '../../domain/weak-points/analysis.ts';
-import { accepts } from '../../engine/answers/diagnosis/accepts.ts';
+import { accepts } from '../../engine/answers/offers/refusal.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatCount } from '../../format/format.ts';

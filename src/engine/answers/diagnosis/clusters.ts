@@ -17,7 +17,7 @@ import { isServed } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { memberAbsence, serviceAbsence } from '../../checks/absence.ts';
-import { accepts } from './accepts.ts';
+import { accepts } from '../offers/refusal.ts';
 import { setsAmong, sideOf, sidesAmong } from '../../checks/sides.ts';
 import { splitOf } from './split.ts';
 import { diagnoseStopped } from '../../checks/stopped-cluster.ts';

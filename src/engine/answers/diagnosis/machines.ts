@@ -9,7 +9,7 @@ import { resourcesOf } from '../../cluster/resource.ts';
 import { unsharedNetwork } from '../../cluster/file-sharing.ts';
 import { pausesWithoutStorage } from '../../hyperv/storage-pause.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { accepts } from './accepts.ts';
+import { accepts } from '../offers/refusal.ts';
 import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';

@@ -40,3 +40,6 @@ export const refusalOf = <N extends CommandName>(
     throw thrown;
   }
 };
+
+export const accepts = <N extends CommandName>(world: ReadWorld, name: N, args: Args<N>): boolean =>
+  refusalOf(world, name, args) === null;

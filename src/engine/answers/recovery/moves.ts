@@ -7,7 +7,7 @@ import { isActive } from '../../../domain/machines/vm-status.ts';
 import { isLoss, isRestorable } from '../../manage/backup/lost.ts';
 import { resourcesOf } from '../../cluster/resource.ts';
 import { hostAbsence } from '../../checks/absence.ts';
-import { accepts } from '../diagnosis/accepts.ts';
+import { accepts } from '../offers/refusal.ts';
 import { obstacleOn } from '../../checks/obstacles.ts';
 import { diagnoseStopped } from '../../checks/stopped-cluster.ts';
 import { candidatesOf } from '../diagnosis/stopped-machine.ts';

@@ -11,7 +11,7 @@ import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
 import type { Answer } from '../../../protocol/queries.ts';
-import { accepts } from '../diagnosis/accepts.ts';
+import { accepts } from '../offers/refusal.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { blockerOf } from '../diagnosis/machines.ts';
 import { warningsIn } from '../diagnosis/warnings/warnings.ts';

@@ -2,7 +2,7 @@
 import { sameFault } from '../../../domain/faults.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
-import { accepts } from '../../../engine/answers/diagnosis/accepts.ts';
+import { accepts } from '../../../engine/answers/offers/refusal.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { faultsAround, type NightFault } from './troubles.ts';
 

@@ -7,7 +7,7 @@ import type { ReadWorld } from '../../../kernel/context.ts';
 import { copy } from '../../../kernel/copy.ts';
 import { chainOf } from '../../../kernel/history.ts';
 import { allOf } from '../../../kernel/small-tables.ts';
-import { accepts } from '../accepts.ts';
+import { accepts } from '../../offers/refusal.ts';
 
 export type FaultTest = (fault: Fault) => boolean;
 

@@ -27,22 +27,18 @@ export type SiteRow = Site & {
 
 const ROLES = { directory: 'domain controller', dns: 'DNS' };
 
-/** The status of a host in maintenance mode is not refreshed, so the state of its node counts, too. */
-const toneOf = ({ status, node }: Pick<HostRow, 'status' | 'node'>): Status => {
-  if (status === 'Not Responding') return 'error';
+/** The status of a host in maintenance mode is not refreshed, so its power and the state of its node count, too. */
+const lookOf = ({ status, node, power }: HostRow): Pick<SitePart, 'status' | 'text'> => {
+  if (power !== 'on') return { status: 'error', text: 'Not Responding' };
   const isMember = node === null || node === 'Up' || node === 'Paused';
-  return status === 'Needs Attention' || !isMember ? 'warning' : 'ok';
+  const tone: Status = status === 'Needs Attention' || !isMember ? 'warning' : 'ok';
+  return { status: tone, text: node === null ? status : `Node is ${node}` };
 };
 
 const hostsOf = (state: DatacenterState, site: SiteId): SitePart[] =>
   hostRowsIn(state)
     .filter(({ id }) => state.tables.hosts.get(id)!.site === site)
-    .map(({ id, name, status, node }) => ({
-      id,
-      name,
-      status: toneOf({ status, node }),
-      text: status === 'Not Responding' || node === null ? status : `Node is ${node}`,
-    }));
+    .map((row) => ({ id: row.id, name: row.name, ...lookOf(row) }));
 
 const arraysOf = ({ tables }: DatacenterState, site: SiteId): SitePart[] => {
   const all = [...tables.arrays.values()];

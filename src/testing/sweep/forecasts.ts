@@ -160,13 +160,15 @@ const ofRestart = (told: Restart, { world, courses }: Observed): string[] => {
 const ofPowerLoss = (before: World, host: HostId, restarts: readonly Restart[], real: Observed): string[] => {
   const own = before.hosts[host].vms.map((id) => before.vms[id]);
   const losing = own.filter(({ phase }) => isActive(phase) && phase.kind !== 'restoring').map(({ id }) => id);
+  // One that is being restored keeps its saved state, but may lose its memory later, as when quorum is lost.
+  const restoring = own.filter(({ phase }) => phase.kind === 'restoring').map(({ id }) => id);
   const unprotected = own.filter(
     (vm) => vm.group === null && !hasHa(vm, before.hosts[host]) && isServing(vm),
   );
   return [
     ...differs(
       'who loses memory',
-      restarts.map(({ vm }) => vm),
+      restarts.flatMap(({ vm }) => (restoring.includes(vm) ? [] : vm)),
       losing,
     ),
     ...restarts.flatMap((told) => ofRestart(told, real)),

@@ -48,7 +48,8 @@ export const untrueMigrationForecast = (given: Engine, dice: Dice): string[] => 
   engine.runUntil(Math.max(engine.world.now, ...machines.map(({ after }) => now + (after?.ms ?? 0))));
   return machines.flatMap(({ vm, to, after }, i) => {
     // A machine whose own order is refused may still travel with another one.
-    const first = replies.at(i)?.ok === false ? undefined : migrationsOf(engine, vm, known).at(0);
+    const first =
+      replies.at(i)?.ok === false ? undefined : migrationsOf(engine, vm, known).find((one) => one.to === to);
     const arrival = first?.phase.kind === 'completed' ? { to: first.to, ms: first.endedAt! - now } : null;
     return differs(
       `forecast of a migration: the ${way} migration of ${vm}`,
@@ -77,7 +78,7 @@ export const untrueDepartures = (given: Engine, dice: Dice): string[] => {
   return told.flatMap(({ vm, to, why, afterMs }) => {
     const what = `forecast of departures: as ${name} is emptied (${machines}), ${vm}`;
     const { phase, lastHost } = engine.world.vms[vm];
-    const last = migrationsOf(engine, vm, known).at(-1);
+    const last = migrationsOf(engine, vm, known).findLast(({ from }) => from === host);
     const hasArrived = last?.phase.kind === 'completed';
     if (why !== null && last?.phase.kind === 'failed')
       return differs(`${what}: its host`, to ?? host, lastHost);

@@ -1,5 +1,5 @@
 /** What becomes of each virtual machine of a host that is emptied now. */
-import type { HostId, JobId } from '../../../domain/ids.ts';
+import type { HostId, JobId, VmId } from '../../../domain/ids.ts';
 import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Leaving } from '../../../domain/records/hardware.ts';
 import { refusalText } from '../../../domain/refusals.ts';
@@ -13,7 +13,7 @@ import { starsInTurn } from '../../manage/placement/ratings.ts';
 import { gapOf, lastMigration, migrationsSince, whyNot } from './migrations.ts';
 import { plays, spanOf } from './play.ts';
 
-type Started = { job: JobId; from: number; machines: readonly Leaving[] };
+type Started = { host: HostId; job: JobId; from: number; machines: readonly Leaving[] };
 
 const begin = (engine: Engine, host: HostId, choice: DepartureChoice) =>
   choice === 'move'
@@ -22,11 +22,15 @@ const begin = (engine: Engine, host: HostId, choice: DepartureChoice) =>
 
 const STAYS = { to: null, ms: null, gapMs: null, afterMs: null };
 
+/** Its last migration away from the host. A failback may take it further before the job has ended. */
+const moveOf = (world: World, { host, from }: Started, vm: VmId) =>
+  migrationsSince(world, from).findLast((one) => one.vm === vm && one.from === host);
+
 /** When a machine has left the host or is saved, from now on; null: it stays. */
-const leftAfter = (world: World, { job, from, machines }: Started, i: number, now: number): number | null => {
-  const step = world.jobs[job].steps[i];
+const leftAfter = (world: World, started: Started, i: number, now: number): number | null => {
+  const step = world.jobs[started.job].steps[i];
   if (step.state !== 'completed') return null;
-  const moved = migrationsSince(world, from).findLast(({ vm }) => vm === machines[i].vm);
+  const moved = moveOf(world, started, started.machines[i].vm);
   return (moved?.endedAt ?? step.endedAt!) - now;
 };
 
@@ -40,7 +44,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
     start: (engine) => {
       const from = lastMigration(engine.world);
       const reply = begin(engine, host, choice);
-      if (reply.ok) return { job: reply.value.job, from, machines };
+      if (reply.ok) return { host, job: reply.value.job, from, machines };
       refused = refusalText(reply).reason;
       return null;
     },
@@ -56,7 +60,7 @@ export function* departures(world: World, host: HostId, choice: DepartureChoice)
   const starsAt = starsInTurn(world);
   return machines.map(({ vm, how }, i): Departure => {
     const ends = played.map((one) => leftAfter(one.world, one.started, i, world.now));
-    const moved = migrationsSince(after, started.from).findLast((one) => one.vm === vm);
+    const moved = moveOf(after, started, vm);
     // After a failed migration, the cluster may restore it on another node than the one that was chosen.
     const hasFailed = moved?.phase.kind === 'failed';
     const to = hasFailed ? after.vms[vm].lastHost : (moved?.to ?? null);

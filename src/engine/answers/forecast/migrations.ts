@@ -76,11 +76,11 @@ export function* forecastMigrations(
   const { from, jobs, refused } = usual.started;
   const begun = migrationsSince(usual.world, from);
   /** The same migration in all plays: without one that is refused or fails by chance. */
-  const all = (vm: VmId, figure: (migration: Migration) => number) =>
+  const all = (vm: VmId, to: HostId, figure: (migration: Migration) => number) =>
     spanOf(
       played.flatMap(({ world: copy, started }) =>
         migrationsSince(copy, started.from)
-          .filter((one) => one.vm === vm && one.phase.kind === 'completed')
+          .filter((one) => one.vm === vm && one.to === to && one.phase.kind === 'completed')
           .map(figure),
       ),
     );
@@ -95,13 +95,14 @@ export function* forecastMigrations(
           vm,
           to,
           why,
-          downtime: all(vm, gapOf),
-          after: all(vm, ({ endedAt }) => endedAt! - world.now),
+          downtime: all(vm, to, gapOf),
+          after: all(vm, to, ({ endedAt }) => endedAt! - world.now),
           parts: partsOf(migration),
         }
       : { vm, to, why, downtime: null, after: null, parts: null };
   const ordered = moves.map(({ vm, to }, i) => {
-    const migration = begun.find((one) => one.vm === vm);
+    // While it waits for its turn, maintenance mode may move it to another node.
+    const migration = begun.find((one) => one.vm === vm && one.to === to);
     return line(vm, to, migration, refused[i] ?? whyNot(usual.world, migration, jobs[i]));
   });
   const along = begun

@@ -15,7 +15,7 @@ import { pending } from '../kernel/queue.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { absentHost, serviceAbsence } from './absence.ts';
 import { arrayObstacleOf } from './arrays.ts';
-import { cutsAmong, sidesAmong, witnessObstacle } from './sides.ts';
+import { cutsAmong, setsAmong, sidesAmong, witnessObstacle } from './sides.ts';
 
 const silenceOf = (world: ReadWorld, id: ClusterId, server: ReadWorld['servers'][string]) => {
   if (server.stopped.includes('directory')) return 'serviceStopped';
@@ -87,6 +87,12 @@ const suffice = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): Sid
   return sidesAmong(world, id, nodes).find(
     (side) => side.votes >= need && hasConnectivity(world, side.nodes[0]),
   );
+};
+
+/** Of sides that are cut off from each other, the one that is ready first wins the witness. */
+const firstFormedAt = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[], side: Side): SimMs => {
+  const others = setsAmong(world, nodes).sets.flatMap((set) => suffice(world, id, set) ?? []);
+  return Math.min(...[side, ...others].map((one) => formedAt(world, id, one)));
 };
 
 /** Returns the least number of absent nodes that is enough; null if that depends on which of them come back. */
@@ -172,7 +178,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
     return { ...nothing, ...shortageOf(world, id, coming), startsAt };
   }
   return controllers === null
-    ? { ...nothing, lacks: 'time', startsAt: formedAt(world, id, side) }
+    ? { ...nothing, lacks: 'time', startsAt: firstFormedAt(world, id, coming, side) }
     : { ...nothing, lacks: 'directory' };
 };
 

@@ -9,7 +9,7 @@ import { atOnce } from '../../domain/slices.ts';
 import type { Engine } from '../engine.ts';
 import { giveOrder } from '../wiring/by-name.ts';
 import { planRecovery } from '../answers/recovery/plan.ts';
-import { orderOf } from '../answers/recovery/told.ts';
+import { namesFor, orderOf } from '../answers/recovery/told.ts';
 import { replayed, type History } from './random-history.ts';
 
 /** So long a virtual machine has to stay available. */
@@ -65,7 +65,8 @@ const stoppedByHand = ({ journal }: History, { world }: Engine): VmId[] =>
 export const checkPlan = (history: History): { wrong: string[]; kinds: string[] } => {
   const { world } = history.engine;
   const plan = atOnce(planRecovery(world));
-  const orders = plan.steps.map((step) => orderOf(world, step));
+  const nameOf = namesFor(world, plan.steps);
+  const orders = plan.steps.map((step) => orderOf(step, nameOf));
   const lost = lostIn(plan);
   const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');
   const leftAlone = plan.keptDown;
@@ -83,7 +84,9 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const untouched = replayed(history);
   untouched.runUntil(world.now + STAYS_MS);
   const stopped = [...stoppedByHand(history, history.engine), ...stoppedByHand(history, untouched)];
-  const started = stopped.filter((vm) => !down.has(vm) && !isController(vm));
+  // The cluster itself starts a member of a set that another role needs.
+  const isInSet = (vm: VmId) => history.scenario.vms.some((it) => it.name === world.vms[vm].name && it.inSet);
+  const started = stopped.filter((vm) => !down.has(vm) && !isController(vm) && !isInSet(vm));
   const isRisky = plan.steps.some(risksData);
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,

@@ -6,7 +6,8 @@ import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
-import type { AnyStep, ToldPlan } from '../../../domain/outages/recovery-plan.ts';
+import type { NameOf } from '../../../domain/outages/fact-text.ts';
+import { canWait, type AnyStep, type ToldPlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';
 import { atOnce, type Sliced } from '../../../domain/slices.ts';
@@ -21,6 +22,7 @@ import { nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
 import { planRecovery } from './plan.ts';
 import { withProtection } from './protection.ts';
+import { Rehearsal } from './rehearsal.ts';
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep): boolean => {
@@ -38,13 +40,27 @@ const isReady = (world: World, step: AnyStep): boolean => {
   return vms.some((vm) => blockerOf(world, world.vms[vm]).kind !== 'obstacle');
 };
 
+/** A step may be about a group that a move with the files is yet to create. Its name is then taken from a copy. */
+export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
+  const nameOf = nameIn(world);
+  const isNew = (id: string) => id.startsWith('group:') && !Object.hasOwn(world.groups, id);
+  if (!steps.some(({ args }) => 'group' in args && isNew(args.group))) return nameOf;
+  const play = new Rehearsal(world, new Set());
+  for (const step of steps) {
+    play.runUntil(step.at);
+    if (canWait(step)) play.take(step);
+    else play.takeFirst(step);
+  }
+  return (id) => (isNew(id) ? nameIn(play.world) : nameOf)(id);
+};
+
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
   yield;
-  const words = wordsIn(world);
   const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
   // At the same instant, the steps for virtual machines come first, as they did when they were played.
   const steps = [...plan.steps, ...protection.steps].toSorted((a, b) => a.at - b.at);
+  const words = { ...wordsIn(world), nameOf: namesFor(world, steps) };
   const stages = stagesOf(steps, words).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step)),
@@ -67,8 +83,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
 }
 
 /** Returns a step as a datacenter file has it, with names for ids. A repair names its fault without the amounts. */
-export const orderOf = (world: World, { at, name, args, fault }: AnyStep): ScenarioOrder => {
-  const nameOf = nameIn(world);
+export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): ScenarioOrder => {
   const named = (ids: unknown) =>
     Array.isArray(ids) ? ids.map((id: AnyId) => nameOf(id)) : nameOf(ids as AnyId);
   const fields = fault
@@ -94,7 +109,9 @@ export function* diagnosisInSlices(world: World): Sliced<Answer<'diagnosis'>> {
   const plan = yield* toldPlan(world);
   yield;
   const diagnosis = diagnose(world);
-  const orders = plan.stages.flatMap(({ steps }) => steps.map((step) => orderOf(world, step)));
+  const steps = plan.stages.flatMap((stage) => stage.steps);
+  const nameOf = namesFor(world, steps);
+  const orders = steps.map((step) => orderOf(step, nameOf));
   const words = wordsIn(world);
   return {
     diagnosis,

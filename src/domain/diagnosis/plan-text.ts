@@ -186,6 +186,9 @@ export const stagesOf = (
 export const lostIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
   lost.machines.flatMap(({ vms }) => vms);
 
+/** The virtual machines that should run, and that the plan does not bring back. */
+export const leftDownIn = (plan: RecoveryPlan): VmId[] => [...lostIn(plan), ...plan.undecided];
+
 const backText = (plan: WholePlan, words: Words): string => {
   const { awaited, interrupted, back, steps, at, backAt } = plan;
   const when = `${steps.length === 0 && !plan.protection.quickens ? 'automatically ' : ''}within ${aboutText(backAt - at)}`;
@@ -194,7 +197,7 @@ const backText = (plan: WholePlan, words: Words): string => {
     if (interrupted.length > 0) return `${later} will go down for a while and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }
-  const isAll = awaited.length === back.length && lostIn(plan).length + plan.keptDown.length === 0;
+  const isAll = awaited.length === back.length && leftDownIn(plan).length + plan.keptDown.length === 0;
   const who = `${awaited.length > 2 && isAll ? 'All ' : ''}${machinesText(awaited, words)}`;
   return sentences(
     `${who} will be back ${when}.`,
@@ -227,7 +230,9 @@ const leftAloneText = (plan: WholePlan): string => {
 };
 
 const lostText = (plan: RecoveryPlan, words: Words): string => {
-  const { lost } = plan;
+  const { lost, undecided } = plan;
+  if (undecided.length > 0)
+    return `Whether ${machinesText(undecided, words)} can come back depends on the site failover that is running.`;
   const isOwnerless = ({ blocker }: Blocked) => blocker.kind === 'noOwner' && blocker.owners.length === 0;
   const ownerless = lost.machines.filter(isOwnerless).flatMap(({ vms }) => vms);
   const others = lost.machines.filter((blocked) => !isOwnerless(blocked));

@@ -55,6 +55,11 @@ export type RecoveryPlan = {
   keptDown: VmId[];
   /** The virtual machines that no repair or action brings back, and what then blocks them. */
   lost: Diagnosis;
+  /**
+   * In place of `lost` while a site failover is running. Each step can decide whether that job completes or gives up, and the
+   * plan does not try all of these courses, so it cannot say that nothing would help.
+   */
+  undecided: VmId[];
   /** The faults that are still active afterward. */
   leftAlone: Fault[];
 };

@@ -1,5 +1,5 @@
 /** Checks the steps that bring virtual machines back, in runs of their own and as a datacenter file has them. */
-import { lostIn } from '../../domain/diagnosis/plan-text.ts';
+import { leftDownIn } from '../../domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { risksData } from '../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
@@ -67,7 +67,7 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const plan = atOnce(planRecovery(world));
   const nameOf = namesFor(world, plan.steps);
   const orders = plan.steps.map((step) => orderOf(step, nameOf));
-  const lost = lostIn(plan);
+  const lost = leftDownIn(plan);
   const names = (vms: readonly VmId[]) => vms.map((vm) => world.vms[vm].name).join(', ');
   const leftAlone = plan.keptDown;
   const counted = (down: ReadonlySet<VmId>) => [...down].filter((vm) => !leftAlone.includes(vm));
@@ -93,7 +93,8 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
     [`promised, but down: ${names(broken)}`]: broken.length === 0,
     [`neither back nor lost: ${names(unnamed)}`]: unnamed.length === 0,
     [`needless: ${JSON.stringify(needless)}`]: needless.length === 0,
-    [`brings up ${promised}, but healing and starting brings up ${possible}`]: promised >= possible,
+    [`brings up ${promised}, but healing and starting brings up ${possible}`]:
+      promised >= possible || plan.undecided.length > 0,
     'risks data, although healing and starting is as good': !isRisky || promised > possible,
     [`starts what was stopped on purpose: ${names(started)}`]: started.length === 0,
   };

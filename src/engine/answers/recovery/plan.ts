@@ -202,6 +202,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     spared: [],
     keptDown,
     lost: HEALTHY,
+    undecided: [],
     leftAlone: [],
   };
   const planner = new Planner(world, new Set(keptDown));
@@ -211,6 +212,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const { steps, down, hit } = outcome;
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));
+  const isFailingOver = Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
   return {
     ...nothing,
@@ -222,7 +224,9 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),
-    lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome),
+    ...(isFailingOver
+      ? { undecided: inOrder(down) }
+      : { lost: lostIn([...down].every((vm) => best.outcome.down.has(vm)) ? best.outcome : outcome) }),
     leftAlone: Object.values(outcome.world.faults).map(({ fault }): Fault => copy(fault)),
   };
 }

@@ -2,7 +2,7 @@
  * Adds the steps that end warnings to a plan that brings virtual machines back. They are played together with its steps, and
  * are kept only if its promise still holds. What an administrator chose, such as a paused node, is left as it is.
  */
-import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
+import { leftDownIn } from '../../../domain/diagnosis/plan-text.ts';
 import { needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
@@ -84,7 +84,7 @@ class Protector {
       acted,
     );
     const isOpen = this.warnings.some(({ isIntended, kind }) => !isIntended || kind === 'restarting');
-    const isDown = this.play.down.size > lostIn(this.#plan).length;
+    const isDown = this.play.down.size > leftDownIn(this.#plan).length;
     return Math.min(acted + PATIENCE_MS, isOpen || isDown ? Infinity : ended + CALM_MS);
   }
 
@@ -144,7 +144,7 @@ function* protectFrom(
   const isOpen = (topic: string) => endedAt.get(topic) === Infinity;
   const futile = added.flatMap(({ step, topics }) => (!step.fault && topics.every(isOpen) ? topics : []));
   if (futile.length > 0) return yield* protectFrom(world, plan, from, new Set([...hopeless, ...futile]));
-  const lost = new Set(lostIn(plan));
+  const lost = new Set(leftDownIn(plan));
   const keepsPromise = [...play.downAt(plan.backAt), ...play.down].every((vm) => lost.has(vm));
   return keepsPromise || added.length === 0 ? protector : null;
 }
@@ -169,7 +169,7 @@ const resultOf = ({ endedAt, play, warnings: last }: Protector, first: readonly 
 const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<RecoveryPlan> | null => {
   const { at: backAt, hit, down } = play.outcome();
   const isHit = (vm: VmId) => hit.has(vm);
-  if (added.length === 0 || backAt > plan.backAt || down.size !== lostIn(plan).length) return null;
+  if (added.length === 0 || backAt > plan.backAt || down.size !== leftDownIn(plan).length) return null;
   if (backAt === plan.backAt && plan.back.every(isHit)) return null;
   return {
     backAt,
@@ -203,7 +203,7 @@ export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholeP
   const steps = protector.added.map(({ step }) => step);
   const better = quickened(plan, protector);
   const whole = { ...plan, ...better };
-  const [back, lost] = [new Set(whole.back), new Set(lostIn(plan))];
+  const [back, lost] = [new Set(whole.back), new Set(leftDownIn(plan))];
   const disturbed = protector.play
     .interruptions()
     .flatMap(({ vm, at }) => (lost.has(vm) || (back.has(vm) && at <= whole.backAt) ? [] : vm));

@@ -26,7 +26,7 @@ export const lossText = (count: number): string =>
 
 /** For volumes of a storage pool, by their names. */
 export const offlineText = (volumes: readonly string[]): string =>
-  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused.`;
+  `${listed(volumes)} ${volumes.length === 1 ? 'goes' : 'go'} offline, because the storage pool cannot do without this server now. The virtual machines there are paused at first, and go down unless the storage is back in time.`;
 
 export const quorumOutlookText = (outlook: QuorumOutlook, nameOf: NameOf) => {
   const { cluster, outcome, count, backAfter, arbitrates } = outlook;

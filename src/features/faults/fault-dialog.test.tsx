@@ -55,6 +55,15 @@ describe('killing a node', () => {
     await screen.findByText(/2 nodes left/);
   });
 
+  it('given another node without power, then the focus is on Cancel and not on its repair', async () => {
+    const { render, engine, show, onClose } = opened();
+    engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+    show();
+    render(<FaultDialog host="host:2" open onClose={onClose} />);
+    await screen.findByText(/lose all data in memory/);
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Cancel' }));
+  });
+
   it('given a drill, then nothing is foretold', () => {
     const { render, show, onClose } = opened();
     show({ veiled: true });

@@ -49,7 +49,10 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
       description={host === null ? `${summary} Choose a node.` : summary}
       buttons={
         <>
-          <Button onClick={onClose}>{only ? 'Cancel' : 'Close'}</Button>
+          {/* Otherwise Enter would repair the first of the active faults. */}
+          <Button autoFocus={only !== undefined} onClick={onClose}>
+            {only ? 'Cancel' : 'Close'}
+          </Button>
           {only && (
             <Button
               look="danger"

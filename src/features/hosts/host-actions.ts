@@ -7,6 +7,7 @@ import { faultOfferText, offerText, type OfferedAction } from '../../domain/offe
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { can } from '../../domain/versions.ts';
+import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
@@ -144,7 +145,11 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         form('remove', 'removeHost'),
       ],
     },
-    { ...entry('kill', null, () => onKill(id)), asks: faultOfferText({ kind: 'nodePowerLoss', host: id }) },
+    {
+      ...entry('kill', null, () => onKill(id)),
+      disabled: whyNoFaults({ readOnly, veiled: state().veiled }),
+      asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
+    },
     {
       ...entry('heal', null, () => onHeal(id)),
       disabled: readOnly ?? (isCut ? undefined : `The power of ${host.name} has not been cut.`),

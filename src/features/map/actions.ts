@@ -48,7 +48,7 @@ const hostActions = ({ id, broken, drainLabel }: HostChoices, tools: Tools): Act
           label: 'Kill node…',
           icon: 'bolt',
           danger: true,
-          disabled: readOnly,
+          disabled: whyNoFaults(tools),
           asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
           run: () => onKill(id),
         },

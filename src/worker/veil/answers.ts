@@ -58,7 +58,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
       live: { ...live, refusal: withoutDiagnosis(live.refusal) },
       unfit: null,
     })) ?? null,
-  verdicts: (all) => all.map(veiledVerdict),
+  verdicts: (all, { offers }) => all.map((verdict, i) => veiledVerdict(verdict, offers[i])),
   hostStatuses: (hosts) => hosts.map((host) => ({ ...host, status: host.evident })),
   // Whether a guest responds shows when its memory is changed, not before.
   vmOptions: (options) =>

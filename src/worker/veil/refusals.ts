@@ -1,6 +1,6 @@
 /** What a learner is told instead of something that would give the cause away. */
 import { HIDDEN } from '../../domain/hidden.ts';
-import type { Verdict } from '../../domain/offers.ts';
+import type { Offer, Verdict } from '../../domain/offers.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 
@@ -27,7 +27,8 @@ export const veiledRefusal = (refusal: Refusal): Refusal | LinkError => {
 };
 
 /** It was reached on the masked records. An entry whose reason is hidden even so has none, and stays enabled. */
-export const veiledVerdict = (verdict: Verdict): Verdict => {
-  const refusal = verdict.refusal && veiledRefusal(verdict.refusal);
+export const veiledVerdict = (verdict: Verdict, { action }: Offer): Verdict => {
+  // No fault is injected in a drill, and its refusal would call a silent host powered off.
+  const refusal = action !== 'injectFault' && verdict.refusal && veiledRefusal(verdict.refusal);
   return { ...verdict, refusal: refusal && 'because' in refusal ? refusal : null };
 };

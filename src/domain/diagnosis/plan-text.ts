@@ -225,7 +225,7 @@ const leftAloneText = (plan: WholePlan): string => {
     isTold && `The other ${leftAlone.length === 1 ? 'fault' : `${leftAlone.length} faults`} can wait.`,
     steps.length > 0 &&
       keptDown.length > 0 &&
-      'Other virtual machines that were stopped on purpose stay down.',
+      'The plan has no step for virtual machines that were stopped on purpose.',
   );
 };
 

@@ -84,9 +84,11 @@ export const checkPlan = (history: History): { wrong: string[]; kinds: string[] 
   const untouched = replayed(history);
   untouched.runUntil(world.now + STAYS_MS);
   const stopped = [...stoppedByHand(history, history.engine), ...stoppedByHand(history, untouched)];
-  // The cluster itself starts a member of a set that another role needs.
+  // The cluster itself starts a member of a set that another role needs, and a host what is set to start with it.
   const isInSet = (vm: VmId) => history.scenario.vms.some((it) => it.name === world.vms[vm].name && it.inSet);
-  const started = stopped.filter((vm) => !down.has(vm) && !isController(vm) && !isInSet(vm));
+  const startsAnyway = (vm: VmId) =>
+    isController(vm) || isInSet(vm) || (world.vms[vm].group === null && world.vms[vm].startsWithHost);
+  const started = stopped.filter((vm) => !down.has(vm) && !startsAnyway(vm));
   const isRisky = plan.steps.some(risksData);
   const checks = {
     [`refused: ${JSON.stringify(refused)}`]: refused.length === 0,

@@ -6,8 +6,8 @@ import { countingModel, votersAmong, votersOf } from '../../domain/clusters/vote
 import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
 import { isUnfit } from '../cluster/start-failure.ts';
-import { witnessLun } from '../cluster/witness-reach.ts';
-import { arbitrationMs, isShareClosed } from '../cluster/witness.ts';
+import { isLetIn, witnessLun } from '../cluster/witness-reach.ts';
+import { arbitrationMs } from '../cluster/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -67,6 +67,10 @@ const witnessWonAt = (world: ReadWorld, id: ClusterId, from: SimMs): SimMs => {
   return Math.max(from, again?.at ?? 0) + arbitrationMs(world, id);
 };
 
+const isLockedOut = (world: ReadWorld, id: ClusterId, nodes: readonly NodeId[]): boolean =>
+  world.clusters[id].quorumModel === 'NFSM' &&
+  !nodes.some((node) => isLetIn(world, id, world.nodes[node].host));
+
 /** When a side that has the votes will have formed the cluster: with its nodes alone, or earlier with the witness. */
 const formedAt = (world: ReadWorld, id: ClusterId, { nodes, hasWitness }: Side): SimMs => {
   const ready = nodes.toSorted((a, b) => readyAt(world, a) - readyAt(world, b));
@@ -74,7 +78,7 @@ const formedAt = (world: ReadWorld, id: ClusterId, { nodes, hasWitness }: Side):
     const sofar = ready.slice(0, i + 1);
     const { votes, need } = votesOf(world, id, sofar, false);
     if (votes >= need) return readyAt(world, node);
-    const isOpen = !isShareClosed(world, id) && witnessObstacle(world, id, sofar) === null;
+    const isOpen = !isLockedOut(world, id, sofar) && witnessObstacle(world, id, sofar) === null;
     const wins = hasWitness && votes + 1 >= need && isOpen;
     return wins ? witnessWonAt(world, id, readyAt(world, node)) : Infinity;
   });
@@ -155,7 +159,7 @@ const stopOf = (world: ReadWorld, id: ClusterId, coming: readonly NodeId[]): Sto
   // A later version misses a domain controller only for the vote of a file share witness.
   const alone = side && votesOf(world, id, side.nodes, false);
   const needsShare = alone
-    ? alone.votes < alone.need && isShareClosed(world, id)
+    ? alone.votes < alone.need && isLockedOut(world, id, side.nodes)
     : world.clusters[id].quorumModel === 'NFSM';
   const isMissed = needsDirectory(world, id) || needsShare;
   const controllers = isMissed ? silentControllers(world, id, side && world.nodes[side.nodes[0]].host) : null;

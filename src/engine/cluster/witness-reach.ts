@@ -26,19 +26,20 @@ export const lacksDisk = (world: ReadWorld, cluster: ClusterId, host: HostId): b
   return quorumModel === 'DO' && forced === null && !reaches(world, host, witnessLun(world, cluster)!);
 };
 
-/**
- * Could the cluster service of this node read and write the witness now? A share lets in who has it, or whom a domain
- * controller knows (R-96).
- */
+/** A share lets in who has it, or whom a domain controller knows. */
+export const isLetIn = (world: ReadWorld, cluster: ClusterId, host: HostId): boolean =>
+  world.clusters[cluster].share!.lockedBy === host || answers(world, 'directory', host);
+
+/** Could the cluster service of this node read and write the witness now? */
 export const reachesWitness = (world: ReadWorld, cluster: ClusterId, node: NodeId): boolean => {
-  const { quorumModel, share, witness } = world.clusters[cluster];
+  const { quorumModel, witness } = world.clusters[cluster];
   const { host, phase, hungUntil } = world.nodes[node];
   if (witness === null || phase.kind === 'stopped' || hungUntil !== null) return false;
   const lun = witnessLun(world, cluster);
   // Its key lets a node in, so a cloud witness needs no domain controller.
   if (witnessKind(quorumModel) === 'cloud') return reachesShare(world, cluster, host);
   return witnessKind(quorumModel) === 'share'
-    ? reachesShare(world, cluster, host) && (share!.lockedBy === host || answers(world, 'directory', host))
+    ? reachesShare(world, cluster, host) && isLetIn(world, cluster, host)
     : lun !== null && reaches(world, host, lun);
 };
 

@@ -180,7 +180,9 @@ const ofPowerLoss = (before: World, host: HostId, restarts: readonly Restart[], 
 
 /** Repairs outlast the horizon, so the engine runs on. */
 const ofPool = (told: PoolOutlook, before: World, engine: Engine): string[] => {
-  if (told.outcome === 'unknown') return [];
+  // An update goes on to restart the next server, whose repairs are none of this action's.
+  const isUpdating = Object.values(before.clusters).some(({ updateRun }) => updateRun !== null);
+  if (told.outcome === 'unknown' || isUpdating) return [];
   engine.runUntil(before.now + Math.max(DAY, (told.healthyAfter ?? 0) + 10));
   const { world } = engine;
   const facts = factsSince(world.history, before.nextFact);

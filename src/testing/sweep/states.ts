@@ -303,7 +303,11 @@ const ofHost = (host: Host, world: World, shown: ShownHost): string[] => {
     'node in the list':
       row.node === 'Quarantined' || (row.node === 'Up' || row.node === 'Paused') === isMember(host, world),
     'host on the stage': ofHostOnStage(host, shown),
-    'host in its site': !site || works || site.status !== 'ok',
+    'host in its site':
+      !site ||
+      works ||
+      site.status !== 'ok' ||
+      (isStale && host.power.kind === 'on' && isMember(host, world)),
     'host in PowerShell': cmdlet.status === row.status && cmdlet.node === row.node,
   };
   return untrue(

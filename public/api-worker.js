@@ -115,7 +115,10 @@ const measured = async ({ request, clientId }) => {
   if (isTooLarge) headers.set('X-Failover-Lab-Body-Bytes', String(blob.size));
   const body = isTooLarge ? new Blob() : blob;
   await activeClientIdsRestorePromise;
-  return handleRequest({ clientId, request: new Request(request, { headers, body }) });
+  return handleRequest({
+    clientId,
+    request: new Request(request, { method: request.method, headers, body }),
+  });
 };
 
 addEventListener('fetch', (event) => {

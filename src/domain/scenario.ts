@@ -11,6 +11,7 @@ import type { NamedVotes } from './clusters/votes.ts';
 import type { Customers, CustomersOrder } from './customers/customers.ts';
 import type { MemorySettings } from './machines/memory-settings.ts';
 import type { Evidence } from './evidence.ts';
+import type { AppliedChange } from './weak-points/analysis.ts';
 import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './clusters/failback.ts';
 import type { GroupSettings } from './clusters/group-settings.ts';
@@ -415,6 +416,8 @@ export type Scenario = {
   /** Of an imported datacenter. */
   assumptions?: Assumption[];
   evidence?: Evidence[];
+  /** The changes and answers of Risks that the design includes, the first one first. */
+  applied?: AppliedChange[];
   /** Whether it holds the user's own data. Read it with `hasRealNames`. */
   realNames?: boolean;
   /** Whether its hosts were sized from measurements, as the assessment does. */

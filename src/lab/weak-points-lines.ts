@@ -1,5 +1,6 @@
 /** An analysis of weak points as text, and as lines of JSON. */
 import { isSingle, type Analysis, type WeakPoint } from '../domain/weak-points/analysis.ts';
+import { appliedLists } from '../domain/weak-points/applied.ts';
 import { caveatsText } from '../domain/weak-points/caveats.ts';
 import { evidenceText, mendText } from '../domain/weak-points/evidence-text.ts';
 import {
@@ -86,6 +87,7 @@ const failureLines = (analysis: Analysis): string[] => {
 export const textLines = (analysis: Analysis): string[] => {
   const { known, assumed } = sortedPoints(analysis);
   return [
+    ...appliedLists(analysis).flatMap(({ title, items }) => [...section(`${title}:`, items).slice(1), '']),
     ...present([...headLines(analysis), doublesText(analysis)]),
     ...[...known, ...assumed].flatMap((point, place) => pointLines(point, place, analysis)),
     ...section(
@@ -143,6 +145,7 @@ export const summaryJson = (analysis: Analysis): string[] => {
     weakPoints: points.length,
     caveats: headlineCaveats(analysis),
     ...survey,
+    ...(survey.applied && { appliedText: appliedLists(analysis) }),
     ...(survey.imported && { verdicts: verdictsOf(analysis), questions: questionsOf(analysis) }),
   };
   return [...points, total].map((line) => JSON.stringify(line));

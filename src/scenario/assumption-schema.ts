@@ -1,7 +1,8 @@
-/** Schema of the assumptions and the evidence of an imported datacenter. */
+/** Schema of the assumptions and the evidence of an imported datacenter, and of the changes that were applied since. */
 import { z } from 'zod';
 import { ASSUMPTION_TOPICS } from '../domain/assumptions.ts';
 import { EVIDENCE_TOPICS } from '../domain/evidence.ts';
+import { CHANGE_KINDS, type ChangeKind } from '../domain/runs/changes.ts';
 import { line, list, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from './limits.ts';
 
@@ -41,4 +42,28 @@ const piece = z.strictObject({
 export const evidence = list(piece, LIMITS.evidence).meta({
   description:
     'What an imported inventory shows beyond the design, such as VMware HA that is off, or why a virtual machine has few possible owners. Weak points reports it',
+});
+
+const change = z.strictObject({
+  kind: oneOf(CHANGE_KINDS as [ChangeKind, ...ChangeKind[]]),
+  name: line.exactOptional(),
+  site: line.exactOptional(),
+});
+
+const fix = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('mend'), evidence: piece }),
+  z.strictObject({ kind: z.literal('memory'), cluster: name, gigabytes: whole(1, 2 ** 30, 'GB') }),
+  z.strictObject({ kind: z.literal('answer'), assumption, isYes: z.boolean() }),
+]);
+
+const appliedChange = z.strictObject({
+  repairs: z.boolean().default(false),
+  changes: list(change, LIMITS.evidence).default([]),
+  fixes: list(fix, LIMITS.evidence).exactOptional(),
+  edited: z.literal(true).exactOptional().meta({ description: 'The file was changed by hand' }),
+});
+
+export const applied = list(appliedChange, LIMITS.evidence).meta({
+  description:
+    'The changes and answers that this design already includes. They change nothing; weak points lists them above its verdict',
 });

@@ -10,7 +10,7 @@ import { POWER_PLANS } from '../domain/hosts/power.ts';
 import { GUEST_CLUSTER_KINDS, GUEST_NODES } from '../domain/clusters/guest-clusters.ts';
 import { LARGEST } from '../domain/versions.ts';
 import { duration, line, list, measure, name, oneOf, place, witnessShare, text, whole } from './fields.ts';
-import { assumptions, evidence } from './assumption-schema.ts';
+import { applied, assumptions, evidence } from './assumption-schema.ts';
 import { libraryItem } from './library-schema.ts';
 import { hostGroup } from './infrastructure-schema.ts';
 import { LIMITS } from './limits.ts';
@@ -482,6 +482,7 @@ export const datacenterFile = z.strictObject({
   customers: customers.optional(),
   assumptions: assumptions.optional(),
   evidence: evidence.optional(),
+  applied: applied.optional(),
   realNames: z.boolean().optional().meta({
     description:
       'Whether it holds your own data, so that the console offers neutral names for every export; default: true if it has "assumptions"',

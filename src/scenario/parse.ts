@@ -146,6 +146,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.evidence && { evidence: file.evidence }),
+  ...(file.applied && { applied: file.applied }),
   ...(file.realNames !== undefined && { realNames: file.realNames }),
   ...(file.baseline && { baseline: true }),
   orders: file.orders.map(toOrder),

@@ -97,6 +97,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.evidence && { evidence: scenario.evidence }),
+  ...(scenario.applied && { applied: scenario.applied }),
   ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),
   ...(scenario.baseline && { baseline: true }),
   orders: scenario.orders.map(orderIn),

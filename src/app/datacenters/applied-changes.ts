@@ -1,30 +1,30 @@
 /**
  * Applies a change of Risks to the open datacenter, and takes it back. Hardware is no action, so the changed design is
- * opened with the same history, and the datacenter before it waits in My datacenters. Undo opens that one again.
+ * opened with the same history, in the same entry of My datacenters. Undo opens the earlier design again.
  */
 import { hasRealNames } from '../../domain/real-names.ts';
-import type { Trial } from '../../domain/weak-points/analysis.ts';
+import { isTried, type Trial } from '../../domain/weak-points/analysis.ts';
 import type { Link } from '../../link/link.ts';
-import type { Saved } from '../../protocol/saved.ts';
+import type { LinkError } from '../../protocol/messages.ts';
 import { askApplied } from '../../runs/weak-points/applied/ask.ts';
 import { writeStored } from '../../ui/stored.ts';
 import { appliedKey, readApplied } from './files-later.ts';
-import { valueOf, type MyDatacenters } from './my-datacenters.ts';
-import { nextVersion } from './version-name.ts';
+import { ownActions, valueOf, type MyDatacenters } from './my-datacenters.ts';
+import { changedName } from './version-name.ts';
 
 export type AppliedChanges = {
   /** Returns the run that it opened. Rejects with the reason if nothing was changed. */
   apply: (trial: Trial) => Promise<{ run: number }>;
-  /** The same. Returns null unless a change is the last thing that the user did. */
+  /** The same for taking back the last change, whatever was done since. */
+  takeBack: () => Promise<{ run: number }>;
+  canTakeBack: () => Promise<boolean>;
+  /** The same for Undo. Returns null unless a change is the last thing that the user did. */
   undo: () => Promise<{ run: number } | null>;
 };
 
 const IN_EXERCISE = 'A lesson or a drill cannot be changed. Leave it first.';
 const NOT_KEPT =
   'This browser cannot store the open datacenter, so the change could not be undone. Use File, Change this datacenter.';
-
-const ownActions = ({ actions }: Pick<Saved, 'actions'>): number =>
-  actions.filter(({ order }) => order === undefined).length;
 
 export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL): AppliedChanges => {
   const present = async () => valueOf(await link.ask('saved', { withState: false }));
@@ -37,20 +37,18 @@ export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL)
     writeStored(appliedKey(base), { run, steps });
     return { run };
   };
+  const back = (steps: ReturnType<typeof stepsOf>, opened: { ok: true } | LinkError) => {
+    if (!opened.ok) throw new Error(opened.message);
+    return note(steps.slice(0, -1));
+  };
 
   return {
     apply: async (trial) => {
       const { scenario, past, open } = await present();
       if (open.isExercise) throw new Error(IN_EXERCISE);
-      const [made, kept] = await Promise.all([
-        askApplied({ history: { ...past, scenario }, trial }),
-        mine.list().catch(() => []),
-      ]);
+      const made = await askApplied({ history: { ...past, scenario }, trial });
       if ('reason' in made) throw new Error(made.reason);
-      const name = nextVersion(
-        scenario.name,
-        kept.map((one) => one.name),
-      );
+      const name = isTried(trial) ? changedName(scenario.name) : scenario.name;
       const next = {
         scenario: { ...made.scenario, name, ...(hasRealNames(scenario) && { realNames: true }) },
         past: {
@@ -65,20 +63,17 @@ export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL)
       };
       const opened = await mine.openChanged(next).catch(() => ({ ok: false, message: NOT_KEPT }) as const);
       if (!opened.ok) throw new Error(opened.message);
-      return note(
-        opened.before === null
-          ? []
-          : [...stepsOf(open.run), { before: opened.before, actions: ownActions(made) }],
-      );
+      return note([...stepsOf(open.run), { actions: ownActions(made) }]);
     },
+    takeBack: async () => back(stepsOf((await present()).open.run), await mine.openEarlier()),
+    canTakeBack: () => mine.hasEarlier(),
     undo: async () => {
       const { past, open } = await present();
       const steps = stepsOf(open.run);
       const last = steps.at(-1);
       if (last?.actions !== ownActions(past)) return null;
-      const opened = await mine.openKept(last.before);
-      if (!opened.ok) throw new Error(opened.message);
-      return note(steps.slice(0, -1));
+      if (last.before !== undefined) return back(steps, await mine.openKept(last.before));
+      return (await mine.hasEarlier()) ? back(steps, await mine.openEarlier()) : null;
     },
   };
 };

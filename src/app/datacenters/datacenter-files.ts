@@ -9,6 +9,7 @@ import { MyDatacenters, valueOf } from './my-datacenters.ts';
 import { createOtherVersions } from './other-versions.ts';
 import { nextVersion } from './version-name.ts';
 import type { OtherVersions } from '../../domain/other-versions.ts';
+import type { AppliedChange } from '../../domain/weak-points/analysis.ts';
 import type { Leg } from '../../domain/runs/leg.ts';
 import type { NoLink, Period } from '../../domain/outages/report.ts';
 import { hasRealNames } from '../../domain/real-names.ts';
@@ -68,6 +69,8 @@ export type DatacenterFiles = {
   changes: () => Promise<AppliedChanges>;
   exercises: Exercises;
 };
+
+const EDITED: AppliedChange = { repairs: false, changes: [], edited: true };
 
 export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: URL): DatacenterFiles => {
   const mine = new MyDatacenters(link, store, base);
@@ -138,7 +141,10 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       );
       // The mark must outlast another name, and assumptions that the user deletes.
       const marked = hasRealNames(scenario) && { realNames: true };
-      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name, ...marked });
+      const { assumptions, applied = [] } = scenario;
+      // An edited import is no longer the cluster of its files.
+      const edited = assumptions && !applied.at(-1)?.edited && { applied: [...applied, EDITED] };
+      return (await import('../../scenario/to-file.ts')).toFile({ ...scenario, name, ...marked, ...edited });
     },
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
     link: async (replay) => {

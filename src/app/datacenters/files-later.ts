@@ -7,8 +7,8 @@ import type { DatacenterFiles } from './datacenter-files.ts';
 
 export type FilesLater = () => Promise<DatacenterFiles>;
 
-/** The changes of Risks that led to a run: the entry of the datacenter before each, and the user's actions up to it. */
-type AppliedSteps = { run: number; steps: { before: number; actions: number }[] };
+/** The changes of Risks that led to a run: the user's actions up to each. Until version 27, the datacenter `before` it had an entry. */
+type AppliedSteps = { run: number; steps: { before?: number; actions: number }[] };
 
 export const appliedKey = ({ pathname }: URL): string => `failover-lab applied ${pathname}`;
 export const readApplied = (base: URL) => readStored(appliedKey(base)) as AppliedSteps | undefined;

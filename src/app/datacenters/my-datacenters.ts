@@ -16,12 +16,13 @@ import type { Answer } from '../../protocol/queries.ts';
 import { stepsOf, type Saved } from '../../protocol/saved.ts';
 import { designSum } from '../../runs/files/designs.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
-import { createShelf, type Kept } from '../../runs/files/shelf.ts';
+import { createShelf, type Entry, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { availableIn } from '../../store/never-started.ts';
 import { availableText } from '../../store/vm-rows.ts';
 import { readStored } from '../../ui/stored.ts';
+import { changedName } from './version-name.ts';
 
 export type Listed = Kept & { isOpen: boolean };
 /** `seed` replaces that of the datacenter. `keptAs`: the entry that it comes from. */
@@ -36,10 +37,14 @@ type Opened = Awaited<ReturnType<Link['open']>>;
 /** The entry that the open datacenter has now, and the revision of it that is safe. */
 type Safe = { id: number | null; revision?: number };
 
+/** The datacenter of the entry `of` before its change number `place`, when the user had taken so many `actions`. */
+type Earlier = Entry & { of: number; place: number; actions: number };
+
 /** How often the open datacenter is stored again because another window has changed it meanwhile. */
 const MOST_TRIES = 5;
 const KEEPS_CHANGING = 'Another window keeps changing the open datacenter. Close that window and try again.';
 const DELETED = 'This datacenter was deleted in another window.';
+const NO_EARLIER = 'This browser does not have the datacenter as it was before that change.';
 
 export const valueOf = <T>(reply: { ok: true; value: T } | LinkError): T => {
   if (!reply.ok) throw new Error(reply.message);
@@ -56,6 +61,17 @@ const keptAsIn = ({ run, keptAs }: Answer<'saved'>['open']): number | null => {
 /** A name has at most 100 characters. */
 const copyName = (name: string): string => `${Array.from(name).slice(0, 93).join('').trim()} (copy)`;
 
+export const ownActions = ({ actions }: Pick<Saved, 'actions'>): number =>
+  actions.filter(({ order }) => order === undefined).length;
+
+const placeOf = ({ applied = [] }: Scenario): number => applied.length;
+
+const readKept = async (bytes: Blob) => {
+  const read = await askFiles({ type: 'read', bytes });
+  if (!read.ok) throw new Error(`${read.problems[0].reason} ${read.problems[0].next}`);
+  return read;
+};
+
 const isUntouched = ({ actions, branches }: Saved): boolean =>
   !branches && actions.every(({ order }) => order !== undefined);
 
@@ -65,11 +81,16 @@ const designOf = (scenario: Scenario, past: Saved, movesTo: string[] = []): Kept
   return { sum: designSum(scenario), version, movesTo, isUntouched: past.exact && isUntouched(past) };
 };
 
+/** The ways to other versions were found for one design, and end when a change gives the entry another. */
+const movesOf = (entry: Kept | undefined, scenario: Scenario): string[] | undefined =>
+  entry?.design?.sum === designSum(scenario) ? entry.design.movesTo : undefined;
+
 export class MyDatacenters {
   readonly #link: Link;
   readonly #store: DatacenterStore;
   readonly #base: URL;
   readonly #shelf;
+  readonly #earlier;
   #keeping: Promise<unknown> = Promise.resolve();
 
   constructor(link: Link, store: DatacenterStore, base: URL) {
@@ -77,6 +98,7 @@ export class MyDatacenters {
     this.#store = store;
     this.#base = base;
     this.#shelf = createShelf(`failover-lab kept ${base.pathname}`);
+    this.#earlier = createShelf<Earlier>(`failover-lab earlier ${base.pathname}`);
   }
 
   async list(): Promise<Listed[]> {
@@ -121,12 +143,50 @@ export class MyDatacenters {
     return movesTo ? this.#afterKeeping(open, movesTo) : open();
   }
 
-  /** Opens a changed form of the open datacenter, which is kept in any case. `before` is its entry. */
-  openChanged(next: Next): Promise<{ ok: true; before: number | null } | LinkError> {
-    return this.#afterKeeping(async (safe) => {
-      const opened = await this.#replace(next, safe);
-      return opened.ok ? ({ ok: true, before: safe?.id ?? null } as const) : opened;
+  /** Opens a changed form of the open datacenter in its entry. The earlier form waits out of sight, until it is reopened or the entry is deleted. */
+  async openChanged(next: Next & { past: Saved }): Promise<Opened> {
+    const opened = await this.#afterKeeping(async (safe) => {
+      if (!safe || safe.id === null) return this.#replace(next, safe);
+      const { entry, bytes } = await this.#entry(safe.id);
+      const about = { of: entry.id, place: placeOf(next.scenario), actions: ownActions(next.past) };
+      const id = await this.#earlier.add({ ...about, name: entry.name, keptAt: entry.keptAt }, bytes);
+      const replaced = await this.#replaceIn(entry.id, next, safe);
+      if (!replaced.ok) await this.#earlier.remove(id);
+      return replaced;
     }, []);
+    if (opened.ok) this.keepOpen();
+    return opened;
+  }
+
+  async hasEarlier(): Promise<boolean> {
+    await this.#keeping;
+    const { scenario, open } = valueOf(await this.#link.ask('saved', { withState: false }));
+    return (await this.#earlierOf(keptAsIn(open), scenario)) !== undefined;
+  }
+
+  /** Opens the form before the last change in the same entry. What the user did since that change gets an entry of its own. */
+  async openEarlier(): Promise<Opened> {
+    const opened = await this.#afterKeeping(async (safe) => {
+      const { scenario, past } = valueOf(await this.#link.ask('saved', { withState: true }));
+      const earlier = await this.#earlierOf(safe?.id ?? null, scenario);
+      const file = earlier && (await this.#earlier.fileOf(earlier.id));
+      if (!file) throw new Error(NO_EARLIER);
+      const [read, { entry, bytes }] = [await readKept(file), await this.#entry(earlier.of)];
+      const name = entry.name === changedName(earlier.name) ? earlier.name : entry.name;
+      // A changed datacenter begins with one branch.
+      const hasWork = ownActions(past) !== earlier.actions || past.branches !== undefined;
+      const copy = hasWork ? await this.#addCopy(entry, bytes) : null;
+      const replaced = await this.#replaceIn(
+        entry.id,
+        { scenario: { ...read.scenario, name }, past: read.past },
+        safe,
+      );
+      if (replaced.ok) await this.#earlier.remove(earlier.id);
+      else if (copy !== null) await this.#shelf.remove(copy);
+      return replaced;
+    }, []);
+    if (opened.ok) this.keepOpen();
+    return opened;
   }
 
   /**
@@ -146,8 +206,7 @@ export class MyDatacenters {
     if ((await this.#open())?.id === id)
       valueOf(await this.#afterKeeping(async () => ({ ok: true, value: null }) as const));
     const { entry, bytes } = await this.#entry(id);
-    const { name, keptAt, state, work } = entry;
-    await this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
+    await this.#addCopy(entry, bytes);
   }
 
   async rename(id: number, typed: string): Promise<void> {
@@ -159,8 +218,23 @@ export class MyDatacenters {
     await this.#shelf.rename(id, name);
   }
 
-  remove(id: number): Promise<void> {
-    return this.#shelf.remove(id);
+  async remove(id: number): Promise<void> {
+    await this.#shelf.remove(id);
+    for (const it of await this.#earlier.list()) if (it.of === id) await this.#earlier.remove(it.id);
+  }
+
+  #addCopy({ name, keptAt, state, work }: Kept, bytes: Blob): Promise<number> {
+    return this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
+  }
+
+  async #earlierOf(id: number | null, scenario: Scenario): Promise<Earlier | undefined> {
+    return (await this.#earlier.list()).find(({ of, place }) => of === id && place === placeOf(scenario));
+  }
+
+  async #replaceIn(id: number, next: Next, safe?: Safe): Promise<Opened> {
+    const opened = await this.#replace({ ...next, keptAs: id }, safe);
+    if (opened.ok) await this.#shelf.rename(id, next.scenario.name);
+    return opened;
   }
 
   /** Returns null if the worker has no state: the list can be used all the same. */
@@ -178,8 +252,7 @@ export class MyDatacenters {
 
   async #read(id: number): Promise<Next> {
     const { entry, bytes } = await this.#entry(id);
-    const read = await askFiles({ type: 'read', bytes });
-    if (!read.ok) throw new Error(`${read.problems[0].reason} ${read.problems[0].next}`);
+    const read = await readKept(bytes);
     // Version 15 accepted any text as the name of an entry, and a file with such a name could not be opened.
     const name = LINE_PATTERN.test(entry.name) ? entry.name : read.scenario.name;
     return { scenario: { ...read.scenario, name }, past: read.past, keptAs: id };
@@ -231,7 +304,7 @@ export class MyDatacenters {
       keptAt: new Date().toISOString(),
       state: this.#stateLine(),
       work,
-      design: designOf(scenario, past, movesTo?.length ? movesTo : entry?.design?.movesTo),
+      design: designOf(scenario, past, movesTo?.length ? movesTo : movesOf(entry, scenario)),
     };
     const bytes = await askFiles({ type: 'write', scenario, past });
     if (entry && !(await this.#shelf.replace(entry, about, bytes))) return null;

@@ -11,6 +11,10 @@ const endingIn = (stem: string, end: string): string =>
 export const nameOnVersion = (name: string, version: string): string =>
   endingIn(name.replace(/ on 20\d\d( R2)?$/, ''), ` on ${version}`);
 
+/** Returns "Branch (changed)", so that the top bar, each report and each file show that it is not the original. */
+export const changedName = (name: string): string =>
+  endingIn(name.replace(/ \(changed\)$/, ''), ' (changed)');
+
 /** Returns "Branch (2)" for "Branch", or the next number that no name among `taken` has. */
 export const nextVersion = (name: string, taken: readonly string[]): string => {
   const [, stem = name, last = '1'] = /^(.+) \((\d{1,4})\)$/.exec(name) ?? [];

@@ -104,6 +104,13 @@ export type Fix =
 /** `repairs`: all that is broken, paused or shut down now is put back into service first. */
 export type Trial = { repairs: boolean; changes: Change[]; fixes?: Fix[] };
 
+/** A trial that has become part of a datacenter. `edited`: its file was changed by hand instead. */
+export type AppliedChange = Trial & { edited?: true };
+
+/** Whether it departs from the real cluster, which a mere answer does not. */
+export const isTried = ({ repairs, changes, fixes = [], edited }: AppliedChange): boolean =>
+  repairs || edited === true || changes.length > 0 || fixes.some(({ kind }) => kind !== 'answer');
+
 /** What a result follows from: the files of an import, these and the user's answers, or also an assumption. */
 export type Origin = 'files' | 'answers' | 'assumed';
 
@@ -117,6 +124,8 @@ export type Imported = {
   renamed: { name: string; inFiles: string }[];
   /** Something was done in the simulation since the import, so a result need not hold for the real cluster. */
   isChanged: boolean;
+  /** The same for single clusters, to which a change was applied. */
+  changedClusters: string[];
 };
 
 export type Remedy = {
@@ -164,6 +173,7 @@ export type Survey = {
   /** What is not played, and why, in whole sentences. */
   notes: string[];
   imported?: Imported;
+  applied?: AppliedChange[];
 };
 
 /** `cells` has the places of `cases`, and null for those that are not played yet. */

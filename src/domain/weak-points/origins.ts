@@ -1,7 +1,15 @@
 /** Whether the result of a failure follows from the files of an import, from the user's answers, or from an assumption. */
 import type { Assumption, AssumptionTopic } from '../assumptions.ts';
 import type { Evidence, EvidenceTopic } from '../evidence.ts';
-import type { Case, CaseKind, Origin, Reason, Survey, WeakPoint } from './analysis.ts';
+import {
+  isTried,
+  type Case,
+  type CaseKind,
+  type Origin,
+  type Reason,
+  type Survey,
+  type WeakPoint,
+} from './analysis.ts';
 
 /** Each can turn the answer to the loss of a host around. The others change only how long it takes. */
 const OF_HOSTS: readonly AssumptionTopic[] = [
@@ -105,14 +113,25 @@ const ORIGIN_LABELS: Record<Origin, string> = {
   assumed: 'If our assumption holds',
 };
 
+/** Whether a change was applied to a cluster. What belongs to no cluster, such as an array, can depend on any change. */
+export const hasChanges = ({ imported, applied = [] }: Survey, cluster: string | null): boolean =>
+  cluster === null ? applied.some(isTried) : (imported?.changedClusters.includes(cluster) ?? false);
+
 /** What the files show for certain stays theirs, whatever was done since. */
-export const originLabel = ({ imported }: Survey, origin: Origin, reasons: readonly Reason[]): string =>
-  imported?.isChanged && origin !== 'assumed' && !(reasons.length > 0 && reasons.every(isCertain))
+export const originLabel = (
+  survey: Survey,
+  one: Case,
+  reasons: readonly Reason[],
+  origin = originOf(survey, one, reasons),
+): string =>
+  (survey.imported?.isChanged || hasChanges(survey, one.cluster)) &&
+  origin !== 'assumed' &&
+  !(reasons.length > 0 && reasons.every(isCertain))
     ? 'After your changes in the simulation'
     : ORIGIN_LABELS[origin];
 
 /** A weak point is found in the play, which for a cluster of another platform is its move to Hyper-V. */
 export const originText = (survey: Survey, { origin = 'files', worst, reasons }: WeakPoint): string => {
   const isMoved = evidenceOf(survey, survey.cases[worst].cluster, 'vmware', 'other-platform').length > 0;
-  return `${originLabel(survey, origin, reasons)}${isMoved ? ', played on Hyper-V' : ''}`;
+  return `${originLabel(survey, survey.cases[worst], reasons, origin)}${isMoved ? ', played on Hyper-V' : ''}`;
 };

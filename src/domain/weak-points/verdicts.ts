@@ -9,7 +9,7 @@ import { listed } from '../text/listed.ts';
 import { playedOf, staysDown, type Analysis, type Reason } from './analysis.ts';
 import { evidenceText, someText } from './evidence-text.ts';
 import { assumed, blindSpots, isTooKind, doubtsOf, gapOf, gapsText, type Gap, type Scope } from './gaps.ts';
-import { evidenceOf, lastNodeOf } from './origins.ts';
+import { evidenceOf, hasChanges, lastNodeOf } from './origins.ts';
 import { proposalText } from './questions.ts';
 import { anyOf, machinesCount, stayDownText } from './text.ts';
 
@@ -18,7 +18,7 @@ export type ClusterVerdict = {
   cluster: string | null;
   /** `as-is`: the cluster that the files describe. `on-hyper-v`: the same machines on a Hyper-V cluster. */
   answers: 'as-is' | 'on-hyper-v';
-  /** "Prod as it is, on VMware". Empty for the only cluster, if that runs Hyper-V. */
+  /** "Prod as it is, on VMware". Empty for the only cluster, if that runs Hyper-V and has no change. */
   title: string;
   /** null: the files cannot tell. */
   survives: boolean | null;
@@ -266,6 +266,9 @@ const ofStandAlone = (scope: Scope): Said => {
     : { survives: false, text: `No cluster restarts their machines: ${stayDownText(down)} with the host.` };
 };
 
+const nameOf = (analysis: Analysis, cluster: string): string =>
+  hasChanges(analysis, cluster) ? `${cluster} with your changes` : cluster;
+
 /** Empty unless the datacenter was imported. */
 export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
   const clusters = analysis.imported
@@ -280,16 +283,17 @@ export const verdictsOf = (analysis: Analysis): ClusterVerdict[] => {
     const asIs = { cluster, answers: 'as-is', ifAssumed: '' } as const;
     if (cluster === null) return [{ ...asIs, title: 'Stand-alone hosts', ...ofStandAlone(scope) }];
     const today = scope.shown('vmware', 'other-platform').at(0);
+    const [name, isTried] = [nameOf(analysis, cluster), hasChanges(analysis, cluster)];
     if (today === undefined)
-      return [{ ...asIs, title: clusters.length > 1 ? cluster : '', ...onHyperV(scope) }];
+      return [{ ...asIs, title: clusters.length > 1 || isTried ? name : '', ...onHyperV(scope) }];
     const moved = {
       cluster,
       answers: 'on-hyper-v',
-      title: `${cluster} on Hyper-V`,
+      title: `${name}${isTried ? ',' : ''} on Hyper-V`,
       ...onHyperV(scope, today.topic === 'vmware'),
     } as const;
     if (today.topic !== 'vmware') return [moved];
-    const title = `${cluster}${analysis.imported!.isChanged ? '' : ' as it is,'} on VMware`;
+    const title = `${name}${isTried ? ',' : analysis.imported!.isChanged ? '' : ' as it is,'} on VMware`;
     return [{ ...asIs, title, ...onVmware(scope, today) }, moved];
   });
 };
@@ -312,7 +316,9 @@ export const verdictsSummary = (analysis: Analysis, verdicts: readonly ClusterVe
   const [yes, no, open] = [true, false, null].map((is) =>
     clusters
       .filter(({ survives }) => survives === is)
-      .map(({ cluster, answers, title }) => (answers === 'as-is' ? cluster! : title)),
+      .map(
+        ({ cluster, answers }) => `${nameOf(analysis, cluster!)}${answers === 'as-is' ? '' : ' on Hyper-V'}`,
+      ),
   );
   return sentences(
     no.length > 0 && `${listed(no)} ${no.length === 1 ? 'does' : 'do'} not survive the loss of a host.`,

@@ -1,45 +1,79 @@
-/** Applies a remedy or an answer to the open datacenter, says so, and offers the Undo. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+/** Applies a remedy or an answer to the open datacenter, lists those that it has, and takes the last one back. */
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useReplacement } from '../../client/commands.ts';
-import type { Trial } from '../../domain/weak-points/analysis.ts';
-import { trialText } from '../../domain/weak-points/weak-point-text.ts';
+import { isTried, type Survey, type Trial } from '../../domain/weak-points/analysis.ts';
+import { appliedLists } from '../../domain/weak-points/applied.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/button.tsx';
 import { useNotify } from '../../ui/notices.tsx';
 
-export type Changes = { apply: (trial: Trial) => Promise<{ run: number }>; undo: () => void };
+export type Changes = {
+  apply: (trial: Trial) => Promise<unknown>;
+  takeBack: () => Promise<unknown>;
+  /** False for a datacenter that came with its changes, from a file or a link. */
+  canTakeBack: () => Promise<boolean>;
+};
 
 /** Null where nothing can be changed: in the Report, and in a window that only reads. */
-export type Applying = { start: (trial: Trial) => void; isPending: boolean } | null;
+export type Applying = {
+  start: (trial: Trial) => void;
+  takeBack: (() => void) | null;
+  isPending: boolean;
+} | null;
 
-/** The view is drawn anew for the datacenter that a change opens, so its own state would be lost. */
-const lastApplied = createStore<{ text: string; run: number } | null>(() => null);
-
-export const useApplying = (changes: Changes | undefined) => {
+/** `hasApplied` saves the question to the browser's storage where there is nothing to take back. */
+export const useApplying = (changes: Changes | undefined, hasApplied: boolean): Applying => {
   const [notify, readOnly] = [useNotify(), useReadOnly()];
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
-  const last = useStore(lastApplied);
-  const replacing = useReplacement((trial: Trial) => changes!.apply(trial));
-  const start = (trial: Trial) => {
-    replacing.mutateAsync(trial).then(
-      (opened) => lastApplied.setState({ ...opened, text: trialText(trial) }, true),
-      ({ message }: Error) =>
-        notify({ kind: 'error', title: 'The datacenter was not changed', text: message }),
-    );
-  };
-  const applying: Applying = changes && !readOnly ? { start, isPending: replacing.isPending } : null;
-  const applied = changes && last && last.run === run && (
-    <p className="weak-status weak-applied" role="status">
-      This is the datacenter with {last.text}.{' '}
-      <Button icon="undo" onClick={changes.undo}>
-        Undo
-      </Button>
-    </p>
+  const [undoableRun, setUndoableRun] = useState<number>();
+  const ask = useEffectEvent(async () => changes?.canTakeBack());
+  useEffect(() => {
+    if (hasApplied)
+      ask().then(
+        (can) => can && setUndoableRun(run),
+        () => {},
+      );
+  }, [hasApplied, run]);
+  const replacing = useReplacement((trial: Trial | null) =>
+    trial ? changes!.apply(trial) : changes!.takeBack(),
   );
-  return { applying, applied };
+  const start = (trial: Trial | null) =>
+    void replacing
+      .mutateAsync(trial)
+      .catch(({ message }: Error) =>
+        notify({ kind: 'error', title: 'The datacenter was not changed', text: message }),
+      );
+  const takeBack = run !== undefined && undoableRun === run ? () => start(null) : null;
+  return changes && !readOnly ? { start, takeBack, isPending: replacing.isPending } : null;
 };
+
+export function Applied({ survey, applying }: { survey: Survey; applying: Applying }) {
+  const lists = appliedLists(survey);
+  return (
+    lists.length > 0 && (
+      <div className="weak-applied">
+        <div>
+          {lists.map(({ title, items }) => (
+            <div key={title}>
+              <b>{title}:</b>
+              <ul aria-label={title}>
+                {items.map((item, place) => (
+                  <li key={place}>{item}</li>
+                ))}
+              </ul>
+            </div>
+          ))}
+        </div>
+        {applying?.takeBack && (
+          <Button icon="undo" disabled={applying.isPending} onClick={applying.takeBack}>
+            {isTried(survey.applied!.at(-1)!) ? 'Undo the last change' : 'Undo the last answer'}
+          </Button>
+        )}
+      </div>
+    )
+  );
+}
 
 type ApplyProps = { applying: Applying; trial: Trial; of: string; children?: string };
 

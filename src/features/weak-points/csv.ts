@@ -8,7 +8,7 @@ import {
   type Cell,
 } from '../../domain/weak-points/analysis.ts';
 import { caveatsText } from '../../domain/weak-points/caveats.ts';
-import { originLabel, originOf } from '../../domain/weak-points/origins.ts';
+import { originLabel } from '../../domain/weak-points/origins.ts';
 import { cellText, KIND_LABELS, VERDICT_LABELS, whyText } from '../../domain/weak-points/text.ts';
 import { remedyText } from '../../domain/weak-points/weak-point-text.ts';
 import type { GridColumn, GridList } from '../../ui/grid/grid-types.ts';
@@ -51,8 +51,7 @@ export const listOf = (name: string, analysis: Analysis): GridList<Row> => {
   const { cases, cells, weakPoints, imported } = analysis;
   const rows = cases.map((failure, place): Row => {
     const cell = cells[place];
-    const origin =
-      imported && cell ? originLabel(analysis, originOf(analysis, failure, cell.reasons), cell.reasons) : '';
+    const origin = imported && cell ? originLabel(analysis, failure, cell.reasons) : '';
     return { place, failure, cell, origin, remedies: [] };
   });
   for (const { cases: places, remedy } of weakPoints)

@@ -5,7 +5,7 @@ import type { Analysis } from '../../domain/weak-points/analysis.ts';
 import { doublesText, headlineOf, restOfHeadline } from '../../domain/weak-points/headline.ts';
 import { verdictsOf, verdictsSummary } from '../../domain/weak-points/verdicts.ts';
 import { useClockText } from '../../store/clock.ts';
-import type { Applying } from './applying.tsx';
+import { Applied, type Applying } from './applying.tsx';
 import { DoubleFailures } from './double-failures.tsx';
 import { OtherWeaknesses, Questions, Verdicts } from './imported.tsx';
 import { SingleFailures } from './single-failures.tsx';
@@ -38,6 +38,7 @@ export function Sheet({ name, analysis, isRunning, watch, status, applying }: Sh
         <p className="ui-muted">
           {name}, as it was at {clock(analysis.at)}
         </p>
+        <Applied survey={analysis} applying={applying} />
         <h3 id="weak-sentence" ref={sentence} tabIndex={-1}>
           {isShort ? headlineOf(analysis) : verdictsSummary(analysis, verdicts)}
         </h3>

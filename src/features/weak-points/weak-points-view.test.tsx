@@ -29,7 +29,7 @@ const opened = (find: FindWeakPoints, apply?: Changes['apply']) => {
       <WeakPointsView
         find={find}
         goTo={() => {}}
-        {...(apply && { changes: { apply, undo: () => {} } })}
+        {...(apply && { changes: { apply, takeBack: async () => {}, canTakeBack: async () => true } })}
         onReport={() => {}}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
       />

@@ -98,8 +98,8 @@ export function RisksSection({ onReady, ...props }: RisksProps & { onReady: (isR
 }
 
 function Risks({ run, dialog, goTo, changes }: RisksProps & { run: Run }) {
-  const { applying, applied } = useApplying(changes);
   const { result, isRunning } = run;
+  const applying = useApplying(changes, result?.analysis.applied !== undefined);
   const name = useDatacenter(({ datacenter }) => datacenter?.name ?? '');
   const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
   const [chosen, choose] = useState<{ place: number; remedy: Remedy | null } | null>(null);
@@ -114,7 +114,6 @@ function Risks({ run, dialog, goTo, changes }: RisksProps & { run: Run }) {
         applying={applying}
         status={
           <>
-            {applied}
             <Status run={run} result={result} />
             <ValidationLinks goTo={goTo} />
           </>

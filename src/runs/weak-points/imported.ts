@@ -11,9 +11,10 @@ import type { World } from '../../engine/kernel/world.ts';
 import { ordersOf } from '../../engine/random-faults.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { SavedAction } from '../../protocol/saved.ts';
+import { changedClustersIn } from './changed-clusters.ts';
 import { namesToday, renamedIn } from './renamed.ts';
 
-export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> & Partial<Pick<Scenario, 'vms'>>;
+export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> & Partial<Pick<Scenario, 'vms' | 'applied'>>;
 
 const WITNESS_FAULTS: readonly string[] = ['witnessDiskFail', 'witnessShareDown', 'cloudKeyChanged'];
 
@@ -130,6 +131,7 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
     ),
     renamed: renamedIn(today),
     isChanged,
+    changedClusters: changedClustersIn(world, origins.applied),
   };
 };
 

@@ -14,7 +14,7 @@ import { singleCases } from './single-cases.ts';
 import type { Testbed } from './testbed.ts';
 
 /** `at` is the analyzed moment. */
-export const surveyOf = ({ world, imported }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
+export const surveyOf = ({ world, imported, applied }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {
   const available = Object.values(world.vms).filter(isServing);
   const unavailable = unavailableIn(world).map((id) => world.vms[id]);
   const alreadyDown = unavailable
@@ -44,5 +44,6 @@ export const surveyOf = ({ world, imported }: Testbed, at: SimMs, singlesOnly: b
     alreadyDown,
     notes: [...notes.filter((note) => note !== false), ...doubles.notes],
     ...(imported && { imported }),
+    ...(applied && { applied }),
   };
 };

@@ -79,6 +79,10 @@ export class Testbed {
     this.#untouched = new Branch(this.world, chance);
   }
 
+  get applied(): Origins['applied'] {
+    return this.#options.origins?.applied;
+  }
+
   /** The random draws of a changed datacenter, which follow those of the original. */
   get chance(): Chance | undefined {
     return this.#options.chance;

@@ -43,7 +43,8 @@ export const applied = (history: History, trial: Trial): Applied | NotApplicable
   const player = createPlayer(engine, steps);
   player.runUntil(history.at);
   if (trial.repairs) repairAll({ ...noting(), runUntil: player.runUntil });
-  return { scenario, actions, at: engine.world.now };
+  const remembered = [...(history.scenario.applied ?? []), trial];
+  return { scenario: { ...scenario, applied: remembered }, actions, at: engine.world.now };
 };
 
 export const answer = ({ history, trial }: { history: History; trial: Trial }) =>

@@ -1,0 +1,24 @@
+/** The changes and answers that a datacenter remembers, in words. */
+import { isTried, type AppliedChange, type Survey } from './analysis.ts';
+import { questionText } from './questions.ts';
+import { trialText } from './weak-point-text.ts';
+
+const triedText = ({ fixes = [], edited, ...rest }: AppliedChange): string =>
+  `With ${edited ? 'edits of the datacenter file' : trialText({ ...rest, fixes: fixes.filter(({ kind }) => kind !== 'answer') })}.`;
+
+const answerTexts = ({ fixes = [] }: AppliedChange): string[] =>
+  fixes.flatMap((fix) =>
+    fix.kind === 'answer' ? `${questionText(fix.assumption)} ${fix.isYes ? 'Yes' : 'No'}.` : [],
+  );
+
+export type AppliedList = { title: string; items: string[] };
+
+/** The changes, then the answers, each in the order in which they were applied. No list is empty. */
+export const appliedLists = ({ applied = [], imported }: Survey): AppliedList[] =>
+  [
+    {
+      title: imported ? 'Changes that were only tried here, not in your files' : 'Applied changes',
+      items: applied.filter(isTried).map(triedText),
+    },
+    { title: 'Your answers', items: applied.flatMap(answerTexts) },
+  ].filter(({ items }) => items.length > 0);

@@ -14,7 +14,7 @@ export const EVIDENCE_TOPICS = [
   'dead-path',
   /** `hosts` were built with one storage path. */
   'one-path',
-  /** `hosts` have `count` working adapters, at most one, on the virtual switch `network`. */
+  /** `hosts` have `count` working adapters, at most one, on the virtual switch `network`. `vms` use it, if not all do. */
   'one-uplink',
   /** `vms` are highly available, but have a file on `volume`, which only their host has. */
   'local-disk',
@@ -57,7 +57,49 @@ export const EVIDENCE_TOPICS = [
   'host-joined',
   'hosts-started',
   'tiny-memory',
+  /** What a verdict on the cluster has `checked`, what is `notInFiles`, and what is `notChecked` in any case. */
+  'checked',
+  /** `host` has `hasMB` and `cores` of `coreMHz`, and uses `neededMB` and `cpuPercent` of them. */
+  'host-use',
+  /** `hosts` run `product`. */
+  'product',
+  /** VMware HA is on, but does not respond to the failure of a host. */
+  'monitoring-off',
+  /** `vms` have a file on `volume`, a share that `host` serves. */
+  'node-share',
+  /** The file share witness is on `host`, or on its machine in `vms`. */
+  'witness-inside',
+  /** `hosts` lack the port group `network`. */
+  'no-port-group',
+  /** Only the host of `vms` has their virtual switch `network`. Another switch may have their port group elsewhere. */
+  'lone-switch',
+  /** `vms` have `count` processors, and `hosts` at most `cores`. */
+  'few-processors',
+  /** vCenter does not reach `vms`, or `count` hosts. */
+  'disconnected',
+  /** VMware HA should protect `vms`, but does not report that it does. */
+  'unprotected',
+  /** A rule of VMware keeps `vms` apart, and the loss of a host leaves too few hosts for that. */
+  'kept-apart',
 ] as const;
+
+/** What decides whether a cluster survives. `weak-points/checks.ts` has their words. */
+// prettier-ignore
+export const CHECKS = [
+  'memory', 'memory-use', 'processors', 'processor-use', 'machine-count', 'ha', 'monitoring', 'priorities', 'quorum',
+  'roles', 'owners', 'storage', 'disks', 'paths', 'networks', 'switches', 'port-groups', 'rules', 'enforcement',
+  'host-rules', 'reservations', 'devices', 'vlans', 'space',
+] as const;
+
+export type Check = (typeof CHECKS)[number];
+
+// prettier-ignore
+export const PRODUCTS = [
+  'ESXi 5.5', 'ESXi 6.0', 'ESXi 6.5', 'ESXi 6.7', 'ESXi 7.0', 'ESXi 8.0',
+  'Windows Server 2012 R2', 'Windows Server 2016', 'Windows Server 2019', 'Windows Server 2022', 'Windows Server 2025',
+] as const;
+
+export type Product = (typeof PRODUCTS)[number];
 
 export type EvidenceTopic = (typeof EVIDENCE_TOPICS)[number];
 
@@ -68,4 +110,13 @@ export type Evidence = About & {
   network?: string | undefined;
   array?: string | undefined;
   neededMB?: number | undefined;
+  /** `count` is of storage adapters instead of paths. */
+  ofAdapters?: boolean | undefined;
+  cpuPercent?: number | undefined;
+  cores?: number | undefined;
+  coreMHz?: number | undefined;
+  product?: Product | undefined;
+  checked?: Check[] | undefined;
+  notInFiles?: Check[] | undefined;
+  notChecked?: Check[] | undefined;
 };

@@ -1,7 +1,7 @@
 /** Schema of the assumptions and the evidence of an imported datacenter, and of the changes that were applied since. */
 import { z } from 'zod';
 import { ASSUMPTION_TOPICS } from '../domain/assumptions.ts';
-import { EVIDENCE_TOPICS } from '../domain/evidence.ts';
+import { CHECKS, EVIDENCE_TOPICS, PRODUCTS } from '../domain/evidence.ts';
 import { CHANGE_KINDS, type ChangeKind } from '../domain/runs/changes.ts';
 import { line, list, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from './limits.ts';
@@ -30,6 +30,8 @@ export const assumptions = list(assumption, LIMITS.evidence).meta({
     'What an imported inventory did not tell, and storage that is not simulated. Weak points asks about them, and keeps what depends on them out of its headline',
 });
 
+const checks = list(oneOf(CHECKS), CHECKS.length).optional();
+
 const piece = z.strictObject({
   topic: oneOf(EVIDENCE_TOPICS),
   ...about,
@@ -37,6 +39,14 @@ const piece = z.strictObject({
   network: line.optional(),
   array: name.optional(),
   neededMB: megabytes,
+  ofAdapters: z.boolean().optional(),
+  cpuPercent: whole(0, 1_000).optional(),
+  cores: whole(0, 2 ** 31).optional(),
+  coreMHz: whole(0, 2 ** 31).optional(),
+  product: oneOf(PRODUCTS).optional(),
+  checked: checks,
+  notInFiles: checks,
+  notChecked: checks,
 });
 
 export const evidence = list(piece, LIMITS.evidence).meta({

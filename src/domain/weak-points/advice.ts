@@ -7,6 +7,7 @@ const MORE_ROOM = 'More or larger hosts would help, or fewer running virtual mac
 const byReason = (isOne: boolean): Partial<Record<string, string>> => ({
   memory: `${isOne ? 'This virtual machine' : 'Each of these virtual machines'} needs another host that has enough free memory for all of it.`,
   parked: MORE_ROOM,
+  apart: 'Another node would help, or anti-affinity that is only preferred.',
   tooMany: MORE_ROOM,
   processors: 'Another host with enough processors would help, or fewer virtual processors.',
   votes: 'More nodes would help, so that a majority of the votes is left.',

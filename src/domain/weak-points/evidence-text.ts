@@ -22,6 +22,9 @@ const pathsText = (count = 0) =>
     ? 'no working storage path'
     : `a dead storage path, and ${count === 1 ? 'one path' : `${count} paths`} left`;
 
+const adaptersText = (count = 0) =>
+  `a storage adapter whose paths are all dead, and ${count === 1 ? 'one adapter' : `${count} adapters`} left`;
+
 const WITHOUT_WITNESS: Partial<Record<number, string>> = {
   0: ', and no node has a vote',
   2: ', so losing the node with the vote stops the cluster',
@@ -32,6 +35,29 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     shows: () => 'VMware HA is off, so nothing is restarted.',
     mend: ({ cluster }) => `VMware HA turned on in ${cluster}`,
   },
+  'monitoring-off': {
+    shows: () => 'Host monitoring is off, so VMware HA restarts nothing.',
+    mend: ({ cluster }) => `host monitoring turned on in ${cluster}`,
+  },
+  'node-share': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('has', 'have')} a file on ${it.volume}, a share that goes down with ${it.host}.`,
+    mend: ({ vms, volume }) => `the files of ${vms} moved from ${volume} to shared storage`,
+  },
+  'witness-inside': {
+    shows: ({ vms, host }) =>
+      `The file share witness is on ${vms && `${vms}, a virtual machine of `}${host}.`,
+  },
+  'no-port-group': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('needs', 'need')} the port group ${it.network}, which ${it.hosts} ${it.ofHosts('lacks', 'lack')}.`,
+    mend: ({ network, hosts }) => `the port group ${network} on ${hosts}`,
+  },
+  'few-processors': {
+    shows: (it) =>
+      `${it.vms} ${it.ofVms('has', 'have')} ${it.count} processors, and ${it.hosts} ${it.ofHosts('has', 'have at most')} ${it.cores}.`,
+    mend: ({ vms, cores }) => `${vms} reduced to ${cores} processors`,
+  },
   'admission-off': {
     shows: () => 'Admission control is off, so VMware keeps no memory free for a failover.',
     mend: ({ cluster }) => `admission control turned on in ${cluster}`,
@@ -41,16 +67,19 @@ const TEXTS: Partial<Record<EvidenceTopic, Text>> = {
     mend: ({ cluster }) => `the witness of ${cluster} online again`,
   },
   'dead-path': {
-    shows: (it) => `${it.hosts} ${it.ofHosts('has', 'have')} ${pathsText(it.count)}.`,
-    mend: ({ hosts }) => `the dead storage path of ${hosts} repaired`,
+    shows: (it) =>
+      `${it.hosts} ${it.ofHosts('has', 'have')} ${(it.ofAdapters ? adaptersText : pathsText)(it.count)}.`,
+    mend: ({ hosts, ofAdapters }) =>
+      `the dead storage ${ofAdapters ? 'adapter' : 'path'} of ${hosts} repaired`,
   },
   'one-path': {
-    shows: (it) => `${it.hosts} ${it.ofHosts('has', 'have')} only one storage path.`,
-    mend: ({ hosts }) => `a second storage path for ${hosts}`,
+    shows: (it) =>
+      `${it.hosts} ${it.ofHosts('has', 'have')} ${it.ofAdapters ? 'all paths to a volume on one storage adapter' : 'only one storage path'}.`,
+    mend: ({ hosts, ofAdapters }) => `a second storage ${ofAdapters ? 'adapter' : 'path'} for ${hosts}`,
   },
   'one-uplink': {
     shows: (it) =>
-      `${it.hosts} ${it.ofHosts('has', 'have')} ${it.count ? 'only one' : 'no'} working adapter on the virtual switch ${it.network}.`,
+      `${it.hosts} ${it.ofHosts('has', 'have')} ${it.count ? 'only one' : 'no'} working adapter on the virtual switch ${it.network}${it.vms && `, which ${it.vms} ${it.ofVms('uses', 'use')}`}.`,
     mend: ({ hosts, network }) => `two working adapters on ${network} of ${hosts}`,
   },
   'no-path': {

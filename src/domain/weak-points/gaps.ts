@@ -44,6 +44,10 @@ const UNPLAYED: Partial<Record<EvidenceTopic, (evidence: Evidence) => Gap | fals
     lacks: 'a cluster rule that is not simulated may bind machines to hosts',
     next: 'Check that each such rule leaves a second host.',
   }),
+  'lone-switch': ({ vms = [], network, host }) => ({
+    lacks: `the virtual switch ${network} of ${listed(vms)} exists only on ${host}`,
+    next: 'Add the sheet vPort, which shows whether another host has the same port groups.',
+  }),
   'host-joined': () => ({
     lacks: 'the files do not say which hosts are nodes of the cluster',
     next: 'Add the output of Get-ClusterNode.',
@@ -63,6 +67,27 @@ const UNPLAYED: Partial<Record<EvidenceTopic, (evidence: Evidence) => Gap | fals
     },
 };
 
+const OF_VMWARE_HA: Partial<Record<EvidenceTopic, (evidence: Evidence) => Gap>> = {
+  disconnected: ({ vms, count = 1 }) => ({
+    lacks: vms
+      ? `vCenter does not reach ${listed(vms)}`
+      : `vCenter counts ${formatQuantity(count, 'host')} as not available, and the files do not say which`,
+    next: 'Export again when all hosts are connected.',
+  }),
+  unprotected: ({ vms = [] }) => ({
+    lacks: `VMware HA does not report ${listed(vms)} as protected`,
+    next: 'Check the state of HA on the hosts.',
+  }),
+  'kept-apart': ({ vms = [] }) => ({
+    lacks: `anti-affinity rules keep ${listed(vms)} apart, and too few hosts would be left for that`,
+    next: 'Check das.respectVmVmAntiAffinityRules: unless it is false, a machine stays down.',
+  }),
+};
+
+/** With these, VMware HA may restart less than the play on Hyper-V does. */
+export const gapsOfHa = ({ shown }: Scope): Gap[] =>
+  shown(...(Object.keys(OF_VMWARE_HA) as EvidenceTopic[])).map((it) => OF_VMWARE_HA[it.topic]!(it));
+
 /** Parts that are broken, have no spare, and work in the play. The verdict names each among its warnings. */
 const deadParts = ({ shown }: Scope): Evidence[] =>
   shown('dead-path', 'one-uplink', 'network-down').filter(({ count }) => count === 0);
@@ -74,8 +99,8 @@ export const isTooKind = (scope: Scope): boolean =>
 /** With these, the real result can only be worse than the play. */
 export const blindSpots = (scope: Scope): Gap[] => [
   ...assumed(scope, 'missing-machines').map(({ count }) => ({
-    lacks: `the hosts run ${count === undefined ? 'more machines' : formatQuantity(count, 'machine') + ' more'} than the files list`,
-    next: 'Import again with all rows of vInfo.',
+    lacks: `the hosts count ${count === undefined ? 'more machines' : formatQuantity(count, 'machine') + ' more'} than the files list`,
+    next: 'Import again with the whole list of machines.',
   })),
   ...(Object.keys(UNPLAYED) as EvidenceTopic[]).flatMap((topic) =>
     scope.shown(topic).flatMap((it) => UNPLAYED[topic]!(it) || []),

@@ -77,6 +77,9 @@ const CERTAIN: ReadonlySet<EvidenceTopic> = new Set([
   'no-path',
   'no-uplink',
   'volume-down',
+  'node-share',
+  'no-port-group',
+  'few-processors',
 ]);
 
 const isCertain = ({ kind, causes = [] }: Reason): boolean =>

@@ -18,6 +18,7 @@ const inPowerCli = (evidence: Evidence): string[] => {
   const machines = `${cluster} | Get-VM`;
   const lines: Partial<Record<Evidence['topic'], string>> = {
     'ha-off': `${cluster} | Set-Cluster -HAEnabled:$true`,
+    'monitoring-off': `(${cluster}).ExtensionData.ReconfigureComputeResource((New-Object VMware.Vim.ClusterConfigSpecEx -Property @{ DasConfig = @{ HostMonitoring = 'enabled' } }), $true)`,
     'admission-off': `${cluster} | Set-Cluster -HAAdmissionControlEnabled:$true`,
     'local-iso': eachVm(evidence, machines, 'Get-CDDrive | Set-CDDrive -NoMedia'),
     ...Object.fromEntries(

@@ -8,7 +8,17 @@ import type { Evidence } from '../evidence.ts';
 import { listed } from '../text/listed.ts';
 import { playedOf, staysDown, type Analysis, type Reason } from './analysis.ts';
 import { evidenceText, someText } from './evidence-text.ts';
-import { assumed, blindSpots, isTooKind, doubtsOf, gapOf, gapsText, type Gap, type Scope } from './gaps.ts';
+import {
+  assumed,
+  blindSpots,
+  isTooKind,
+  doubtsOf,
+  gapOf,
+  gapsOfHa,
+  gapsText,
+  type Gap,
+  type Scope,
+} from './gaps.ts';
 import { evidenceOf, hasChanges, lastNodeOf } from './origins.ts';
 import { proposalText } from './questions.ts';
 import { anyOf, machinesCount, stayDownText } from './text.ts';
@@ -27,7 +37,17 @@ export type ClusterVerdict = {
 };
 
 type Said = Pick<ClusterVerdict, 'survives' | 'text'>;
-const PINS = ['local-disk', 'reach', 'no-switch', 'local-iso', 'no-path', 'no-uplink'] as const;
+const PINS = [
+  'local-disk',
+  'reach',
+  'no-switch',
+  'local-iso',
+  'no-path',
+  'no-uplink',
+  'node-share',
+  'no-port-group',
+  'few-processors',
+] as const;
 
 const pinsOf = ({ shown }: Scope): Evidence[] => shown(...PINS).filter(({ host }) => host !== undefined);
 
@@ -41,18 +61,30 @@ const hostCases = ({ analysis, cluster }: Scope) => ({
   all: analysis.cases.filter((one) => one.kind === 'host' && one.cluster === cluster).length,
 });
 
-const LACKING: Partial<Record<string, string>> = {
-  memory: 'the other hosts have too little memory',
-  parked: 'the other hosts have too little memory',
-  votes: 'too few votes are left',
-  noOwner: 'no other node may own a machine',
-  idle: 'a machine is set not to start automatically',
+/** `vms`: the names of the machines, or how many of all that run they are. */
+const LACKING: Partial<Record<string, (vms: string, isOne: boolean) => string>> = {
+  memory: () => 'the other hosts have too little memory',
+  parked: () => 'the other hosts have too little memory',
+  votes: () => 'too few votes are left',
+  noOwner: (vms) => `no other node may own ${vms}`,
+  idle: (vms, isOne) => `${vms} ${isOne ? 'is' : 'are'} set not to start automatically`,
+  apart: (vms) => `enforced anti-affinity leaves no node for ${vms}`,
+  processors: (vms) => `the other hosts have too few processors for ${vms}`,
 };
 
-const lackText = (reasons: readonly Reason[], all: number): string =>
-  all === 1
-    ? 'the files have no other host that is running'
-    : listed([...new Set(reasons.map(({ kind, label }) => LACKING[kind] ?? label.toLowerCase()))]);
+const lackText = (reasons: readonly Reason[], all: number, running: number): string => {
+  if (all === 1) return 'the files have no other host that is running';
+  const texts = Array.from(
+    Map.groupBy(reasons, ({ kind }) => kind),
+    ([kind, alike]) => {
+      const vms = [...new Set(alike.flatMap((it) => it.vms))];
+      const named =
+        vms.length > 3 ? `${formatCount(vms.length)} of ${formatQuantity(running, 'machine')}` : listed(vms);
+      return LACKING[kind]?.(named, vms.length === 1) ?? alike[0].label.toLowerCase();
+    },
+  );
+  return listed([...new Set(texts)]);
+};
 
 /** The last node that takes machines, if its loss leaves any down. No size or vote can change that. */
 const lastNodeLost = (scope: Scope): string | undefined => {
@@ -97,6 +129,7 @@ const asPlayed = (scope: Scope): Said | null => {
       text: `Does not survive the loss of ${loss}: ${lackText(
         lost.flatMap(({ reasons }) => reasons),
         all,
+        new Set(played.flatMap(({ cell }) => cell.machines.map(({ name }) => name))).size,
       )}.`,
     };
   }
@@ -136,6 +169,7 @@ const WARNINGS = [
   'network-down',
   'drive-unhealthy',
   'local-only',
+  'witness-inside',
 ] as const;
 
 const idleText = ({ analysis, cluster }: Scope): string[] =>
@@ -236,7 +270,7 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
   const lacksRoom = scope.shown('no-room').length > 0 || [...kinds].some(isOfMemory);
   const isUnsure = all > 1 && (lacksRoom || [...kinds].some((kind) => kind !== 'idle' && kind !== 'noOwner'));
   const told = present(
-    ...scope.shown('ha-off').map((it) => no(evidenceText(it))),
+    ...scope.shown('ha-off', 'monitoring-off').map((it) => no(evidenceText(it))),
     isShort && {
       survives: false,
       text: `Is short of memory after the loss of a host: ${formatMB(neededMB)} are in use, and ${formatMB(hasMB)} would be left.`,
@@ -248,13 +282,17 @@ const onVmware = (scope: Scope, { neededMB = 0, hasMB = Infinity }: Evidence): A
     ...assumed(scope, 'ha').map(gapOf),
     ...doubts,
     ...present(doubts.length === 0 && isUnsure && !isShort && (lacksRoom ? OVERCOMMITS : NOT_OF_VMWARE)),
+    ...gapsOfHa(scope),
     ...blindSpots(scope),
   ];
   const isos = scope.shown('local-iso').filter(({ host }) => host === undefined);
   const said = combined(told, isLast ? [] : gaps, warningsOf(scope, scope.shown('admission-off'), isos));
   const played =
     said.survives === null && !isUnsure && assumed(scope, 'hosts').length === 0 ? asPlayed(scope) : null;
-  return { ...said, ifAssumed: played?.survives && !isTooKind(scope) ? played.text : '' };
+  return {
+    ...said,
+    ifAssumed: played?.survives && !isTooKind(scope) && gapsOfHa(scope).length === 0 ? played.text : '',
+  };
 };
 
 const ofStandAlone = (scope: Scope): Said => {

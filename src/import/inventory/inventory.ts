@@ -3,6 +3,7 @@
  * where no file says it. Names are as they were written, at most 200 characters long. Sizes are whole MB.
  */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { Product } from '../../domain/evidence.ts';
 import type { Choices } from '../tables/fields.ts';
 import type { Reading } from '../tables/records.ts';
 import type { TableProblem } from '../tables/sheet.ts';
@@ -32,9 +33,19 @@ export type InventoryCluster = {
   os: ClusterOs | null;
   witness: 'none' | 'disk' | 'disk-only' | 'share' | 'cloud' | null;
   witnessWorks: boolean | null;
+  /** The computer that has its file share witness. */
+  witnessServer?: string | null;
   /** Whether VMware HA is turned on. */
   haEnabled: boolean | null;
   admissionControl: boolean | null;
+  /** Whether VMware HA responds to the failure of a host. */
+  hostMonitoring?: boolean | null;
+  /** The restart priority of the machines that have none of their own. */
+  priority?: InventoryMachine['priority'];
+  /** The number of hosts that respond and are not in maintenance, as its own row gives it. */
+  effectiveHosts?: number | null;
+  /** Two machines of one anti-affinity class never start on the same node. */
+  enforcesAntiAffinity?: boolean | null;
   /** The number of hosts that its own row gives. */
   hostCount: number | null;
   /** The letters of its cluster disks, such as `E:`. */
@@ -50,6 +61,10 @@ export type InventoryCluster = {
   storageSpacesDirect: boolean | null;
 };
 
+type Links = { working: number; dead: number };
+
+export type PortGroup = { name: string; switch: string };
+
 export type InventoryHost = {
   /** Unique. It can have a domain, or be an IP address. */
   name: string;
@@ -62,7 +77,13 @@ export type InventoryHost = {
   state: 'up' | 'paused' | 'down' | null;
   memoryMB: number | null;
   logicalProcessors: number | null;
+  /** `logicalProcessors` may count cores, each of which can have two threads. */
+  mayHaveThreads?: boolean;
+  cores?: number | null;
+  coreMHz?: number | null;
   processorModel: string | null;
+  /** What it really runs. `os` is the version that is simulated. */
+  product?: Product | null;
   os: ClusterOs | null;
   /** Its NodeWeight is 1. */
   hasVote: boolean | null;
@@ -74,8 +95,11 @@ export type InventoryHost = {
   /** As the host itself counts them. */
   runningMachines: number | null;
   memoryUsedPercent: number | null;
-  /** To each volume. */
-  paths: { volume: string; working: number; dead: number }[];
+  cpuUsedPercent?: number | null;
+  /** To each volume. An adapter works if one of its paths does. */
+  paths: (Links & { volume: string; adapters?: Links | null })[];
+  /** Of its standard switches, on VMware. */
+  portGroups?: PortGroup[];
   /** Its virtual switches. `uplinks`: the physical adapters that have a link. */
   switches: { name: string; uplinks: number | null }[];
   /** Its share of the pool of Storage Spaces Direct. */
@@ -107,12 +131,23 @@ export type InventoryMachine = {
   volumes: string[];
   /** The virtual switches that it is connected to. */
   switches: string[];
+  portGroups?: PortGroup[];
+  /** The files tell where each of its disks is. */
+  areDisksListed?: boolean;
+  /** The files would show an anti-affinity rule of it. */
+  areRulesListed?: boolean;
+  isOfLiveOptics?: boolean;
+  /** Whether vCenter reaches it, and whether VMware HA has taken over its protection. */
+  isConnected?: boolean | null;
+  isProtected?: boolean | null;
   /** It has an ISO file mounted that is on storage of its host alone. */
   hasLocalIso: boolean;
   /** `none`: it is not started automatically. */
   priority: 'high' | 'medium' | 'low' | 'none' | null;
   /** The names of its anti-affinity classes or rules. */
   antiAffinity: string[];
+  /** Those of them that are rules which the cluster never breaks. */
+  hardRules?: string[];
   /** The names of the rules that keep it on one host with other machines. */
   affinity: string[];
   /** Names of hosts. */
@@ -131,6 +166,8 @@ export type InventoryVolume = {
    * drive letter that can be either.
    */
   kind: 'csv' | 'disk' | 'smb' | 'vmfs' | 'nfs' | 'vsan' | 'vvol' | 'local' | 'drive' | null;
+  /** The host that serves a share. */
+  servedBy?: string;
   /** Of its device or file server, such as `naa.600…`. */
   address?: string | null;
   /** Of a volume of Storage Spaces Direct: `Mirror` or `Parity`, and the failures of nodes or drives that it tolerates. */

@@ -68,6 +68,7 @@ const VOTES: Kind[] = ['nodeVotes', 'witness', 'outsideWitness'];
 const BY_REASON: Partial<Record<string, Kind[]>> = {
   memory: ROOM,
   parked: ROOM,
+  apart: ['oneMoreNode'],
   tooMany: ['oneMoreNode'],
   noOwner: ['allOwners', 'oneMoreNode'],
   votes: [...VOTES, 'oneMoreNode'],

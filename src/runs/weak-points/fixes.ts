@@ -68,7 +68,7 @@ const addPorts =
   (design: Design, { hosts }: Evidence) => {
     for (const { nics } of among(design.hosts, hosts)) {
       const own = nics.find((nic) => nic.purpose === purpose);
-      if (own === undefined) continue;
+      if (own === undefined || nics.some((nic) => nic !== own && nic.purpose === purpose)) continue;
       const other = design.networks.find(
         (it) => it.purpose === purpose && nics.every(({ network }) => network !== it.name),
       );
@@ -89,6 +89,13 @@ const MENDS: Partial<Record<EvidenceTopic, (design: Design, evidence: Evidence) 
   'no-path': freeOwners,
   'no-uplink': freeOwners,
   'volume-down': freeOwners,
+  'node-share': freeOwners,
+  'no-port-group': freeOwners,
+  'few-processors': (design, evidence) => {
+    for (const vm of among(design.vms, evidence.vms))
+      vm.vcpus = Math.min(vm.vcpus, evidence.cores ?? vm.vcpus);
+    freeOwners(design, evidence);
+  },
   'local-only': shareMachines,
   'one-path': addPorts('storage'),
   'one-uplink': addPorts('guest'),

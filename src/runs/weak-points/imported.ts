@@ -1,5 +1,6 @@
 /** What an import adds to an analysis: its evidence as far as that still holds, and the causes behind the engine's reasons. */
 import type { About, Assumption } from '../../domain/assumptions.ts';
+import { serverOf } from '../../domain/clusters/witness-share.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { Evidence, EvidenceTopic } from '../../domain/evidence.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
@@ -53,9 +54,11 @@ const holdingIn = (world: World) => {
   const failed = Object.values(world.faults).flatMap(({ fault }) =>
     WITNESS_FAULTS.includes(fault.kind) && 'cluster' in fault ? world.clusters[fault.cluster].name : [],
   );
+  const witnessServers = Object.values(world.clusters).map(({ share }) => share && serverOf(share.name));
   return ({ topic, cluster = '', count, ...about }: Evidence): boolean => {
     const machines = about.vms?.flatMap((name) => vms.get(name) ?? []);
     if (topic === 'witness-failed') return failed.includes(cluster);
+    if (topic === 'witness-inside') return witnessServers.includes(about.host!);
     if (topic === 'dead-path' && count === 1)
       return about.hosts?.some((name) => hosts.get(name)?.pathsLost) ?? false;
     return machines?.some((vm) => topic !== 'no-room' || !isServing(vm)) ?? true;
@@ -144,6 +147,9 @@ const OF_MACHINES: ReadonlySet<EvidenceTopic> = new Set([
   'no-path',
   'no-uplink',
   'volume-down',
+  'node-share',
+  'no-port-group',
+  'few-processors',
 ]);
 const OF_PARTS: Partial<Record<Case['kind'], readonly EvidenceTopic[]>> = {
   path: ['dead-path', 'one-path'],
@@ -159,8 +165,10 @@ export const evidenceOfPart = (all: readonly Evidence[], { kind, hosts: [host] }
 export const evidenceBehind = (all: readonly Evidence[], one: Case, { kind, vms }: Reason): Evidence[] => {
   if (kind === 'votes')
     return all.filter(({ topic, cluster }) => topic === 'witness-failed' && cluster === one.cluster);
-  if (!LOSES_HOSTS.has(one.kind)) return evidenceOfPart(all, one);
   const down = new Set(vms);
+  // A switch that only some machines use does not explain why others are down.
+  if (!LOSES_HOSTS.has(one.kind))
+    return evidenceOfPart(all, one).filter((it) => !it.vms || vms.every((name) => it.vms!.includes(name)));
   return all.filter(
     (it) => OF_MACHINES.has(it.topic) && (it.host ?? it.hosts) && it.vms?.some((name) => down.has(name)),
   );

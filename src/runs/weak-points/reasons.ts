@@ -19,6 +19,7 @@ export const isHighlyAvailable = ({ hosts }: World, vm: Vm): boolean =>
 
 const kindOf = (blocker: Blocker, { clusters }: Diagnosis): string => {
   if (blocker.kind === 'obstacle') return blocker.obstacle.kind;
+  if (blocker.kind === 'parked' && blocker.why !== 'preempted') return 'apart';
   if (blocker.kind !== 'clusterStopped') return blocker.kind;
   return clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks;
 };

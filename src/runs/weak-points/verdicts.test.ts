@@ -167,7 +167,8 @@ describe('no assurance against the evidence', () => {
             ['Host', 'Network Device', 'Speed', 'Switch'],
             ['elm', 'vmnic0', 10_000, 'vSwitch1'],
             ['elm', 'vmnic1', 0, 'vSwitch1'],
-            ['oak', 'vmnic0', 1_000, 'vSwitch0'],
+            ['oak', 'vmnic0', 1_000, 'vSwitch1'],
+            ['oak', 'vmnic1', 1_000, 'vSwitch1'],
           ),
           vCD: csv(
             ['VM', 'Connected', 'Device Type', 'Host'],
@@ -178,7 +179,7 @@ describe('no assurance against the evidence', () => {
       ),
     );
     expect(texts(analysis)[0]).toBe(
-      `${SURVIVES} elm has only one working adapter on the virtual switch vSwitch1. mail has an ISO file mounted that only one host reaches, which hinders vMotion.`,
+      `${SURVIVES} elm has only one working adapter on the virtual switch vSwitch1, which shop uses. mail has an ISO file mounted that only one host reaches, which hinders vMotion.`,
     );
   });
 

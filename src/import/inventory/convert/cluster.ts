@@ -69,6 +69,7 @@ export const clusterOf = (part: Part, context: Context) => {
   const roleSettings = {
     ...(can(os, 'loadBalancing') && { balancing: context.settings.balancing }),
     ...(can(os, 'drain') && given?.drainOnShutdown === false && { drainOnShutdown: false }),
+    ...(given?.enforcesAntiAffinity && { hardAntiAffinity: true }),
   };
   return {
     name,

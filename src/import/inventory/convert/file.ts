@@ -1,6 +1,7 @@
 /** The datacenter file of the clusters and stand-alone hosts of an import, with what is assumed of each. */
 import { FreeNames } from '../../../domain/text/free-names.ts';
 import { witnessKind } from '../../../domain/clusters/quorum.ts';
+import { SHARE_PATTERN } from '../../../domain/clusters/witness-share.ts';
 import { newestOf, VERSIONS } from '../../../domain/versions.ts';
 import { LIMITS } from '../../../scenario/limits.ts';
 import type { Inventory } from '../inventory.ts';
@@ -9,7 +10,14 @@ import { clusterOf, hostIn, quorumModelOf } from './cluster.ts';
 import { linksOf } from './links.ts';
 import type { Context } from './machines.ts';
 import { Networks } from './networks.ts';
-import { recordCluster, recordDatacenter, recordLinks, recordWitness } from './origins.ts';
+import {
+  recordCluster,
+  recordDatacenter,
+  recordPaths,
+  recordUplinks,
+  recordWitness,
+  witnessNodeOf,
+} from './origins.ts';
 import type { Part } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { realPoolOf } from './real-pool.ts';
@@ -31,12 +39,15 @@ const remarkOn = (part: Part, context: Context): void => {
   recordCluster(part, context);
 };
 
-/** With the name of a node, the witness would lie on that node. */
-const fileServerFor = ({ hosts }: Part): string =>
-  new FreeNames(
+/** With the name of a node, the witness lies on that node. */
+const fileServerFor = (part: Part, context: Context): string => {
+  const node = witnessNodeOf(part, context);
+  if (node !== undefined && SHARE_PATTERN.test(`\\\\${node}\\Witness`)) return node;
+  return new FreeNames(
     'FS',
-    hosts.map(({ name }) => name),
+    part.hosts.map(({ name }) => name),
   ).take('FS1');
+};
 
 type Shared = { context: Context; networks: Networks; lunNames: FreeNames };
 
@@ -52,16 +63,18 @@ const piecesOf = (part: Part, number: string, { context, networks, lunNames }: S
     ? quorumModelOf(part, context, own.length === 0 || own.some(({ pool }) => !pool))
     : 'NM';
   const witness = witnessKind(quorumModel) === 'disk' ? lunNames.take(`Witness${number}`) : null;
-  const share = witnessKind(quorumModel) === 'share' ? `\\\\${fileServerFor(part)}\\Witness${number}` : null;
+  const share =
+    witnessKind(quorumModel) === 'share' ? `\\\\${fileServerFor(part, context)}\\Witness${number}` : null;
   const luns: MadeLun[] = [...(witness ? [{ lun: { name: witness, sizeMB: WITNESS_MB } }] : []), ...own];
   const pool = realPoolOf(part, luns, `Pool${number || 1}`, context);
   const [links, portsWith] = [linksOf(part, context, pool !== null), networks.portsOf(part)];
+  recordUplinks(part, links, context);
   return {
     part,
     luns: pool ? [] : luns,
     pool,
     vms,
-    faults: [...recordWitness(part, quorumModel, context), ...recordLinks(part, links, context)],
+    faults: [...recordWitness(part, quorumModel, context), ...recordPaths(part, links, context)],
     hosts: part.hosts.map((host) => ({ ...hostIn(host, part, context), nics: portsWith(links.get(host)!) })),
     clusters: part.isCluster
       ? [{ ...clusterOf(part, context), quorumModel, ...(witness && { witness }), ...(share && { share }) }]

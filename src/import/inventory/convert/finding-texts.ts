@@ -36,6 +36,19 @@ export const FINDING_TEXTS = {
     'changed',
     '# [cluster has|clusters have] VMware HA turned off, so nothing fails over there today. On Hyper-V, [its|their] virtual machines are highly available. The verdict gives both answers.',
   ),
+  'monitoring-off': text(
+    'doubt',
+    '# [cluster has|clusters have] host monitoring turned off, so VMware HA restarts nothing after the loss of a host.',
+  ),
+  support: text('doubt', 'The support of # [version|versions] of hosts ends before 2028, or has ended.'),
+  'witness-inside': text(
+    'doubt',
+    '# file share [witness is|witnesses are] on a node or virtual machine of [its|their] own cluster.',
+  ),
+  'node-share': text(
+    'doubt',
+    `${VMS} [has|have] a file on a share of a node, and [goes|go] down with that node.`,
+  ),
   'admission-off': text(
     'doubt',
     '# [cluster has|clusters have] admission control turned off, so VMware keeps no memory free for a failover.',
@@ -99,7 +112,7 @@ export const FINDING_TEXTS = {
   ),
   'few-owners': text(
     'changed',
-    `${VMS} [needs|need] a volume, a virtual switch or an ISO file that some nodes lack. Those nodes are not possible owners.`,
+    `${VMS} [needs|need] a volume, a network, an ISO file or processors that some nodes lack. Those nodes are not possible owners.`,
   ),
   setting: text(
     'changed',

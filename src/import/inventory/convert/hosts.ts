@@ -45,15 +45,23 @@ const usualCpus = ({ group, machines, rules }: Given): number =>
   );
 
 /** `ramMB` is 0 where it is not known. */
-const knownHost = (given: InventoryHost, cpus: number, { rules, notes, nameOf }: Given): Host => {
+const knownHost = (
+  given: InventoryHost,
+  cpus: number,
+  largest: number,
+  { rules, notes, nameOf }: Given,
+): Host => {
   const [name, { hostMB, hostCpus }] = [nameOf(given), VERSIONS[rules.os]];
   const limited = limiter(notes, 'host-limit', name);
+  const counted = given.logicalProcessors ?? cpus;
+  // Where the files count only cores, a machine that needs their threads gets them.
+  const threads = given.mayHaveThreads && largest > counted ? 2 * counted : counted;
   return {
     given,
     name,
     ramMB:
       given.memoryMB === null ? 0 : limited('memory', given.memoryMB, [HOST_RESERVE_MB, hostMB], formatMB),
-    cpus: limited('logical processors', given.logicalProcessors ?? cpus, [1, hostCpus]),
+    cpus: limited('logical processors', threads, [1, hostCpus]),
     isOn: given.state !== 'down',
     isPaused: rules.isCluster && given.state === 'paused',
   };
@@ -119,7 +127,8 @@ export const hostsOf = (given: Given): Host[] => {
   const { group, machines, rules } = given;
   if (group.hosts.length === 0) return proposed(given);
   const cpus = usualCpus(given);
-  const known = group.hosts.map((host) => knownHost(host, cpus, given));
+  const largest = mostOf(machines, (it) => it.vcpus);
+  const known = group.hosts.map((host) => knownHost(host, cpus, largest, given));
   const sized = (ramMB: number) => known.map((host) => ({ ...host, ramMB: host.ramMB || ramMB }));
   const unknown = known.filter(({ ramMB }) => ramMB === 0).length;
   const because = `Not given for ${formatQuantity(unknown, 'host')}. Suggested: the next usual size that holds the running machines.`;

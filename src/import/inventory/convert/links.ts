@@ -1,26 +1,45 @@
 /** The storage paths and the uplinks of a host, as far as its virtual machines depend on them. */
 import { nameKey } from '../../../domain/names.ts';
-import type { InventoryMachine } from '../inventory.ts';
+import type { InventoryHost, InventoryMachine } from '../inventory.ts';
 import { isLocal } from './bars.ts';
 import type { Context } from './machines.ts';
 import type { Part } from './parts.ts';
 import type { Host, Placed } from './placement.ts';
 
-/** Each is null if the files do not tell it. */
+type Paths = { working: number; dead: number; ofAdapters?: true };
+
 export type Links = {
-  /** To the volume that has the fewest. A server of a pool has none: it uses the networks of its cluster. */
-  paths: { working: number; dead: number } | 'none' | null;
-  /** Of the virtual switch that has the fewest. */
-  uplinks: { name: string; count: number } | null;
+  /** To the volume that has the fewest; null if the files do not tell. A server of a pool uses its networks instead. */
+  paths: Paths | 'none' | null;
+  /** The virtual switches with at most one working adapter. `vms` use one, unless all machines of the cluster do. */
+  thin: { name: string; count: number; vms: string[] | null }[];
+  /** A simulated host has one virtual switch, so it gets a single adapter only if all its machines depend on one. */
+  hasOneUplink: boolean;
 };
 
-type Needs = { has: (name: string) => boolean; isKnown: boolean };
-
-const needsOf = (some: readonly Placed[], namesOf: (given: InventoryMachine) => string[]): Needs => {
-  const each = some.map(({ machine }) => namesOf(machine.given));
-  const keys = new Set(each.flat().map(nameKey));
-  return { has: (name) => keys.has(nameKey(name)), isKnown: some.length === 0 || keys.size > 0 };
+/** `usersOf` returns names of machines. `isKnown`: the files say what these machines use. */
+const needsOf = (some: readonly Placed[], namesOf: (given: InventoryMachine) => string[]) => {
+  const uses = some.flatMap(({ machine }) => namesOf(machine.given).map((used) => ({ used, machine })));
+  const byKey = Map.groupBy(uses, ({ used }) => nameKey(used));
+  const usersOf = (name: string) => byKey.get(nameKey(name)) ?? [];
+  return {
+    has: (name: string) => byKey.has(nameKey(name)),
+    usersOf: (name: string) => usersOf(name).map(({ machine }) => machine.name),
+    isOfAll: (name: string) => usersOf(name).length >= some.length,
+    isKnown: some.length === 0 || byKey.size > 0,
+  };
 };
+
+/** Paths that share an adapter fail together, so adapters count where they tell more than the paths do. */
+const countedPaths = ({ working, dead, adapters }: InventoryHost['paths'][number]): Paths =>
+  adapters &&
+  adapters.working > 0 &&
+  adapters.working < working &&
+  (adapters.dead > 0 || (dead === 0 && adapters.working === 1))
+    ? { ...adapters, ofAdapters: true }
+    : { working, dead };
+
+const isWeak = ({ working, dead }: Paths): boolean => dead > 0 || working < 2;
 
 /**
  * A volume or switch without any working link keeps the machines that need it off that host, see `bars.ts`. It counts here
@@ -35,25 +54,23 @@ export const linksOf = ({ hosts, placed }: Part, context: Context, hasPool: bool
     hosts.map((host) => {
       const own = byHost.get(host) ?? [];
       const [ownVolumes, ownSwitches] = [needsOf(own, shared), needsOf(own, (it) => it.switches)];
-      const all = (host.given?.paths ?? []).filter(({ volume, working, dead }) =>
-        working === 0 && dead > 0
-          ? ownVolumes.has(volume) || !volumes.isKnown
-          : dead > 0 || volumes.has(volume),
-      );
-      const isWeak = ({ working, dead }: (typeof all)[number]) => dead > 0 || working < 2;
+      const all = (host.given?.paths ?? [])
+        .filter(({ volume, working, dead }) =>
+          working === 0 && dead > 0
+            ? ownVolumes.has(volume) || !volumes.isKnown
+            : dead > 0 || volumes.has(volume),
+        )
+        .map(countedPaths);
       const paths = all.toSorted((a, b) => +isWeak(b) - +isWeak(a) || a.working - b.working).at(0) ?? null;
-      const switches = (host.given?.switches ?? []).flatMap(({ name, uplinks: count }) =>
-        count !== null && (count === 0 ? ownSwitches.has(name) || !used.isKnown : used.has(name))
-          ? { name, count }
+      const thin = (host.given?.switches ?? []).flatMap(({ name, uplinks: count }) =>
+        (count === 0 && (ownSwitches.has(name) || !used.isKnown)) || (count === 1 && used.has(name))
+          ? { name, count, vms: used.isKnown && !used.isOfAll(name) ? used.usersOf(name) : null }
           : [],
       );
-      return [
-        host,
-        {
-          paths: hasPool ? 'none' : paths,
-          uplinks: switches.toSorted((a, b) => a.count - b.count).at(0) ?? null,
-        },
-      ];
+      const hasOneUplink = thin.some(
+        ({ name, vms }) => vms === null || (own.length > 0 && ownSwitches.isOfAll(name)),
+      );
+      return [host, { paths: hasPool ? 'none' : paths, thin, hasOneUplink }];
     }),
   );
 };

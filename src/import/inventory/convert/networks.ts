@@ -56,7 +56,7 @@ export class Networks {
       ...own,
       ...(needsSecond ? [port('heartbeat')('Cluster')] : []),
       ...both('VM traffic', switches)
-        .slice(0, (links.uplinks?.count ?? 2) < 2 ? 1 : 2)
+        .slice(0, links.hasOneUplink ? 1 : 2)
         .map(port('guest')),
       ...(isIscsi && paths !== 'none' ? both('iSCSI', paths).map(port('storage')) : []),
       // Without a port in the file, Fibre Channel has two paths.

@@ -2,10 +2,13 @@
 import type { AssumptionTopic } from '../../../domain/assumptions.ts';
 import { offersAllOf } from '../../../domain/hosts/processors.ts';
 import { sumOf } from '../../../format/numbers.ts';
+import { isSameHost } from '../forms/merge/names.ts';
 import type { Inventory, InventoryHost, InventoryMachine } from '../inventory.ts';
-import { isLocal } from './bars.ts';
+import { isLocal, loneSwitchesOf } from './bars.ts';
+import { recordChecks } from './checks.ts';
 import { cpuOf } from './cluster.ts';
 import { showDoubts } from './doubts.ts';
+import { showHaLimits } from './ha-limits.ts';
 import { knownOs, platformOf } from './groups.ts';
 import type { Links } from './links.ts';
 import type { Context } from './machines.ts';
@@ -87,6 +90,7 @@ const showPlatform = (part: Part, context: Context): void => {
   const known = group.cluster?.haEnabled ?? null;
   if (known === null) notes.assume('ha', { cluster }, ['ha']);
   if (known ?? settings.ha !== 'no') {
+    showHaLimits(part, context);
     if (group.cluster?.admissionControl !== false) return;
     notes.show({ topic: 'admission-off', cluster });
     notes.find('admission-off', cluster);
@@ -107,15 +111,34 @@ const showFiles = (part: Part, context: Context): void => {
     if (given.hasLocalIso) notes.find('local-iso', machine.name);
     if (given.hasLocalIso && platformOf(group) === 'vmware') notes.show({ topic: 'local-iso', cluster, vms });
     for (const name of given.volumes) {
-      const [{ kind, accessible } = { kind: null, accessible: null }, about] = [
-        volumes.get(name),
-        { cluster, volume: labelOf(name), vms },
-      ];
+      const { kind, accessible, servedBy } = volumes.get(name) ?? {};
+      const about = { cluster, volume: labelOf(name), vms };
+      const server = servedBy && isClustered && part.hosts.find((it) => it.given?.name === servedBy);
+      if (server) {
+        const others = part.hosts.flatMap((it) => (it === server ? [] : it.name));
+        notes.show({ topic: 'node-share', ...about, host: server.name, hosts: others });
+        notes.find('node-share', `${machine.name}: ${name}`);
+      }
       if (kind === 'drive' && isClustered) notes.assume('drives', about, ['drives']);
       if (accessible === false)
         notes.show({ topic: 'volume-down', ...about, hosts: allowedFor(placed, part).map((it) => it.name) });
     }
   }
+};
+
+const showLoneSwitches = (part: Part, { notes }: Context): void => {
+  const able = part.hosts.filter(({ isOn, isPaused }) => isOn && !isPaused).map(({ given }) => given);
+  for (const { machine, home } of runningIn(part))
+    for (const name of home?.given && machine.isClustered
+      ? loneSwitchesOf(machine.given, home.given, able)
+      : [])
+      notes.show({
+        topic: 'lone-switch',
+        cluster: part.name,
+        network: labelOf(name),
+        host: home!.name,
+        vms: [machine.name],
+      });
 };
 
 const showCounts = (part: Part, { notes }: Context): void => {
@@ -155,13 +178,40 @@ const assumeProcessors = (part: Part, { notes }: Context): void => {
 };
 
 export const recordCluster = (part: Part, context: Context): void => {
-  for (const record of [assumeHosts, assumeMachines, assumeProcessors, showPlatform, showFiles, showCounts])
+  for (const record of [
+    assumeHosts,
+    assumeMachines,
+    assumeProcessors,
+    showPlatform,
+    showFiles,
+    showLoneSwitches,
+    showCounts,
+  ])
     record(part, context);
 };
 
+/** One entry for the hosts on which a switch has the same number of adapters. */
+export const recordUplinks = (part: Part, links: ReadonlyMap<Host, Links>, { notes }: Context): void => {
+  const all = [...links].flatMap(([host, { thin }]) =>
+    host.isOn && part.isCluster ? thin.map((it) => ({ ...it, host: host.name })) : [],
+  );
+  for (const { name, host } of all) notes.find('one-uplink', `${name} of ${host}`);
+  for (const alike of Map.groupBy(all, ({ name, count }) => `${count} ${name}`).values()) {
+    const [[{ name, count, vms }], hosts] = [alike, alike.map(({ host }) => host)];
+    notes.show({
+      topic: 'one-uplink',
+      cluster: part.name,
+      hosts,
+      network: labelOf(name),
+      count,
+      ...(vms && { vms }),
+    });
+  }
+};
+
 /** Returns the faults with which the hosts of a part start. */
-export const recordLinks = (part: Part, links: ReadonlyMap<Host, Links>, { notes }: Context): object[] =>
-  [...links].flatMap(([{ name: host, isOn, given }, { paths, uplinks }]) => {
+export const recordPaths = (part: Part, links: ReadonlyMap<Host, Links>, { notes }: Context): object[] =>
+  [...links].flatMap(([{ name: host, isOn, given }, { paths }]) => {
     if (!isOn || !part.isCluster) return [];
     // The review also names the links that only keep machines away, or that none needs.
     for (const { volume, working, dead } of given?.paths ?? [])
@@ -169,17 +219,37 @@ export const recordLinks = (part: Part, links: ReadonlyMap<Host, Links>, { notes
     for (const it of given?.switches ?? [])
       if (it.uplinks === 0) notes.find('no-link', `${it.name} of ${host}`);
     const about = { cluster: part.name, hosts: [host] };
-    if (uplinks && uplinks.count < 2) {
-      notes.show({ topic: 'one-uplink', ...about, network: labelOf(uplinks.name), count: uplinks.count });
-      notes.find('one-uplink', `${uplinks.name} of ${host}`);
-    }
     if (paths === null && !given?.paths.some(({ dead }) => dead > 0))
       notes.assume('paths', { cluster: part.name }, ['paths']);
     if (paths === null || paths === 'none' || (paths.dead === 0 && paths.working > 1)) return [];
-    notes.show({ topic: paths.dead > 0 ? 'dead-path' : 'one-path', ...about, count: paths.working });
-    notes.find('few-paths', `${host}: ${paths.working} of ${paths.working + paths.dead} working`);
+    notes.show({
+      topic: paths.dead > 0 ? 'dead-path' : 'one-path',
+      ...about,
+      count: paths.working,
+      ...(paths.ofAdapters && { ofAdapters: true }),
+    });
+    notes.find(
+      'few-paths',
+      `${host}: ${paths.working} of ${paths.working + paths.dead}${paths.ofAdapters ? ' adapters' : ''} working`,
+    );
     return paths.dead > 0 && paths.working === 1 ? [{ fault: 'storagePathLoss', host }] : [];
   });
+
+/** The node with which a file share witness is lost, because it has the share or runs the machine that has it. */
+export const witnessNodeOf = (part: Part, { notes }: Context): string | undefined => {
+  const { name: cluster, group, hosts } = part;
+  const server = group.cluster?.witnessServer;
+  if (!server) return undefined;
+  const node = hosts.find(({ given }) => given && isSameHost(given.name, server));
+  const guest = node
+    ? undefined
+    : runningIn(part).find(({ machine }) => isSameHost(machine.given.name, server));
+  const host = (node ?? guest?.on)?.name;
+  if (host === undefined) return undefined;
+  notes.show({ topic: 'witness-inside', cluster, host, ...(guest && { vms: [guest.machine.name] }) });
+  notes.find('witness-inside', `${cluster}: ${server}`);
+  return host;
+};
 
 const WITNESS_FAULTS: Partial<Record<string, string>> = {
   NDM: 'witnessDiskFail',
@@ -224,7 +294,8 @@ export const recordDatacenter = (
   const sites = new Set(parts.flatMap(({ hosts }) => hosts.flatMap(({ given }) => given?.site ?? [])));
   if (sites.size < 2) notes.assume('site', {}, ['one-site']);
   if (sites.size > 1 || settings.oneSite === 'no') notes.show({ topic: 'several-sites' });
-  const hasDisks = inventory.files.some(({ forms }) => forms.some(({ title }) => title.endsWith('vDisk')));
-  if (!hasDisks && parts.some(({ group }) => platformOf(group) === 'vmware')) notes.assume('disks');
+  const lacksDisks = (part: Part) => runningIn(part).some(({ machine }) => !machine.given.areDisksListed);
+  if (parts.some((part) => platformOf(part.group) === 'vmware' && lacksDisks(part))) notes.assume('disks');
+  for (const part of parts.filter(({ isCluster }) => isCluster)) recordChecks(part, inventory, context);
   showDoubts(parts, inventory, context);
 };

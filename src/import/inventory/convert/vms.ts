@@ -3,6 +3,7 @@ import { appOf } from '../../../domain/assessment/server.ts';
 import { cleanLine, isReadable, LINE_PATTERN } from '../../../domain/names.ts';
 import { can } from '../../../domain/versions.ts';
 import { limiter, type Context, type Machine } from './machines.ts';
+import { mostOf } from './notes.ts';
 import type { Part } from './parts.ts';
 import type { Host, Placed } from './placement.ts';
 
@@ -31,6 +32,9 @@ export const allowedFor = ({ machine, on }: Placed, { hosts }: Part): Host[] => 
   );
 };
 
+/** These are recorded for the machines of all hosts together. */
+const OF_VOLUMES: ReadonlySet<string> = new Set(['volume-down', 'node-share']);
+
 const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
   const [{ machine, on }, { hosts, name: cluster }] = [placed, part];
   const [{ preferredOwners }, allowed] = [machine.given, allowedFor(placed, part)];
@@ -38,10 +42,19 @@ const ownersOf = (placed: Placed, part: Part, { notes }: Context) => {
   for (const { cause, excludes } of machine.bars) {
     const lacking = allowed.filter((host) => host !== on && excludes(host.given));
     for (const host of lacking) barred.add(host);
-    // A volume that is down is recorded once for the machines of all hosts.
-    if (lacking.length === 0 || machine.state !== 'running' || cause.topic === 'volume-down') continue;
+    if (lacking.length === 0 || machine.state !== 'running' || OF_VOLUMES.has(cause.topic)) continue;
+    const cores = cause.topic === 'few-processors' && {
+      cores: mostOf(lacking, (it) => it.given!.logicalProcessors!),
+    };
     const only = lacking.length === allowed.length - 1 && { host: on.name };
-    notes.show({ ...cause, cluster, ...only, hosts: lacking.map(({ name }) => name), vms: [machine.name] });
+    notes.show({
+      ...cause,
+      cluster,
+      ...only,
+      ...cores,
+      hosts: lacking.map(({ name }) => name),
+      vms: [machine.name],
+    });
   }
   const possible = allowed.filter((host) => !barred.has(host));
   if (barred.size > 0)
@@ -63,12 +76,21 @@ const priorityOf = ({ given: { priority }, name }: Machine, { os }: Part, { note
   return {};
 };
 
-/** A rule that keeps machines together is a preference, as it is for VMware HA after a failure. */
-const affinityOf = (machine: Machine, { os }: Part, context: Context) => {
-  const apart = classesOf(machine.given.antiAffinity, MOST_CLASSES, machine, context);
-  const [together] = classesOf(machine.given.affinity, can(os, 'affinityRules') ? 1 : 0, machine, context);
+/**
+ * A rule that keeps machines together is a preference, as it is for VMware HA after a failure. A simulated role has one
+ * rule, and a hard one that keeps it apart matters most.
+ */
+const affinityOf = (machine: Machine, { os, name: cluster }: Part, context: Context) => {
+  const { antiAffinity, affinity, hardRules = [] } = machine.given;
+  if (antiAffinity.length + affinity.length === 0) return {};
+  const most = can(os, 'affinityRules') ? 1 : 0;
+  const apart = classesOf(antiAffinity, MOST_CLASSES, machine, context);
+  const hard = classesOf(hardRules, most, machine, context).at(0);
+  const together = classesOf(affinity, hard === undefined ? most : 0, machine, context).at(0);
+  if (hardRules.length > (hard === undefined ? 0 : 1)) context.notes.show({ topic: 'rules', cluster });
   return {
     ...(apart.length > 0 && { antiAffinity: apart }),
+    ...(hard !== undefined && { affinityRule: { name: hard, type: 'differentNode', hard: true } }),
     ...(together !== undefined && { affinityRule: { name: together, type: 'sameNode', hard: false } }),
   };
 };

@@ -1,5 +1,6 @@
 /** The cmdlets of the module FailoverClusters, and the failures that the collector records. */
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
+import type { Product } from '../../../domain/evidence.ts';
 import { compact } from '../../tables/fields.ts';
 import type { InventoryCluster } from '../inventory.ts';
 import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
@@ -26,6 +27,7 @@ const cluster = form({
     dynamic: { label: 'DynamicQuorum', headings: 'dynamicquorum' },
     drain: { label: 'DrainOnShutdown', headings: 'drainonshutdown' },
     direct: { label: 'S2DEnabled', headings: 's2denabled' },
+    apart: { label: 'ClusterEnforcedAntiAffinity', headings: 'clusterenforcedantiaffinity' },
     letters: { label: 'ClusterDrives', headings: 'clusterdrives', verbatim: true },
   },
   read: (row, at) => {
@@ -40,6 +42,7 @@ const cluster = form({
       dynamicQuorum: at.meaning(row.dynamic, TRUTH),
       drainOnShutdown: at.meaning(row.drain, TRUTH),
       storageSpacesDirect: at.meaning(row.direct, TRUTH),
+      enforcesAntiAffinity: at.meaning(row.apart, TRUTH),
       driveLetters: row.letters === null ? null : (row.letters.toUpperCase().match(/\b[A-Z]:/g) ?? []),
     });
   },
@@ -75,6 +78,7 @@ const quorum = form({
     resourceType: { label: 'ResourceType', headings: 'resourcetype' },
     type: { label: 'QuorumType', headings: 'quorumtype' },
     state: { label: 'WitnessState', headings: 'witnessstate' },
+    server: { label: 'WitnessServer', headings: 'witnessserver' },
   },
   read: (row, at) => {
     const witness: InventoryCluster['witness'] =
@@ -84,6 +88,7 @@ const quorum = form({
       ...factOf(row.cluster, at),
       witness,
       witnessWorks: at.meaning(row.state, RESOURCE_WORKS),
+      witnessServer: row.server,
     });
   },
 });
@@ -189,6 +194,15 @@ const BUILDS: readonly (readonly [build: number, os: ClusterOs])[] = [
   [26_100, '2025'],
 ];
 
+/** Only an exact build tells the product: Azure Stack HCI has builds that are close to these. */
+const PRODUCT_BUILDS: Partial<Record<number, Product>> = {
+  9_600: 'Windows Server 2012 R2',
+  14_393: 'Windows Server 2016',
+  17_763: 'Windows Server 2019',
+  20_348: 'Windows Server 2022',
+  26_100: 'Windows Server 2025',
+};
+
 const osOf = (name: string, build: number, at: RowContext): ClusterOs => {
   const [nearest, os] = BUILDS.reduce((a, b) => (Math.abs(b[0] - build) < Math.abs(a[0] - build) ? b : a));
   // A service pack adds 1.
@@ -222,6 +236,7 @@ const nodes = form({
       hasVoteNow: at.meaning(row.dynamic, TRUTH),
       site: row.site,
       os: row.build ? osOf(row.name!, row.build, at) : null,
+      product: PRODUCT_BUILDS[row.build ?? 0] ?? null,
     });
   },
 });

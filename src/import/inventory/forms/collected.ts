@@ -44,11 +44,13 @@ const affinityRules = form({
     type: { label: 'RuleType', headings: 'ruletype', marksRecord: true },
     roles: { label: 'Groups', headings: 'groups' },
     enabled: { label: 'Enabled', headings: 'enabled' },
+    soft: { label: 'SoftAntiAffinity', headings: 'softantiaffinity' },
   },
-  read: ({ name, type, roles, enabled }, at) => {
+  read: ({ name, type, roles, enabled, soft }, at) => {
     if (at.meaning(enabled, TRUTH) === false) return;
     const kind = /^(?:(samenode|2)|differentnode|4)$/i.exec(type ?? '');
-    if (kind) at.facts.rules.push({ name: name!, isApart: !kind[1], roles: itemsIn(roles) });
+    const isSoft = at.meaning(soft, TRUTH) === true;
+    if (kind) at.facts.rules.push({ name: name!, isApart: !kind[1], isSoft, roles: itemsIn(roles) });
     else at.findings.add('rule', name!);
   },
 });

@@ -40,23 +40,34 @@ export type MachineFact = Fact &
     disksOn?: VolumeName[];
     filesOn?: VolumeName[];
     isosOn?: VolumeName[];
+    /** How many disks it has, as the table of machines says. */
+    diskCount?: number | null;
+    /** Of a row that may describe a host: how many machines it has. */
+    guests?: number | null;
   };
 
 /** A clustered role. `isMachine` is null if its table does not say. */
 export type RoleFact = MachineFact & { role: string; isMachine: boolean | null; isCore: boolean };
 
-export type HostFact = Fact & Partial<InventoryHost> & { name: string; isNode?: boolean };
+/** `allMachines`: as the host counts them, whether they run or not. */
+export type HostFact = Fact &
+  Partial<InventoryHost> & { name: string; isNode?: boolean; allMachines?: number | null };
 
 export type ClusterFact = Fact & Partial<Omit<InventoryCluster, 'name'>>;
 
 /** A row of a table of the disks, network adapters or DVD drives of machines. */
-type DeviceFact = Pick<MachineFact, 'disksOn' | 'isosOn' | 'switches'> & {
+type DeviceFact = Pick<MachineFact, 'disksOn' | 'isosOn' | 'switches' | 'portGroups'> & {
   machine: string;
   host: string | null;
 };
 
 /** A row of a table of the storage paths, network adapters or drives of hosts. */
-type HostPartFact = Partial<Pick<InventoryHost, 'paths' | 'switches' | 'drives'>> & { host: string };
+type HostPartFact = Partial<Pick<InventoryHost, 'paths' | 'switches' | 'portGroups' | 'drives'>> & {
+  host: string;
+  use?: Pick<InventoryHost, 'cpuUsedPercent' | 'memoryUsedPercent'>;
+  /** It stands for a template that was left out, and that the host may count. */
+  isTemplate?: true;
+};
 
 /** `isResourceName`: machines name the folder of a Cluster Shared Volume, which its table lacks. */
 export type VolumeFact = Fact & InventoryVolume & { isResourceName?: boolean };
@@ -73,7 +84,7 @@ export type Facts = {
   devices: DeviceFact[];
   hostParts: HostPartFact[];
   /** Of Get-ClusterAffinityRule. */
-  rules: { name: string; isApart: boolean; roles: string[] }[];
+  rules: { name: string; isApart: boolean; isSoft: boolean; roles: string[] }[];
   /** Tables of no known form with names and memory, which may describe hosts. Those that are `unread` give no machines. */
   lists: { place: string; rows: MachineFact[]; unread?: string }[];
   volumes: VolumeFact[];

@@ -14,7 +14,7 @@ const FINDINGS = {
   'missing-machines': [
     'contradiction',
     (n) =>
-      `vHost counts ${some(n, 'running virtual machine')} more than vInfo lists. The result is too optimistic, because the memory of missing machines is not counted.`,
+      `The hosts count ${some(n, 'virtual machine')} more than the files list. The result is too optimistic, because the memory of missing machines is not counted.`,
   ],
   'missing-hosts': [
     'contradiction',

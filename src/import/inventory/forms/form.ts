@@ -1,6 +1,7 @@
 /** A form: how a table is recognized by its headings, which columns it has, and what each of its rows says. */
 import type { Fields, TableRecord } from '../../tables/fields.ts';
 import type { Platform } from '../inventory.ts';
+import type { KnownSheet } from './columns.ts';
 import type { Facts, Origin } from './facts.ts';
 import type { Findings } from './findings.ts';
 import type { Vocabulary } from './values.ts';
@@ -33,6 +34,8 @@ export type Form<F extends Fields = Fields> = {
   platform: Platform | null;
   fits: (clues: Clues) => boolean;
   fields: F;
+  /** The exact headings of its fields, and its other columns. */
+  sheet?: KnownSheet;
   /** A row without a name is left out, unless this is true and the row has a `power` state. */
   listsMachines?: true;
   read(record: TableRecord<F>, at: RowContext): void;

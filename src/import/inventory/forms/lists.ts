@@ -73,7 +73,13 @@ export const PLAIN_LIST = form({
   platform: null,
   listsMachines: true,
   fits: () => false,
-  fields: { ...LIST_FIELDS, name, memory },
+  fields: {
+    ...LIST_FIELDS,
+    name,
+    memory,
+    // For a list that turns out to describe hosts.
+    guests: { label: 'Machines', headings: '(guest)?vmcount|(numberof|noof|num|total)?vms', amount: COUNT },
+  },
   read: (row, at) => {
     if (isLeftOut(row, at)) return;
     const standalone = NO_CLUSTER.test(compact(row.cluster ?? ''));
@@ -90,6 +96,7 @@ export const PLAIN_LIST = form({
       physical: lookUp(row.type ?? '', PHYSICAL) ?? null,
       system: systemOf(row.system, row.version),
       diskMB: wholeMB(row.disk),
+      guests: row.guests,
     });
   },
 });

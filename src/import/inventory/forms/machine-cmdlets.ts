@@ -6,6 +6,8 @@ import {
   BYTES,
   COUNT,
   DISK,
+  datastoreIn,
+  productIn,
   EXPORTED_MEMORY,
   HOST_MEMORY,
   itemsIn,
@@ -81,6 +83,7 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
     fields: { ...MACHINE_FIELDS, priority: { label: 'HARestartPriority', headings: 'harestartpriority' } },
     read: (row, at) => {
       const { origin, place, asked } = at;
+      const storesIn = product.platform === 'vmware' ? datastoreIn : volumesIn;
       at.facts.machines.push({
         origin,
         place,
@@ -99,9 +102,9 @@ const machinesOf = ({ states, ...product }: Product, { isOwnHost = false } = {})
         system: row.system,
         diskMB: wholeMB(row.disk),
         usedDiskMB: wholeMB(row.used ?? row.totalSize),
-        disksOn: volumesIn(row.disks),
-        filesOn: volumesIn(row.path),
-        isosOn: volumesIn(row.isos),
+        disksOn: storesIn(row.disks),
+        filesOn: storesIn(row.path),
+        isosOn: storesIn(row.isos),
         switches: itemsIn(row.switches),
         // JSON has numbers for it, which differ from those of a cluster.
         priority: /^\d$/.test(row.priority ?? '') ? null : at.meaning(row.priority, RESTART_PRIORITIES),
@@ -115,6 +118,11 @@ const HOST_STATES = healthVocabulary('a state of a host', [
   ['disconnected|notresponding', 'down'],
   ['\\d+|needsattention|oklimited|pending', null],
 ]);
+
+const MEGAHERTZ = { ...COUNT, most: 100_000_000 };
+
+const percentOf = (part: number | null, whole: number | null): number | null =>
+  part !== null && whole && part <= whole ? (100 * part) / whole : null;
 
 const hostsOf = (product: Omit<Product, 'states'>): Form =>
   form({
@@ -140,8 +148,13 @@ const hostsOf = (product: Omit<Product, 'states'>): Form =>
       model: { label: 'ProcessorType', headings: 'processor(type|model)' },
       cluster: { label: 'Cluster', headings: ['(host)?cluster', 'parent'] },
       state: { label: 'ConnectionState', headings: 'connectionstate|overallstate' },
+      version: { label: 'Version', headings: 'version' },
+      used: { label: 'MemoryUsage', headings: 'memoryusage', amount: { ...HOST_MEMORY, ...PRINTED } },
+      usedMHz: { label: 'CpuUsageMhz', headings: 'cpuusagemhz', amount: MEGAHERTZ },
+      allMHz: { label: 'CpuTotalMhz', headings: 'cputotalmhz', amount: MEGAHERTZ },
     },
     read: (row, at) => {
+      const hasThreads = at.meaning(row.threads, TRUTH);
       at.facts.hosts.push({
         origin: at.origin,
         name: row.name!,
@@ -150,8 +163,17 @@ const hostsOf = (product: Omit<Product, 'states'>): Form =>
         standalone: at.hasColumn('cluster') && (row.cluster ?? 'host') === 'host',
         state: at.meaning(row.state, HOST_STATES),
         memoryMB: Math.floor(row.memory ?? row.memoryMB ?? 0) || null,
-        logicalProcessors: (row.processors ?? 0) * (at.meaning(row.threads, TRUTH) ? 2 : 1) || null,
+        logicalProcessors: (row.processors ?? 0) * (hasThreads ? 2 : 1) || null,
         processorModel: row.model,
+        // NumCpu of PowerCLI counts cores.
+        ...(product.platform === 'vmware' && {
+          mayHaveThreads: hasThreads === null,
+          cores: row.processors || null,
+          coreMHz: row.allMHz && row.processors ? Math.round(row.allMHz / row.processors) : null,
+          product: productIn(`ESXi ${row.version}`),
+          cpuUsedPercent: percentOf(row.usedMHz, row.allMHz),
+          memoryUsedPercent: percentOf(row.used, row.memory),
+        }),
       });
     },
   });

@@ -71,6 +71,8 @@ export const readFile = (
   const found = tables.map((table) => ({ table, ...recognize(table) }));
   const known = found.filter((it) => it.form !== null);
   const others = found.filter((it) => it.form === null);
+  if (found.every((it) => it.form === null && it.is === 'extra'))
+    return { forms: [], savedAs, problem: problemOf([], true), reading: null, isExtra: true };
   const needsList = others.length > 0 && !known.some(({ form }) => form.listsMachines);
   const guess = needsList
     ? guessList(
@@ -81,7 +83,7 @@ export const readFile = (
     : null;
   if (guess && guess.missing.length > 0 && known.length === 0) {
     checkNoProxmoxTable(tables);
-    const isExtra = others.every(({ is }) => is === 'rvtools');
+    const isExtra = others.every(({ is }) => is !== 'unknown');
     return {
       forms: [],
       savedAs,
@@ -109,7 +111,7 @@ export const readFile = (
   if (list) reportUnread(list, context);
   for (const { table } of list?.parts.slice(1) ?? []) findings.add('more-sheets', describe(context, table));
   for (const { table, is } of others.filter((it) => !parts.some((part) => part.table === it.table)))
-    if (is === 'rvtools') findings.add('not-needed', placeOf(context, table));
+    if (is !== 'unknown') findings.add('not-needed', placeOf(context, table));
     else setAside(table, context);
   for (const name of tooLarge) findings.add('too-large', placeOf(context, { name, rows: [] }));
   for (const name of skipped) findings.add('not-needed', placeOf(context, { name, rows: [] }));

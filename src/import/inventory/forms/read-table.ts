@@ -3,6 +3,7 @@ import { formatCount } from '../../../format/format.ts';
 import type { Choices, Fields, TableRecord } from '../../tables/fields.ts';
 import { readRecords, type Reading, type Records } from '../../tables/records.ts';
 import { shortened } from '../../tables/sheet.ts';
+import { columnsOf } from './exact-columns.ts';
 import type { Facts } from './facts.ts';
 import type { Findings } from './findings.ts';
 import type { Form, RowContext } from './form.ts';
@@ -25,6 +26,7 @@ const LONGEST_NAME = 200;
 /** Fields that list several names or paths. */
 const LONG_FIELDS = new Set([
   'disks',
+  'datastores',
   'hosts',
   'nodes',
   'preferred',
@@ -118,8 +120,11 @@ const prepare = (record: Record<string, unknown>, form: Form, at: RowContext): b
   return isMachine === true;
 };
 
-export const recordsOf = (table: Table, form: Form, choices: Choices): Records<Fields> =>
-  readRecords({ form: '', sheets: [table] }, form.fields, { ...choices, sheet: 0, keepsRows: true });
+export const recordsOf = (table: Table, form: Form, choices: Choices): Records<Fields> => {
+  const columns = form.sheet && columnsOf(form.sheet, form.fields, table.rows[choices.headingRow! - 1]);
+  const chosen = { ...choices, ...(columns && { columns }), sheet: 0, keepsRows: true } as const;
+  return readRecords({ form: '', sheets: [table] }, form.fields, chosen);
+};
 
 /** Returns the number of rows that were read. */
 export const readTable = (table: Table, form: Form, read: Records<Fields>, context: FileContext): number => {

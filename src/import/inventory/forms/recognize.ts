@@ -4,8 +4,10 @@ import { filledIn, SEARCHED_ROWS } from '../../tables/layout.ts';
 import { Unreadable, type Cell } from '../../tables/sheet.ts';
 import { CLUSTER_CMDLETS } from './cluster-cmdlets.ts';
 import { COLLECTED } from './collected.ts';
+import { wholeSheetOf } from './exact-columns.ts';
 import type { Clues, Form } from './form.ts';
 import { AZURE_MIGRATE } from './lists.ts';
+import { LIVE_OPTICS } from './live-optics.ts';
 import { MACHINE_CMDLETS } from './machine-cmdlets.ts';
 import { PROXMOX } from './proxmox.ts';
 import { RVTOOLS_DEVICES } from './rvtools-devices.ts';
@@ -18,10 +20,14 @@ const FORMS: readonly Form[] = [
   PROXMOX,
   ...RVTOOLS_FORMS,
   ...RVTOOLS_DEVICES,
+  ...LIVE_OPTICS,
   ...COLLECTED,
   ...MACHINE_CMDLETS,
   ...CLUSTER_CMDLETS,
 ];
+
+/** Only RVTools has custom attributes. */
+const WHOLE_SHEETS = [...RVTOOLS_FORMS, ...RVTOOLS_DEVICES];
 
 const cluesOf = (headings: readonly Cell[], below: readonly Cell[], command: string): Clues => {
   const names = headings.map(compact);
@@ -48,8 +54,10 @@ const commandIn = (prompt: string): string => {
         ?.at(-1) ?? '');
 };
 
-/** `rvtools`: one of its sheets that say nothing that is needed. */
-export type Recognized = { form: Form; headingRow: number } | { form: null; is: 'rvtools' | 'unknown' };
+/** `extra`: one of the sheets of RVTools that say nothing that is needed. `rvtools`: probably such a sheet. */
+export type Recognized =
+  | { form: Form; headingRow: number }
+  | { form: null; is: 'extra' | 'rvtools' | 'unknown' };
 
 export const recognize = ({ rows, prompt = '' }: Table): Recognized => {
   const filled: number[] = [];
@@ -62,7 +70,8 @@ export const recognize = ({ rows, prompt = '' }: Table): Recognized => {
         reason: 'The file has the layout of Format-Table or Format-List, but not the data.',
         next: 'Export again, with Select-Object in place of the Format command.',
       });
-    const form = FORMS.find(({ fits }) => fits(clues));
+    const form = wholeSheetOf(rows[i], WHOLE_SHEETS) ?? FORMS.find(({ fits }) => fits(clues));
+    if (form === 'extra') return { form: null, is: form };
     if (form) return { form, headingRow: i + 1 };
     if (isOfRvTools(clues)) return { form: null, is: 'rvtools' };
   }

@@ -2,7 +2,7 @@
 import { compact } from '../../tables/fields.ts';
 import { CLUSTER, factOf, NAME, set, setting, STATE } from './cluster-columns.ts';
 import { form } from './form.ts';
-import { itemsIn, RESTART_PRIORITIES, TRUTH, vocabulary } from './values.ts';
+import { itemsIn, LIST_TYPE, RESTART_PRIORITIES, TRUTH, vocabulary } from './values.ts';
 
 export const owners = form({
   title: 'Get-ClusterOwnerNode',
@@ -61,6 +61,7 @@ export const roles = form({
       physical: false,
       priority: isMachine === false ? null : at.meaning(row.priority, RESTART_PRIORITIES),
       antiAffinity: itemsIn(row.apart),
+      areRulesListed: at.hasColumn('apart') && !LIST_TYPE.test(row.apart ?? ''),
       preferredOwners: itemsIn(row.preferred),
       possibleOwners: itemsIn(row.possible),
       autoFailback: at.meaning(row.failback, TRUTH),

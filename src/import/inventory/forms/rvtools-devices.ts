@@ -1,7 +1,8 @@
 /** The sheets of RVTools that have a row for each device of a machine or of a host. */
 import type { Field } from '../../tables/fields.ts';
+import { PATH_NUMBERS, RVTOOLS_SHEETS } from './columns.ts';
 import { form, type RowContext } from './form.ts';
-import { TRUTH, healthVocabulary, volumesIn } from './values.ts';
+import { TRUTH, healthVocabulary, datastoreIn } from './values.ts';
 
 /** Internal headings begin with the name of their sheet. */
 const ofMachine = (sheet: string) =>
@@ -20,36 +21,41 @@ const isTemplate = (
 
 const vDisk = form({
   title: 'RVTools vDisk',
+  sheet: RVTOOLS_SHEETS.vDisk,
   platform: 'vmware',
   fits: ({ has }) =>
-    has('vdiskvm(name)?', 'vdisk(disk)?path') || (has('vm', 'disk', '(disk)?path') && !has('memory(mi?b)?')),
+    has('vdiskvm(name)?', 'vdiskpath') || (has('vm', 'disk', 'path') && !has('memory(mi?b)?')),
   fields: {
     ...ofMachine('vdisk'),
-    path: { label: 'Path', headings: ['(vdisk)?diskpath', '(vdisk)?path'], marksRecord: true },
+    path: { label: 'Path', headings: '(vdisk)?path', marksRecord: true },
   },
   read: (row, at) => {
     if (!isTemplate(row, at))
-      at.facts.devices.push({ machine: row.name!, host: row.host, disksOn: volumesIn(row.path) });
+      at.facts.devices.push({ machine: row.name!, host: row.host, disksOn: datastoreIn(row.path) });
   },
 });
 
 const vNetwork = form({
   title: 'RVTools vNetwork',
+  sheet: RVTOOLS_SHEETS.vNetwork,
   platform: 'vmware',
   fits: ({ has }) => has('vnetworkvm(name)?', 'vnetworkswitch') || has('vm', 'network', 'switch'),
   fields: {
     ...ofMachine('vnetwork'),
+    network: { label: 'Network', headings: 'network|vnetworkname' },
     switch: { label: 'Switch', headings: '(vnetwork)?switch', marksRecord: true },
     connected: { label: 'Connected', headings: '(vnetwork)?connected' },
   },
   read: (row, at) => {
-    if (row.switch !== null && !isTemplate(row, at) && at.meaning(row.connected, TRUTH) !== false)
-      at.facts.devices.push({ machine: row.name!, host: row.host, switches: [row.switch] });
+    if (row.switch === null || isTemplate(row, at) || at.meaning(row.connected, TRUTH) === false) return;
+    const portGroups = row.network === null ? [] : [{ name: row.network, switch: row.switch }];
+    at.facts.devices.push({ machine: row.name!, host: row.host, switches: [row.switch], portGroups });
   },
 });
 
 const vCd = form({
   title: 'RVTools vCD',
+  sheet: RVTOOLS_SHEETS.vCD,
   platform: 'vmware',
   // vUSB has the same headings, but no Starts Connected. Its rows name no ISO file, so it does no harm.
   fits: ({ has }) => has('vcdvm(name)?', 'vcddevicetype') || has('vm', 'devicetype', 'connected'),
@@ -60,7 +66,7 @@ const vCd = form({
   },
   read: (row, at) => {
     // "ISO [datastore] folder/file.iso"
-    const isosOn = volumesIn(/\[.*/.exec(row.device ?? '')?.[0] ?? null);
+    const isosOn = datastoreIn(/\[.*/.exec(row.device ?? '')?.[0] ?? null);
     if (!isTemplate(row, at) && at.meaning(row.connected, TRUTH))
       at.facts.devices.push({ machine: row.name!, host: row.host, isosOn });
   },
@@ -68,6 +74,7 @@ const vCd = form({
 
 const vNic = form({
   title: 'RVTools vNIC',
+  sheet: RVTOOLS_SHEETS.vNIC,
   platform: 'vmware',
   fits: ({ has }) => has('vnichost(name)?', 'vnicswitch') || has('host', 'networkdevice', 'switch'),
   fields: {
@@ -84,22 +91,57 @@ const vNic = form({
   },
 });
 
+/** The port groups of standard switches. Those of a distributed switch are on every host that has the switch. */
+const vPort = form({
+  title: 'RVTools vPort',
+  sheet: RVTOOLS_SHEETS.vPort,
+  platform: 'vmware',
+  fits: ({ has }) => has('host|vporthost(name)?', '(vport)?portgroup', '(vport)?switch'),
+  fields: {
+    name: { label: 'Host', headings: 'host|vporthost(name)?' },
+    group: { label: 'Port Group', headings: '(vport)?portgroup', verbatim: true, marksRecord: true },
+    switch: { label: 'Switch', headings: '(vport)?switch' },
+  },
+  read: (row, at) => {
+    if (row.group !== null && row.switch !== null)
+      at.facts.hostParts.push({ host: row.name!, portGroups: [{ name: row.group, switch: row.switch }] });
+  },
+});
+
 const PATH_STATES = healthVocabulary('a state of a path', [
   ['active(io)?|standby', 'working'],
   ['dead|disabled|off|lostcommunication', 'dead'],
   ['unknown', null],
 ]);
 
-const PATH_KEYS = Array.from({ length: 8 }, (_, i) => `path${i + 1}state`);
 const PATH_FIELDS: object = Object.fromEntries(
-  PATH_KEYS.map((key): [string, Field] => [
-    key,
-    { label: 'Path state', headings: `(vmultipath)?${key}`, marksRecord: true },
+  PATH_NUMBERS.flatMap((n): [string, Field][] => [
+    [`path${n}`, { label: 'Path', headings: `(vmultipath)?path${n}` }],
+    [`path${n}state`, { label: 'Path state', headings: `(vmultipath)?path${n}state`, marksRecord: true }],
   ]),
 );
 
+/**
+ * The adapter of `vmhba2:C0:T1:L7`. From 32 on, ESX also numbers software adapters, and one for iSCSI can use several
+ * network adapters, so these tell nothing.
+ */
+const adapterOf = (path: string | null): string | undefined => /^vmhba([12]?\d|3[01]):/.exec(path ?? '')?.[1];
+
+type Path = { adapter: string | undefined; state: 'working' | 'dead' };
+
+/** Null if the paths do not tell. The sheet has room for eight paths, and those of a second adapter may be cut off. */
+const adaptersOf = (paths: readonly Path[]) => {
+  const byAdapter = Map.groupBy(paths, ({ adapter }) => adapter);
+  if (byAdapter.has(undefined) || (byAdapter.size === 1 && paths.length === PATH_NUMBERS.length)) return null;
+  const working = [...byAdapter.values()].filter((own) =>
+    own.some(({ state }) => state === 'working'),
+  ).length;
+  return { working, dead: byAdapter.size - working };
+};
+
 const vMultiPath = form({
   title: 'RVTools vMultiPath',
+  sheet: RVTOOLS_SHEETS.vMultiPath,
   platform: 'vmware',
   fits: ({ has }) => has('host|vmultipathhost(name)?', '(vmultipath)?path1state'),
   fields: {
@@ -109,11 +151,20 @@ const vMultiPath = form({
   },
   read: (row, at) => {
     const cells: Record<string, unknown> = row;
-    const states = PATH_KEYS.map((key) => at.meaning(cells[key] as string | null, PATH_STATES));
-    const [working, dead] = ['working', 'dead'].map((state) => states.filter((it) => it === state).length);
-    if (row.volume !== null && working + dead > 0)
-      at.facts.hostParts.push({ host: row.name!, paths: [{ volume: row.volume, working, dead }] });
+    const paths = PATH_NUMBERS.flatMap((n) => {
+      const state = at.meaning(cells[`path${n}state`] as string | null, PATH_STATES);
+      return state ? { state, adapter: adapterOf(cells[`path${n}`] as string | null) } : [];
+    });
+    if (row.volume === null || paths.length === 0) return;
+    const working = paths.filter(({ state }) => state === 'working').length;
+    const counted = {
+      volume: row.volume,
+      working,
+      dead: paths.length - working,
+      adapters: adaptersOf(paths),
+    };
+    at.facts.hostParts.push({ host: row.name!, paths: [counted] });
   },
 });
 
-export const RVTOOLS_DEVICES = [vDisk, vNetwork, vCd, vNic, vMultiPath];
+export const RVTOOLS_DEVICES = [vDisk, vNetwork, vCd, vNic, vPort, vMultiPath];

@@ -1,4 +1,5 @@
 /** The sheets of RVTools, with their usual and their internal headings. Some fit the cmdlets of PowerCLI, too. */
+import { RVTOOLS_SHEETS } from './columns.ts';
 import { form, type Clues, type RowContext } from './form.ts';
 import {
   COUNT,
@@ -10,13 +11,25 @@ import {
   RESTART_PRIORITIES,
   TRUTH,
   vocabulary,
-  volumesIn,
+  USE_PERCENT,
+  datastoreIn,
+  productIn,
   wholeMB,
 } from './values.ts';
 
 const POWER = powerStates();
 
-const SERVER = { label: 'VI SDK Server', headings: '(vinfo|vhost|vcluster)?visdkserver' } as const;
+const SERVER = {
+  label: 'VI SDK Server',
+  headings: '(vinfo|vhost|vcluster)?visdkserver',
+  last: true,
+} as const;
+
+/** What vCenter shows of any other machine is what it last knew. */
+export const CONNECTED = vocabulary('a connection state', [
+  ['connected', true],
+  ['disconnected|orphaned|inaccessible|invalid|notresponding', false],
+]);
 
 /** Returns true for a template or placeholder, and reports it. */
 export const isLeftOut = (
@@ -54,6 +67,7 @@ const OF_VINFO = [
 
 const vInfo = form({
   title: 'RVTools vInfo',
+  sheet: RVTOOLS_SHEETS.vInfo,
   platform: 'vmware',
   listsMachines: true,
   fits: ({ has }) =>
@@ -73,6 +87,9 @@ const vInfo = form({
       amount: EXPORTED_DISK,
     },
     used: { label: 'In Use', headings: '(vinfo)?inuse', amount: EXPORTED_DISK },
+    connection: { label: 'Connection state', headings: '(vinfo)?connectionstate' },
+    protection: { label: 'DAS protection', headings: '(vinfo)?dasprotection' },
+    diskCount: { label: 'Disks', headings: 'vinfonumvirtualdisks', amount: COUNT },
     path: { label: 'Path', headings: '(vinfo)?path' },
     priority: { label: 'HA Restart Priority', headings: '(vinfo)?(ha)?restartpriority' },
     rules: { label: 'Cluster rule(s)', headings: '(vinfo)?clusterrules?' },
@@ -82,7 +99,7 @@ const vInfo = form({
     host: { label: 'Host', headings: '(vinfo)?host', last: true },
     system: { label: 'OS', headings: ['osaccordingtotheconfigurationfile', '(vinfo)?os'] },
     toolsSystem: { label: 'OS', headings: 'osaccordingtothevmwaretools|vinfoostools' },
-    id: { label: 'VM ID', headings: 'vmid|vinfoobjectid' },
+    id: { label: 'VM ID', headings: 'vmid|vinfoobjectid', last: true },
     server: SERVER,
   },
   read: (row, at) => {
@@ -106,7 +123,11 @@ const vInfo = form({
       system: row.toolsSystem ?? row.system,
       diskMB: wholeMB(row.disk),
       usedDiskMB: wholeMB(row.used),
-      filesOn: volumesIn(row.path),
+      filesOn: datastoreIn(row.path),
+      diskCount: row.diskCount,
+      isConnected: at.meaning(row.connection, CONNECTED),
+      isProtected: at.meaning(row.protection, TRUTH),
+      areRulesListed: at.hasColumn('rules') && at.hasColumn('ruleNames'),
       priority: at.meaning(row.priority, RESTART_PRIORITIES),
       ...rulesOf(row, at),
     });
@@ -115,6 +136,7 @@ const vInfo = form({
 
 const vHost = form({
   title: 'RVTools vHost',
+  sheet: RVTOOLS_SHEETS.vHost,
   platform: 'vmware',
   fits: ({ has }) =>
     has('vhostname') || (has('host', '#memory|htactive|inmaintenancemode|esxversion') && !has('vm(name)?')),
@@ -130,13 +152,20 @@ const vHost = form({
     used: {
       label: 'Memory usage %',
       headings: 'memoryusagepercent|vhost(overall)?memoryusage',
-      amount: { least: 0, most: 1_000 },
+      amount: USE_PERCENT,
     },
+    cpuUsed: {
+      label: 'CPU usage %',
+      headings: 'cpuusagepercent|vhost(overall)?cpuusage',
+      amount: USE_PERCENT,
+    },
+    speed: { label: 'Speed', headings: 'vhostcpumhz', amount: COUNT },
+    version: { label: 'ESX Version', headings: '(vhost)?esxi?version|vhostfullname' },
     maintenance: { label: 'in Maintenance Mode', headings: '(vhost)?inmaintenancemode' },
     server: SERVER,
   },
   read: (row, at) => {
-    const isPaused = at.meaning(row.maintenance, TRUTH);
+    const [isPaused, hasThreads] = [at.meaning(row.maintenance, TRUTH), at.meaning(row.threads, TRUTH)];
     at.facts.hosts.push({
       origin: at.origin,
       name: row.name!,
@@ -146,7 +175,12 @@ const vHost = form({
       standalone: at.hasColumn('cluster') && row.cluster === null,
       state: isPaused === null ? null : isPaused ? 'paused' : 'up',
       memoryMB: Math.floor(row.memory ?? 0) || null,
-      logicalProcessors: (row.cores ?? 0) * (at.meaning(row.threads, TRUTH) ? 2 : 1) || null,
+      logicalProcessors: (row.cores ?? 0) * (hasThreads ? 2 : 1) || null,
+      mayHaveThreads: hasThreads === null,
+      cores: row.cores || null,
+      coreMHz: row.speed || null,
+      product: productIn(row.version),
+      cpuUsedPercent: row.cpuUsed,
       processorModel: row.model,
       runningMachines: row.running,
       memoryUsedPercent: row.used,
@@ -156,13 +190,17 @@ const vHost = form({
 
 const vCluster = form({
   title: 'RVTools vCluster',
+  sheet: RVTOOLS_SHEETS.vCluster,
   platform: 'vmware',
   fits: ({ has }) => has('vclustername') || has('name', 'numhosts|haenabled'),
   fields: {
     name: { label: 'Name', headings: '(vcluster)?name' },
     hosts: { label: 'NumHosts', headings: '(vcluster)?numhosts', amount: COUNT },
-    ha: { label: 'HA enabled', headings: '(vcluster)?(ha|das)enabled' },
-    admission: { label: 'AdmissionControlEnabled', headings: '(vcluster)?admissioncontrol(enabled)?' },
+    ha: { label: 'HA enabled', headings: '(vcluster)?(ha|das)enabled|vclusterenabled' },
+    admission: { label: 'AdmissionControlEnabled', headings: '(vcluster|ha)?admissioncontrol(enabled)?' },
+    effective: { label: 'numEffectiveHosts', headings: '(vcluster)?numeffectivehosts', amount: COUNT },
+    monitoring: { label: 'Host monitoring', headings: '(vcluster)?hostmonitoring' },
+    priority: { label: 'Restart Priority', headings: '(vcluster|ha)?restartpriority' },
     server: SERVER,
   },
   read: (row, at) => {
@@ -172,6 +210,10 @@ const vCluster = form({
       cluster: row.name,
       hostCount: row.hosts,
       haEnabled: at.meaning(row.ha, TRUTH),
+      effectiveHosts: row.effective,
+      hostMonitoring: at.meaning(row.monitoring, TRUTH),
+      // JSON of PowerCLI has numbers for it, which differ from those of a failover cluster.
+      priority: /^\d$/.test(row.priority ?? '') ? null : at.meaning(row.priority, RESTART_PRIORITIES),
       admissionControl: at.meaning(row.admission, TRUTH),
     });
   },
@@ -187,6 +229,7 @@ const DATASTORE_TYPES = vocabulary('a type of datastore', [
 
 const vDatastore = form({
   title: 'RVTools vDatastore',
+  sheet: RVTOOLS_SHEETS.vDatastore,
   platform: 'vmware',
   fits: ({ has }) =>
     has('vdatastorename') ||
@@ -201,17 +244,20 @@ const vDatastore = form({
     },
     accessible: { label: 'Accessible', headings: '(vdatastore)?accessible' },
     address: { label: 'Address', headings: '(vdatastore)?address' },
-    // "# Hosts" comes before "Hosts".
-    hosts: { label: 'Hosts', headings: '(vdatastore)?hosts', last: true },
+    hosts: { label: 'Hosts', headings: '(vdatastore)?hosts' },
+    hostCount: { label: '# Hosts', headings: '(vdatastore)?numhosts', amount: COUNT },
   },
   read: (row, at) => {
     const hosts = itemsIn(row.hosts).filter((name) => !/^\d+$/.test(name));
     const kind = at.meaning(row.type, DATASTORE_TYPES);
+    const hasOneHost = (hosts.length || (row.hostCount ?? Number(row.hosts))) === 1;
+    // A file server that one named host mounts can be presented to the others.
+    const isLocal = hasOneHost && (kind === 'vmfs' || (hosts.length === 0 && kind !== 'vsan'));
     at.facts.volumes.push({
       origin: at.origin,
       cluster: null,
       name: row.name!,
-      kind: kind === 'vmfs' && (hosts.length === 1 || row.hosts === '1') ? 'local' : kind,
+      kind: isLocal ? 'local' : kind,
       sizeMB: wholeMB(row.size),
       accessible: at.meaning(row.accessible, TRUTH),
       address: row.address,

@@ -1,4 +1,5 @@
 /** The fields and words that several forms share. */
+import { PRODUCTS, type Product } from '../../../domain/evidence.ts';
 import { compact, SIZE_UNITS, type Amount } from '../../tables/fields.ts';
 import type { InventoryMachine } from '../inventory.ts';
 import type { VolumeName } from './facts.ts';
@@ -23,6 +24,12 @@ export const DISK = size(65_536 * TB, 8_192, 1_000_000_000);
 export const EXPORTED_DISK = size(65_536 * TB, 0, Infinity);
 export const BYTES = size(65_536 * TB, 0, 0);
 export const COUNT = { least: 0, most: 100_000, whole: true, writtenAs: 'whole' } as const satisfies Amount;
+
+export const USE_PERCENT = { least: 0, most: 1_000 } as const satisfies Amount;
+
+/** Of `VMware ESXi 7.0.3 build-1` or `Microsoft Windows Server 2019 Datacenter`. */
+export const productIn = (text: string | null): Product | null =>
+  PRODUCTS.findLast((it) => text?.replace('Hyper-V Server', 'Windows Server').includes(it)) ?? null;
 
 /** Exports have 0 for what is not known. */
 export const wholeMB = (megabytes: number | null): number | null => Math.round(megabytes ?? 0) || null;
@@ -92,9 +99,12 @@ export const RESTART_PRIORITIES = vocabulary('a priority', [
 /** A console ends a value that does not fit with dots. */
 export const CUT = /(\.\.\.|…)\}?$/;
 
-/** The items of `{a, b}` or `a, b`. Export-Csv writes the name of the list's type instead, and a list that is cut is not used. */
+/** What Export-Csv writes in place of a list. */
+export const LIST_TYPE = /^(System|Microsoft)\.[\w.]+(`|\[|Collection$)/;
+
+/** The items of `{a, b}` or `a, b`. A list that is cut is not used. */
 export const itemsIn = (text: string | null): string[] =>
-  text === null || CUT.test(text) || /^(System|Microsoft)\.[\w.]+(`|\[|Collection$)/.test(text)
+  text === null || CUT.test(text) || LIST_TYPE.test(text)
     ? []
     : text
         .replaceAll(/^\{|\}$/g, '')
@@ -104,11 +114,15 @@ export const itemsIn = (text: string | null): string[] =>
 
 const WINDOWS_PATH = /\b[a-z]:\\ClusterStorage\\([^\\,}]+)|(\\\\[^\\]+\\[^\\,}]+)|\b([a-z]:)\\/gi;
 
-/** The volumes in `[datastore] folder/file`, or in one or more paths of Windows. */
+/** The datastore in `[datastore] folder/file`. An ESX host has no drive letters: `C:\` in its files is inside a guest. */
+export const datastoreIn = (path: string | null): VolumeName[] => {
+  const name = /^\[([^\]]+)\]/.exec(path ?? '')?.[1];
+  return name === undefined ? [] : [{ name, kind: 'datastore' }];
+};
+
+/** The volumes in one or more paths of Windows. */
 export const volumesIn = (paths: string | null): VolumeName[] => {
   if (paths === null) return [];
-  const datastore = /^\[([^\]]+)\]/.exec(paths)?.[1];
-  if (datastore !== undefined) return [{ name: datastore, kind: 'datastore' }];
   return [...paths.matchAll(WINDOWS_PATH)]
     .map(([, folder, share, drive]): VolumeName =>
       folder

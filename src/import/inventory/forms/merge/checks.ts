@@ -35,7 +35,7 @@ export const checkHosts = (machines: readonly InventoryMachine[], { hosts, findi
   const short = hosts.all.flatMap(({ name, runningMachines: counted }) => {
     const found = running.get(name)?.length ?? 0;
     return counted && counted > found
-      ? { detail: `${name}: ${counted} in vHost, ${found} in vInfo`, missing: counted - found }
+      ? { detail: `${name}: ${counted} counted, ${found} listed`, missing: counted - found }
       : [];
   });
   const missing = short.reduce((sum, host) => sum + host.missing, 0) - (running.get(null)?.length ?? 0);

@@ -1,6 +1,6 @@
 /** Gives each cluster one name, and finds the cluster of the tables that do not name theirs. */
 import { nameKey } from '../../../../domain/names.ts';
-import type { InventoryCluster } from '../../inventory.ts';
+import type { InventoryCluster, InventoryMachine } from '../../inventory.ts';
 import type { Fact, Origin } from '../facts.ts';
 import { withoutDomain } from './names.ts';
 
@@ -78,6 +78,11 @@ export class Clusters {
   /** Whether the fact has a name that several clusters share, without saying which it means. */
   isAmbiguous(fact: Fact): boolean {
     return fact.cluster !== null && this.#nameOf(fact) === null;
+  }
+
+  /** For machines without a priority of their own. */
+  priorityIn(name: string | null): InventoryMachine['priority'] {
+    return (name !== null && this.#byKey.get(nameKey(name))?.priority) || null;
   }
 
   named(fact: Fact): InventoryCluster | null {

@@ -1,6 +1,7 @@
-/** Finds the plain lists that describe hosts, such as the host sheets of Live Optics and Nutanix Collector. */
+/** Finds the plain lists that describe hosts, such as the host sheet of Nutanix Collector. */
 import type { Facts, HostFact, MachineFact } from '../facts.ts';
 import type { Findings } from '../findings.ts';
+import { productIn } from '../values.ts';
 import { HostIndex } from './names.ts';
 
 /** No host has less. A column without a unit is taken for MB from 512 on, which suits only machines. */
@@ -13,6 +14,8 @@ const hostOf = ({
   standalone = false,
   memoryMB = null,
   processors = null,
+  system = null,
+  guests = null,
 }: MachineFact): HostFact => ({
   origin,
   name,
@@ -20,6 +23,9 @@ const hostOf = ({
   standalone,
   memoryMB: memoryMB !== null && memoryMB < LEAST_HOST_MB ? memoryMB * 1_024 : memoryMB,
   logicalProcessors: processors,
+  mayHaveThreads: true,
+  product: productIn(system),
+  allMachines: guests,
 });
 
 /** A table describes hosts if the machines of other tables run on at least half of its computers. */

@@ -9,7 +9,7 @@ import type { Clusters } from './clusters.ts';
 import { fillIn, HostIndex } from './names.ts';
 
 /** `listedIn`: the tables of hosts that have it. */
-export type Host = InventoryHost & Pick<HostFact, 'isNode'> & { listedIn: number[] };
+export type Host = InventoryHost & Pick<HostFact, 'isNode' | 'allMachines'> & { listedIn: number[] };
 
 export type Merging = { clusters: Clusters; hosts: HostIndex<Host>; findings: Findings };
 
@@ -67,6 +67,9 @@ export const addHostParts = ({ hostParts }: Facts, { hosts, findings }: Merging)
       continue;
     }
     host.paths = parts.flatMap(({ paths = [] }) => paths);
+    host.portGroups = parts.flatMap(({ portGroups = [] }) => portGroups);
+    for (const { use } of parts) if (use) fillIn<Host>(host, use);
+    if (host.allMachines) host.allMachines -= parts.filter(({ isTemplate }) => isTemplate).length;
     host.drives = parts.flatMap(({ drives = [] }) => drives);
     const switches = Map.groupBy(
       parts.flatMap((part) => part.switches ?? []),

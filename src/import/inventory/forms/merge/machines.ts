@@ -70,7 +70,10 @@ const describeRoles = ({ roles, resources, owners, rules }: Facts): void => {
     for (const role of rolesOf(name)) role.isMachine ??= parts.some(({ isMachine }) => isMachine);
   for (const rule of rules) {
     const field = rule.isApart ? 'antiAffinity' : 'affinity';
-    for (const role of rule.roles.flatMap(rolesOf)) role[field] = [...(role[field] ?? []), rule.name];
+    for (const role of rule.roles.flatMap(rolesOf)) {
+      role[field] = [...(role[field] ?? []), rule.name];
+      if (rule.isApart && !rule.isSoft) role.hardRules = [...(role.hardRules ?? []), rule.name];
+    }
   }
   for (const { of, nodes } of owners) {
     const name = /^(?:Virtual Machine|SCVMM) (?!Configuration )(.+)/.exec(of)?.[1];
@@ -139,6 +142,7 @@ const addDevices = (machines: readonly MachineFact[], { devices }: Facts, findin
       disksOn: own.flatMap(({ disksOn = [] }) => disksOn),
       isosOn: own.flatMap(({ isosOn = [] }) => isosOn),
       switches: own.flatMap(({ switches = [] }) => switches),
+      portGroups: own.flatMap(({ portGroups = [] }) => portGroups),
     });
   }
 };

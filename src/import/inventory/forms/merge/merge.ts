@@ -11,7 +11,7 @@ import { mergeMachines } from './machines.ts';
 import { fillIn } from './names.ts';
 import { mergeVolumes, type Stored } from './volumes.ts';
 
-const machineOf = (fact: MachineFact, stored: Stored, { hosts }: Merging): InventoryMachine => {
+const machineOf = (fact: MachineFact, stored: Stored, { hosts, clusters }: Merging): InventoryMachine => {
   // Below its depth, ConvertTo-Json joins a list with spaces.
   const known = (names: string[] = []) =>
     names.flatMap((it) => it.split(' ')).flatMap((name) => hosts.find(name)?.name ?? []);
@@ -30,7 +30,14 @@ const machineOf = (fact: MachineFact, stored: Stored, { hosts }: Merging): Inven
     usedDiskMB: fact.usedDiskMB ?? null,
     ...stored,
     switches: [...new Set(fact.switches)],
-    priority: fact.priority ?? null,
+    portGroups: fact.portGroups ?? [],
+    areDisksListed: (fact.disksOn?.length ?? 0) >= (fact.diskCount ?? 1),
+    areRulesListed: fact.areRulesListed === true,
+    isOfLiveOptics: fact.isOfLiveOptics === true,
+    isConnected: fact.isConnected ?? null,
+    isProtected: fact.isProtected ?? null,
+    priority: fact.priority ?? clusters.priorityIn(fact.cluster),
+    hardRules: fact.hardRules ?? [],
     antiAffinity: fact.antiAffinity ?? [],
     affinity: fact.affinity ?? [],
     preferredOwners: known(fact.preferredOwners),
@@ -41,12 +48,15 @@ const machineOf = (fact: MachineFact, stored: Stored, { hosts }: Merging): Inven
   };
 };
 
-const hostOf = ({
-  listedIn: _tables,
-  isNode: _isNode,
-
-  ...host
-}: Host): InventoryHost => host;
+/** `idle`: its machines that do not run. */
+const hostOf = (
+  { listedIn: _tables, isNode: _isNode, allMachines, ...host }: Host,
+  idle = 0,
+): InventoryHost => ({
+  ...host,
+  runningMachines:
+    host.runningMachines ?? (typeof allMachines === 'number' ? Math.max(0, allMachines - idle) : null),
+});
 
 const addSettings = ({ clusters: facts }: Facts, clusters: Clusters): void => {
   for (const fact of facts.filter((it) => !clusters.isAmbiguous(it))) {
@@ -80,7 +90,11 @@ export const merge = (facts: Facts, findings: Findings): Omit<Inventory, 'files'
   addHostParts(facts, merging);
   const { volumes, stored } = mergeVolumes(facts.volumes, merged, merging);
   const machines = merged.map((fact, i) => machineOf(fact, stored[i], merging));
-  const hosts = merging.hosts.all.map(hostOf);
+  const idle = Map.groupBy(
+    machines.filter(({ power }) => power === 'off' || power === 'saved'),
+    ({ host }) => host,
+  );
+  const hosts = merging.hosts.all.map((host) => hostOf(host, idle.get(host.name)?.length));
   const members = Map.groupBy(hosts, ({ cluster }) => cluster);
   for (const cluster of clusters.all)
     cluster.os = OS_KEYS.find((os) => members.get(cluster.name)?.some((host) => host.os === os)) ?? null;

@@ -57,11 +57,15 @@ export const mergeVolumes = (
   const letters = new Map<string | null, string[] | null>(
     clusters.all.map((it) => [it.name, it.driveLetters]),
   );
-  const volumeOf = (named: VolumeName, machine: MachineFact) =>
-    volumeFor(named, machine, letters.get(machine.cluster) ?? null);
-  const isLocal = (volume: Owned) => (byKey.get(keyOf(volume)) ?? volume).kind === 'local';
+  const volumeOf = (named: VolumeName, machine: MachineFact): Owned => {
+    const volume = volumeFor(named, machine, letters.get(machine.cluster) ?? null);
+    const server = named.kind === 'smb' ? hosts.find(named.name.split('\\')[2]) : undefined;
+    return server ? { ...volume, servedBy: server.name } : volume;
+  };
+  const isLocal = (volume: Owned, { host }: MachineFact) =>
+    (byKey.get(keyOf(volume)) ?? volume).kind === 'local' || (volume.servedBy ?? '') === host;
   const withLocalIso = machines.map((machine) =>
-    (machine.isosOn ?? []).some((named) => isLocal(volumeOf(named, machine))),
+    (machine.isosOn ?? []).some((named) => isLocal(volumeOf(named, machine), machine)),
   );
   const used = machines.map((machine) =>
     namesOf(machine).map((named) => {

@@ -22,6 +22,8 @@ export const watchIntents = (world: World): Intents => {
     Object.values(world.vms).flatMap(({ id, phase }) => (phase.kind === 'running' ? [] : [id])),
   );
   const waiting = new Set<string>();
+  /** Running virtual machines whose start the cluster has forgotten. It takes them as it finds them (R-1354). */
+  const forgotten = new Set<string>();
   const down = new Set<unknown>();
   const membersOf = (group: unknown) => Object.values(world.vms).filter((vm) => vm.group === group);
   const concerned = ({ vm, group }: Record<string, unknown>) => {
@@ -63,7 +65,11 @@ export const watchIntents = (world: World): Intents => {
       // One that runs is turned off for it; what has failed is tried again all the same.
       const resource = world.vms[String(args.vm)]?.resource;
       const turnedOff = name === 'restoreCheckpoint' && !(resource && isWanted(resource));
-      if (STOPS.has(name) || turnedOff) for (const id of ids) stopped.add(id);
+      if (STOPS.has(name) || turnedOff)
+        for (const id of ids) {
+          stopped.add(id);
+          forgotten.delete(id);
+        }
       if (!STARTS.has(name)) return;
       for (const id of ids) {
         stopped.delete(id);
@@ -75,8 +81,13 @@ export const watchIntents = (world: World): Intents => {
         // What was asked for while a node was away is lost with the rest of what it has not heard.
         if (kind === 'changesLost')
           for (const vm of Object.values(world.vms))
-            if (vm.resource !== null && clusterOf(vm) === ids.cluster)
+            if (vm.resource !== null && clusterOf(vm) === ids.cluster) {
+              if (!isWanted(vm.resource) && !stopped.has(vm.id)) forgotten.add(vm.id);
               stopped[isWanted(vm.resource) ? 'delete' : 'add'](vm.id);
+            }
+        if (kind === 'vmDied') forgotten.delete(ids.vm!);
+        if (kind === 'groupGoingOnline')
+          for (const vm of membersOf(ids.group)) if (forgotten.delete(vm.id)) stopped.delete(vm.id);
         if (kind === 'vmSavedForMaintenance' || kind === 'newVmLeftOff' || kind === 'vmStaysShutDown')
           stopped.add(ids.vm!);
         // A tip that is overtaken, or cannot start what it has shut down, leaves that to an administrator.

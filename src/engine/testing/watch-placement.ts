@@ -22,6 +22,9 @@ const hostOf = ({ owner, work }: World['groups'][string]): NodeId | null =>
 const whereGroupsAre = (world: World): Map<string, NodeId | null> =>
   new Map(Object.values(world.groups).map((it) => [it.id, hostOf(it)]));
 
+const nodesJoining = (world: World): Set<NodeId> =>
+  new Set(Object.values(world.nodes).flatMap(({ id, phase }) => (phase.kind === 'joining' ? [id] : [])));
+
 export const watchPlacement = (start: World): Watches => {
   const paused = new Set<NodeId>(
     Object.values(start.nodes).flatMap((node) => (node.paused ? [node.id] : [])),
@@ -51,6 +54,8 @@ export const watchPlacement = (start: World): Watches => {
 
   /** Where groups are, followed through the placements of one instant. */
   let hosts = whereGroupsAre(start);
+  /** A node that joins later in the same instant is no choice yet. */
+  let joining = nodesJoining(start);
   const kinds = new Map<number, FactName>();
   /** The isolated owner that came back, by the fact that reports it. */
   const returned = new Map<number, NodeId>();
@@ -68,6 +73,7 @@ export const watchPlacement = (start: World): Watches => {
 
   const apart: Watch = ({ kind, ids: { node, group }, id, cause }, world) => {
     kinds.set(id, kind);
+    if (kind === 'nodeJoined' || kind === 'clusterFormed' || kind === 'clusterForced') joining.delete(node!);
     if (kind === 'groupMonitored') returned.set(id, node!);
     if (kind === 'groupStranded') hosts.set(group!, world.groups[group!].owner);
     // Without a takeover it comes home to a machine that never stopped.
@@ -81,7 +87,10 @@ export const watchPlacement = (start: World): Watches => {
       !meets(world, group!, node!)
         ? undefined
         : world.clusters[world.groups[group!].cluster].nodes.find(
-            (other) => isEligible(world as ReadWorld, group!, other) && !meets(world, group!, other),
+            (other) =>
+              !joining.has(other) &&
+              isEligible(world as ReadWorld, group!, other) &&
+              !meets(world, group!, other),
           );
     hosts.set(group!, node!);
     return better === undefined ? [] : [`I-32 fact ${id} puts ${group} on ${node}, apart on ${better}`];
@@ -91,6 +100,7 @@ export const watchPlacement = (start: World): Watches => {
     fact: (fact, world) => [...receives(fact, world), ...apart(fact, world)],
     instant: (world) => {
       hosts = whereGroupsAre(world);
+      joining = nodesJoining(world);
       return [];
     },
   };

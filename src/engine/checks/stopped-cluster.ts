@@ -7,7 +7,7 @@ import { votesOf } from '../cluster/quorum.ts';
 import { hasConnectivity } from '../cluster/routes.ts';
 import { isUnfit } from '../cluster/start-failure.ts';
 import { isLockedOut, witnessLun } from '../cluster/witness-reach.ts';
-import { arbitrationMs } from '../cluster/witness.ts';
+import { arbitrationMs, witnessStallMs } from '../cluster/witness.ts';
 import { answers, needsDirectory, reachesServer } from '../hardware/directory.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -62,13 +62,23 @@ const readyAt = (world: ReadWorld, id: NodeId): SimMs =>
   absenceOf(world, id) === 'quarantined' ? world.nodes[id].quarantine!.until : startAt(world, id);
 
 /** Nodes that arbitrate for the witness, or failed to and wait for their next attempt, keep to their own times. A service that starts asks at once. */
-const witnessWonAt = (world: ReadWorld, id: ClusterId, from: SimMs): SimMs => {
+const firstAttemptEndsAt = (world: ReadWorld, id: ClusterId, from: SimMs): SimMs => {
   const { formWait, timer } = world.clusters[id];
   if (from > world.now) return from + arbitrationMs(world, id, from);
   if (formWait !== null) return formWait.until;
   const again = timer === null ? undefined : pending(world.queue).find(({ seq }) => seq === timer);
   const at = Math.max(from, again?.at ?? 0);
   return at + arbitrationMs(world, id, Math.max(at, world.now));
+};
+
+/** An attempt fails while the other controller of the array is still taking over the disk. */
+const witnessWonAt = (world: ReadWorld, id: ClusterId, from: SimMs): SimMs => {
+  let at = firstAttemptEndsAt(world, id, from);
+  while (at < world.now + witnessStallMs(world, id)) {
+    at += timingOf(world).serviceRestart;
+    at += arbitrationMs(world, id, at);
+  }
+  return at;
 };
 
 /** When a side that has the votes will have formed the cluster: with its nodes alone, or earlier with the witness. */

@@ -77,6 +77,17 @@ describe('the forecast of an action', () => {
     expect(outcomes(told)).toEqual([...times(6, 'moves'), ...times(2, 'restarts')]);
   });
 
+  it('given a witness that the cluster tries again later, when a node is to be killed, then its vote is not counted', () => {
+    const engine = without([]);
+    const fault = accepted(engine, 'injectFault', {
+      fault: { kind: 'witnessDiskFail', cluster: 'cluster:1' },
+    });
+    engine.runUntil(1_200_000);
+    accepted(engine, 'healFault', fault);
+    const { quorum } = forecast(engine, { action: 'nodePowerLoss', host: 'host:2' });
+    expect(quorum?.count).toMatchObject({ nodes: 3, votes: 3, total: 5, spare: 0 });
+  });
+
   it('given two of four nodes, when the witness is to be given up, then quorum is lost', () => {
     const change = { action: 'changeQuorum', cluster: 'cluster:1', lun: null, share: null } as const;
     const { quorum } = forecast(without(['NODE2', 'NODE3']), { ...change, model: 'NM' });

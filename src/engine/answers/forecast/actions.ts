@@ -55,6 +55,11 @@ const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
   return Object.hasOwn(world.clusters, planned.cluster) ? planned.cluster : null;
 };
 
+const isWitnessOnline = ({ clusters, resources }: World, id: ClusterId): boolean => {
+  const { witness } = clusters[id];
+  return witness !== null && resources[witness].state === 'Online';
+};
+
 const endingOf = (world: World, after: World): Ending => ({
   after,
   facts: factsSince(after.history, world.nextFact),
@@ -87,10 +92,13 @@ export function* forecastAction(world: World, planned: PlannedAction): Sliced<Ac
         ? { whileAway: null, spare: found ? engine.world.arrays[found.id].pool!.spare : 0 }
         : null;
     },
-    // A node that restarts, or another one that is booting now, brings its vote back, which says nothing about the risk.
+    // A node that restarts, another one that is booting now, or a witness that is tried again brings its vote back, which
+    // says nothing about the risk.
     watch: (copy, seen) => {
       const count = cluster !== null && TAKES_NODE.has(planned.action) ? countOf(copy, cluster) : null;
-      if (count && count.nodes <= (seen.whileAway?.nodes ?? Infinity)) seen.whileAway = count;
+      if (!count || count.nodes > (seen.whileAway?.nodes ?? Infinity)) return;
+      const isWitnessBack = isWitnessOnline(copy, cluster!) && !isWitnessOnline(world, cluster!);
+      if (count.nodes !== seen.whileAway?.nodes || !isWitnessBack) seen.whileAway = count;
     },
   };
   const played = yield* plays(world, withAction);

@@ -47,7 +47,8 @@ const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAw
   if (!isComplete) return { outcome: 'unknown', count: null, backMs: null };
   if (component === null) return { outcome: 'staysDown', count: null, backMs };
   const wasUp = world.clusters[id].component !== null;
-  const count = (wasUp ? whileAway : null) ?? countOf(after, id);
+  // A membership that was forced may have run the cluster with too few votes in between.
+  const count = wasUp && whileAway && whileAway.votes >= whileAway.need ? whileAway : countOf(after, id);
   if (component === forced) return { outcome: 'forced', count, backMs };
   return { outcome: wasUp ? 'kept' : 'starts', count, backMs };
 };

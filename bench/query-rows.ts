@@ -82,6 +82,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   hostStatuses: {},
   ratings: { planned: { ramMB: 2_048, vcpus: 2, diskMB: 40_960, highlyAvailable: true } },
   clusterSlots: { cluster },
+  memoryReserve: { cluster },
   power: {},
   memory: { vm },
   deletion: { vms: [vm] },

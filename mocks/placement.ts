@@ -42,6 +42,11 @@ export const placement = {
     const flags = { highlyAvailable: highlyAvailable === 'true', dynamicMemory: dynamicMemory === 'true' };
     return rated(call, { planned: { ...sizes, ...flags }, goal });
   },
+  memoryReserve: async ({ link, params: { cluster }, query, view }) => {
+    const found = await link.ask('memoryReserve', { cluster, ...query }, view);
+    if (!found.ok) return linkProblem(found, view);
+    return 'because' in found.value ? refused(found.value) : { body: found.value };
+  },
   clusterSlots: async ({ link, params: { cluster }, view }) => {
     const found = await link.ask('clusterSlots', { cluster }, view);
     return found.ok ? ofCluster(cluster, found.value) : linkProblem(found, view);

@@ -7,6 +7,7 @@ export const PLACEMENT_REQUESTS = {
   configureClusterReserve: { path: '/clusters/cluster:1/reserve', body: { nodes: 2 } },
   clusterReserve: { path: '/clusters/cluster:1/reserve' },
   roleSettings: { path: '/clusters/cluster:1/role-settings' },
+  memoryReserve: { path: '/clusters/cluster:1/memory-reserve?paused=host:1' },
   clusterSlots: { path: '/clusters/cluster:1/slots' },
   vmStatuses: { path: '/status/virtual-machines' },
   hostStatuses: { path: '/status/hosts' },

@@ -1,7 +1,8 @@
 /** Loads the ratings of hosts, and keeps them up to date while they are shown. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ClusterId } from '../domain/ids.ts';
+import type { ClusterId, HostId } from '../domain/ids.ts';
+import type { MemoryReserve } from '../domain/clusters/reserve.ts';
 import type { Slots } from '../domain/clusters/slots.ts';
 import type { Goal, RatingRequest, Ratings } from '../domain/load/placement.ts';
 import { call } from './call.ts';
@@ -50,6 +51,22 @@ export const useSlots = (cluster: ClusterId, fresh: string): Slots | undefined =
   return useQuery({
     queryKey: [scope, 'slots', cluster, fresh],
     queryFn: ({ signal }) => call(transporter, 'clusterSlots', { params: { cluster }, view, signal }),
+    placeholderData: (previous, query) =>
+      query?.queryKey[0] === scope && query.queryKey[2] === cluster ? previous : undefined,
+  }).data;
+};
+
+/** The memory reserve of a cluster, as it is or with a host paused. Loaded again when `fresh` changes. */
+export const useMemoryReserve = (
+  cluster: ClusterId,
+  fresh: string,
+  paused?: HostId,
+): MemoryReserve | undefined => {
+  const { transporter, view, scope } = useClient();
+  return useQuery({
+    queryKey: [scope, 'memoryReserve', cluster, paused, fresh],
+    queryFn: ({ signal }) =>
+      call(transporter, 'memoryReserve', { params: { cluster }, query: { paused }, view, signal }),
     placeholderData: (previous, query) =>
       query?.queryKey[0] === scope && query.queryKey[2] === cluster ? previous : undefined,
   }).data;

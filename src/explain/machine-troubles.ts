@@ -7,7 +7,7 @@ import type { Vm } from '../domain/records/virtual-machines.ts';
 import { formatQuantity } from '../format/format.ts';
 import { blockedIn } from '../store/blocked.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
-import { isNeverStarted } from '../store/never-started.ts';
+import { isNeverStarted } from '../domain/machines/vm-status.ts';
 import { claimsOf, downIn, isLasting } from './down.ts';
 import type { Remedy, Trouble } from './trouble.ts';
 import { wordsOf } from './words.ts';

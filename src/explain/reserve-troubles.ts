@@ -2,61 +2,20 @@
 import { withDetail } from '../domain/diagnosis/predicate.ts';
 import { formatCount } from '../format/format.ts';
 import { listed } from '../domain/text/listed.ts';
-import type { Cluster } from '../domain/records/failover-cluster.ts';
-import { MOST_LOST, reserveOf, type LoadNode } from '../domain/clusters/reserve.ts';
-import { isApart } from '../domain/sites/reach.ts';
-import { loadOf } from '../store/cluster-load.ts';
-import type { DatacenterState, Tables } from '../store/datacenter-store.ts';
-import { isNeverStarted } from '../store/never-started.ts';
+import type { DatacenterState } from '../store/datacenter-store.ts';
 import type { Trouble } from './trouble.ts';
 
-/** A virtual machine cannot restart in another site. Where its site has no other node, memory is not what it lacks. */
-const withinSites = (nodes: readonly LoadNode[], { hosts }: Tables): LoadNode[] =>
-  nodes.map((node) => {
-    const near = nodes.flatMap(({ id, host }) =>
-      isApart(hosts.get(host)!, hosts.get(node.host)!) ? [] : id,
+const ofMemory = ({ overCommitted, tables }: DatacenterState): Trouble[] =>
+  overCommitted.map(({ cluster: on, lost }) => {
+    const when =
+      lost.length === 0 ? 'even with all nodes' : `if ${listed(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`;
+    // Which of them stay down depends on the order of their starts, which this estimate does not know.
+    const said = withDetail(
+      'is over-committed',
+      `${when}, there is not enough memory for all virtual machines`,
     );
-    if (near.length === 1 || near.length === nodes.length) return node;
-    return {
-      ...node,
-      vms: node.vms.map((vm) => ({ ...vm, may: near.filter((id) => vm.may?.includes(id) ?? true) })),
-    };
-  });
-
-const troubleOf = ({ id, name, reserveNodes }: Cluster, tables: Tables): Trouble[] => {
-  const load = loadOf(id, tables)!;
-  // The details of the cluster count these, too, but a failure does not start them.
-  const stopped = load.stopped.filter((vm) => !isNeverStarted(tables.vms.get(vm.id)!));
-  const nodes = withinSites(load.nodes, tables);
-  const { breaks } = reserveOf({ ...load, nodes, stopped }, Math.min(reserveNodes, MOST_LOST));
-  if (breaks === null) return [];
-  const when =
-    breaks.nodes.length === 0
-      ? 'even with all nodes'
-      : `if ${listed(breaks.nodes)} ${breaks.nodes.length > 1 ? 'are' : 'is'} lost`;
-  // Which of them stay down depends on the order of their starts, which this estimate does not know.
-  const said = withDetail(
-    'is over-committed',
-    `${when}, there is not enough memory for all virtual machines`,
-  );
-  return [{ id: `reserve ${id}`, on: id, name, ...said, severity: 'warning', since: null, remedy: null }];
-};
-
-/** The answer for each cluster, and what it was made from. A record keeps its identity until it changes. */
-const known = new WeakMap<Cluster, { given: unknown[]; troubles: Trouble[] }>();
-
-const ofMemory = ({ tables, versions }: DatacenterState): Trouble[] =>
-  [...tables.clusters.values()].flatMap((cluster) => {
-    const nodes = cluster.nodes.map((id) => tables.nodes.get(id)!);
-    // A node that is down or paused is a problem of its own, and the reserve is meant for that.
-    if (nodes.some(({ phase, paused }) => phase.kind !== 'active' || paused)) return [];
-    // The memory of a virtual machine is changed by a job, without a change of its host.
-    const given = [versions.jobs, ...nodes.map(({ host }) => tables.hosts.get(host))];
-    const last = known.get(cluster);
-    if (last?.given.every((one, i) => one === given[i])) return last.troubles;
-    const troubles = troubleOf(cluster, tables);
-    known.set(cluster, { given, troubles });
-    return troubles;
+    const { name } = tables.clusters.get(on)!;
+    return { id: `reserve ${on}`, on, name, ...said, severity: 'warning', since: null, remedy: null };
   });
 
 /** Roles with too few failovers left to try every node (R-72). This lasts for hours, so it is told only when nothing else is wrong. */

@@ -1,4 +1,5 @@
 import type { Customers } from '../domain/customers/customers.ts';
+import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
@@ -92,6 +93,8 @@ export type Frame = Partial<Viewpoint> & {
   diagnosis?: Diagnosis;
   /** If left out: as before, or none in a full frame. */
   incidents?: Incidents;
+  /** If left out: as before, or none in a full frame. */
+  overCommitted?: OverCommitted[];
   /** The steps of a recovery plan that are still to come. If left out: as before, or none in a full frame. */
   planned?: PlanStep[];
   /** The lesson or drill as it is in the present. If left out: as before, or none in a full frame. */

@@ -10,6 +10,7 @@ import type {
 } from '../domain/load/placement.ts';
 import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
 import type { Refusal } from '../domain/refusals.ts';
+import type { MemoryReserve } from '../domain/clusters/reserve.ts';
 import type { Slots } from '../domain/clusters/slots.ts';
 
 type Unchanged = 'amount-out-of-range' | 'nothing-to-change';
@@ -38,6 +39,7 @@ export type PlacementQueries = {
   hostReserves: { args: { host: HostId }; answer: HostReserves | null };
   clusterReserve: { args: { cluster: ClusterId }; answer: { nodes: number } | null };
   clusterSlots: { args: { cluster: ClusterId }; answer: Slots | null };
+  memoryReserve: { args: { cluster: ClusterId; paused?: HostId }; answer: MemoryReserve | Refusal };
   loadHistory: { args: { of: LoadSubject; period: Period }; answer: LoadHistory | null };
   vmStatuses: { args: Record<string, never>; answer: VmReading[] };
   /** `evident`: the status that follows from what Windows can see, which a drill shows instead. */

@@ -2,6 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Customers } from '../domain/customers/customers.ts';
+import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
 import { NO_INCIDENTS, type Incidents } from '../domain/outages/incidents.ts';
 import type { Fact } from '../domain/facts.ts';
@@ -33,6 +34,7 @@ export type DatacenterState = Viewpoint & {
   /** What blocks clusters and virtual machines at this instant. */
   diagnosis: Diagnosis;
   incidents: Incidents;
+  overCommitted: OverCommitted[];
   /** The steps of a recovery plan that are still to come. */
   planned: readonly PlanStep[];
   /** The lesson or drill that is open, as it is in the present. */
@@ -72,6 +74,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     customers: null,
     diagnosis: HEALTHY,
     incidents: NO_INCIDENTS,
+    overCommitted: [],
     planned: [],
     exercise: null,
     facts: [],
@@ -168,6 +171,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     customers: latest(state.customers, frame.full ? (frame.customers ?? null) : frame.customers),
     diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
     incidents: latest(state.incidents, frame.incidents ?? (frame.full ? NO_INCIDENTS : undefined)),
+    overCommitted: latest(state.overCommitted, frame.overCommitted ?? (frame.full ? [] : undefined)),
     planned: latest(state.planned, frame.planned ?? (frame.full ? [] : undefined)),
     exercise: latest(state.exercise, frame.full ? (frame.exercise ?? null) : frame.exercise),
     facts: applyFacts(state.facts, frame),

@@ -1,11 +1,8 @@
 /** Virtual machines that have been off or saved since the datacenter began. A real cluster often has many, and they are no news. */
-import type { Vm } from '../domain/records/virtual-machines.ts';
+import { isNeverStarted } from '../domain/machines/vm-status.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 import { recordsWhere } from './records-where.ts';
 import { allVmsIn, type VmCount } from './vm-rows.ts';
-
-export const isNeverStarted = ({ phase, outage, fileWork }: Vm): boolean =>
-  (phase.kind === 'off' || phase.kind === 'saved') && phase.since === 0 && !outage && !fileWork;
 
 export const neverStartedIn = recordsWhere('vms', isNeverStarted);
 

@@ -6,7 +6,7 @@ import { SECOND } from '../domain/units.ts';
 import { pending } from '../engine/kernel/queue.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Changed, DatacenterInfo, Frame, Removed, Transport, Viewpoint } from '../protocol/frames.ts';
-import { followIncidents, fullContent, removedNames } from '../runs/play/frames.ts';
+import { followIncidents, followReserves, fullContent, removedNames } from '../runs/play/frames.ts';
 import { branchInfo, currentOf, type Tree } from '../runs/timeline/tree.ts';
 import type { Clock, EngineParts } from './environment.ts';
 import { createPatcher } from './patches.ts';
@@ -71,6 +71,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
   let patch = createPatcher();
   let diagnose = parts.createDiagnoser();
   let newIncidents = followIncidents();
+  let newReserves = followReserves();
   let sent: Pick<Required<Frame>, 'diagnosis' | 'planned' | 'exercise'> = {
     diagnosis: HEALTHY,
     planned: [],
@@ -101,6 +102,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
       ...newIncidents(engine.world, facts),
+      ...newReserves(engine.world, changed),
       ...(!same(planned, sent.planned) && { planned }),
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
@@ -187,6 +189,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       patch = createPatcher();
       diagnose = parts.createDiagnoser();
       newIncidents = followIncidents();
+      newReserves = followReserves();
       for (const window of windows.awake()) window.needsFull = true;
     },
   };

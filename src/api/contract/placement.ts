@@ -10,6 +10,7 @@ import {
   type Ratings,
 } from '../../domain/load/placement.ts';
 import { OVERCOMMIT_CHECKS } from '../../domain/clusters/overcommit.ts';
+import type { MemoryReserve } from '../../domain/clusters/reserve.ts';
 import type { Slots } from '../../domain/clusters/slots.ts';
 import { LARGEST } from '../../domain/versions.ts';
 import { PROCESSOR_DOUBT } from './hardware.ts';
@@ -158,6 +159,19 @@ const slotsSchema = z.object({
   ),
 }) satisfies z.ZodType<Slots>;
 
+const memoryReserveSchema = z.object({
+  up: about(z.array(z.string()), 'Names of the nodes that are Up'),
+  freeMB: about(z.number(), 'Free memory on the nodes that are Up and not paused'),
+  survives: about(
+    z.int(),
+    'The memory is enough after the loss of any so many nodes; at most three are tried',
+  ),
+  breaks: about(
+    z.object({ nodes: z.array(z.string()), vms: z.array(z.string()) }).nullable(),
+    'The worst loss of one node more, and the virtual machines for which the estimate finds no room then',
+  ),
+}) satisfies z.ZodType<MemoryReserve>;
+
 export const placementOperations = {
   ratings: operation({
     method: 'GET',
@@ -202,5 +216,14 @@ export const placementOperations = {
     summary: 'Whether a cluster is over-committed according to the VMM of its version',
     params: onCluster,
     answer: { status: 200, schema: slotsSchema },
+  }),
+  memoryReserve: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/memory-reserve',
+    tag: 'Clusters',
+    summary: 'An estimate of how many nodes the memory of a cluster lets it lose',
+    params: onCluster,
+    query: z.strictObject({ paused: about(hostId.optional(), 'As it would be if this host were paused') }),
+    answer: { status: 200, schema: memoryReserveSchema },
   }),
 };

@@ -34,6 +34,12 @@ export type Reserve = {
   breaks: { nodes: string[]; vms: string[] } | null;
 };
 
+/** `up`: the names of the nodes that are Up. `freeMB`: what is free on those that are not paused. */
+export type MemoryReserve = Reserve & { up: string[]; freeMB: number };
+
+/** `lost`: the names of the nodes without which memory is short; none if it is short already. */
+export type OverCommitted = { cluster: ClusterId; lost: string[] };
+
 /** More at once isn't tried: 16 nodes have 1,820 ways to lose four. */
 export const MOST_LOST = 3;
 

@@ -96,3 +96,11 @@ export const wasColdBooted = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =
 /** The mark of a cold boot ends with the next outage, such as a migration, to which it would seem to belong. */
 export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt' | 'outage' | 'pastOutages'>, now: SimMs): boolean =>
   wasColdBooted(vm, now) && ((vm.outage ?? vm.pastOutages.at(0))?.from ?? 0) <= vm.coldBootAt!;
+
+/** Whether it has been off or saved since the datacenter began. */
+export const isNeverStarted = ({
+  phase,
+  outage,
+  fileWork,
+}: Pick<Vm, 'phase'> & { outage: unknown; fileWork: unknown }): boolean =>
+  (phase.kind === 'off' || phase.kind === 'saved') && phase.since === 0 && !outage && !fileWork;

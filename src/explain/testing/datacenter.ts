@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Fault } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
-import { createEngine, everything, type Engine } from '../../engine/engine.ts';
+import { createEngine, type Engine } from '../../engine/engine.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { LIVE, type Frame } from '../../protocol/frames.ts';
@@ -16,7 +16,7 @@ import { headlineOf } from '../headline.ts';
 import { nextStep } from '../next-step.ts';
 import { currentOutage } from '../outage.ts';
 import { troubles } from '../troubles.ts';
-import { incidentsIn } from '../../engine/business/incidents.ts';
+import { fullContent } from '../../runs/play/frames.ts';
 
 export const DATACENTERS = ['reference', 'two-node', 'r2-shared-volumes'] as const;
 export type DatacenterName =
@@ -48,11 +48,9 @@ export const consoleOf = (engine: Engine) => {
       full: true,
       at: world.now,
       transport: { mode: 'paused', speed: 1, reached: 0 },
-      changed: everything(world),
-      removed: {},
+      ...fullContent(world),
       facts: allFacts(world.history),
       diagnosis: forFrames(diagnose(world)),
-      incidents: incidentsIn(world),
       datacenter: {
         name: world.datacenter.name,
         description: '',

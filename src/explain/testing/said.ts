@@ -1,11 +1,10 @@
 /** For tests: everything that the console says about a datacenter at one instant, and where that contradicts the engine. */
 import { votesIn } from '../../domain/diagnosis.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isNeverStarted, isServing } from '../../domain/machines/vm-status.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
 import { clusterHealthIn } from '../../store/cluster-health.ts';
-import { isNeverStarted } from '../../store/never-started.ts';
 import { allVmsIn } from '../../store/vm-rows.ts';
 import { voters } from '../../store/voters.ts';
 import { tileLook } from '../picture/tile-look.ts';
@@ -52,10 +51,11 @@ const ofTexts = (said: Said, { world }: Engine): string[] => {
   // A headline leaves out those that have not run since the datacenter began. The figure below it lists them apart.
   const unavailable = Object.values(world.vms).filter((vm) => !isServing(vm) && !isNeverStarted(vm)).length;
   return textsOf(said).flatMap((text) => {
-    // A plan tells what is left after its steps.
-    const counts = said.plan.includes(text)
-      ? []
-      : [...text.matchAll(COUNT)].map((match) => match.slice(1).map(Number));
+    // A plan tells what is left after its steps, and a job that failed what was counted at that time.
+    const counts =
+      said.plan.includes(text) || /^The job ".*" .*failed at /.test(text)
+        ? []
+        : [...text.matchAll(COUNT)].map((match) => match.slice(1).map(Number));
     const count = text === said.headline && /(?<!of )(\d+) virtual machines are unavailable/.exec(text)?.[1];
     return Object.entries({
       'blames votes that are enough': counts.some(([votes, , need]) => votes >= need && BLAME.test(text)),

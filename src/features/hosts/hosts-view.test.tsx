@@ -262,7 +262,7 @@ describe('actions', () => {
     const dialog = within(screen.getByRole('dialog', { name: 'Pause NODE2' }));
     expect(dialog.getByText(/keeps its vote and its groups, which continue to run/)).toBeTruthy();
     expect(
-      dialog.getByText(/There is not enough memory to tolerate the loss of a node\. If NODE1 is lost/),
+      await dialog.findByText(/There is not enough memory to tolerate the loss of a node\. If NODE1 is lost/),
     ).toBeTruthy();
     fireEvent.click(dialog.getByRole('button', { name: 'Pause NODE2' }));
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
@@ -502,25 +502,25 @@ describe('the details of a cluster', () => {
     expect(details().getByText('CLUSTER1 has 1 vote to spare')).toBeTruthy();
   });
 
-  it('given hosts with room, then the reserve is OK; given full ones, then it is over-committed', () => {
+  it('given hosts with room, then the reserve is OK; given full ones, then it is over-committed', async () => {
     opened({ nodes: 4, vmsPerNode: 2 }).look({ within: 'cluster:1' });
-    expect(valueOf('Cluster reserve')).toBe('OK (reserve: 1 node)');
+    await waitFor(() => expect(valueOf('Cluster reserve')).toBe('OK (reserve: 1 node)'));
     cleanup();
     opened({ nodes: 2, vmsPerNode: 3, ramMB: 8_192 }).look({ within: 'cluster:1' });
-    expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)');
+    await waitFor(() => expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)'));
     expect(valueOf('Node failures')).toMatch(
       /^There is not enough memory to tolerate the loss of a node\. If NODE1 is lost/,
     );
   });
 
-  it('given a failover under way, then VMs that are not yet back need their room too', () => {
+  it('given a failover under way, then VMs that are not yet back need their room too', async () => {
     const { look, killNode, runUntil } = opened({ nodes: 3, vmsPerNode: 2, ramMB: 8_192 });
     killNode('NODE3');
     runUntil(6_000);
     look({ within: 'cluster:1' });
-    expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)');
+    await waitFor(() => expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)'));
     runUntil(300_000);
-    expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)');
+    await waitFor(() => expect(valueOf('Cluster reserve')).toBe('Over-committed (reserve: 1 node)'));
   });
 
   it('given Networks, then each has its role, and which carry heartbeats', () => {

@@ -1,7 +1,7 @@
-import { useMemo } from 'react';
-import { reserveOf, type ClusterLoad } from '../../domain/clusters/reserve.ts';
 import { useOrder } from '../../client/order.tsx';
+import { useMemoryReserve } from '../../client/placement.ts';
 import { ViewScript } from '../../client/view-script.tsx';
+import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { offerText } from '../../domain/offers.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useReadOnly } from '../../store/rows.ts';
@@ -12,8 +12,8 @@ import { ConfirmButton } from '../../ui/confirm-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { formatMB } from '../../format/format.ts';
 import { Outlook } from '../../ui/outlook.tsx';
-import { freeForFailover, useClusterLoad, withPaused } from './reserve.ts';
 import { reserveText } from './reserve-text.ts';
+import { useMemoryChanges } from './use-memory-changes.ts';
 import './hosts.css';
 
 /** Explains what pausing a node means and how it changes the memory reserve, before the user confirms. */
@@ -21,7 +21,6 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
   const order = useOrder();
   const readOnly = useReadOnly();
   const refused = useVerdict(offerText('pauseNode', host.id))?.reason;
-  const load = useClusterLoad(host.cluster);
   const pause = async () => {
     if (await order('pauseNode', { host: host.id })) onClose();
   };
@@ -42,7 +41,7 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
         </>
       }
     >
-      {load && <ReserveAfter load={load} host={host} />}
+      {host.cluster && <ReserveAfter cluster={host.cluster} host={host.id} />}
       <p className="ui-muted">
         Pausing does not move anything off the node. To do both, use Evacuate node. The node stays paused
         after a restart.
@@ -52,17 +51,19 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
   );
 }
 
-function ReserveAfter({ load, host }: { load: ClusterLoad; host: HostRow }) {
-  const paused = useMemo(() => withPaused(load, host.id), [load, host.id]);
-  const reserve = useMemo(() => reserveOf(paused), [paused]);
-  const [before, after] = [load, paused].map(freeForFailover);
+function ReserveAfter({ cluster, host }: { cluster: ClusterId; host: HostId }) {
+  const fresh = useMemoryChanges();
+  const before = useMemoryReserve(cluster, fresh)?.freeMB;
+  const reserve = useMemoryReserve(cluster, fresh, host);
+  if (before === undefined || !reserve) return <div className="hosts-reserve-after" aria-busy />;
+  const after = reserve.freeMB;
   return (
-    <div className="hosts-forecast">
+    <div className="hosts-forecast hosts-reserve-after">
       <Outlook>
         Free memory for a failover will be <strong>{formatMB(after)}</strong> instead of {formatMB(before)}.
       </Outlook>
       <Bar fraction={after / before} tone={reserve.survives === 0 ? 'warning' : 'load'} />
-      <p>{reserveText(paused, reserve)}</p>
+      <p>{reserveText(reserve)}</p>
     </div>
   );
 }

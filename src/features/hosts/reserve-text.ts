@@ -1,6 +1,6 @@
 /** Texts about the memory reserve of a cluster: how many nodes it can lose. */
 import { listed } from '../../domain/text/listed.ts';
-import type { ClusterLoad, Reserve } from '../../domain/clusters/reserve.ts';
+import type { MemoryReserve } from '../../domain/clusters/reserve.ts';
 import type { Slots } from '../../domain/clusters/slots.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 
@@ -8,10 +8,10 @@ import { formatMB, formatQuantity } from '../../format/format.ts';
 const COUNTS = ['no node', 'one node', 'two nodes', 'three nodes'];
 const nodes = (count: number) => COUNTS[count] ?? formatQuantity(count, 'node');
 
-export const reserveText = (load: ClusterLoad, { survives, breaks }: Reserve): string => {
-  const up = load.nodes.length;
+export const reserveText = ({ survives, breaks, up: names }: MemoryReserve): string => {
+  const up = names.length;
   if (up === 0) return 'No node is Up, so no virtual machine can start.';
-  if (up === 1) return `${load.nodes[0].name} is the only node that is Up, so nothing can fail over.`;
+  if (up === 1) return `${names[0]} is the only node that is Up, so nothing can fail over.`;
   if (breaks === null)
     return survives === up - 1
       ? 'There is enough memory to tolerate the loss of all nodes but one.'
@@ -25,12 +25,10 @@ export const reserveText = (load: ClusterLoad, { survives, breaks }: Reserve): s
 };
 
 /** `wanted`: the cluster reserve. */
-export const reserveState = (load: ClusterLoad, { survives, breaks }: Reserve, wanted: number): string => {
+export const reserveState = ({ survives, breaks, up }: MemoryReserve, wanted: number): string => {
   if (breaks?.nodes.length === 0) return 'Over-committed';
   if (survives >= wanted) return 'OK';
-  return breaks === null && wanted < load.nodes.length
-    ? `OK for at least ${nodes(survives)}`
-    : 'Over-committed';
+  return breaks === null && wanted < up.length ? `OK for at least ${nodes(survives)}` : 'Over-committed';
 };
 
 export const slotsText = (

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { HostId, NodeId, VmId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { reserveOf, type ClusterLoad, type LoadNode, type LoadVm } from '../../domain/clusters/reserve.ts';
-import { withPaused } from './reserve.ts';
 import { reserveText } from './reserve-text.ts';
 
 const GB = 1024;
@@ -24,7 +23,8 @@ const node = (number: number, freeGB: number, vms: LoadVm[], receives = true): L
 });
 
 const cluster = (...nodes: LoadNode[]): ClusterLoad => ({ id: 'cluster:1', nodes, stopped: [] });
-const textOf = (load: ClusterLoad): string => reserveText(load, reserveOf(load));
+const textOf = (load: ClusterLoad): string =>
+  reserveText({ ...reserveOf(load), up: load.nodes.map(({ name }) => name), freeMB: 0 });
 
 describe('how many node failures the memory carries', () => {
   it('given room for the VMs of any one node but not of two, then it survives one and names who breaks', () => {
@@ -51,7 +51,7 @@ describe('how many node failures the memory carries', () => {
   it('given a paused node, then its free memory counts for nothing, and its own VMs still need a place', () => {
     const even = cluster(node(1, 8, [vm(1, 4)]), node(2, 8, [vm(2, 4)]));
     expect(reserveOf(even).survives).toBe(1);
-    const paused = withPaused(even, 'host:2');
+    const paused = cluster(node(1, 8, [vm(1, 4)]), node(2, 8, [vm(2, 4)], false));
     expect(reserveOf(paused)).toEqual({ survives: 0, breaks: { nodes: ['NODE1'], vms: ['VM1'] } });
   });
 

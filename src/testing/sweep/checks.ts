@@ -12,7 +12,8 @@ import type { History } from '../../engine/testing/random-history.ts';
 import { checkWarnings } from '../../engine/testing/warning-checks.ts';
 import { contradictions, saidAbout } from '../../explain/testing/said.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
-import { untrueActionForecast, untruePowerLoss, untrueReserve } from './forecasts.ts';
+import { untrueCountdown } from './countdowns.ts';
+import { untrueActionForecast, untruePowerLoss } from './forecasts.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
 import {
   untrueDepartures,
@@ -49,6 +50,7 @@ export const CHECKS: Record<string, Check> = {
   sentences: { when: 'action', untrue: (engine) => contradictions(saidAbout(engine), engine) },
   claims: { when: 'event', untrue: untrueClaims },
   'promises of the headline': { when: 'action', untrue: untrueHeadlinePromises },
+  countdowns: { when: 'event', untrue: untrueCountdown },
   services: { when: 'end', untrue: untrueServices },
   availability: { when: 'event', untrue: untrueAvailability },
   'all is well': { when: 'end', untrue: untrueAllIsWell },
@@ -58,7 +60,6 @@ export const CHECKS: Record<string, Check> = {
   promises: { when: 'action', untrue: checkPromises },
   warnings: { when: 'end', untrue: (engine) => checkWarnings(engine).wrong },
   plan: { when: 'end', untrue: (_engine, _dice, history) => checkPlan(history).wrong },
-  reserve: { when: 'action', untrue: untrueReserve },
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },

@@ -4,7 +4,7 @@
  */
 import type { Told } from '../../domain/diagnosis/machine-text.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isNeverStarted, isServing } from '../../domain/machines/vm-status.ts';
 import { offerText } from '../../domain/offers.ts';
 import { shownIncident } from '../../domain/outages/incidents.ts';
 import type { Host } from '../../domain/records/hardware.ts';
@@ -16,7 +16,6 @@ import type { Dice } from '../../engine/testing/dice.ts';
 import { downIn } from '../../explain/down.ts';
 import { verdictOf } from '../../explain/testing/answered.ts';
 import { consoleOf } from '../../explain/testing/datacenter.ts';
-import { isNeverStarted } from '../../store/never-started.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** `counted`: the virtual machines of the sentence above it, to which "They" and "The virtual machines" refer. */

@@ -12,7 +12,6 @@ import {
   type PoolOutlook,
   type QuorumOutlook,
 } from '../../domain/action-forecast.ts';
-import type { ClusterLoad } from '../../domain/clusters/reserve.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
 import type { Restart } from '../../domain/forecast.ts';
@@ -27,12 +26,9 @@ import { fork, restoreEngine, type Engine } from '../../engine/engine.ts';
 import { poolsIn } from '../../engine/hardware/pools.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { clusterLoad } from '../../engine/manage/validation/load.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { ORDERS } from '../../engine/testing/random-orders.ts';
-import { tablesOf } from '../../features/scripts/testing/tables-of.ts';
 import type { CommandName } from '../../protocol/commands.ts';
-import { loadOf } from '../../store/cluster-load.ts';
 
 export const withoutChance = (engine: Engine): Engine =>
   restoreEngine({ ...engine.snapshot(), timing: { ...engine.world.timing, jitter: false } });
@@ -50,7 +46,7 @@ export const take = (engine: Engine, { action, ...args }: PlannedAction) =>
 
 /** `back`: when and where it was first available. */
 type Course = { downMs: number; back: { ms: number; to: HostId } | null };
-/** `lowest`: for each cluster, its votes at the last instant with the fewest members. */
+/** `lowest`: for each cluster, its votes at the last instant with the fewest members, before a failed witness returns. */
 type Observed = {
   world: World;
   facts: readonly Fact[];
@@ -66,13 +62,19 @@ const observe = (before: World, engine: Engine): Observed => {
     Object.values(before.vms).map(({ id }): [VmId, Course] => [id, { downMs: 0, back: null }]),
   );
   const lowest: Observed['lowest'] = new Map();
+  const failed = new Set(
+    Object.values(before.resources).flatMap(({ id, state }) => (state === 'Online' ? [] : id)),
+  );
   while (world.now < until) {
-    for (const { id, nodes, component } of Object.values(world.clusters)) {
+    for (const { id, nodes, component, witness } of Object.values(world.clusters)) {
       const phases = nodes.map((node) => world.nodes[node].phase);
       const members = phases.filter(
         (phase) => phase.kind === 'active' && phase.component === component,
       ).length;
-      if (component !== null && members <= (lowest.get(id)?.members ?? Infinity))
+      const fewest = lowest.get(id)?.members ?? Infinity;
+      const hasReturned =
+        witness !== null && failed.has(witness) && world.resources[witness].state === 'Online';
+      if (component !== null && (members < fewest || (members === fewest && !hasReturned)))
         lowest.set(id, { members, votes: votesIn(world, id) });
     }
     const next = Math.min(engine.nextAt() ?? until, until);
@@ -172,7 +174,9 @@ const ofQuorum = (
     'stopClusterService',
     'evictNode',
   ].includes(action);
-  const votes = takesNode ? lowest.get(cluster)?.votes : votesIn(world, cluster);
+  // Too few are those of a side that lost, or was forced. The cluster went on with others.
+  const fewest = takesNode ? lowest.get(cluster)?.votes : undefined;
+  const votes = fewest !== undefined && fewest >= (count?.need ?? 0) ? fewest : votesIn(world, cluster);
   return [
     ...differs('the cluster', { stops: outcome === 'lost', runs: !isDown }, { stops, runs }),
     ...(isCounted
@@ -300,22 +304,6 @@ export const anyPoolChange = (engine: Engine, dice: Dice): PlannedAction => {
   return action === 'poolFill'
     ? { action, array: dice.pick(poolsIn(engine.world)).id }
     : { action, host: anyHost(engine, dice) };
-};
-
-/** The console and the validation of a cluster estimate its memory reserve with one function, and from the same figures. */
-export const untrueReserve = ({ world }: Engine): string[] => {
-  const tables = tablesOf(world);
-  const sorted = (load: ClusterLoad) => ({
-    ...load,
-    stopped: load.stopped.toSorted((a, b) => a.id.localeCompare(b.id)),
-  });
-  return Object.values(world.clusters).flatMap(({ id, name }) =>
-    differs(
-      `memory reserve: the load of ${name}`,
-      sorted(loadOf(id, tables)!),
-      sorted(clusterLoad(world, id)),
-    ),
-  );
 };
 
 /** What the form of a risky action says. */

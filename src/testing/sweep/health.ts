@@ -6,6 +6,7 @@ import { HOUR, MINUTE } from '../../domain/units.ts';
 import type { Case } from '../../domain/weak-points/analysis.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../../engine/answers/queries.ts';
+import { hardConflict } from '../../engine/cluster/affinity.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
 import { reaches } from '../../engine/hardware/lun-access.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
@@ -51,7 +52,10 @@ const survives = (engine: Engine, { faults }: Case): boolean => {
   for (const { id: site, down } of Object.values(copy.world.sites))
     if (down) copy.order('failOverSite', { site, to: null, forced: true, updateDns: true });
   const up = rolesUp(after(copy, 2 * HOUR).world);
-  return rolesUp(engine.world).every((vm) => up.includes(vm));
+  const down = rolesUp(engine.world).filter((vm) => !up.includes(vm));
+  // A disk that grows can fill its LUN in that time, with or without the failure.
+  const upAnyway = down.length === 0 ? [] : rolesUp(after(fork(engine), 2 * HOUR + 10 * MINUTE).world);
+  return !down.some((vm) => upAnyway.includes(vm));
 };
 
 /** Virtual machines move, so a host that was empty at the start proves nothing. Failures are compared by their kind. */
@@ -83,6 +87,12 @@ const OPERATIONS: ReadonlySet<CommandName> = new Set([
   'resyncReplication',
 ]);
 
+/** Machines that a file puts together against a hard rule do not all start again, whatever stops them. */
+const breaksHardRule = (world: World): boolean =>
+  Object.values(world.groups).some(
+    ({ id, owner }) => owner !== null && hardConflict(world, id, owner) !== null,
+  );
+
 const isWell = (engine: Engine): boolean => consoleOf(engine).headline().sentence === 'All is well.';
 
 /** Few histories end well, so the others are followed by the repair of all faults. */
@@ -96,6 +106,7 @@ export const untrueAllIsWell = (running: Engine, dice: Dice, { scenario, journal
   const start = createEngine(scenario);
   // Until its servers respond, the datacenter is not as it was designed.
   after(start, Math.max(0, ...Object.values(start.world.servers).map(({ reachableAt }) => reachableAt)));
+  if (breaksHardRule(start.world)) return [];
   const atStart = kindsOf(start);
   const kinds = kindsOf(engine);
   const wasSurvived = (kind: string) => atStart.get(kind)?.every((it) => survives(start, it));

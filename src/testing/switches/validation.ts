@@ -35,7 +35,7 @@ export const VALIDATION_SWITCHES: readonly SwitchedOff[] = [
     'BP-15',
     'machines that are off need no room',
     'stopped-machines-need-room',
-    ['manage/validation/load.ts', 'clusterLoad'],
+    ['checks/memory-reserve.ts', 'clusterLoad'],
     (real) =>
       (...args) => ({ ...(real(...args) as ClusterLoad), stopped: [] }),
   ),

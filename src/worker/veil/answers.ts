@@ -79,6 +79,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   validation: 'shown',
   clusterProposal: 'shown',
   clusterSlots: 'shown',
+  memoryReserve: 'shown',
   clusterUpdates: 'shown',
   ratings: 'shown',
   proTips: 'shown',

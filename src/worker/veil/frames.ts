@@ -82,6 +82,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   diagnosis: symptomsOf,
   incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
   planned: () => [],
+  overCommitted: 'shown',
   veiled: 'shown',
   exercise: 'shown',
   branch: 'shown',

@@ -12,7 +12,7 @@ import { storedForm } from '../../stored/form.ts';
 import { datacenter } from '../../testing/datacenters.ts';
 import { referenceAt } from '../../../testing/reference.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../testing/run.ts';
-import { clusterLoad } from '../validation/load.ts';
+import { clusterLoad } from '../../checks/memory-reserve.ts';
 import { ratings } from './ratings.ts';
 import { slotsOf } from './slot-nodes.ts';
 

@@ -17,6 +17,7 @@ import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { hostStatuses, vmStatuses } from './readings.ts';
 import { accept, firstOf, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
+import { memoryReserve } from '../../checks/memory-reserve.ts';
 import { completeStep, type JobOn } from '../../vmm/job.ts';
 import { ratingsInSlices } from './ratings.ts';
 import { placementOf, reservesOf } from './score.ts';
@@ -119,6 +120,11 @@ export const placementAnswers: {
   clusterReserve: (world, { cluster }) =>
     knownCluster(world, cluster) ? null : { nodes: world.clusters[cluster].reserveNodes },
   clusterSlots: (world, { cluster }) => (knownCluster(world, cluster) ? null : slotsOf(world, cluster)),
+  memoryReserve: (world, { cluster, paused }) =>
+    knownCluster(world, cluster) ??
+    (paused && !Object.hasOwn(world.hosts, paused)
+      ? refuse('unknown-host', 'paused', { id: paused })
+      : memoryReserve(world, cluster, paused)),
   vmStatuses,
   hostStatuses,
 };

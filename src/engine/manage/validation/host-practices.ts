@@ -10,7 +10,7 @@ import { logoName } from '../../../domain/hosts/logo.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import { neededBy, offeredIn } from '../updates/wsus.ts';
 import { wired } from './network.ts';
-import { clusterLoad } from './load.ts';
+import { clusterLoad } from '../../checks/memory-reserve.ts';
 import { vmsOf } from './machines.ts';
 import { names, osOf, note, notApplicable, seen, verb, warning, type Host, type Look } from './site.ts';
 

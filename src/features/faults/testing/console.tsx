@@ -8,6 +8,7 @@ import { ClientProvider, createQueryClient } from '../../../client/client.tsx';
 import { OrderProvider } from '../../../client/order.tsx';
 import type { ApiProblem } from '../../../client/problem.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
+import { overCommittedIn } from '../../../engine/checks/memory-reserve.ts';
 import { incidentsIn } from '../../../engine/business/incidents.ts';
 import { diagnose, forFrames } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { createEngine, everything } from '../../../engine/engine.ts';
@@ -36,7 +37,19 @@ export const openConsole = (given: Shape | Scenario) => {
     const none = { changed: {}, removed: {}, facts: [], datacenter: null };
     const diagnosis = forFrames(diagnose(engine.world));
     const incidents = incidentsIn(engine.world);
-    return { ...LIVE, ...none, diagnosis, incidents, seq, full: false, at, transport: TRANSPORT, ...more };
+    const overCommitted = overCommittedIn(engine.world);
+    return {
+      ...LIVE,
+      ...none,
+      diagnosis,
+      incidents,
+      overCommitted,
+      seq,
+      full: false,
+      at,
+      transport: TRANSPORT,
+      ...more,
+    };
   };
   const show = (more: Partial<Frame> = {}) =>
     // Posted from a worker, as it is in the window, a frame is a copy.

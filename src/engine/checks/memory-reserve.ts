@@ -1,0 +1,80 @@
+/** The memory that a cluster has for a failover, by the estimate in `domain/clusters/reserve.ts`. */
+import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import { vmMemoryMB } from '../../domain/hosts/memory.ts';
+import {
+  MOST_LOST,
+  reserveOf,
+  type ClusterLoad,
+  type LoadNode,
+  type LoadVm,
+  type MemoryReserve,
+  type OverCommitted,
+} from '../../domain/clusters/reserve.ts';
+import { isActive, isNeverStarted } from '../../domain/machines/vm-status.ts';
+import { isApart } from '../../domain/sites/reach.ts';
+import { freeMemoryMB } from '../hardware/free-memory.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { allOf, allWhere } from '../kernel/small-tables.ts';
+
+const loadOf = (world: ReadWorld, id: VmId): LoadVm[] => {
+  const { name, ramMB, resource } = world.vms[id];
+  // A virtual machine that is not clustered never starts on another node.
+  if (resource === null) return [];
+  const may = world.resources[resource].possibleOwners;
+  return [{ id, name, mb: vmMemoryMB(ramMB), may: may === null ? null : [...may] }];
+};
+
+export const clusterLoad = (world: ReadWorld, id: ClusterId): ClusterLoad => ({
+  id,
+  nodes: world.clusters[id].nodes
+    .map((node) => world.nodes[node])
+    .filter(({ phase, host }) => phase.kind === 'active' && world.hosts[host].power.kind === 'on')
+    .map(({ id: node, host, name, paused }) => ({
+      id: node,
+      host,
+      name,
+      freeMB: freeMemoryMB({ world }, host),
+      receives: !paused,
+      vms: world.hosts[host].vms.flatMap((vm) => loadOf(world, vm)),
+    })),
+  stopped: allWhere(
+    world.vms,
+    ({ phase, group }) => !isActive(phase) && group !== null && world.groups[group].cluster === id,
+  ).flatMap((vm) => loadOf(world, vm.id)),
+});
+
+/** `paused`: as it would be if this host received nothing. */
+export const memoryReserve = (world: ReadWorld, id: ClusterId, paused?: HostId): MemoryReserve => {
+  const load = clusterLoad(world, id);
+  const nodes = load.nodes.map((node) => (node.host === paused ? { ...node, receives: false } : node));
+  return {
+    ...reserveOf({ ...load, nodes }),
+    up: nodes.map(({ name }) => name),
+    freeMB: nodes.reduce((sum, { receives, freeMB }) => sum + (receives ? freeMB : 0), 0),
+  };
+};
+
+/** A virtual machine cannot restart in another site. Where its site has no other node, memory is not what it lacks. */
+const withinSites = ({ hosts }: ReadWorld, nodes: readonly LoadNode[]): LoadNode[] =>
+  nodes.map((node) => {
+    const near = nodes.flatMap(({ id, host }) => (isApart(hosts[host], hosts[node.host]) ? [] : id));
+    if (near.length === 1 || near.length === nodes.length) return node;
+    return {
+      ...node,
+      vms: node.vms.map((vm) => ({ ...vm, may: near.filter((id) => vm.may?.includes(id) ?? true) })),
+    };
+  });
+
+/** The clusters that are whole, but lack the memory for the loss of as many nodes as they keep in reserve. */
+export const overCommittedIn = (world: ReadWorld): OverCommitted[] =>
+  allOf(world.clusters).flatMap(({ id, nodes, reserveNodes }) => {
+    // A node that is down or paused is a problem of its own, and the reserve is meant for that.
+    if (nodes.some((node) => world.nodes[node].phase.kind !== 'active' || world.nodes[node].paused))
+      return [];
+    const load = clusterLoad(world, id);
+    // The details of the cluster count these, too, but a failure does not start them.
+    const stopped = load.stopped.filter((vm) => !isNeverStarted(world.vms[vm.id]));
+    const within = { id, nodes: withinSites(world, load.nodes), stopped };
+    const { breaks } = reserveOf(within, Math.min(reserveNodes, MOST_LOST));
+    return breaks ? { cluster: id, lost: breaks.nodes } : [];
+  });

@@ -1,0 +1,38 @@
+/** The time that a start or a migration is said to have left agrees with playing on. */
+import { FACTS, type Fact } from '../../domain/facts.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { SECOND } from '../../domain/units.ts';
+import { fork, type Engine } from '../../engine/engine.ts';
+import { factsSince } from '../../engine/kernel/history.ts';
+import type { Dice } from '../../engine/testing/dice.ts';
+import { recoveryOf } from '../../explain/recovery.ts';
+import { consoleOf } from '../../explain/testing/datacenter.ts';
+
+/** A countdown says "about", and chance varies each step that is still to come. */
+const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, leftMs / 3);
+
+/** Work that begins later shares the processors, disks and links, and a failure can stop anything. */
+const disturbs = ({ kind }: Fact): boolean =>
+  FACTS[kind].level !== 'info' || ['vmStarting', 'vmSaving', 'vmRestoring'].includes(kind);
+
+/** A countdown holds if nothing else happens. Every fifth event is looked at. */
+export const untrueCountdown = (engine: Engine, dice: Dice): string[] => {
+  const { world } = engine;
+  const busy = Object.values(world.vms).filter(
+    (vm) => vm.migration !== null || (!isServing(vm) && vm.phase.kind !== 'off'),
+  );
+  if (busy.length === 0 || dice.below(5) > 0) return [];
+  const { id, name, migration } = dice.pick(busy);
+  const state = consoleOf(engine).state();
+  const leftMs = recoveryOf(state.tables.vms.get(id)!, state, world.now)?.leftMs ?? null;
+  if (leftMs === null) return [];
+  const copy = fork(engine);
+  const isOver = ({ [id]: vm } = copy.world.vms) => (migration ? vm.migration !== migration : isServing(vm));
+  const until = world.now + leftMs + toleranceMs(leftMs);
+  while (!isOver() && (copy.nextAt() ?? Infinity) <= until) copy.runUntil(copy.nextAt()!);
+  const tookMs = isOver() ? copy.world.now - world.now : Infinity;
+  const isTrue =
+    Math.abs(tookMs - leftMs) <= toleranceMs(leftMs) ||
+    factsSince(copy.world.history, world.nextFact).some(disturbs);
+  return isTrue ? [] : [`time left: ${name} is to need ${Math.round(leftMs)} ms, and needs ${tookMs}`];
+};

@@ -143,7 +143,7 @@ const leadOf = (problems: readonly Trouble[], state: DatacenterState): Trouble |
 
 const briefly = ({ name, text, gist = text }: Trouble): string => `${name} ${gist}.`;
 
-/** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or worse. */
+/** The leading problem, with all hosts that have the same one. The second line has its detail, and names what is newer or may be its cause. */
 const ofProblems = (
   lead: Trouble,
   problems: readonly Trouble[],
@@ -153,8 +153,10 @@ const ofProblems = (
   const { text, gist = text, detail: why, ofSeveral, reason, since, claim } = lead;
   const alike = ofSeveral ? problems.filter((one) => one.ofSeveral === ofSeveral) : [lead];
   const names = alike.map(({ name }) => name).sort(compareTexts);
-  const also = newsAmong(problems, state)
-    .filter((one) => !alike.includes(one) && (claim || one.claim || (one.since ?? 0) > (since ?? 0)))
+  const news = newsAmong(problems, state);
+  const isEffect = claim || !news.includes(lead);
+  const also = news
+    .filter((one) => !alike.includes(one) && (isEffect || one.claim || (one.since ?? 0) > (since ?? 0)))
     .slice(0, 2);
   const others = problems.length - names.length - also.length;
   return {
@@ -270,7 +272,7 @@ const usualHeadline = (
   if (moving) return { ...moving, detail: sentences(moving.detail, lead && briefly(lead)) };
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
   if (outage?.hit.length && isNews(outage.overAt)) return { tone: 'good', ...endedHeadline(outage, state) };
-  const ended = migrations.findLast(({ endedAt }) => isNews(endedAt));
+  const ended = missingIn(state) <= 0 && migrations.findLast(({ endedAt }) => isNews(endedAt));
   if (ended) return ofEnded(ended, state);
   const isCalm = problems.every(({ severity }) => severity !== 'serious');
   return (

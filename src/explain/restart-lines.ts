@@ -74,7 +74,10 @@ export const restartLines = (
     !wasStopped &&
     causes.every(({ ids }) => ids.vm === undefined) &&
     down.every((vm) => isElsewhere(vm, outage, state));
-  const isAlone = down.length === 1 || state.tables.nodes.size === 2;
+  const takers = [...state.tables.nodes.values()].filter(
+    ({ phase, paused }) => phase.kind === 'active' && !paused,
+  );
+  const isAlone = down.length === 1 || takers.length === 1 || state.tables.nodes.size === 2;
   const node = down.some(({ esx }) => esx) ? 'host' : 'node';
   const where = !isFailover ? '' : isAlone ? ` on another ${node}` : ` on other ${node}s`;
   // The guest kept running.

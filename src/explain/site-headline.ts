@@ -1,4 +1,4 @@
-/** The headline during a site failover, and for a while after it. */
+/** The headline during a site failover, and after it. */
 import { sentences } from '../domain/diagnosis/wording.ts';
 import { outcomeText, workLostText } from '../domain/sites/outcome-text.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
@@ -12,7 +12,7 @@ const GOOD_NEWS_MS = 10 * SECOND;
 
 /** `usual`: the headline without sites. It stays while something keeps virtual machines down that no failover is about to end. */
 export const withFailover = (usual: Headline, state: DatacenterState): Headline => {
-  const { sites, jobs, faults } = state.tables;
+  const { sites, jobs, faults, hosts } = state.tables;
   const [site] = [...sites.values()]
     .filter(({ failover }) => failover !== null)
     .sort((a, b) => b.failover!.startedAt - a.failover!.startedAt);
@@ -48,9 +48,14 @@ export const withFailover = (usual: Headline, state: DatacenterState): Headline 
   const isLatest =
     [...faults.values()].every(({ since }) => since <= toldAt) &&
     [...jobs.values()].every(({ startedAt }) => startedAt <= toldAt);
-  if (!isLatest || state.at - toldAt > OUTCOME_SHOWN_MS) return usual;
+  const sentence = `${to} has taken over from ${site.name}.`;
+  // A cluster can fail back automatically.
+  const isThere = [...hosts.values()].some((it) => it.site === failover.to && it.vms.length > 0);
+  // Never "All is well": the other site may have fewer nodes and votes, or no domain controller.
+  if (!isLatest || state.at - toldAt > OUTCOME_SHOWN_MS)
+    return usual.tone === 'calm' && workLostMs !== null && isThere ? { ...usual, sentence } : usual;
   if (usual.tone === 'error' || workLostMs === null)
     return { ...usual, detail: sentences(usual.detail, outcome) };
   const tone = state.at - toldAt < GOOD_NEWS_MS ? 'good' : usual.tone === 'warning' ? 'warning' : 'info';
-  return { tone, sentence: `${to} has taken over from ${site.name}.`, detail: outcome };
+  return { tone, sentence, detail: outcome };
 };

@@ -1,4 +1,4 @@
-/** LUNs in use that are short of space. */
+/** LUNs of virtual machines that are short of space. */
 import type { AnyId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
@@ -28,8 +28,8 @@ export const memoryTroubles = (state: DatacenterState): Trouble[] =>
   });
 
 export const spaceTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] =>
-  lunRowsIn(state).flatMap(({ id, name, space, vms, witness }): Trouble[] => {
-    if (space === 'enough' || (vms.length === 0 && !witness) || explained.has(id)) return [];
+  lunRowsIn(state).flatMap(({ id, name, space, vms }): Trouble[] => {
+    if (space === 'enough' || vms.length === 0 || explained.has(id)) return [];
     const effect = spaceEffect(state.tables.luns.get(id)!, state.tables);
     return [{ ...effect, id, on: id, name, since: null, remedy: null }];
   });

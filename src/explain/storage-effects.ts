@@ -56,7 +56,12 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
     tables.arrays.get(array)?.dataLost
       ? { severity: 'serious', ...withDetail('has lost its LUNs', 'two disks failed') }
       : { severity: 'warning', text: 'has lost a second disk, but no data' },
-  driveFailure: () => ({ severity: 'warning', text: 'has a failed drive' }),
+  driveFailure: ({ host }, { tables }) => {
+    const { length } = [...tables.faults.values()].filter(
+      ({ fault }) => fault.kind === 'driveFailure' && fault.host === host,
+    );
+    return { severity: 'warning', text: length > 1 ? `has ${length} failed drives` : 'has a failed drive' };
+  },
   drivePulled: () => ({ severity: 'warning', text: 'is missing a drive' }),
   cacheDriveFailure: () => ({ severity: 'warning', text: 'has a failed cache drive' }),
   poolFill: () => ({ severity: 'warning', ...withDetail('is full', 'a failed drive cannot be repaired') }),

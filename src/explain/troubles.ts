@@ -51,16 +51,17 @@ const troublesOf = (state: DatacenterState): Trouble[] => {
   const { tables, at } = state;
   const around: Around = { tables, nameOf: nameOfIn(tables), now: at };
   const explained = new Set<AnyId>();
-  const ofFaults: Trouble[] = [];
+  // Faults that read the same are one row, with the repair of the newest.
+  const ofFaults = new Map<string, Trouble>();
   for (const active of tables.faults.values()) {
     const trouble = ofFault(active, around);
     if (trouble === null) continue;
-    ofFaults.push(trouble);
+    ofFaults.set(trouble.name + trouble.text, trouble);
     for (const id of namedBy(active.fault)) explained.add(id);
   }
   return [
     ...clusterTroubles(state),
-    ...ofFaults,
+    ...ofFaults.values(),
     ...warningTroubles(state),
     ...spaceTroubles(state, explained),
     ...memoryTroubles(state),

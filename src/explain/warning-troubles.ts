@@ -11,7 +11,8 @@ const repeatsFault = (warning: Warning): boolean => {
   const { repairs } = warning;
   if (repairs.length === 0) return false;
   if (warning.kind === 'pool' || warning.kind === 'noCopy') return false;
-  if (warning.kind === 'witnessFailed') return repairs.some(({ fault }) => 'cluster' in fault);
+  if (warning.kind === 'witnessFailed')
+    return repairs.some(({ fault }) => 'cluster' in fault || ('lun' in fault && !('host' in fault)));
   if (warning.kind === 'lunAccess') return warning.how !== 'redirected' && warning.how !== 'disconnected';
   if ('obstacle' in warning)
     return warning.obstacle !== 'noDirectory' && warning.obstacle !== 'noWitnessDisk';

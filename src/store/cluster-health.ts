@@ -62,7 +62,7 @@ const troubleOf = (
     return `${health.name} is arbitrating for the ${witnessName(health.model)}`;
   const [side] = diagnosis?.split ?? [];
   if (side && side.nodes.length < health.members)
-    return `${health.name} is split, and has not yet removed the nodes that are cut off`;
+    return `${health.name} is split, and has not yet removed any node`;
   if (onlyVoter !== undefined) return `${health.name} goes down if ${onlyVoter} fails`;
   return health.survives === 0 ? `${health.name} goes down if it loses one more ${unitOf(health)}` : null;
 };

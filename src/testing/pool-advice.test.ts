@@ -40,7 +40,7 @@ it('given a repair of an hour, then the plan waits for it', () => {
 it('given a pool without quorum and a long repair, then the plan does not deny what it mends', () => {
   const { plan } = after(drive(1), power(2), power(3));
   expect(plan.lost).toEqual([]);
-  expect(plan.outlook).not.toContain('does not mend');
+  expect(plan.outlook).not.toContain('will remain');
 });
 
 it('given that all data is lost, then nothing promises that machines continue or that a server can be spared', () => {

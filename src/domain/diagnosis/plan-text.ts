@@ -6,6 +6,10 @@ import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { networkPhrase } from '../clusters/network-phrase.ts';
 import type { AnyStep, RecoveryPlan, Stage, WholePlan } from '../outages/recovery-plan.ts';
+import { same } from '../same.ts';
+import type { FailoverOutcome } from '../sites/failover.ts';
+import { workLostClause } from '../sites/outcome-text.ts';
+import type { SimMs } from '../units.ts';
 import { explainMachines } from './machine-text.ts';
 import { warningLine } from './warning-text.ts';
 import type { Warning, WarningAction } from './warnings.ts';
@@ -96,11 +100,13 @@ const MOST_NAMED = 4;
 const idsIn = (steps: readonly AnyStep[], field: 'vm' | 'group'): AnyId[] =>
   steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
 
-/** The same action, at the same time, on another virtual machine or group. */
+/** The same action, at the same time, on another virtual machine, group or drive. */
 const isAlike = (a: AnyStep, b: AnyStep): boolean =>
   a.name === b.name &&
   a.at === b.at &&
-  ('vm' in a.args || ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
+  ('vm' in a.args ||
+    (a.fault?.kind === 'driveFailure' && same(a.fault, b.fault)) ||
+    ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
 
 const groupText = (name: string): string => {
   const lun = lunOfVolume(name);
@@ -142,7 +148,9 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
   const { nameOf } = words;
   switch (step.name) {
     case 'healFault':
-      return repairText(step.fault!, words);
+      return repairText(step.fault!, words).replace(/the failed drive/, (one) =>
+        steps.length > 1 ? `${steps.length} failed drives` : one,
+      );
     case 'forceQuorum':
       return `Force quorum on ${nameOf(step.args.host)}`;
     case 'startHost':
@@ -268,7 +276,7 @@ const leftText = (lead: string, left: readonly Warning[], words: Words): string 
   const lines = left.slice(0, MOST_LEFT).map((warning) => warningLine(warning, words));
   const told = lines.map(({ name, text, gist = text }) => `${name} ${gist}`);
   const more = left.length - told.length;
-  if (more > 0) told.push(`there ${more === 1 ? 'is one' : `are ${more}`} more`);
+  if (more > 0) told.push(`${more} more`);
   return left.length === 0 ? '' : `${lead}: ${clauses(told)}.`;
 };
 
@@ -287,10 +295,16 @@ const protectionText = ({ at, steps, leftAlone, protection }: WholePlan, words: 
       `Protection will be ${how} ${mendedAt === at ? 'at once' : `within ${aboutText(mendedAt - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
-    leftText('The plan does not mend this', stuck, words),
+    leftText('These problems will remain', stuck, words),
     (hasSteps || restores) && leftText('The plan does not undo what was done on purpose', intended, words),
   );
 };
+
+/** The other way back. `vms` are available after `ms`. */
+export type SiteWay = Pick<FailoverOutcome, 'to' | 'forced' | 'vms'> & { ms: SimMs; workLostMs: SimMs };
+
+export const siteWayText = ({ to, forced, vms, ms, workLostMs }: SiteWay, words: Words): string =>
+  `Instead, a ${forced ? 'forced' : 'planned'} site failover to ${words.nameOf(to)} would bring back ${machinesText(vms, words)} within ${aboutText(ms)}, and ${workLostClause(workLostMs, 'would be')}.`;
 
 /** What the plan achieves, and what it cannot. */
 export const outlookText = (plan: WholePlan, words: Words): string => {

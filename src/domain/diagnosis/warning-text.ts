@@ -187,6 +187,7 @@ const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
   array: ['arrayDown', 'controllerFailover', 'secondDiskFailure'],
   storagePaths: ['storagePathLoss', 'hostStorageLoss'],
   poolFull: ['poolFill'],
+  lunAccess: ['lunLost'],
   witnessFailed: ['witnessDiskFail', 'witnessShareDown'],
 };
 

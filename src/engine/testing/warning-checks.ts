@@ -272,7 +272,7 @@ const ofPlan = (running: Engine, { diagnosis, plan, orders, warnings }: Told): s
     ...undone.map(({ name }) => `undoes a choice: ${name}`),
     ...(left.length > 0 &&
     !isChoice &&
-    !plan.outlook.includes('does not mend') &&
+    !plan.outlook.includes('will remain') &&
     !(plan.stages.length === 0 && endAlone())
       ? ['leaves a warning without saying so']
       : []),

@@ -109,11 +109,18 @@ const STATES: Partial<Record<Status, PartState>> = {
   idle: 'halted',
 };
 
+/** The owner of its cluster group. A failed disk moves without its reservation. */
+export const ownerOf = (lun: Lun, disk: Resource | undefined, { groups, nodes }: Tables): HostId | null => {
+  const node = disk && groups.get(disk.group)?.owner;
+  return disk ? ((node && nodes.get(node)?.host) ?? null) : lun.reservedBy;
+};
+
 export const lunRowOf = (lun: Lun, disk: Resource | undefined, tables: Tables): LunRow => {
   const vote = voteOf(lun, disk, tables);
   const cluster = lun.witness && lun.cluster ? tables.clusters.get(lun.cluster) : null;
   const look = isContested(cluster, tables) ? CONTESTED : disk ? LOOKS[disk.state] : NO_DISK[lun.kind];
-  const owner = lun.reservedBy === null ? '' : (tables.hosts.get(lun.reservedBy)?.name ?? '');
+  const host = ownerOf(lun, disk, tables);
+  const owner = (host && tables.hosts.get(host)?.name) ?? '';
   const used = lun.vms.map((id) => tables.vms.get(id)?.name ?? id).join(', ');
   const trouble = troubleOf(lun, tables);
   const label = [

@@ -8,7 +8,7 @@ import { memoryOn } from '../../store/host-memory.ts';
 import { formatDuration, formatMB } from '../../format/format.ts';
 import type { Status } from '../../ui/status-badge.tsx';
 import { hostLook } from '../../explain/picture/host-rows.ts';
-import { lunPartOf } from '../../explain/picture/luns.ts';
+import { disksOf, lunPartOf, ownerOf } from '../../explain/picture/luns.ts';
 import { migrationRows, type MigrationRow } from './migrations.ts';
 import { whereIs } from '../../explain/picture/moves.ts';
 import { tileLook } from '../../explain/picture/tile-look.ts';
@@ -67,6 +67,7 @@ const hostSelection = (host: Host, state: DatacenterState): Selection => {
 
 const lunSelection = (lun: Lun, tables: Tables): Selection => {
   const { tone, word: text, vote } = lunPartOf(lun, { tables });
+  const owner = ownerOf(lun, disksOf(tables, lun.cluster).get(lun.id), tables);
   const use =
     vote === null
       ? named(tables.vms, lun.vms)
@@ -78,7 +79,7 @@ const lunSelection = (lun: Lun, tables: Tables): Selection => {
     tone,
     status: text,
     facts: [
-      { name: 'Owner', value: named(tables.hosts, lun.reservedBy === null ? [] : [lun.reservedBy]) },
+      { name: 'Owner', value: named(tables.hosts, owner === null ? [] : [owner]) },
       { name: 'Used by', value: use },
       { name: 'Size', value: `${formatMB(lun.sizeMB)}, ${formatMB(lun.usedMB)} used` },
       { name: lun.inPool ? 'Storage pool' : 'Array', value: named(tables.arrays, [lun.array]) },

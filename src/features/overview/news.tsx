@@ -66,11 +66,15 @@ export const useNews = () => {
   const remedies = problems.filter(({ remedy }) => remedy !== null);
   // A plan of one step would only repeat the remedy.
   const only = now.isSimple && remedies.length === 1 ? remedies[0] : null;
+  const outage = useDerived(currentOutage);
+  const isUnrelated = useDatacenter(
+    (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),
+  );
   return {
     ...now,
     problems,
     troubled,
-    only,
+    only: isUnrelated ? null : only,
     showsPlan: now.hasSteps && only === null,
     isResult: useDerived(firstResult),
     isWrong: problems.length + troubled.length + now.faults > 0,
@@ -90,10 +94,7 @@ export function News(props: NewsProps) {
       ({ stop, sides }) => (stop?.lacks === 'votes' || stop?.lacks === 'network') && sides.length > 0,
     ),
   );
-  const outage = useDerived(currentOutage);
-  const remedy = useDatacenter((state) => isDown && only !== null && isOfOutage(only, outage, state))
-    ? only
-    : null;
+  const remedy = isDown ? only : null;
   if (!isWrong && !showsPlan && !waits && !hasHistory) return null;
   return (
     <div className="overview-news">

@@ -132,6 +132,7 @@ describe('a failover', () => {
     runUntil(20_000);
     expect(await region('What is wrong').findByRole('button', { name: /: NODE1$/ })).toBeTruthy();
     expect(region('What to do').queryByText(/repair the cause/)).toBeNull();
+    expect(document.querySelector('.overview-foot [aria-label$=": NODE1"]')).toBeNull();
   });
 
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {

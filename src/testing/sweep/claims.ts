@@ -106,8 +106,25 @@ const ofRows = ({ rows }: Overview): string[] => {
       ? [text, reason.replaceAll(name, 'they'), remedy?.name].join(' ')
       : [],
   );
-  return texts.flatMap((text, i) => (texts.indexOf(text) < i ? `one reason in two rows: ${text}` : []));
+  const all = [...texts, ...rows.map(({ name, text, reason = '' }) => `${name} ${text} ${reason}`)];
+  return all.flatMap((text, i) => (all.indexOf(text) < i ? `one reason in two rows: ${text}` : []));
 };
+
+/** A witness disk that no host can reach is one problem. */
+const ofWitness = ({ rows }: Overview, { luns, clusters }: World): string[] =>
+  Object.values(luns).flatMap(({ id, witness, lost, cluster }) => {
+    const disk = witness && lost && `The witness disk of ${clusters[cluster!].name}`;
+    return rows.some(({ on }) => on === id) && rows.some(({ name }) => name === disk)
+      ? `one fault in two rows: ${id}`
+      : [];
+  });
+
+/** A move that went well is no news while other virtual machines are unavailable. */
+const ofGoodNews = ({ headline: { sentence, detail } }: Overview, { vms }: World): string[] =>
+  /(migration|VMotion) caused /.test(detail) &&
+  Object.values(vms).some((vm) => !isServing(vm) && !isNeverStarted(vm))
+    ? [`good news hides downtime: ${sentence}`]
+    : [];
 
 const ofWait = ({ down, incident }: Overview): string[] =>
   down.length === 0 || incident?.unavailable.some((vm) => down.includes(vm))
@@ -164,6 +181,8 @@ export const untrueClaims = (engine: Engine): string[] => {
       ...rows.map(({ name, text, reason }) => `${name} ${text}. ${reason}`),
     ].flatMap((text) => ofHosts(text, world)),
     ...ofRows(overview),
+    ...ofWitness(overview, world),
+    ...ofGoodNews(overview, world),
     ...ofWait(overview),
     ...ofLead(overview, world),
     ...ofWork(overview, world),

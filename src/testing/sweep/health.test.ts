@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import type { Fault } from '../../domain/faults.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
+import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted } from '../../engine/testing/run.ts';
+import { lunRowsIn } from '../../store/lun-rows.ts';
 import { openDatacenter, type Opened } from '../../explain/testing/datacenter.ts';
+import { lunPartOf } from '../../explain/picture/luns.ts';
 import { sampleSize } from '../sample-size.ts';
 import type { Check } from './checks.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './health.ts';
@@ -45,6 +50,26 @@ it('given spare votes, then the headline leaves the margin to the figure of spar
 });
 
 describe('"All is well"', () => {
+  it('given a site failover long ago, then the headline says where the machines run, until the cluster moves them back', () => {
+    const lab = openDatacenter('four-in-two-sites');
+    const { coreGroup: group } = lab.engine.world.clusters['cluster:1'];
+    const settle = () => {
+      lab.after(HOUR);
+      lab.engine.order('healEverything', {});
+      lab.after(HOUR);
+      for (const array of ['array:1', 'array:2'] as const) lab.engine.order('resyncReplication', { array });
+      lab.after(12 * HOUR);
+    };
+    accepted(lab.engine, 'moveGroup', { group, to: 'host:3' });
+    lab.after(MINUTE);
+    accepted(lab.engine, 'failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true });
+    settle();
+    expect(lab.headline().sentence).toBe('Site B has taken over from Site A.');
+    lab.inject({ kind: 'siteLoss', site: 'site:2' });
+    settle();
+    expect(lab.headline().sentence).toBe('All is well.');
+  });
+
   it('given a site that is back after a failover, then it waits for the resynchronization', () => {
     const lab = afterSiteLoss(12 * MINUTE);
     expect(lab.headline().sentence).toMatch(/ has no usable copy on /);
@@ -135,4 +160,101 @@ it('given an array that is off, then the plan leaves its shared volumes to the c
   lab.inject({ kind: 'arrayDown', array: 'array:1' });
   lab.after(45 * SECOND);
   expect(planOf(lab).filter((step) => !step.includes('witness'))).toEqual(['Turn on FLASH01']);
+});
+
+describe('the plan', () => {
+  const outlookOf = ({ engine }: Opened) => answer(engine, 'recoveryPlan', {}).outlook;
+  const IN_SITE_A: Fault[] = [
+    { kind: 'siteLoss', site: 'site:1' },
+    { kind: 'arrayDown', array: 'array:1' },
+  ];
+
+  it.each(IN_SITE_A)(
+    'given $kind where all machines run, then a site failover is offered, and does as told',
+    (fault) => {
+      const lab = openDatacenter('two-sites');
+      lab.inject(fault);
+      lab.after(5 * MINUTE + diceOf(fault.kind).below(HOUR));
+      const [, how, count, minutes] =
+        /Instead, a (\w+) site failover to Site B would bring back (\d+) virtual machines within (\d+) min/.exec(
+          outlookOf(lab),
+        )!;
+      accepted(lab.engine, 'failOverSite', {
+        site: 'site:1',
+        to: null,
+        forced: how === 'forced',
+        updateDns: true,
+      });
+      lab.after(Number(minutes) * MINUTE);
+      expect(Object.values(lab.engine.world.vms).filter(isServing)).toHaveLength(Number(count));
+    },
+  );
+
+  it('given a site that still serves users, then no site failover is offered', () => {
+    const lab = openDatacenter('two-sites');
+    lab.inject({ kind: 'appCrash', vm: 'vm:1' });
+    lab.after(MINUTE);
+    expect(outlookOf(lab)).not.toContain('site failover');
+  });
+
+  it.each(['reference', 'three-nodes', 'hyperconverged'] as const)(
+    'given %s without its domain controller and a node, then both are repaired at once',
+    (name) => {
+      const lab = openDatacenter(name);
+      lab.inject({ kind: 'dcDown', server: 'server:1' });
+      lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+      lab.after(20 * MINUTE);
+      const { at, stages } = answer(lab.engine, 'recoveryPlan', {});
+      const repaired = stages
+        .flatMap(({ steps }) => steps)
+        .flatMap((step) => (step.at === at && step.fault?.kind) || []);
+      expect(repaired.toSorted()).toEqual(['dcDown', 'nodePowerLoss']);
+    },
+  );
+});
+
+describe('What is wrong', () => {
+  it('given two failed drives in a server, then they are one row and one step', () => {
+    const lab = openDatacenter('hyperconverged');
+    for (let i = 0; i < 2; i += 1) lab.inject({ kind: 'driveFailure', host: 'host:3' });
+    lab.after(MINUTE);
+    expect(lab.troubles().flatMap(({ text }) => (text.includes('failed drive') ? text : []))).toEqual([
+      'has 2 failed drives',
+    ]);
+    expect(planOf(lab)).toEqual(['Replace 2 failed drives of HVNODE03']);
+  });
+
+  it('given a lost witness disk, then it is one problem, and its label names the owner that the Storage view names', () => {
+    const lab = openDatacenter('three-nodes');
+    const { id } = Object.values(lab.engine.world.luns).find(({ witness }) => witness)!;
+    lab.inject({ kind: 'lunLost', lun: id });
+    lab.after(7 * MINUTE);
+    expect(lab.troubles()).toHaveLength(1);
+    const state = lab.state();
+    const { ownerName } = lunRowsIn(state).find((row) => row.id === id)!;
+    expect(lunPartOf(state.tables.luns.get(id)!, state).label).toContain(`Failed on ${ownerName}`);
+  });
+
+  it('given a witness disk whose files were deleted again, then its small size is no problem', () => {
+    const lab = openDatacenter('reference');
+    const { id } = Object.values(lab.engine.world.luns).find(({ witness }) => witness)!;
+    lab.inject({ kind: 'lunFill', lun: id, freeMB: 100 });
+    lab.after(20 * MINUTE);
+    accepted(lab.engine, 'healEverything', {});
+    lab.after(MINUTE);
+    expect(lab.troubles()).toEqual([]);
+  });
+});
+
+it('given a restart of a host, when the cluster stops meanwhile, then no service is down as planned', () => {
+  const lab = openDatacenter('r2-shared-volumes');
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:3' });
+  lab.after(4 * MINUTE);
+  accepted(lab.engine, 'restartHost', { host: 'host:2' });
+  lab.after(10 * SECOND);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:1' });
+  lab.after(200 * SECOND);
+  const { troubled } = answer(lab.engine, 'serviceTroubles', {});
+  expect(troubled).toHaveLength(10);
+  expect(troubled.filter(({ planned }) => planned)).toEqual([]);
 });

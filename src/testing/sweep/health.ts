@@ -64,7 +64,7 @@ const kindsOf = ({ world }: Engine) =>
     'network' in fault ? `${kind} on ${String(fault.network)}` : kind,
   );
 
-/** Actions that leave the design as it is. A site failover does not: the other site may have fewer nodes and votes. */
+/** Actions that leave the design as it is. */
 const OPERATIONS: ReadonlySet<CommandName> = new Set([
   'injectFault',
   'healFault',
@@ -85,6 +85,8 @@ const OPERATIONS: ReadonlySet<CommandName> = new Set([
   'liveMigrate',
   'moveGroup',
   'resyncReplication',
+  'failOverSite',
+  'updateSiteAddresses',
 ]);
 
 /** Machines that a file puts together against a hard rule do not all start again, whatever stops them. */

@@ -28,21 +28,25 @@ const killInTurn = (lab: Lab, ...names: string[]) => {
 };
 
 describe('the recovery plan', () => {
-  it('given three of four nodes without power, then one node is enough, and a harmless fault is left alone', () => {
+  it('given three of four nodes without power, then one node is enough, and the other faults only concern protection', () => {
     const lab = openDatacenter('reference');
     inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'HVNODE04') });
     killInTurn(lab, 'HVNODE02', 'HVNODE01', 'HVNODE03');
     const before = stateHash(lab.engine.world);
     expect(planOf(lab)).toMatchObject({
       texts: ['Restore power to HVNODE02'],
-      protection: ['Restore power to HVNODE01', 'Restore power to HVNODE03'],
+      protection: [
+        'Restore power to HVNODE01',
+        'Restore power to HVNODE03',
+        'Install the updates of HVNODE04 on all hosts',
+      ],
       outlook: expect.stringMatching(
-        /^One node is enough\. All 16 virtual machines will be back within \d+ min\. .* The plan does not repair the other fault\.$/,
+        /^One node is enough\. All 16 virtual machines will be back within \d+ min\. Protection will be restored within \d+ min\.$/,
       ),
-      orders: ['HVNODE02', 'HVNODE01', 'HVNODE03'].map((host) => ({
+      orders: ['HVNODE02', 'HVNODE01', 'HVNODE03', 'HVNODE04'].map((host) => ({
         at: 9 * MINUTE,
         do: 'healFault',
-        fault: 'nodePowerLoss',
+        fault: host === 'HVNODE04' ? 'patchDrift' : 'nodePowerLoss',
         host,
       })),
     });

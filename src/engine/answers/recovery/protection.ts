@@ -4,11 +4,12 @@
  */
 import { leftDownIn } from '../../../domain/diagnosis/plan-text.ts';
 import { needsHelp, topicsOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
-import type { VmId } from '../../../domain/ids.ts';
+import type { FaultId, VmId } from '../../../domain/ids.ts';
 import type { AnyStep, PlanAction, RecoveryPlan, WholePlan } from '../../../domain/outages/recovery-plan.ts';
 import { same } from '../../../domain/same.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
+import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
 import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
@@ -38,6 +39,7 @@ class Protector {
   readonly #suspects: Suspects;
   readonly from: SimMs;
   readonly hopeless: ReadonlySet<string>;
+  readonly #tried = new Set<FaultId>();
   #seen = -1;
   /** When the repairs of pools and resynchronizations end, which can take hours and need nobody. */
   #repairedAt = 0;
@@ -65,7 +67,8 @@ class Protector {
       }
       this.#look();
       if (world.now >= this.from)
-        while (this.warnings.some((warning) => this.#help(warning))) yield this.#look();
+        while (this.warnings.some((warning) => this.#help(warning)) || this.#repairQuiet())
+          yield this.#look();
       const ahead = [rest[0]?.at, this.from].filter((at) => at > world.now);
       // The last look can show that the play was over before it.
       play.runUntil(Math.max(world.now, Math.min(nextLook(play, this.#plan.at), this.#endsAt, ...ahead)));
@@ -104,6 +107,32 @@ class Protector {
     for (const it of this.warnings)
       if (it.kind === 'pool' || it.kind === 'noCopy')
         this.#repairedAt = Math.max(this.#repairedAt, it.until ?? 0);
+  }
+
+  /**
+   * Repairs a fault that no warning names, such as a failed domain controller.
+   * Those of virtual machines are left to the plan, and an array rebuilds a disk automatically.
+   */
+  #repairQuiet(): boolean {
+    const { play } = this;
+    return Object.values(play.world.faults).some(({ id, fault }) => {
+      if (
+        'vm' in fault ||
+        fault.kind === 'diskFailure' ||
+        !this.#plan.leftAlone.some((it) => same(it, fault))
+      )
+        return false;
+      const step = {
+        name: 'healFault',
+        args: { fault: id },
+        fault: copy(fault),
+        at: play.world.now,
+      } as const;
+      const isTaken = !this.#tried.has(id) && !givesWayToBackup(play.world, step) && play.take(step);
+      this.#tried.add(id);
+      if (isTaken) this.added.push({ step, topics: [] });
+      return isTaken;
+    });
   }
 
   /** Takes the next step for a warning, and returns whether there was one. */
@@ -202,7 +231,8 @@ const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<Reco
 
 export function* withProtection(world: World, plan: RecoveryPlan): Sliced<WholePlan> {
   const warnings = warningsIn(world);
-  const hasWork = plan.steps.length > 0 || warnings.some(({ isIntended }) => !isIntended);
+  const hasWork =
+    plan.steps.length + plan.leftAlone.length > 0 || warnings.some(({ isIntended }) => !isIntended);
   // Repairs can get in the way of a recovery, for example by making a start needless. Then they wait for its end.
   const eager =
     plan.isTried && hasWork

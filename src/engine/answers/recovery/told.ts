@@ -1,9 +1,10 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
-import { lostIn, outlookText, stagesOf } from '../../../domain/diagnosis/plan-text.ts';
+import { lostIn, outlookText, siteWayText, stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
 import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
+import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { NameOf } from '../../../domain/outages/fact-text.ts';
@@ -20,6 +21,7 @@ import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resource.ts';
+import { siteWayIn } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
@@ -56,6 +58,7 @@ export const namesFor = (world: World, steps: readonly AnyStep[]): NameOf => {
 
 export function* toldPlan(world: World): Sliced<ToldPlan> {
   const plan = yield* withProtection(world, yield* planRecovery(world));
+  const siteWay = yield* siteWayIn(world, plan);
   yield;
   const { at, isTried, back, backAt, spared, keptDown, protection } = plan;
   // At the same instant, the steps for virtual machines come first, as they did when they were played.
@@ -78,7 +81,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     mended: protection.mended.map(idOf),
     mendedAt: protection.mendedAt,
     disturbed: protection.disturbed,
-    outlook: outlookText(plan, words),
+    outlook: sentences(outlookText(plan, words), siteWay && siteWayText(siteWay, words)),
   };
 }
 

@@ -17,6 +17,13 @@ type Noted = Down & { role: ServerRole | undefined };
 const isOnlyFrozen = ({ application, members }: ReadGuestCluster): boolean =>
   application.kind === 'online' && !memberOf({ members }, application.on).silent?.gone;
 
+/** A downtime that began as planned is no longer so if the machine should run, and its cluster has stopped. */
+const waitsForCluster = (
+  { resources, groups, clusters }: ReadWorld,
+  { resource, group }: ReadWorld['vms'][string],
+): boolean =>
+  resource !== null && resources[resource].wanted && clusters[groups[group!].cluster].component === null;
+
 /** Until when outages that were dropped from their lists can have affected a service; 0 if none was dropped. */
 export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Service[]): SimMs => {
   const { past, dropped, others = [] } = outages;
@@ -39,7 +46,8 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   const { past } = world.outages;
   for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
   for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
-  for (const { id, outage } of readAll(world.vms)) if (outage) note(id, outage);
+  for (const vm of readAll(world.vms))
+    if (vm.outage) note(vm.id, { ...vm.outage, planned: vm.outage.planned && !waitsForCluster(world, vm) });
   for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)
       note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });
